@@ -6,6 +6,8 @@
 #include <QDir>
 #include <QFile>
 
+#include <algorithm>
+
 namespace howdah::ssh {
 
 namespace {
@@ -273,15 +275,31 @@ std::optional<Secret> Authentication::askOnce(const QString &key, const QString 
     return answer;
 }
 
+// A server does not say why it refuses a key. But one in FIPS mode has also turned down that key's curve for the exchange, which all others take.
+bool Authentication::mayBeRefusedByFips() const
+{
+    const auto isEd25519 = [](const Identity &identity) {
+        return ssh_key_type(identity.key ? identity.key.get() : publicPart(identity.path).get()) == SSH_KEYTYPE_ED25519;
+    };
+    return !QByteArray(ssh_get_kex_algo(session_.raw())).contains("25519")
+           && std::any_of(identities_.begin(), identities_.end(), isEd25519);
+}
+
 tl::unexpected<Error> Authentication::refused(int methods) const
 {
     const Endpoint &endpoint = session_.endpoint();
     const QString tried =
         tried_.isEmpty() ? RemoteText::tr("nothing, there is no key") : tried_.join(QStringLiteral(", "));
+    const QString what = RemoteText::tr("%1 does not let %2 in; tried: %3; the server offers: %4.")
+                             .arg(endpoint.text(), endpoint.user, tried, methodNames(methods));
+    if (mayBeRefusedByFips())
+        return fail(ErrorKind::Auth, what,
+                    RemoteText::tr("The host seems to be in FIPS mode, which takes no Ed25519 key. Make another one "
+                                   "(`ssh-keygen -t ecdsa`), "
+                                   "add it to ~/.ssh/authorized_keys of %1 there, and name it in the project.")
+                        .arg(endpoint.user));
     return fail(
-        ErrorKind::Auth,
-        RemoteText::tr("%1 does not let %2 in; tried: %3; the server offers: %4.")
-            .arg(endpoint.text(), endpoint.user, tried, methodNames(methods)),
+        ErrorKind::Auth, what,
         RemoteText::tr(
             "Is %1 the right user, and is your public key in its ~/.ssh/authorized_keys (`ssh-copy-id -p %2 %1@%3`)? "
             "A key can be named in the project, in ~/.ssh/config, or loaded with ssh-add.")

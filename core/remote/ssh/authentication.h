@@ -39,6 +39,7 @@ private:
     std::optional<Secret> ask(const QString &what);
     std::optional<Secret> askOnce(const QString &key, const QString &what); ///< for all hosts that want the same
     template <typename Call> int drive(Call call) { return session_.drive(SSH_AUTH_AGAIN, patience_, call); }
+    [[nodiscard]] bool mayBeRefusedByFips() const;
     [[nodiscard]] tl::unexpected<Error> refused(int methods) const;
     [[nodiscard]] tl::unexpected<Error> broken(int code) const;
 

@@ -35,6 +35,20 @@ TEST_F(SshLoginTest, aRefusalSaysWhatWasTriedAndWhatIsOffered)
                                   HasSubstr("the server offers: publickey"), HasSubstr("authorized_keys")));
 }
 
+class FipsLoginTest : public SshTest {
+protected:
+    FipsLoginTest()
+    {
+        sshdConfig = QStringList{"KexAlgorithms ecdh-sha2-nistp256",
+                                 "PubkeyAcceptedAlgorithms ecdsa-sha2-nistp256,rsa-sha2-512"};
+    }
+};
+
+TEST_F(FipsLoginTest, aKeyOfAKindThatTheHostTakesNotIsNamedAsTheCause)
+{
+    EXPECT_THAT(text(connect(sshd().address())), AllOf(HasSubstr("FIPS mode"), HasSubstr("ssh-keygen -t ecdsa")));
+}
+
 TEST_F(SshLoginTest, aUserThatDoesNotExistIsRefusedTheSameWay)
 {
     HostAddress address = sshd().address();
