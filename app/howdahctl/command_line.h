@@ -42,6 +42,8 @@ struct DeployOptions {
 struct UpdateOptions {
     bool check = false;  ///< only say what there is
     bool system = false; ///< every package, not the cluster's alone
+    QString at{};        ///< when it begins; "" = now
+    QString until{};     ///< after which no further host does
     DeployOptions run{}; ///< journal and output
 };
 

@@ -154,6 +154,10 @@ int main(int argc, char **argv)
     update->add_flag("--check", updateOptions.check, "Only say what there is to update (exit code 6)");
     update->add_flag("--system", updateOptions.system,
                      "All packages of the hosts, and a reboot where one is needed and os.allow_reboot lets it");
+    arguments.text(update, "--at", updateOptions.at,
+                   "Agree now, and begin then: 02:00, 2026-05-01T02:00+02:00. This command waits", timeKind);
+    arguments.text(update, "--until", updateOptions.until,
+                   "Begin no further host after this time (exit code 6 if some are left)", timeKind);
     update->add_flag("-y,--yes", common.assumeYes, "Agree to the plan beforehand");
     update->add_flag("-v,--verbose", updateOptions.run.verbose, "Show the hosts' output too");
     arguments.text(update, "--journal", updateOptions.run.journal,

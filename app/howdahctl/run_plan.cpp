@@ -35,7 +35,8 @@ int widestName(const Project &project)
 } // namespace
 
 Result<RunReport> carryOut(const Session &session, const Plan &wanted, const PlanInputs &inputs,
-                           const Transports &transports, const Consent &consent, const DeployOptions &options)
+                           const Transports &transports, const Consent &consent, const DeployOptions &options,
+                           const ExecutorOptions &limits)
 {
     Result<JournalWriter> journal = JournalWriter::open(journalPath(options, session.project()));
     if (!journal)
@@ -47,7 +48,7 @@ Result<RunReport> carryOut(const Session &session, const Plan &wanted, const Pla
             journal->write(event);
             progress.apply(event);
         },
-        session.stop());
+        session.stop(), limits);
     if (journal->error())
         tell(QStringLiteral("howdahctl: the journal is incomplete: %1").arg(journal->error()->what));
     return done;
@@ -55,6 +56,14 @@ Result<RunReport> carryOut(const Session &session, const Plan &wanted, const Pla
 
 int unfinished(const RunReport &done, std::size_t steps, const QString &command)
 {
+    if (done.outOfTime && done.failed == 0) {
+        tell(QStringLiteral(
+                 "howdahctl: the time is over after %1 of %2 steps, and no host is half done; %3 again to go on")
+                 .arg(done.finished)
+                 .arg(steps)
+                 .arg(command));
+        return Pending;
+    }
     if (done.outcome == RunOutcome::Cancelled) {
         tell(QStringLiteral("howdahctl: stopped after %1 of %2 steps; %3 again to go on")
                  .arg(done.finished)

@@ -11,7 +11,7 @@ namespace howdah::ctl {
 /// What `deploy` and `update` have in common: a plan that is carried out, with its journal and its progress on the terminal.
 [[nodiscard]] Result<RunReport> carryOut(const Session &session, const Plan &wanted, const PlanInputs &inputs,
                                          const Transports &transports, const Consent &consent,
-                                         const DeployOptions &options);
+                                         const DeployOptions &options, const ExecutorOptions &limits = {});
 
 /// Tells of a run that did not come to its end, and that `command` goes on; returns the exit code.
 int unfinished(const RunReport &done, std::size_t steps, const QString &command);

@@ -33,6 +33,8 @@ QString name(AlertKind kind)
     case AlertKind::NotAtBoot: return QStringLiteral("not-at-boot");
     case AlertKind::OutdatedPostgres: return QStringLiteral("outdated-postgres");
     case AlertKind::OutdatedPatroni: return QStringLiteral("outdated-patroni");
+    case AlertKind::OutdatedCode: return QStringLiteral("outdated-code");
+    case AlertKind::MixedVersions: return QStringLiteral("mixed-versions");
     case AlertKind::Archiving: return QStringLiteral("archiving");
     case AlertKind::BackupMissing: return QStringLiteral("backup-missing");
     case AlertKind::BackupOverdue: return QStringLiteral("backup-overdue");

@@ -37,8 +37,9 @@ void addMembers(const AlertSight &sight, std::vector<Alert> &found);
 /// Damaged pages, transaction numbers that run out, a replica that was told to stand still.
 void addData(const AlertSight &sight, std::vector<Alert> &found);
 void addSettings(const AlertSight &sight, std::vector<Alert> &found); ///< what PostgreSQL goes by
-/// Servers of somebody else on the cluster's port, those of the cluster that are older than what is installed, services that do not start
-/// with their host.
+/// Programs that are older than what is installed, or than those of other hosts.
+void addVersions(const AlertSight &sight, std::vector<Alert> &found);
+/// Servers of somebody else on the cluster's port, services that do not start with their host.
 void addServers(const AlertSight &sight, std::vector<Alert> &found);
 void addBalancers(const AlertSight &sight, std::vector<Alert> &found);
 void addBackupAlerts(const AlertSight &sight, std::vector<Alert> &found); ///< WAL that is not archived, too

@@ -2,9 +2,6 @@
 #include "core/cluster/journal_line.h"
 
 #include "core/facts/other_servers.h"
-#include "core/facts/upstream_version.h"
-
-#include <QVersionNumber>
 
 #include <algorithm>
 
@@ -38,32 +35,6 @@ void addPort(const AlertSight &sight, const MemberStatus &member, const HostFact
                                 AlertText::tr("Deploy again: that keeps it from starting. Its data stay.")));
 }
 
-/// What an update has mended takes effect when the program is started anew.
-void addVersions(const MemberStatus &member, const HostFacts &facts, std::vector<Alert> &found)
-{
-    const int number = facts.patroni ? facts.patroni->value(QLatin1String("server_version")).toInt() : 0;
-    const QVersionNumber server(number / 10000, number % 10000);
-    // By the names of either kind of package.
-    const QString package =
-        facts.installed.value(QStringLiteral("postgresql-%1").arg(server.majorVersion()),
-                              facts.installed.value(QStringLiteral("postgresql%1-server").arg(server.majorVersion())));
-    const QVersionNumber installed = upstreamVersion(package);
-    const QString next = AlertText::tr("Bring it into force, one host after another: howdahctl update PROJECT.");
-    const QString cause = AlertText::tr("what the update has mended takes effect with a restart");
-    if (number > 0 && installed > server)
-        found.push_back(alertOn(member.name, AlertKind::OutdatedPostgres, AlertLevel::Warning,
-                                AlertText::tr("%1 runs PostgreSQL %2, and %3 is installed.")
-                                    .arg(member.name, server.toString(), installed.toString()),
-                                cause, next));
-    const QVersionNumber patroni = QVersionNumber::fromString(member.patroni);
-    const QVersionNumber newer = upstreamVersion(facts.installed.value(QStringLiteral("patroni")));
-    if (!patroni.isNull() && newer > patroni)
-        found.push_back(alertOn(member.name, AlertKind::OutdatedPatroni, AlertLevel::Warning,
-                                AlertText::tr("%1 runs Patroni %2, and %3 is installed.")
-                                    .arg(member.name, patroni.toString(), newer.toString()),
-                                cause, next));
-}
-
 /// What runs now and would not after a power cut.
 void addBoot(const Project &project, const Host &host, const HostFacts &facts, std::vector<Alert> &found)
 {
@@ -89,7 +60,6 @@ void addServers(const AlertSight &sight, std::vector<Alert> &found)
         if (facts == sight.input.facts.constEnd())
             continue;
         addPort(sight, member, *facts, found);
-        addVersions(member, *facts, found);
     }
     for (const Host &host : sight.input.project.hosts) {
         const auto facts = sight.input.facts.constFind(host.name);

@@ -54,6 +54,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addMembers(sight, found);
         addData(sight, found);
         addServers(sight, found);
+        addVersions(sight, found);
         addSettings(sight, found);
         addConnections(sight, found);
         addDisks(sight, found);

@@ -65,6 +65,8 @@ enum class AlertKind {
     NotAtBoot,
     OutdatedPostgres,
     OutdatedPatroni,
+    OutdatedCode,
+    MixedVersions,
     Archiving,
     BackupMissing,
     BackupOverdue,

@@ -97,6 +97,8 @@ struct Listener {
     // Of who has PostgreSQL's port alone, and "" where the host does not tell.
     QString directory{}; ///< where it runs: a data directory by the name that it was asked for, if it is one of these
     QString unit{};      ///< "postgresql@17-main.service"
+    /// Its program or one of its libraries, of which a package has brought another since it started; "" = none.
+    QString replaced{};
 };
 
 /// pg_controldata of one data directory.
@@ -154,7 +156,7 @@ struct HostFacts {
     bool haproxyIsConfined = false;  ///< SELinux lets HAProxy use only the ports that it knows
     QStringList untouched{};         ///< configuration that is as its package brought it, where rpm knows
 
-    QMap<QString, QString> installed;  ///< package → version, of those asked for (and any postgresql-* server)
+    QMap<QString, QString> installed;  ///< package → version, of those asked for (and any server or extension)
     QStringList held{};                ///< of those, which are to stay at their version
     QMap<QString, QString> candidates; ///< package → version offered, of those asked for; absent = not offered
     QMap<QString, qint64> carried{};   ///< file below /var/lib/howdah/packages → bytes

@@ -163,7 +163,7 @@ packages() {
             rpm -q --qf "ii\t$name\t%{EVR}\nii\t%{NAME}\t%{EVR}\n" "$real"
             set -- "$@" "$real"
         done
-        rpm -qa --qf 'ii\t%{NAME}\t%{EVR}\n' 'postgresql*-server'
+        rpm -qa --qf 'ii\t%{NAME}\t%{EVR}\n' 'postgresql*-server' '*_[0-9][0-9]'
         # The file that the package brings has proxies in it, which nobody wants as long as nobody has touched it.
         if [ "$proxies" = 1 ] && changed=$(rpm -V --nodeps haproxy; rpm -q haproxy >/dev/null); then
             case $changed in *' /etc/haproxy/haproxy.cfg'*) ;; *) list untouched /etc/haproxy/haproxy.cfg ;; esac
@@ -172,10 +172,11 @@ packages() {
     [ "$upgrades" = 0 ] || job upgrades count_upgrades
     [ "$candidates" = 1 ] && [ $# -ne 0 ] || return
     if have apt-cache; then
-        job candidates-apt apt-cache policy "$@"
+        # shellcheck disable=SC2016,SC2046 # dpkg-query's own field; a list of names
+        job candidates-apt apt-cache policy "$@" $(dpkg-query -W -f '${Package} ' 'postgresql-[0-9][0-9]-*')
     elif have dnf; then
         # Only what is newer than what is installed: what else there is, the check asks dnf itself.
-        job candidates-dnf bounded 60 dnf -q -C repoquery --upgrades --latest-limit=1 --qf '%{name}\t%{evr}\n' "$@"
+        job candidates-dnf bounded 60 dnf -q -C repoquery --upgrades --latest-limit=1 --qf '%{name}\t%{evr}\n' "$@" '*_[0-9][0-9]'
     fi
 } 2>/dev/null
 
@@ -378,6 +379,7 @@ main() {
 the_rest() {
     services
     other_servers
+    replaced_code
     time_synchronized
     firewalls
     with_units units

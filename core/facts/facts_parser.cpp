@@ -117,6 +117,7 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
     facts.listeners = parseSs(sections.body("listeners"));
     for (Listener &listener : parseProcNetTcp(sections.body("listeners-proc")))
         facts.listeners.push_back(std::move(listener));
+    addReplacedCode(sections.body("replaced-code"), facts.listeners);
     addPortHolders(sections.body("port-holders"), facts.listeners);
     Result<std::vector<PackagedCluster>> packaged = parsePackagedClusters(sections.body("packaged-clusters"));
     if (!packaged)

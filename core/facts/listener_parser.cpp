@@ -86,4 +86,18 @@ std::vector<Listener> parseProcNetTcp(const QByteArray &body)
     return listeners;
 }
 
+void addReplacedCode(const QByteArray &body, std::vector<Listener> &listeners)
+{
+    // Package managers rename some files before they remove them.
+    static const QRegularExpression mapping(
+        QStringLiteral(R"(^/proc/(\d+)/maps:[^/]*(/.+?)(?:;[0-9a-f]{8}|\.[a-z]+-(?:new|tmp))? \(deleted\)$)"));
+    for (const QByteArray &line : lines(body)) {
+        const QRegularExpressionMatch found = mapping.match(text(line));
+        for (Listener &listener : listeners) {
+            if (found.hasMatch() && listener.pid == found.captured(1).toInt())
+                listener.replaced = found.captured(2);
+        }
+    }
+}
+
 } // namespace howdah

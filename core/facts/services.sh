@@ -42,6 +42,19 @@ listeners() {
     printf '%s\n' "$listening"
 } 2>/dev/null
 
+# Code that a listening process runs and that is on no disk any more: the first such file of each. No version tells of libssl or libc.
+replaced_code() {
+    set --
+    rest=$listening
+    while [ "${rest#*pid=}" != "$rest" ] && [ $# -lt 200 ]; do
+        rest=${rest#*pid=}
+        set -- "$@" "/proc/${rest%%,*}/maps"
+    done
+    [ $# -gt 0 ] || return
+    frame replaced-code
+    bounded 5 grep -H -m 1 -E ' r-xp .* /(usr|opt|lib|lib64)/.* \(deleted\)$' "$@"
+} 2>/dev/null
+
 # The kernel's hexadecimal address, least significant byte first.
 ipv4() {
     rest=${1#??}
@@ -166,6 +179,7 @@ SELECT jsonb_build_object('name', current_database(),
 ask_postgres='
 export PGHOST=$2 PGPORT=$3 PGUSER=postgres PGCONNECT_TIMEOUT=$7 PGCLIENTENCODING=UTF8 PGAPPNAME=howdah
 export PGOPTIONS="-c statement_timeout=${7}s -c default_transaction_read_only=on -c search_path=pg_catalog" PGREQUIREPEER=postgres
+PGOPTIONS="$PGOPTIONS -c timescaledb.disable_load=on" # its library may have gone with an update
 unset PGSERVICE PGSERVICEFILE PGPASSFILE PGPASSWORD PGSSLMODE PGTARGETSESSIONATTRS
 server=$("$1" -XAtq -d postgres -c "$4" -c "$5") || exit
 printf "%s\n" "$server" | {

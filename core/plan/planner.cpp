@@ -5,6 +5,7 @@
 #include "core/plan/plan_builder.h"
 #include "core/plan/recipes/await_member.h"
 #include "core/plan/recipes/locale.h"
+#include "core/plan/recipes/other_updaters.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/unread_settings.h"
@@ -138,8 +139,7 @@ FactRequest factRequest(const Project &project, const Host &host)
     request.upgrades = project.os.upgrade;
     request.units = platforms.units;
     request.files = platforms.files + QStringList{QStringLiteral("/etc/fstab")};
-    request.directories << needrestartFolder;
-    request.files << needrestartFolder + QStringLiteral("/howdah.conf");
+    askForOtherUpdaters(request);
     request.users = {QStringLiteral("postgres"), QStringLiteral("etcd"), QStringLiteral("haproxy")};
     request.files << tlsRequest(project, host);
     request.tlsDirectory = tlsDirectory(project.cluster);

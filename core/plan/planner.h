@@ -6,6 +6,8 @@
 #include "core/resource/carried_packages.h"
 #include "core/secrets/secret_store.h"
 
+#include <functional>
+
 namespace howdah {
 
 /// What the plan needs besides the project and the facts; read before, because planning does no I/O.
@@ -28,6 +30,9 @@ struct PlanInputs {
 /// The difference between what the project wants and what the hosts are. Pure: no I/O, no clock, no randomness;
 /// the same values give the same plan to the byte. Needs facts of every host of the project.
 [[nodiscard]] Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs);
+
+/// plan(), or another of its shape.
+using Planner = std::function<Plan(const Project &, const ClusterFacts &, const PlanInputs &)>;
 
 /// PostgreSQL's parameters as the next deployment sets them for all members: the project's own, and what follows from the hosts' size. Empty:
 /// not every database host is in `facts`. Pure.

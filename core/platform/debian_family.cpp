@@ -88,6 +88,8 @@ Platform debianAndUbuntu()
         {Component::Xfs, {QStringLiteral("xfsprogs")}},
         {Component::Ext4, {QStringLiteral("e2fsprogs")}},
     };
+    common.anyExtensionPackage = QStringLiteral("postgresql-%1-*");
+    common.tiedToServer = QStringLiteral("postgresql-pl*-%1");
     common.familyPackageOf = debOf;
     return common;
 }

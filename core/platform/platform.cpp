@@ -59,6 +59,8 @@ Platform filled(const Project &project, const Family &family, const Release &rel
     platform.binDir = project.packages.repository.binDir.isEmpty()
                           ? platform.binDir.replace(QLatin1String("%1"), version)
                           : project.packages.repository.binDir;
+    platform.anyExtensionPackage.replace(QLatin1String("%1"), version);
+    platform.tiedToServer.replace(QLatin1String("%1"), version);
     for (QStringList &names : platform.packages)
         names.replaceInStrings(QStringLiteral("%1"), version);
     if (project.packages.source == PackageSource::Custom)

@@ -44,6 +44,8 @@ struct Platform {
     QStringList needDeveloperLibraries;
 
     QMap<Component, QStringList> packages;
+    QString anyExtensionPackage;              ///< what the packages of this server's extensions are called, with one *
+    QString tiedToServer;                     ///< likewise those that only go with the very version of the server
     QMap<QString, QString> extensionPackages; ///< extension → package, where the vendor has names of its own
     QString (*familyPackageOf)(const QString &extension, int postgresVersion) = nullptr;
 

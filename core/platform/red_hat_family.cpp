@@ -80,6 +80,8 @@ Platform everyRelease()
         {Component::Xfs, {QStringLiteral("xfsprogs")}},
         {Component::Ext4, {QStringLiteral("e2fsprogs")}},
     };
+    common.anyExtensionPackage = QStringLiteral("*_%1");
+    common.tiedToServer = QStringLiteral("postgresql%1-*");
     common.familyPackageOf = rpmOf;
     return common;
 }

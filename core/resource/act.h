@@ -16,6 +16,13 @@ struct Act {
     std::vector<FileDiff> diffs; ///< of settings that are no file
     QStringList restarts;
 
+    /// For whoever has asked the facts already.
+    [[nodiscard]] static Act always(QString summary, std::vector<Command> commands, QStringList restarts = {})
+    {
+        return {
+            std::move(summary), [](const HostFacts &) { return false; }, std::move(commands), {}, std::move(restarts)};
+    }
+
     [[nodiscard]] Check check(const HostFacts &facts) const
     {
         if (isDone(facts))

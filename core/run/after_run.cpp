@@ -7,7 +7,7 @@ namespace howdah {
 
 Result<AfterRun> lookAfterRun(const Project &project, const PlanInputs &inputs,
                               const std::function<Result<Survey>()> &look, const std::stop_token &stop,
-                              std::chrono::milliseconds pause)
+                              const Planner &planner, std::chrono::milliseconds pause)
 {
     using Clock = std::chrono::steady_clock;
     const Clock::time_point limit = Clock::now() + std::chrono::seconds(project.patroni.loopWait + 50);
@@ -16,7 +16,7 @@ Result<AfterRun> lookAfterRun(const Project &project, const PlanInputs &inputs,
         Result<Survey> found = look();
         if (!found)
             return fail(found.error());
-        Plan left = plan(project, found->facts, inputs);
+        Plan left = planner(project, found->facts, inputs);
         SettingsSeen settings = settingsSeen(found->facts);
         const bool mayArrive = settings.mayStillArrive() && Clock::now() <= settingsLimit;
         if ((left.isEmpty() && !mayArrive) || Clock::now() > limit)

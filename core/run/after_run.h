@@ -18,6 +18,7 @@ struct AfterRun {
 /// its settings, while some are not in force. Errors: those of `look`, Cancelled.
 [[nodiscard]] Result<AfterRun> lookAfterRun(const Project &project, const PlanInputs &inputs,
                                             const std::function<Result<Survey>()> &look, const std::stop_token &stop,
+                                            const Planner &planner = plan,
                                             std::chrono::milliseconds pause = std::chrono::seconds(1));
 
 } // namespace howdah

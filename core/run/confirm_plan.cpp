@@ -27,7 +27,7 @@ bool doTheSame(const Plan &one, const Plan &other)
 } // namespace
 
 Result<> confirmPlan(const Plan &read, const QDateTime &when, const Project &project, const PlanInputs &inputs,
-                     const std::function<Result<Survey>()> &look)
+                     const std::function<Result<Survey>()> &look, const Planner &planner)
 {
     // Less than nothing: the clock was set back since, and its age is not known.
     if (const qint64 age = when.secsTo(QDateTime::currentDateTimeUtc()); age >= 0 && age < 5)
@@ -35,7 +35,7 @@ Result<> confirmPlan(const Plan &read, const QDateTime &when, const Project &pro
     const Result<Survey> now = look();
     if (!now)
         return fail(now.error());
-    if (doTheSame(read, plan(project, now->facts, inputs)))
+    if (doTheSame(read, planner(project, now->facts, inputs)))
         return {};
     return fail(ErrorKind::Blocked,
                 RunText::tr("The hosts have changed since they were compared; nothing was done to them"),

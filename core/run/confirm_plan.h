@@ -11,6 +11,7 @@ namespace howdah {
 /// Looks at them once more, unless that was a few seconds ago.
 /// Errors: Blocked (another plan comes of it by now: another command, or another order), those of `look`.
 [[nodiscard]] Result<> confirmPlan(const Plan &read, const QDateTime &when, const Project &project,
-                                   const PlanInputs &inputs, const std::function<Result<Survey>()> &look);
+                                   const PlanInputs &inputs, const std::function<Result<Survey>()> &look,
+                                   const Planner &planner = plan);
 
 } // namespace howdah

@@ -89,7 +89,7 @@ Result<RunReport> execute(const Plan &plan, const Transports &transports, const 
     const Clock::time_point start = Clock::now();
     const QStringList hosts = scheduler->hosts();
     EventStream events(sink, redactor);
-    RunBoard board(plan, std::move(*scheduler), events);
+    RunBoard board(plan, std::move(*scheduler), events, options.mayBegin);
     events.emitEvent(RunStarted{static_cast<int>(plan.steps.size()), static_cast<int>(hosts.size())});
     {
         std::vector<std::unique_ptr<HostWorker>> workers;

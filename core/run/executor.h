@@ -15,6 +15,8 @@ struct ExecutorOptions {
     int repeats = 2;                             ///< how often a command is run again whose connection was lost
     std::chrono::seconds diagnoseLimit{15};      ///< for a failed step's diagnose command
     std::chrono::milliseconds rebootPause{1000}; ///< between two looks at a host that restarts
+    /// Asked before each step. After a no, none begins any more, and those under way come to their end. Absent = always.
+    std::function<bool()> mayBegin{};
 };
 
 struct RunReport {
@@ -24,6 +26,7 @@ struct RunReport {
     int skipped = 0;
     int cancelled = 0;         ///< stopped while they ran; what had not started is in none of the counts
     std::vector<Error> errors; ///< of the failed steps, in the order in which they failed
+    bool outOfTime = false;    ///< it is Cancelled because steps were left when no more could begin
 };
 
 /// Open connections by the project's host name; the executor uses each from one worker thread.

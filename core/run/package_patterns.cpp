@@ -6,8 +6,11 @@ namespace howdah {
 
 namespace {
 
-// What apt, dpkg and dnf say.
+// What apt, dpkg and dnf say, and the waits of an update.
 constexpr FailurePattern ofPackages[] = {
+    {u"the update stops(?: after \\d+ s)?: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the update cannot go on: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "No further host was touched. howdahctl status says more; when that is settled, update again.")},
     {u"Could not get lock (\\S+?)\\.? +It is held by process (\\d+ \\([^)]*\\))",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "another package manager holds the lock (process %2)"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",

@@ -10,10 +10,15 @@ std::optional<std::size_t> RunBoard::take(const QString &host, const std::stop_t
     std::optional<std::size_t> step;
     changed_.wait(lock, stop, [&] {
         step = scheduler_.next(host);
-        return step.has_value() || !scheduler_.hasWaiting(host);
+        return step.has_value() || !scheduler_.hasWaiting(host) || report_.outOfTime;
     });
     if (!step || stop.stop_requested())
         return std::nullopt;
+    if (report_.outOfTime || (mayBegin_ && !mayBegin_())) {
+        report_.outOfTime = true;
+        changed_.notify_all();
+        return std::nullopt;
+    }
     scheduler_.start(*step);
     return step;
 }
@@ -65,7 +70,7 @@ RunReport RunBoard::report(const std::stop_token &stop) const
     const auto ended = static_cast<std::size_t>(report.finished) + static_cast<std::size_t>(report.failed)
                        + static_cast<std::size_t>(report.skipped);
     const bool stopped = stop.stop_requested() && ended < plan_.steps.size();
-    if (stopped || (report.cancelled > 0 && report.failed == 0))
+    if (stopped || ((report.cancelled > 0 || report.outOfTime) && report.failed == 0))
         report.outcome = RunOutcome::Cancelled;
     else
         report.outcome = report.failed > 0 ? RunOutcome::Failed : RunOutcome::Succeeded;

@@ -13,13 +13,13 @@ namespace howdah {
 /// An event of a step is always out before a step that needs it can be taken.
 class RunBoard {
 public:
-    RunBoard(const Plan &plan, Scheduler scheduler, EventStream &events)
-        : plan_(plan), events_(events), scheduler_(std::move(scheduler))
+    RunBoard(const Plan &plan, Scheduler scheduler, EventStream &events, std::function<bool()> mayBegin)
+        : plan_(plan), events_(events), mayBegin_(std::move(mayBegin)), scheduler_(std::move(scheduler))
     {}
     RunBoard(const RunBoard &) = delete;
     RunBoard &operator=(const RunBoard &) = delete;
 
-    /// Waits for the host's next step. None: the host has no more, or the run was stopped.
+    /// Waits for the host's next step. None: the host has no more, or the run was stopped, or is out of time.
     [[nodiscard]] std::optional<std::size_t> take(const QString &host, const std::stop_token &stop);
     /// Settles what became of a taken step.
     void settle(std::size_t step, const Result<> &result, std::chrono::milliseconds time, const std::stop_token &stop);
@@ -32,6 +32,7 @@ private:
 
     const Plan &plan_;
     EventStream &events_;
+    std::function<bool()> mayBegin_;
     mutable std::mutex mutex_;
     std::condition_variable_any changed_;
     Scheduler scheduler_;

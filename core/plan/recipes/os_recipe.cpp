@@ -1,5 +1,6 @@
 #include "core/facts/fact_script.h"
 #include "core/plan/recipes/await_member.h"
+#include "core/plan/recipes/kept_libraries.h"
 #include "core/plan/recipes/recipes.h"
 
 #include "core/resource/act.h"
@@ -46,11 +47,21 @@ QStringList upgradedBefore(const PlanContext &context, const Host &host)
     return steps;
 }
 
+/// Of a member with data, whose databases name libraries.
+Act upgradeOfMember(const PlanContext &context, const Host &host, const Change &upgrade)
+{
+    return Act::always(upgrade.summary, keepingLibraries(context.platformOf(host).binDir, upgrade.commands));
+}
+
 void planUpgrade(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
     StepBuilder upgrade(stepId(host, "os"), facts, QStringLiteral("Upgrade the operating system"));
-    const bool upgrades = upgrade.add(UpToDateSystem{});
+    const Check wanted = UpToDateSystem{}.check(facts);
+    const Change *change = std::get_if<Change>(&wanted);
+    const bool upgrades = change != nullptr && !facts.control.isEmpty()
+                              ? upgrade.add(upgradeOfMember(context, host, *change))
+                              : upgrade.add(UpToDateSystem{});
     // One host after the other, so that a running cluster keeps its quorum: an upgrade restarts services, too.
     const QStringList before = context.initialized ? upgradedBefore(context, host) : QStringList();
     upgrade.needs(before);

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/hidden_packages.h"
 #include "core/plan/recipes/locale.h"
+#include "core/plan/recipes/other_updaters.h"
 #include "core/plan/recipes/package_sources.h"
 #include "core/plan/recipes/recipes.h"
 
@@ -14,12 +15,6 @@
 namespace howdah {
 
 namespace {
-
-constexpr auto leaveCluster = R"pl(# Written by Howdah: "howdahctl update" restarts these, one host after another.
-$nrconf{override_rc}{qr(^patroni_)} = 0;
-$nrconf{override_rc}{qr(^etcd\.)} = 0;
-$nrconf{override_rc}{qr(^haproxy\.)} = 0;
-)pl";
 
 constexpr auto linkScript = R"sh(vendor=$1
 shift
@@ -109,9 +104,7 @@ void planPackages(const PlanContext &context, PlanBuilder &plan)
         StepBuilder step(stepId(host, "packages"), facts, QStringLiteral("Install packages"));
         step.needs({stepId(host, "os"), stepId(host, "reboot")});
 
-        // Else it restarts Patroni and etcd after every update of a library, on all hosts at the same hour.
-        if (facts.file(needrestartFolder).kind == FileKind::Directory)
-            step.add(Files{{{needrestartFolder + QStringLiteral("/howdah.conf"), Secret(QByteArray(leaveCluster))}}});
+        keepOtherUpdatersAway(context, host, step);
         const bool isCarried = !context.project.packages.folder.isEmpty();
         const Packages packages{wantedPackages(context.project, host, facts).value_or(QStringList()),
                                 isCarried ? QLatin1String(CarriedPackages::directory) : QString()};

@@ -32,9 +32,6 @@ void planLibraries(const PlanContext &context, PlanBuilder &plan);     ///< <hos
 void planOwnSettings(const PlanContext &context, PlanBuilder &plan);   ///< <host>/own-settings
 void planHaproxy(const PlanContext &context, PlanBuilder &plan);       ///< <host>/haproxy
 
-/// Where needrestart, which many systems run after each update of packages, is told what to leave alone.
-inline const QString needrestartFolder = QStringLiteral("/etc/needrestart/conf.d");
-
 /// Restarts the host, unless nothing on it asks for that when the time has come.
 [[nodiscard]] Command rebootIfNeeded();
 

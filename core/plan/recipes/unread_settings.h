@@ -16,6 +16,8 @@ public:
     void expect(StepBuilder &step, bool changes);
     /// Changed now, or by a run that was cut: the unit has to be told.
     [[nodiscard]] bool any() const { return any_; }
+    /// By a run that was cut, whether the unit runs or not.
+    [[nodiscard]] bool isMarked() const { return marked_; }
     /// Behind the command that tells it.
     void settle(StepBuilder &step) const;
 

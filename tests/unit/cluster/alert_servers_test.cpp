@@ -1,3 +1,4 @@
+#include "core/facts/listener_parser.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>
@@ -51,8 +52,10 @@ TEST(AlertServers, AnUpdateThatIsNotInEffectIsTold)
 {
     LiveCluster cluster;
     HostFacts &host = cluster.facts["pg2"];
-    host.patroni->insert("server_version", 170005);
-    host.patroni->insert("patroni", QJsonObject{{"version", "4.0.6"}});
+    for (const char *name : {"pg1", "pg2", "pg3"}) {
+        cluster.facts[name].patroni->insert("server_version", 170005);
+        cluster.facts[name].patroni->insert("patroni", QJsonObject{{"version", "4.0.6"}});
+    }
     host.installed = {{"postgresql-17", "17.5-1.pgdg13+1"}, {"postgresql-16", "16.9-1"}, {"patroni", "4.0.6-1"}};
     EXPECT_TRUE(cluster.alerts().empty());
     host.installed = {{"postgresql-17", "17.10-0+deb13u1"}, {"patroni", "4.0.10-1"}};
@@ -65,6 +68,34 @@ TEST(AlertServers, AnUpdateThatIsNotInEffectIsTold)
     EXPECT_EQ(patroni->what.toStdString(), "pg2 runs Patroni 4.0.6, and 4.0.10 is installed.");
     host.installed = {{"postgresql17-server", "17.10-1PGDG.rhel9"}};
     EXPECT_TRUE(cluster.alert(AlertKind::OutdatedPostgres)) << "by the name that it has in the Red Hat family";
+}
+
+TEST(AlertServers, AnUpdateThatIsHalfDoneIsToldWithWhetherThatIsSound)
+{
+    LiveCluster cluster;
+    for (const char *name : {"pg1", "pg2", "pg3"})
+        cluster.facts[name].patroni->insert("server_version", 170009);
+    cluster.facts["pg2"].patroni->insert("server_version", 170010);
+    const auto sound = cluster.alert(AlertKind::MixedVersions);
+    ASSERT_TRUE(sound);
+    EXPECT_EQ(sound->what.toStdString(), "PostgreSQL runs in several versions: 17.9 on pg1, pg3; 17.10 on pg2.");
+    EXPECT_EQ(sound->level, AlertLevel::Notice);
+    cluster.facts["pg1"].patroni->insert("server_version", 170010);
+    EXPECT_EQ(cluster.alert(AlertKind::MixedVersions).value().level, AlertLevel::Warning)
+        << "pg1 leads, and pg3 is older";
+}
+
+TEST(AlertServers, ALibraryThatWasReplacedIsToldOfTheClustersServicesAlone)
+{
+    LiveCluster cluster;
+    std::vector<Listener> &listeners = cluster.facts["pg2"].listeners;
+    listeners.insert(listeners.end(), {{"::", 2379, "etcd", 70}, {"::", 22, "sshd", 7}});
+    addReplacedCode("/proc/7/maps:7f00-7f10 r-xp 0000 fe:01 12   /usr/lib/libssl.so.3 (deleted)\n", listeners);
+    EXPECT_FALSE(cluster.alert(AlertKind::OutdatedCode));
+    addReplacedCode("/proc/70/maps:7f00-7f10 r-xp 0000 fe:01 13   /usr/lib64/libc.so.6;676b3c1f (deleted)\n",
+                    listeners);
+    EXPECT_EQ(cluster.alert(AlertKind::OutdatedCode).value().what.toStdString(),
+              "pg2 still runs code that an update has replaced: etcd (libc.so.6).");
 }
 
 TEST(AlertServers, AClockIsHeldAgainstThoseOfTheOthers)

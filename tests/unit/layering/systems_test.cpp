@@ -25,9 +25,8 @@ TEST(Systems, are_known_by_name_in_few_places)
         "core/plan/recipes/apt_source.cpp", "core/plan/recipes/yum_source.cpp", "core/plan/recipes/package_sources.cpp",
         "core/plan/recipes/hidden_packages.cpp", "core/plan/recipes/os_recipe.cpp", "core/preflight/mirror_probe.cpp",
         "core/preflight/package_probe.cpp", "core/preflight/package_checks.cpp", "core/facts/facts_parser.cpp",
-        "core/plan/update.cpp", "app/howdahctl/update_command.cpp", "core/project/package_rules.cpp",
-        "core/run/package_patterns.cpp", "core/run/service_patterns.cpp", "core/resource/carried_packages.cpp",
-        "core/plan/package_folder.cpp",
+        "core/plan/recipes/other_updaters.cpp", "core/project/package_rules.cpp", "core/run/package_patterns.cpp",
+        "core/run/service_patterns.cpp", "core/resource/carried_packages.cpp", "core/plan/package_folder.cpp",
         // On the host itself, where no table is: both places are tried.
         "core/facts/find_psql.h", "core/recovery/restore_commands.cpp"};
     QSet<QString> found;

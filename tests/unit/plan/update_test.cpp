@@ -1,4 +1,4 @@
-#include "core/plan/update.h"
+#include "core/plan/update/update.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
@@ -107,6 +107,70 @@ TEST_F(Update, takes_what_an_installation_left_in_the_middle_and_nothing_that_is
     simulation_.facts["pg2"].installed.remove("pgbackrest");
     simulation_.facts["pg2"].installed.remove("postgresql-17");
     EXPECT_EQ(steps(), "pg2/update pg1/extensions pg2/extensions pg3/extensions");
+}
+
+TEST_F(Update, restarts_what_runs_a_library_that_was_replaced)
+{
+    simulation_.facts["pg3"].listeners.push_back({"::", 2379, "etcd", 7, {}, {}, "/usr/lib/libc.so.6"});
+    ASSERT_EQ(steps(), "pg3/update");
+    EXPECT_EQ(plan().steps.front().restarts(), QStringList{"etcd"});
+}
+
+TEST_F(Update, takes_every_extension_of_this_server_and_none_of_another)
+{
+    for (const char *member : {"pg1", "pg2", "pg3"})
+        simulation_.facts[member].installed.insert(
+            {{"postgresql-17-cron", "1.6.4-1"}, {"postgresql-16-cron", "1.6.4-1"}});
+    offers("postgresql-17-cron", "1.6.5-1");
+    offers("postgresql-16-cron", "1.6.5-1");
+    const std::vector<PackageUpdate> updates = packageUpdates(simulation_.project, simulation_.facts);
+    ASSERT_EQ(updates.size(), 1U);
+    EXPECT_EQ(updates.front().package, "postgresql-17-cron");
+    EXPECT_EQ(updates.front().hosts, (QStringList{"pg1", "pg2", "pg3"}));
+    EXPECT_EQ(plan().steps.front().restarts(), QStringList{"PostgreSQL"});
+}
+
+TEST_F(Update, leaves_no_member_behind_whose_mirror_is)
+{
+    offers("postgresql-17", "17.10-1");
+    simulation_.facts["pg3"].candidates["postgresql-17"] = "17.9-1";
+    EXPECT_THAT(refusal(), HasSubstr("postgresql-17 would be 17.10 on pg1 and 17.9 on pg3"));
+}
+
+TEST_F(Update, goes_on_first_with_a_member_that_it_has_left_down)
+{
+    offers("postgresql-17", "17.10-1");
+    simulation_.facts["pg3"].patroni.reset();
+    simulation_.facts["pg3"].installed.remove("postgresql-17");
+    EXPECT_EQ(refusal(), "");
+    EXPECT_THAT(steps(), testing::StartsWith("pg3/update pg2/update pg1/update"));
+}
+
+TEST_F(Update, keeps_unattended_upgrades_from_the_packages_of_the_hosts_roles)
+{
+    simulation_.facts["lb1"].files["/usr/bin/unattended-upgrade"].kind = FileKind::File;
+    ASSERT_EQ(steps(), "lb1/update");
+    const Change change = plan().steps.front().changes.front();
+    EXPECT_THAT(change.diffs.front().after.toStdString(), HasSubstr("Package-Blacklist {\n    \"haproxy$\";\n};"));
+    EXPECT_EQ(change.notes.size(), 1U);
+}
+
+TEST_F(Update, adds_to_what_dnf_automatic_leaves_out_already)
+{
+    FileFact &file = simulation_.facts["lb1"].files["/etc/dnf/automatic.conf"];
+    file.kind = FileKind::File;
+    const auto after = [&](const char *before) {
+        file.content = Secret(QByteArray(before));
+        const QString text = plan().steps.at(0).changes.front().diffs.at(0).after;
+        file.content = Secret(text);
+        EXPECT_EQ(steps(), "") << "once is enough for " << before;
+        return text.toStdString();
+    };
+    EXPECT_EQ(after("[base]\nexclude=kernel*\n[email]\n"), "[base]\nexclude=kernel* haproxy\n[email]\n");
+    EXPECT_THAT(after("[base]\n#exclude=a\n[email]\nexclude=b\n"),
+                HasSubstr("excludepkgs = haproxy\n#exclude=a\n[email]\nexclude=b\n"));
+    EXPECT_THAT(after("[commands]\napply_updates = yes"),
+                testing::ContainsRegex("yes\n.base.\n#.*\nexcludepkgs = haproxy\n"));
 }
 
 TEST_F(Update, of_the_whole_system_only_when_asked_for)

@@ -90,6 +90,19 @@ QString text(const RunEvent &event)
 
 } // namespace
 
+TEST_F(ExecutorTest, OutOfTimeItEndsWhatHasBegunAndBeginsNothing)
+{
+    for (const char *name : {"pg1", "pg2", "pg3"})
+        host(name);
+    options.mayBegin = [asked = 0]() mutable { return ++asked != 2; }; // as if the clock were set back afterwards
+    const Result<RunReport> report = run(planOf({step("pg1/a"), step("pg2/a", {"pg1/a"}), step("pg3/a", {"pg2/a"})}));
+    ASSERT_TRUE(report);
+    EXPECT_EQ(finished(), QStringList{"pg1/a"});
+    EXPECT_TRUE(report->outOfTime);
+    EXPECT_EQ(report->outcome, RunOutcome::Cancelled);
+    EXPECT_EQ(report->cancelled, 0);
+}
+
 TEST_F(ExecutorTest, RunsStepsInTheOrderOfTheirNeeds)
 {
     host("pg1");

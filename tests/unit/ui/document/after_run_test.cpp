@@ -17,7 +17,7 @@ protected:
     [[nodiscard]] Result<AfterRun> look(const std::function<Result<Survey>()> &look,
                                         const std::stop_token &stop = {}) const
     {
-        return lookAfterRun(simulation_.project, simulation_.inputs, look, stop, 1ms);
+        return lookAfterRun(simulation_.project, simulation_.inputs, look, stop, plan, 1ms);
     }
     [[nodiscard]] Survey found() const
     {

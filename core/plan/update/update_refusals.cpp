@@ -1,6 +1,10 @@
-#include "core/plan/update_refusals.h"
+#include "core/plan/update/update_refusals.h"
 
 #include "core/facts/upstream_version.h"
+#include "core/plan/update/host_update.h"
+#include "core/plan/update/newer_packages.h"
+
+#include <QSet>
 
 namespace howdah {
 
@@ -11,7 +15,7 @@ Error blocked(const QString &what, const QString &hint)
     return Error{ErrorKind::Blocked, what, hint, {}};
 }
 
-/// One more host will be away each time, so that none may be away already.
+/// One more host will be away each time, so that none may be away already, but where an update has left it so.
 void refuseUnreadyCluster(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr || !context.initialized || nobodyLeads(context)) {
@@ -24,10 +28,7 @@ void refuseUnreadyCluster(const PlanContext &context, PlanBuilder &plan)
         plan.refuse(blocked(QStringLiteral("%1 is paused, so that nobody would take over").arg(context.project.cluster),
                             QStringLiteral("howdahctl resume, then update")));
     for (const Host &host : context.project.hosts) {
-        const HostFacts &facts = context.factsOf(host);
-        const bool isAway =
-            (host.has(Role::Postgres) && !saysRunning(facts)) || (host.has(Role::Etcd) && !facts.hasQuorum());
-        if (isAway)
+        if (const HostUpdate update(context, host, false); update.isAway() && !update.wasCut())
             plan.refuse(
                 blocked(QStringLiteral("%1 does not carry its part, and the update would take away one more host")
                             .arg(host.name),
@@ -42,7 +43,7 @@ void refuseEtcdsLeap(const PlanContext &context, PlanBuilder &plan)
         const HostFacts &facts = context.factsOf(*voter);
         const QString package = context.platformOf(*voter).packagesOf(Component::Etcd).value(0);
         const QVersionNumber from = upstreamVersion(facts.installed.value(package));
-        const QVersionNumber to = upstreamVersion(facts.candidates.value(package));
+        const QVersionNumber to = upstreamVersion(newerPackages(context, *voter).value(package));
         if (from.isNull() || to.isNull())
             continue;
         if (to.majorVersion() != from.majorVersion() || to.minorVersion() > from.minorVersion() + 1)
@@ -68,7 +69,7 @@ void refusePatronisLeap(const PlanContext &context, PlanBuilder &plan)
         const HostFacts &facts = context.factsOf(*member);
         const QString package = context.platformOf(*member).packagesOf(Component::Patroni).value(0);
         const QVersionNumber from = upstreamVersion(facts.installed.value(package));
-        const QVersionNumber to = upstreamVersion(facts.candidates.value(package));
+        const QVersionNumber to = upstreamVersion(newerPackages(context, *member).value(package));
         if (from.isNull() || to.isNull() || to.majorVersion() < 4 || from >= QVersionNumber(3, 1))
             continue;
         plan.refuse(
@@ -80,11 +81,43 @@ void refusePatronisLeap(const PlanContext &context, PlanBuilder &plan)
     }
 }
 
+/// A replica whose mirror is behind would lack the library that the leader's databases come to name, or get WAL of a newer server.
+void refuseUnequalMembers(const PlanContext &context, PlanBuilder &plan)
+{
+    QMap<QString, std::pair<QString, QVersionNumber>> first; // package → host, version
+    QSet<QString> changing;
+    const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
+    for (const Host *member : members) {
+        const QStringList names = newerPackages(context, *member).keys();
+        changing.unite({names.begin(), names.end()});
+    }
+    for (const Host *member : members) {
+        QMap<QString, QString> afterwards = context.factsOf(*member).installed;
+        afterwards.insert(newerPackages(context, *member));
+        for (auto it = afterwards.begin(); it != afterwards.end(); ++it) {
+            if (!changing.contains(it.key()) || !isPartOfServer(context, *member, it.key()))
+                continue;
+            const QVersionNumber own = upstreamVersion(it.value());
+            const auto [other, version] = first.value(it.key(), {member->name, own});
+            first.insert(it.key(), {other, version});
+            if (version == own)
+                continue;
+            plan.refuse(
+                blocked(QStringLiteral("%1 would be %2 on %3 and %4 on %5, and members need the same")
+                            .arg(it.key(), version.toString(), other, own.toString(), member->name),
+                        QStringLiteral("give both the same package source, or wait for the mirror that is behind; "
+                                       "a package that is on hold has to be so on all members")));
+            return;
+        }
+    }
+}
+
 } // namespace
 
 void refuseUnsafeUpdate(const PlanContext &context, PlanBuilder &plan)
 {
     refuseUnreadyCluster(context, plan);
+    refuseUnequalMembers(context, plan);
     refuseEtcdsLeap(context, plan);
     refusePatronisLeap(context, plan);
 }
