@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/plan/planner.h"
+#include "core/run/maintenance_window.h"
 #include "core/run/survey.h"
 #include "ui/document/background.h"
 #include "ui/document/host_knowledge.h"
@@ -9,16 +10,23 @@
 
 namespace howdah::ui {
 
+/// What somebody wants of an update.
+struct UpdateWish {
+    bool system = false; ///< every package, not the cluster's alone
+    MaintenanceWindow window{};
+};
+
 /// The project compared with its hosts at one moment: what a deployment would do.
 struct ComparedPlan {
     Plan plan;
     Project project; ///< of what
     PlanInputs inputs;
     ClusterFacts facts;
-    Transports transports;         ///< still open
-    QMap<QString, Error> failures; ///< hosts that did not answer: then the plan is empty, and nothing may run
-    std::optional<Error> error;    ///< a file that the project names could not be read
-    QDateTime when;                ///< UTC
+    Transports transports;              ///< still open
+    QMap<QString, Error> failures;      ///< hosts that did not answer: then the plan is empty, and nothing may run
+    std::optional<Error> error;         ///< a file that the project names could not be read
+    QDateTime when;                     ///< UTC
+    std::optional<UpdateWish> update{}; ///< the plan is that of an update instead
     [[nodiscard]] bool isComplete() const { return failures.isEmpty() && !error; }
 };
 

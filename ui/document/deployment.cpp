@@ -1,6 +1,7 @@
 #include "ui/document/deployment.h"
 
 #include "core/cluster/await_healthy.h"
+#include "core/plan/update/update.h"
 #include "core/run/after_run.h"
 #include "core/run/confirm_plan.h"
 #include "core/run/executor.h"
@@ -15,18 +16,34 @@ namespace howdah::ui {
 
 namespace {
 
+Planner plannerOf(const ComparedPlan &compared)
+{
+    return compared.update ? updatePlanner(compared.update->system) : Planner(plan);
+}
+
+ExecutorOptions limitsOf(const ComparedPlan &compared)
+{
+    ExecutorOptions limits;
+    if (compared.update)
+        limits.mayBegin = [window = compared.update->window] {
+            return !window.isOver(QDateTime::currentDateTimeUtc());
+        };
+    return limits;
+}
+
 /// Until the hosts were locked, anybody could change them. A run that goes on compares at that very moment, and the members that it finds
 /// may still be starting.
 Result<> confirmHere(const ComparedPlan &compared, const RunLock &lock, const TransportFactory &connect,
                      const QString &knownHostsFile, const std::stop_token &stop)
 {
-    return confirmPlan(compared.plan, compared.when, compared.project, compared.inputs, [&]() -> Result<Survey> {
-        Survey now = settledSurvey(compared.project, lock.guarding(connect), lock.transports(), {false, knownHostsFile},
-                                   {}, stop);
+    const auto look = [&]() -> Result<Survey> {
+        Survey now = settledSurvey(compared.project, lock.guarding(connect), lock.transports(),
+                                   {compared.update.has_value(), knownHostsFile}, {}, stop);
         if (!now.failures.isEmpty())
             return fail(now.failures.first());
         return now;
-    });
+    };
+    return confirmPlan(compared.plan, compared.when, compared.project, compared.inputs, look, plannerOf(compared));
 }
 
 } // namespace
@@ -112,6 +129,7 @@ DeploymentEnd Deployment::carryOut(const ComparedPlan &compared, const Consent &
                                    const std::stop_token &stop)
 {
     DeploymentEnd end;
+    end.ofUpdate = compared.update.has_value();
     if (!compared.plan.isEmpty()) {
         Result<JournalWriter> journal = JournalWriter::open(journalPath);
         if (!journal) {
@@ -120,11 +138,12 @@ DeploymentEnd Deployment::carryOut(const ComparedPlan &compared, const Consent &
         }
         end.journal = journalPath;
         std::vector<HostNote> notes;
-        const Result<RunLock> lock =
-            RunLock::take(compared.transports, QStringLiteral("deploys cluster %1").arg(compared.project.cluster), stop,
-                          [&](const QString &host, const QString &text) {
-                              notes.push_back({host, text});
-                          });
+        const QString task =
+            compared.update ? QStringLiteral("updates cluster %1") : QStringLiteral("deploys cluster %1");
+        const Result<RunLock> lock = RunLock::take(compared.transports, task.arg(compared.project.cluster), stop,
+                                                   [&](const QString &host, const QString &text) {
+                                                       notes.push_back({host, text});
+                                                   });
         if (!lock) {
             end.error = lock.error();
             return end;
@@ -145,7 +164,7 @@ DeploymentEnd Deployment::carryOut(const ComparedPlan &compared, const Consent &
                 for (const HostNote &note : std::exchange(notes, {}))
                     hand({event.time, note});
             },
-            stop);
+            stop, limitsOf(compared));
         if (!done) {
             end.error = done.error();
             return end;
@@ -158,12 +177,14 @@ DeploymentEnd Deployment::carryOut(const ComparedPlan &compared, const Consent &
     }
 
     const auto look = [&]() -> Result<Survey> {
-        Survey now = survey(compared.project, connect_, compared.transports, {false, knownHostsFile_}, {}, stop);
+        Survey now = survey(compared.project, connect_, compared.transports,
+                            {compared.update.has_value(), knownHostsFile_}, {}, stop);
         if (!now.failures.isEmpty())
             return fail(now.failures.first());
         return now;
     };
-    const Result<AfterRun> afterwards = lookAfterRun(compared.project, compared.inputs, look, stop);
+    const Result<AfterRun> afterwards =
+        lookAfterRun(compared.project, compared.inputs, look, stop, plannerOf(compared));
     if (!afterwards) {
         end.error = afterwards.error();
         return end;

@@ -23,6 +23,7 @@ struct DeploymentEnd {
     std::optional<Error> error;           ///< what went wrong besides failed steps
     QString journal;                      ///< file
     QString journalEnded;                 ///< why it lacks the end of the run; "" = it is whole
+    bool ofUpdate = false;
     [[nodiscard]] bool isProven() const;
 };
 
@@ -50,6 +51,7 @@ public:
     {
         return compared_;
     } ///< of this or the last run; null: none yet
+    [[nodiscard]] bool isUpdate() const { return compared_ && compared_->update; }
     [[nodiscard]] const RunSummary &summary() const { return summary_; }
     [[nodiscard]] const std::optional<DeploymentEnd> &end() const { return end_; }
 

@@ -42,6 +42,9 @@ constexpr const char *titles[] = {
     QT_TRANSLATE_NOOP("howdah::StepTitle", "Schedule backups"),
     QT_TRANSLATE_NOOP("howdah::StepTitle", "Schedule no backups"),
     QT_TRANSLATE_NOOP("howdah::StepTitle", "Configure and start HAProxy"),
+    QT_TRANSLATE_NOOP("howdah::StepTitle", "Ask the package sources"),
+    QT_TRANSLATE_NOOP("howdah::StepTitle", "Update the host"),
+    QT_TRANSLATE_NOOP("howdah::StepTitle", "Update the databases' extensions"),
 };
 
 } // namespace

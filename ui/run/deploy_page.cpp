@@ -153,6 +153,7 @@ void DeployPage::refresh()
     for (QWidget *widget : std::initializer_list<QWidget *>{bar_, lanes_, logs_})
         widget->setVisible(begun_);
     nothing_->setVisible(!begun_);
+    setTitle(workspace_.deployment.isUpdate() ? tr("Update") : tr("Deploy"));
     refreshFailures();
     refreshResult();
     refreshHead();
@@ -268,7 +269,11 @@ void DeployPage::refreshResult()
 
 void DeployPage::showStopped(const QString &detail)
 {
-    result_->setResult(Tone::Warn, tr("You stopped the deployment"), detail, {});
+    const std::optional<RunReport> &run = workspace_.deployment.end()->run;
+    const QString headline = run && run->outOfTime              ? tr("The time is over, and no host is half done")
+                             : workspace_.deployment.isUpdate() ? tr("You stopped the update")
+                                                                : tr("You stopped the deployment");
+    result_->setResult(Tone::Warn, headline, detail, {});
     result_->clearButtons();
     QPushButton *resume = result_->addButton(tr("&Resume"));
     resume->setDefault(true);
@@ -337,7 +342,7 @@ QString DeployPage::whatIsLeft() const
 
 void DeployPage::askToStop()
 {
-    stopQuestion_->setHeadline(tr("Stop the deployment?"));
+    stopQuestion_->setHeadline(workspace_.deployment.isUpdate() ? tr("Stop the update?") : tr("Stop the deployment?"));
     stopQuestion_->setDetail(whatIsLeft() + QLatin1Char('\n') + tr("What is done stays; nothing is undone."));
     stopQuestion_->clearButtons();
     QPushButton *keep = stopQuestion_->addButton(tr("Keep r&unning"));

@@ -85,8 +85,10 @@ void addPlan(std::vector<ProofLine> &lines, const Project &project, const Deploy
         return;
     }
     if (end.left->isEmpty()) {
-        lines.push_back({State::Ok, Words::tr("Planned again: nothing is left to do"),
-                         Words::tr("%1 hosts match the design").arg(project.hosts.size())});
+        lines.push_back(
+            {State::Ok, Words::tr("Planned again: nothing is left to do"),
+             (end.ofUpdate ? Words::tr("%1 hosts run their newest packages") : Words::tr("%1 hosts match the design"))
+                 .arg(project.hosts.size())});
         return;
     }
     QStringList left;
@@ -133,7 +135,7 @@ std::vector<ProofLine> proofLines(const Project &project, const DeploymentEnd &e
 QString evidenceText(const Project &project, const DeploymentEnd &end, const RunSummary &summary)
 {
     QStringList lines;
-    lines << Words::tr("Deployment of %1").arg(project.cluster);
+    lines << (end.ofUpdate ? Words::tr("Update of %1") : Words::tr("Deployment of %1")).arg(project.cluster);
     if (summary.started != 0)
         lines << Words::tr("Started %1, took %2").arg(timeText(summary.started), durationText(summary.milliseconds));
     if (!end.journal.isEmpty())

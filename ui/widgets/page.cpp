@@ -8,13 +8,11 @@
 namespace howdah::ui {
 
 Page::Page(const QString &title, const QString &subtitle, QWidget *parent)
-    : QWidget(parent), head_(new QHBoxLayout), subtitle_(textLabel()), body_(new QVBoxLayout)
+    : QWidget(parent), head_(new QHBoxLayout), title_(titleLabel({})), subtitle_(textLabel()), body_(new QVBoxLayout)
 {
     auto *titles = new QVBoxLayout;
     titles->setSpacing(0);
-    QLabel *name = titleLabel(title);
-    name->setVisible(!title.isEmpty());
-    titles->addWidget(name);
+    titles->addWidget(title_);
     titles->addWidget(subtitle_);
     subtitle_->setForegroundRole(QPalette::PlaceholderText);
     head_->setSpacing(8);
@@ -26,13 +24,20 @@ Page::Page(const QString &title, const QString &subtitle, QWidget *parent)
     layout->setSpacing(10);
     layout->addLayout(head_);
     layout->addLayout(body_, 1);
-    setAccessibleName(title);
+    setTitle(title);
     setSubtitle(subtitle);
 }
 
 void Page::addToHead(QWidget *widget)
 {
     head_->addWidget(widget, 0, Qt::AlignVCenter);
+}
+
+void Page::setTitle(const QString &text)
+{
+    title_->setText(text);
+    title_->setVisible(!text.isEmpty());
+    setAccessibleName(text);
 }
 
 void Page::setSubtitle(const QString &text)

@@ -16,11 +16,13 @@ public:
     Page(const QString &title, const QString &subtitle, QWidget *parent = nullptr);
 
     void addToHead(QWidget *widget); ///< at the right of the title
+    void setTitle(const QString &text);
     void setSubtitle(const QString &text);
     [[nodiscard]] QVBoxLayout *body() const { return body_; }
 
 private:
     QHBoxLayout *head_;
+    QLabel *title_;
     QLabel *subtitle_;
     QVBoxLayout *body_;
 };

@@ -1,13 +1,20 @@
 #include "ui/window/deploy_flow.h"
 
+#include "ui/wizard/review/update_dialog.h"
+
 #include <utility>
 
 namespace howdah::ui {
 
-DeployFlow::DeployFlow(Workspace &workspace, QObject *parent) : QObject(parent), workspace_(workspace)
+DeployFlow::DeployFlow(Workspace &workspace, QWidget *window) : QObject(window), workspace_(workspace), window_(window)
 {
     connect(&workspace.comparison, &Comparison::changed, this, &DeployFlow::take);
     connect(&workspace.vault, &SecretVault::statusChanged, this, &DeployFlow::goOn);
+}
+
+DeployFlow::~DeployFlow()
+{
+    delete updateDialog_; // before the workspace, which the window outlives
 }
 
 bool DeployFlow::isRefused()
@@ -31,8 +38,29 @@ void DeployFlow::deploy(std::shared_ptr<const ComparedPlan> compared, const Cons
     Q_EMIT started();
 }
 
+void DeployFlow::update()
+{
+    if (workspace_.deployment.isRunning()) {
+        Q_EMIT started(); // leads to what runs
+        return;
+    }
+    if (updateDialog_ || isRefused())
+        return;
+    auto *dialog = new UpdateDialog(workspace_, window_);
+    updateDialog_ = dialog;
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &UpdateDialog::due, this,
+            [this](std::shared_ptr<const ComparedPlan> compared) { deploy(std::move(compared), {}); });
+    dialog->open();
+    dialog->ask();
+}
+
 void DeployFlow::resume()
 {
+    if (workspace_.deployment.isUpdate()) {
+        update();
+        return;
+    }
     if (workspace_.deployment.isRunning() || workspace_.comparison.isRunning() || found_)
         return;
     if (isRefused())

@@ -2,6 +2,9 @@
 
 #include "ui/document/workspace.h"
 
+#include <QDialog>
+#include <QPointer>
+
 namespace howdah::ui {
 
 /// From "Deploy" to a running deployment, and from a stopped one to its resumption: which is comparing again and carrying out what is left.
@@ -9,14 +12,17 @@ class DeployFlow final : public QObject {
     Q_OBJECT
 
 public:
-    explicit DeployFlow(Workspace &workspace, QObject *parent = nullptr);
+    explicit DeployFlow(Workspace &workspace, QWidget *window = nullptr);
+    ~DeployFlow() override;
 
     /// Errors of what `consent` does not cover come with the deployment's end; nothing has run then.
     void deploy(std::shared_ptr<const ComparedPlan> compared, const Consent &consent);
     /// Compares again; runs what is left of the design that was reviewed, when nothing stands in the way and nothing would be lost that was
     /// not agreed to before.
     void resume();
-    /// While it is on, both are refused.
+    /// Shows what there is to update, above the window, and runs that when it is agreed to and due. An update is resumed this way, too.
+    void update();
+    /// While it is on, all are refused.
     void setReadOnly(bool readOnly) { readOnly_ = readOnly; }
     [[nodiscard]] bool isReadOnly() const { return readOnly_; }
 
@@ -32,6 +38,8 @@ private:
     void goOn();
 
     Workspace &workspace_;
+    QWidget *window_;
+    QPointer<QDialog> updateDialog_;
     Consent agreed_;
     bool resuming_ = false;                     ///< until the hosts were compared
     std::shared_ptr<const ComparedPlan> found_; ///< by that; waits for the vault, which reads the store beside it

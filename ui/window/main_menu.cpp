@@ -142,6 +142,8 @@ void MainMenu::fillOperations(MonitorActions &actions)
     cluster->addSeparator();
     cluster->addActions({actions.pause, actions.configure, actions.drift});
     cluster->addSeparator();
+    QAction *update = add(*cluster, "view-refresh", tr("Update pac&kages…"));
+    connect(update, &QAction::triggered, this, &MainMenu::updateWanted);
     cluster->addActions({actions.recover, actions.renew});
     cluster->addSeparator();
     cluster->addAction(actions.clients);

@@ -51,6 +51,7 @@ Q_SIGNALS:
     void stepChosen(howdah::ui::Step step);
     void monitorChosen();
     void backupsChosen(); ///< the mode, not the step
+    void updateWanted();
     void locatorWanted();
     void paneWanted(howdah::ui::PaneOrder order);
     void settingsWanted();

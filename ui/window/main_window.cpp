@@ -244,6 +244,7 @@ void MainWindow::makeSetup()
         else
             deploy();
     });
+    connect(menu_, &MainMenu::updateWanted, flow_, &DeployFlow::update);
     connect(deploy, &DeployPage::resumeRequested, flow_, &DeployFlow::resume);
     connect(deploy, &DeployPage::monitorRequested, this, &MainWindow::showMonitor);
     connect(deploy, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
@@ -417,7 +418,7 @@ QString MainWindow::helpPage() const
     case Step::Review:
     case Step::Deploy: break;
     }
-    return QStringLiteral("deploy");
+    return workspace_->deployment.isUpdate() ? QStringLiteral("updates") : QStringLiteral("deploy");
 }
 
 std::vector<Target> MainWindow::targets()
