@@ -4,6 +4,7 @@
 #
 # bin finds lib by its own place ($ORIGIN), so the folder can lie anywhere.
 cmake_minimum_required(VERSION 3.25)
+include("${CMAKE_CURRENT_LIST_DIR}/cmake/HowdahBringLibraries.cmake")
 
 # What comes from the system, and why. Everything else is brought along.
 set(of_the_system
@@ -21,7 +22,6 @@ set(plugins
 file(GLOB loaded_by_name /usr/lib/*-linux-gnu/libsecret-1.so.0)
 
 file(REMOVE_RECURSE "${FOLDER}")
-file(MAKE_DIRECTORY "${FOLDER}/licenses")
 execute_process(COMMAND "${CMAKE_COMMAND}" --install "${BUILD}" --prefix "${FOLDER}" --strip OUTPUT_QUIET COMMAND_ERROR_IS_FATAL ANY)
 file(REMOVE_RECURSE "${FOLDER}/share/doc")
 file(GLOB programs "${FOLDER}/bin/*")
@@ -43,18 +43,7 @@ file(GET_RUNTIME_DEPENDENCIES
     MODULES ${plugins} ${loaded_by_name}
     PRE_EXCLUDE_REGEXES "^(${of_the_system})\\.so"
     RESOLVED_DEPENDENCIES_VAR libraries)
-foreach(library IN LISTS libraries loaded_by_name)
-    file(COPY "${library}" DESTINATION "${FOLDER}/lib" FOLLOW_SYMLINK_CHAIN)
-    # Under its own licence.
-    cmake_path(GET library FILENAME name)
-    execute_process(COMMAND dpkg-query --search "*/${name}" OUTPUT_VARIABLE package)
-    string(REGEX REPLACE "[:,].*" "" package "${package}")
-    file(COPY_FILE "/usr/share/doc/${package}/copyright" "${FOLDER}/licenses/${package}" RESULT ignored)
-endforeach()
-
-# Howdah's own, and the texts that the others name.
-file(COPY_FILE "${CMAKE_CURRENT_LIST_DIR}/debian/copyright" "${FOLDER}/licenses/howdah")
-file(COPY /usr/share/common-licenses DESTINATION "${FOLDER}/licenses")
+howdah_bring_libraries("${FOLDER}/lib" "${FOLDER}/licenses" ${libraries} ${loaded_by_name})
 
 # RPATH and not RUNPATH: it counts for the libraries' own libraries, and for plugins, too.
 foreach(program IN LISTS programs)

@@ -32,7 +32,16 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS ${_howdah_qt_components})
 # --- SSH, YAML, Result, keychain, sealing, certificates ---------------------------------------------------------------------------
 find_package(libssh 0.10 REQUIRED CONFIG) # target: ssh
 
-find_package(yaml-cpp 0.7 REQUIRED CONFIG)
+# The one library whose name differs between the releases that a package is for.
+option(HOWDAH_STATIC_YAML "Link yaml-cpp into the programs, where the system has it for that" OFF)
+find_library(HOWDAH_YAML_ARCHIVE libyaml-cpp.a)
+mark_as_advanced(HOWDAH_YAML_ARCHIVE)
+if(HOWDAH_STATIC_YAML AND HOWDAH_YAML_ARCHIVE)
+    add_library(yaml-cpp::yaml-cpp STATIC IMPORTED)
+    set_target_properties(yaml-cpp::yaml-cpp PROPERTIES IMPORTED_LOCATION "${HOWDAH_YAML_ARCHIVE}")
+else()
+    find_package(yaml-cpp 0.7 REQUIRED CONFIG)
+endif()
 if(NOT TARGET yaml-cpp::yaml-cpp)
     add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp) # 0.7 exports the bare name only
 endif()

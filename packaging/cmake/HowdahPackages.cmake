@@ -59,6 +59,8 @@ hosts, over SSH, and tends it afterwards. Leads through hosts, disks, backups
 and network, shows every file and command before anything changes, and watches
 the running cluster. The hosts need no agent."
         openssh-client qt6-wayland)
+    # What Qt loads by name, no tool can compute: the way to the display, and that to the icons, which later releases pack apart.
+    set(CPACK_DEBIAN_HOWDAH_PACKAGE_DEPENDS "qt6-qpa-plugins, qt6-svg-plugins | libqt6svg6 (<< 6.6)")
     list(APPEND CPACK_COMPONENTS_ALL howdah)
 endif()
 include(CPack)

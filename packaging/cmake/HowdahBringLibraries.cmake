@@ -1,0 +1,15 @@
+# howdah_bring_libraries(FOLDER LICENSES LIBRARY...): copies libraries of this machine, each with its licence; Howdah's own comes along, and the texts that
+# the others name.
+function(howdah_bring_libraries folder licenses)
+    file(COPY /usr/share/common-licenses DESTINATION "${licenses}")
+    file(COPY_FILE "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../debian/copyright" "${licenses}/howdah")
+    file(MAKE_DIRECTORY "${folder}")
+    foreach(library IN LISTS ARGN)
+        cmake_path(GET library FILENAME name)
+        file(REAL_PATH "${library}" real)
+        file(COPY_FILE "${real}" "${folder}/${name}")
+        execute_process(COMMAND dpkg-query --search "*/${name}" OUTPUT_VARIABLE package)
+        string(REGEX REPLACE "[:,].*" "" package "${package}")
+        file(COPY_FILE "/usr/share/doc/${package}/copyright" "${licenses}/${package}" RESULT ignored)
+    endforeach()
+endfunction()
