@@ -7,7 +7,7 @@
 #   tests/run.sh --lab          scenarios on real hosts
 #   tests/run.sh --long         further ones: growth, firewalls, cold start, an etcd elsewhere, rarer operations, Debian 12
 #   tests/run.sh --faults       fault injection on real hosts, one to two hours; ends with the tables of all cases
-#   tests/run.sh --package      makes the packages, and installs them on a fresh Debian
+#   tests/run.sh --package      makes the packages, and installs them on fresh hosts of the lab
 #   tests/run.sh --all          all of these
 #   tests/run.sh --no-lab       what needs no lab: the first two
 set -euo pipefail
@@ -28,7 +28,7 @@ done
 is() { [[ -n ${wanted[$1]:-} ]]; }
 
 declare -A labels_of=([quick]='unit|ui|loopback' [sanitizers]='lint|asan|tsan|fuzz' [lab]=lab [long]=long [faults]=faults [package]=package)
-declare -A megabytes_of=([quick]=1500 [sanitizers]=5000 [lab]=8000 [long]=8000 [faults]=20000 [package]=4000)
+declare -A megabytes_of=([quick]=1500 [sanitizers]=5000 [lab]=8000 [long]=8000 [faults]=20000 [package]=12000)
 labels='' megabytes=0
 for part in "${!wanted[@]}"; do
     labels+="${labels:+|}${labels_of[$part]}"
@@ -115,9 +115,10 @@ room=$(df --output=avail -m . | tail -n 1)
 }
 parts=(build tests)
 ! is sanitizers || parts+=(checks)
-[[ -z $with_lab ]] || parts+=(window)
+[[ -z $with_lab${wanted[package]:-} ]] || parts+=(window)
 phase "build dependencies" packaging/install-build-deps "${parts[@]}"
-! { [[ -n $with_lab ]] || is package; } || phase "lab dependencies" tests/lab/install-deps ${wanted[long]:+systems}
+systems=${wanted[long]:-}${wanted[faults]:-}${wanted[package]:-}
+[[ -z $with_lab$systems ]] || phase "lab dependencies" tests/lab/install-deps ${systems:+systems}
 
 # The random walk through the window lasts a minute in each build, AddressSanitizer's among them.
 ! { is long && is sanitizers; } || export HOWDAH_WALK_SECONDS=60

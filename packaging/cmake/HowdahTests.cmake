@@ -120,10 +120,6 @@ function(howdah_add_suites)
         list(APPEND fuzz_tests fuzz-${fuzzer})
     endforeach()
 
-    # Wants root and what packaging/package has made.
-    add_test(NAME package COMMAND "${CMAKE_SOURCE_DIR}/tests/package")
-    set_tests_properties(package PROPERTIES LABELS package TIMEOUT 1800)
-
     set_tests_properties(lint asan tsan ${fuzz_tests} PROPERTIES DEPENDS lab-check)
     add_test(NAME lab-check COMMAND "${CMAKE_SOURCE_DIR}/tests/lab/lab" check)
     set_tests_properties(lab-check PROPERTIES LABELS lab TIMEOUT 60 FIXTURES_SETUP lab)

@@ -17,8 +17,10 @@ system_setup() { case $1 in el*) printf '%s/systems/redhat-setup' "$LAB_SOURCE" 
 system_recipe() {
     cat "$(system_setup "$1")" "$TREES/base-$(system_base "$1").recipe"
     # The key lies in the tree: packages that are signed anew need another.
-    case $1 in el*) cat "$LAB_SOURCE/systems/minimal-packages" "$PACKAGES/key.asc" 2>/dev/null || true ;; esac
+    case $1 in el*) packages_recipe && { cat "$PACKAGES/key.asc" 2>/dev/null || true; } ;; esac
 }
+
+packages_recipe() { cat "$LAB_SOURCE"/systems/{make-packages,rpm.sh,stack.sh,backdate,minimal-packages} | sha256sum; }
 
 # system_build NAME PATH: the layer, on this machine's own network
 system_build() {
@@ -33,14 +35,15 @@ system_build() {
 
 # The packages of the Red Hat family are made here, once: it takes some minutes.
 packages_need() {
-    [ ! -s "$PACKAGES/key.asc" ] || return 0
+    [ "$(cat "$PACKAGES/recipe" 2>/dev/null)" != "$(packages_recipe)" ] || return 0
     local program missing=()
     for program in rpmbuild createrepo_c modifyrepo_c rpmsign gpg micromamba; do
         command -v "$program" >/dev/null || missing+=("$program")
     done
     [ ${#missing[@]} -eq 0 ] || die "hosts of the Red Hat family need ${missing[*]}: tests/lab/install-deps systems; micromamba is conda-forge's"
     say 'building the packages of the Red Hat family'
-    nice -n 10 "$LAB_SOURCE/systems/make-packages" "$LAB_SOURCE" "$LAB_DIR/packages-work" "$PACKAGES"
+    nice -n 10 "$LAB_SOURCE/systems/make-packages" "$LAB_SOURCE" "$LAB_DIR/packages-work" "$PACKAGES" || return
+    packages_recipe >"$PACKAGES/recipe"
 }
 
 # By http and https, on the lab's own network: hosts lose them when they are cut, as elsewhere.

@@ -132,3 +132,70 @@ same_rows() {
     [[ $(wc -w <<<"$sums") == 3 && $(sort -u <<<"$sums" | wc -l) == 1 ]] || die "the members have other rows in $1: $sums"
     ok "every member has the same rows"
 }
+
+# begin_writing CLIENT ADDRESS PORT: numbered rows, into a table of its own each time
+writings=0
+begin_writing() {
+    writings=$((writings + 1))
+    rm -f "$work/rows$writings".*
+    "$root/tests/lab/scenarios/write-numbers" "${writer_secrets:-$secrets}" "$1" "$2" "$3" "$work/rows$writings" "rows$writings" 2>/dev/null &
+    writer=$!
+    await 90 "a client writes" test -s "$work/rows$writings.log"
+}
+# end_writing [at-once]: after one more row, so that a gap at the end is counted
+end_writing() {
+    local log=$work/rows$writings.log
+    [[ $# -gt 0 ]] || await 60 "the client still writes" awk -v before="$(wc -l <"$log")" 'END { exit NR <= before }' "$log"
+    touch "$work/rows$writings.stop"
+    wait "$writer" || true
+    say "$(cat "$work/rows$writings.summary")"
+}
+# no_row_lost MEMBER: of all writers so far
+no_row_lost() {
+    local each lost all=0
+    for each in $(seq "$writings"); do
+        lost=$(comm -23 <(cut -d ' ' -f 1 "$work/rows$each.log" | sort) <(superuser "$1" app "select n from rows$each" | sort) | wc -l)
+        [[ $lost -eq 0 ]] || die "$lost acknowledged rows are gone from rows$each"
+        all=$((all + $(wc -l <"$work/rows$each.log")))
+    done
+    ok "none of $all acknowledged rows is lost"
+}
+
+# superuser HOST DATABASE STATEMENTS
+superuser() { as_root "$1" runuser -u postgres -- env -C / psql -XAtq -v ON_ERROR_STOP=1 -d "$2" <<<"$3"; }
+
+# cut_power_behind STEPS COMMAND…: runs howdahctl, and cuts the power of all $hosts as soon as a step has ended that fits the pattern; they come back.
+# Sets $step. Fails where the run ended well without such a one.
+cut_power_behind() {
+    local pattern=$1 running
+    rm -f "$work/cut.jsonl"
+    timeout 900 "$howdahctl" "$2" "$project" --secrets "$secrets" --known-hosts "$work/known_hosts" --no-input --yes --journal "$work/cut.jsonl" "${@:3}" \
+        >"$work/cut.out" 2>&1 &
+    running=$!
+    step=$(grep -m 1 -oP "\"step-finished\".*\"step\":\"\\K$pattern(?=\")" < <(tail -F -n +1 -s 0.02 --pid="$running" "$work/cut.jsonl" 2>/dev/null)) || {
+        wait "$running" || { tail -n 40 "$work/cut.out" && die "$2 after a power cut"; }
+        return 1
+    }
+    # shellcheck disable=SC2154 # the scenario's
+    "$lab" kill "${hosts[@]}" >/dev/null 2>&1
+    kill -KILL -- "-$running" 2>/dev/null || true
+    wait "$running" 2>/dev/null || true
+    "$lab" start "${hosts[@]}" >/dev/null 2>&1 || die "the hosts do not come back"
+    say "the power was cut behind $step"
+}
+
+# build_earlier COMMIT: sets $earlier to that release's howdahctl: what EARLIER names, else built from the repository's history, once
+build_earlier() {
+    local folder=${XDG_CACHE_HOME:-$HOME/.cache}/howdah/earlier/$1
+    earlier=${EARLIER:-$folder/build/app/howdahctl/howdahctl}
+    [[ ! -x $earlier ]] || return 0
+    [[ -z ${EARLIER:-} ]] || die "EARLIER=$earlier cannot be run"
+    rm -rf "$folder"
+    mkdir -p "$folder/source"
+    git -C "$root" archive "$1" | tar -x -C "$folder/source"
+    {
+        cmake -S "$folder/source" -B "$folder/build" -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-O0 -DCMAKE_UNITY_BUILD=ON -DBUILD_TESTING=OFF -DHOWDAH_BUILD_DESKTOP=OFF
+        cmake --build "$folder/build" --target howdahctl
+    } >"$work/earlier.log" 2>&1 || die "$1 cannot be built: $(tail -n 20 "$work/earlier.log")"
+    ok "$1 is built"
+}

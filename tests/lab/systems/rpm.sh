@@ -106,3 +106,14 @@ systemctl daemon-reload >/dev/null 2>&1 || :
 ${2:+[ \$1 -lt 1 ] || systemctl try-restart $1 >/dev/null 2>&1 || :}
 SPEC
 }
+
+# rpms_of …: as rpm_of, and once more as release 0, for an update to begin with.
+rpms_of() {
+    local text older=$work/roots/older
+    text=$(cat)
+    rpm_of "$@" <<<"$text"
+    rm -rf "$older"
+    cp -al "$4" "$older"
+    "$here/backdate" "$older"
+    rpm_of "$1" "$2" "${3%-*}-0" "$older" <<<"${text//"$3"/${3%-*}-0}"
+}

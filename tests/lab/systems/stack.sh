@@ -176,14 +176,14 @@ Restart=no
 [Install]
 WantedBy=multi-user.target
 UNIT
-    rpm_of "$COMMON" patroni "$version-$2" "$root/to" <<SPEC
+    rpms_of "$COMMON" patroni "$version-$2" "$root/to" <<SPEC
 BuildArch: noarch
 Requires: python3.12-click >= 8.1, python3.12-cryptography, python3.12-dateutil, python3.12-prettytable, python3.12-psutil, python3.12-psycopg2
 Requires: python3.12-pyyaml, python3.12-six, python3.12-urllib3, python3.12-wcwidth, python3-ydiff
 %%
 $(unit patroni.service restart 'mkdir -p /etc/patroni/callbacks /var/log/patroni')
 SPEC
-    rpm_of "$COMMON" patroni-etcd "$version-$2" "$work/roots/none" <<SPEC
+    rpms_of "$COMMON" patroni-etcd "$version-$2" "$work/roots/none" <<SPEC
 BuildArch: noarch
 Requires: patroni = $version-$2, python3.12-etcd >= 0.4.3, python3.12-dns
 SPEC
@@ -197,7 +197,7 @@ pack_pgbackrest() {
     printf '[global]\nrepo1-path=/var/lib/pgbackrest\n' >"$root/to/etc/pgbackrest.conf"
     printf '%s\n' '[Unit]' 'Description=pgBackRest Server' '' '[Service]' 'User=postgres' 'ExecStart=/usr/bin/pgbackrest server' '' '[Install]' \
         'WantedBy=multi-user.target' >"$root/to/usr/lib/systemd/system/pgbackrest.service"
-    rpm_of "$COMMON" pgbackrest "$version-1PGDG.rhel9" "$root/to" <<SPEC
+    rpms_of "$COMMON" pgbackrest "$version-1PGDG.rhel9" "$root/to" <<SPEC
 Requires: postgresql-libs, libssh2, libzstd, lz4-libs, openssl-libs
 own 0700 postgres /var/log/pgbackrest
 own 0700 postgres /var/lib/pgbackrest
@@ -260,7 +260,7 @@ Type=notify
 [Install]
 WantedBy=multi-user.target
 UNIT
-    rpm_of "$APPSTREAM" haproxy "$version-1.el9" "$root/to" <<SPEC
+    rpms_of "$APPSTREAM" haproxy "$version-1.el9" "$root/to" <<SPEC
 Requires: openssl-libs, lua-libs, pcre2, systemd
 own 0755 root /etc/haproxy
 own 0755 haproxy /var/lib/haproxy
@@ -284,7 +284,7 @@ pack_postgis() {
     for file in "$from"/lib/lib*.so*; do
         [ -e "$work/pg-17.10/lib/${file##*/}" ] || cp -a "$file" "$root$at/lib/"
     done
-    rpm_of "$PG" postgis35_17 "$version-1PGDG.rhel9" "$root" <<<"Requires: postgresql17, postgresql17-contrib, hdf5
+    rpms_of "$PG" postgis35_17 "$version-1PGDG.rhel9" "$root" <<<"Requires: postgresql17, postgresql17-contrib, hdf5
 Provides: postgis = $version, postgis3_17 = $version"
 }
 
@@ -323,7 +323,7 @@ pack_timescaledb() {
     mkdir -p "$root/usr"
     cp -a "$work/timescaledb/out/usr/pgsql-17" "$root/usr/"
     rm -rf "$root/usr/pgsql-17/lib/pgxs"
-    rpm_of "$PG" timescaledb_17 "$version-1PGDG.rhel9" "$root" <<<'Requires: postgresql17-server'
+    rpms_of "$PG" timescaledb_17 "$version-1PGDG.rhel9" "$root" <<<'Requires: postgresql17-server'
 }
 
 # What a vendor delivers: everything below a directory of its own, and no repository but that of whoever runs the hosts.
