@@ -30,16 +30,22 @@ public:
             ->type_name(kind);
     }
 
-    void common(CLI::App *command, CommonOptions &options)
+    /// For whoever logs in to hosts.
+    void login(CLI::App *command, CommonOptions &options)
     {
-        text(command, "project", options.projectFile, "Project file", projectKind)->required();
-        text(command, "--secrets", options.secretsFile,
-             "File with the secrets (JSON, mode 0600, or sealed by the window) instead of the keychain", fileKind);
         text(command, "--known-hosts", options.knownHostsFile, "Known host keys, instead of ~/.ssh/known_hosts",
              fileKind);
         command->add_flag("--accept-new-host-keys", options.acceptNewKeys,
                           "Remember unknown host keys unasked (a changed one always stops)");
         command->add_flag("--no-input", options.noInput, "Never ask; what would be asked is an error");
+    }
+
+    void common(CLI::App *command, CommonOptions &options)
+    {
+        text(command, "project", options.projectFile, "Project file", projectKind)->required();
+        text(command, "--secrets", options.secretsFile,
+             "File with the secrets (JSON, mode 0600, or sealed by the window) instead of the keychain", fileKind);
+        login(command, options);
         // By the zone of the process: every time that people read follows it, and nothing else does.
         command->add_flag_callback(
             "--utc",

@@ -14,14 +14,6 @@ namespace howdah::ctl {
 
 namespace {
 
-Result<> requireAbsent(const QString &fileName)
-{
-    if (fileName.isEmpty() || !QFileInfo::exists(fileName))
-        return {};
-    return fail(ErrorKind::Usage, QStringLiteral("%1 is there already and is not overwritten").arg(fileName),
-                QStringLiteral("choose another name, or move it away"));
-}
-
 /// What was taken, what was not and why, and what is still wrong with it.
 void tellImported(const ImportedProject &imported, const QString &secretsFile)
 {
@@ -46,6 +38,14 @@ void tellImported(const ImportedProject &imported, const QString &secretsFile)
 }
 
 } // namespace
+
+Result<> requireAbsent(const QString &fileName)
+{
+    if (fileName.isEmpty() || !QFileInfo::exists(fileName))
+        return {};
+    return fail(ErrorKind::Usage, QStringLiteral("%1 is there already and is not overwritten").arg(fileName),
+                QStringLiteral("choose another name, or move it away"));
+}
 
 int runImport(const ImportOptions &options)
 {

@@ -1,3 +1,4 @@
+#include "app/howdahctl/adopt_commands.h"
 #include "app/howdahctl/arguments.h"
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/console.h"
@@ -238,6 +239,7 @@ int main(int argc, char **argv)
     });
 
     const OperationCommands operations(app, arguments, common, code);
+    AdoptCommands adoption(app, arguments, common, code);
 
     QString inventory;
     std::vector<std::string> further;

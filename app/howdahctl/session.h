@@ -76,6 +76,9 @@ private:
     TransportFactory connect_;
 };
 
+/// Of a file that a command is to make; "" = none. Error: Usage.
+[[nodiscard]] Result<> requireAbsent(const QString &fileName);
+
 /// A line a finding: "problem  hosts[1].address: …".
 [[nodiscard]] QString describe(const Finding &finding);
 

@@ -1,6 +1,7 @@
 #include "core/plan/context.h"
 
 #include "core/facts/lsn.h"
+#include "core/plan/recipes/take_over.h"
 
 #include <algorithm>
 
@@ -80,6 +81,10 @@ bool mayBeIncomplete(const PlanContext &context, const Host &host)
     const HostFacts &facts = context.factsOf(host);
     const QString data = context.dataDirectory(host);
     const FileFact &directory = facts.file(data);
+    // However small: somebody's data are no leavings of ours.
+    if (awaitsTakeOver(context, host)
+        || (isAdopted(context.project) && !facts.control.value(data).systemIdentifier.isEmpty()))
+        return false;
     if (wasCutOffInBootstrap(context, facts))
         return true;
     if (facts.postgres || saysRunning(facts) || directory.kind != FileKind::Directory || directory.empty)

@@ -1,6 +1,7 @@
 #include "core/plan/context.h"
 
 #include "core/plan/plan_builder.h"
+#include "core/plan/recipes/take_over.h"
 
 #include <algorithm>
 #include <tuple>
@@ -18,7 +19,7 @@ std::tuple<int, qulonglong, bool> progressOf(const ControlData &control)
     return {control.timeline.toInt(), location, !control.state.contains(QLatin1String("recovery"))};
 }
 
-/// The leader that runs; else whose data got farthest; else who is to be bootstrapped first.
+/// The leader that runs; else whose data got farthest; else whose are taken over; else who is to be bootstrapped first.
 const Host *findLeader(const PlanContext &context)
 {
     const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
@@ -36,6 +37,8 @@ const Host *findLeader(const PlanContext &context)
             progress = progressOf(*control);
         }
     }
+    if (farthest == nullptr)
+        farthest = oldPrimary(context);
     return farthest != nullptr ? farthest : context.project.firstLeader();
 }
 

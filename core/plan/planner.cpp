@@ -8,6 +8,7 @@
 #include "core/plan/recipes/other_updaters.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
+#include "core/plan/recipes/take_over.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/tls_names.h"
 #include "core/resource/firewall_access.h"
@@ -166,6 +167,7 @@ FactRequest factRequest(const Project &project, const Host &host)
             request.directories << parent << paths.dataDirectory(parent) << paths.backupLogs(parent);
             request.dataDirectories << paths.dataDirectory(parent);
         }
+        askForTakeOver(host, request);
         for (const QString &home : homes) {
             request.files << home + QStringLiteral("/hba_proto.txt");
             request.directories << paths.pgpass(home);
@@ -230,6 +232,8 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     refuseMixedSorting(context, builder);
     refuseUnsafeChanges(context, builder);
     refuseToReplaceLostCluster(context, builder);
+    refuseUnsafeTakeOver(context, builder);
+    planTakeOver(context, builder);
     planOperatingSystem(context, builder);
     planFirewall(context, builder);
     planPackages(context, builder);

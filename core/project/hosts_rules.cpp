@@ -90,6 +90,19 @@ void checkTags(const Host &host, const QString &path, Findings &findings)
                          Text::tr("Use 1 or more. A member that never leads has nofailover: true."));
 }
 
+void checkAdopt(const Host &host, const QString &field, Findings &findings)
+{
+    if (host.adopt.isEmpty())
+        return;
+    if (!host.has(Role::Postgres))
+        findings.problem("adopt", field,
+                         Text::tr("%1 has a server to take over, and is no member of the cluster").arg(host.name),
+                         Text::tr("Give it the role postgres."));
+    else if (!isPlainPath(host.adopt) || host.adopt.endsWith(QLatin1Char('/')))
+        findings.problem("adopt", field, Text::tr("\"%1\" is no path of a data directory").arg(host.adopt),
+                         Text::tr("Write it whole and without blanks, such as /var/lib/postgresql/17/main."));
+}
+
 } // namespace
 
 void checkIdentity(const Project &project, Findings &findings)
@@ -121,6 +134,7 @@ void checkHosts(const Project &project, Findings &findings)
             findings.problem("host-roles", path + QStringLiteral(".roles"), Text::tr("%1 has no role").arg(host.name),
                              Text::tr("Give it postgres, etcd or haproxy, or remove the host."));
         checkSsh(host.ssh, path + QStringLiteral(".ssh"), findings);
+        checkAdopt(host, path + QStringLiteral(".adopt"), findings);
         checkTags(host, path + QStringLiteral(".tags"), findings);
     }
     const std::vector<const Host *> members = project.withRole(Role::Postgres);

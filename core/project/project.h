@@ -42,6 +42,8 @@ struct Host {
     SshAccess ssh;                  ///< what differs from Project::ssh
     QMap<QString, QString> devices; ///< mount point → block device on this host, best by its /dev/disk/by-id name
     MemberTags tags;                ///< of one with the role postgres
+    /// The data directory of a PostgreSQL that was there before, and becomes this member's. Once it has, this does nothing. "" = none.
+    QString adopt{};
     bool operator==(const Host &) const = default;
 
     [[nodiscard]] bool has(Role role) const { return roles.contains(role); }

@@ -120,6 +120,7 @@ YamlValue hostMap(const Host &host)
     map.always(QStringLiteral("roles"), listOf(roles));
     map.add(QStringLiteral("ssh"), sshMap(host.ssh));
     map.add(QStringLiteral("devices"), host.devices);
+    map.add(QStringLiteral("adopt"), host.adopt);
     map.add(QStringLiteral("tags"), tagsMap(host.tags));
     return map.value();
 }

@@ -48,6 +48,7 @@ void readHost(MapReader &map, Host &host)
     readRoles(map, host);
     map.map(QStringLiteral("ssh"), [&](MapReader &ssh) { readSsh(ssh, host.ssh); });
     map.textMap(QStringLiteral("devices"), host.devices);
+    map.text(QStringLiteral("adopt"), host.adopt);
     map.map(QStringLiteral("tags"), [&](MapReader &tags) { readTags(tags, host.tags); });
 }
 

@@ -6,8 +6,11 @@ namespace howdah {
 
 namespace {
 
-// What apt, dpkg and dnf say, and the waits of an update.
+// What apt, dpkg and dnf say, and the scripts of an update and of a take-over.
 constexpr FailurePattern ofPackages[] = {
+    {u"in the way of a take-over: (.*) => (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the server cannot be taken over: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "It runs as before. The way out: %2.")},
     {u"the update stops(?: after \\d+ s)?: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the update cannot go on: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "No further host was touched. howdahctl status says more; when that is settled, update again.")},

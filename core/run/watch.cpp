@@ -27,6 +27,7 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
         return request;
     request.units = whole.units;
     request.dataDirectories = whole.dataDirectories;
+    request.dataDirectories.removeAll(host.adopt); // by that name they are none of the cluster's
     request.binDir = whole.binDir;
     if (host.has(Role::Postgres)) // the servers come with them
         request.packages << QStringLiteral("patroni");

@@ -9,6 +9,7 @@ file(GLOB readers CONFIGURE_DEPENDS
     "${CMAKE_SOURCE_DIR}/core/cluster/alert*.cpp")
 list(FILTER readers EXCLUDE REGEX "/(fact_script|gather)\\.cpp$") # what asks the hosts
 foreach(reader IN ITEMS
+        adopt/found_server
         cluster/ahead_of_leader cluster/balancer_status cluster/cluster_journal
         cluster/cluster_status cluster/cluster_status_json cluster/config_drift cluster/dynamic_config cluster/etcd_status
         cluster/events cluster/held_election cluster/journal_line cluster/live_settings cluster/member_detail

@@ -1,3 +1,4 @@
+#include "core/adopt/found_server.h"
 #include "core/facts/gather.h"
 #include "core/facts/json.h"
 #include "core/facts/look_inside.h"
@@ -13,6 +14,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     fuzz::require(facts || !facts.error().what.isEmpty());
     const Result<DiskInside> inside = parseInside({}, bytes);
     fuzz::require(inside || !inside.error().what.isEmpty());
+    const Result<FoundServer> server = parseFoundServer(bytes);
+    fuzz::require(server || !server.error().what.isEmpty());
     fuzz::require(withBigIntegersQuoted(bytes).size() >= bytes.size());
     return 0;
 }

@@ -2,6 +2,7 @@
 
 #include "core/plan/firewall_rules.h"
 #include "core/plan/recipes/patroni_files.h"
+#include "core/plan/recipes/take_over.h"
 #include "core/project/hba_line.h"
 
 #include <QJsonArray>
@@ -50,7 +51,8 @@ std::vector<Note> lostSuperuser(const PlanContext &context, const QJsonArray &pr
 {
     const Project &project = context.project;
     const bool hasClients = !project.withRole(Role::Haproxy).empty() || !project.postgres.clientNetworks.isEmpty();
-    if (present.isEmpty() || present.contains(noSuperuser) || clientsNeedSuperuser(project) || !hasClients)
+    if (present.isEmpty() || present.contains(noSuperuser) || clientsNeedSuperuser(project) || !hasClients
+        || isAdopted(project))
         return {};
     return {{QStringLiteral("lets the superuser postgres log in from the members alone, no longer from client networks "
                             "and through load balancers"),
@@ -58,10 +60,36 @@ std::vector<Note> lostSuperuser(const PlanContext &context, const QJsonArray &pr
                             "ADDRESS/32 scram-sha-256")}};
 }
 
+/// Of a server that was taken over. Its own rules decide as they did: before them stands only what Patroni needs, behind them what is new. "md5" takes
+/// SCRAM where a password is stored so, and lets in who has an old one, too.
+QStringList adoptedRules(const Project &project, const ClusterFacts &facts)
+{
+    QStringList rules{QStringLiteral("local all postgres peer"),
+                      QStringLiteral("host replication replicator 127.0.0.1/32 scram-sha-256"),
+                      QStringLiteral("host replication replicator ::1/128 scram-sha-256")};
+    const QString members = project.security.tls ? QStringLiteral("hostssl") : QStringLiteral("host");
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        for (const QString &address : hbaAddresses(*member, facts))
+            rules << QStringLiteral("%1 replication replicator %2 scram-sha-256").arg(members, address)
+                  << QStringLiteral("%1 all replicator,rewinder %2 scram-sha-256").arg(members, address);
+    }
+    rules << QStringLiteral("host all rewinder all reject") << project.postgres.hba
+          << QStringLiteral("host all postgres,replicator all reject");
+    QStringList clients = project.postgres.clientNetworks;
+    for (const Host *balancer : project.withRole(Role::Haproxy))
+        clients << hbaAddresses(*balancer, facts);
+    for (const QString &address : clients)
+        rules << QStringLiteral("%1 all all %2 md5")
+                     .arg(project.security.plainClients ? QStringLiteral("host") : members, address);
+    return rules;
+}
+
 } // namespace
 
 QStringList hbaRules(const Project &project, const ClusterFacts &facts)
 {
+    if (isAdopted(project))
+        return adoptedRules(project, facts);
     QStringList rules;
     for (const QString &rule : project.postgres.hba) {
         if (isLocal(rule))

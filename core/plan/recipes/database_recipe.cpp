@@ -2,6 +2,7 @@
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/start_from_backup.h"
+#include "core/plan/recipes/take_over.h"
 
 #include "core/project/required_secrets.h"
 #include "core/resource/act.h"
@@ -57,17 +58,6 @@ bool hasEverything(const HostFacts &facts, const Database &database)
     return found != nullptr && std::all_of(wanted.begin(), wanted.end(), [&](const QString &extension) {
                return found->extensions.contains(extension);
            });
-}
-
-/// What pg_rewind reads of a server that runs.
-QString rewindGrants(const QString &role)
-{
-    QString sql;
-    for (const char *function : {"pg_ls_dir(text, boolean, boolean)", "pg_stat_file(text, boolean)",
-                                 "pg_read_binary_file(text)", "pg_read_binary_file(text, bigint, bigint, boolean)"})
-        sql += QStringLiteral("GRANT EXECUTE ON FUNCTION pg_catalog.%1 TO %2;\n")
-                   .arg(QLatin1String(function), sqlIdentifier(role));
-    return sql;
 }
 
 QString createDatabaseSql(const Database &database)
@@ -219,6 +209,8 @@ void planDatabases(const PlanContext &context, PlanBuilder &plan)
         planDatabasesOn(context, *context.leader, plan);
         return;
     }
+    if (isAdopted(context.project)) // nothing is made there unseen; the next plan sees it
+        return;
     for (const Host *host : context.project.withRole(Role::Postgres))
         planDatabasesOn(context, *host, plan);
 }

@@ -1,4 +1,5 @@
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/take_over.h"
 #include "core/resource/act.h"
 
 #include <algorithm>
@@ -75,7 +76,7 @@ void planLibraries(const PlanContext &context, PlanBuilder &plan)
     for (const Host *host : members) {
         const HostFacts &facts = context.factsOf(*host);
         const QStringList missing = missingOn(facts, wanted);
-        if (missing.isEmpty())
+        if (missing.isEmpty() || awaitsTakeOver(context, *host))
             continue;
         StepBuilder step(stepId(*host, "libraries"), facts, QStringLiteral("Restart PostgreSQL for new libraries"));
         step.needs(before);

@@ -1,5 +1,6 @@
 #include "core/facts/other_servers.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/take_over.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
 
@@ -92,6 +93,8 @@ void planOtherServers(const PlanContext &context, PlanBuilder &plan)
 {
     const int port = context.project.postgres.port;
     for (const Host *host : context.project.withRole(Role::Postgres)) {
+        if (awaitsTakeOver(context, *host))
+            continue;
         const HostFacts &facts = context.factsOf(*host);
         const std::vector<PackagedCluster> rivals = rivalsFor(port, facts);
         StepBuilder step(stepId(*host, "other-servers"), facts,

@@ -1,6 +1,7 @@
 #include "core/facts/unmet_settings.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
+#include "core/plan/recipes/take_over.h"
 #include "core/resource/act.h"
 
 namespace howdah {
@@ -21,6 +22,8 @@ void planOwnSettings(const PlanContext &context, PlanBuilder &plan)
 {
     const QMap<QString, QString> wanted = wantedParameters(context);
     for (const Host *host : context.project.withRole(Role::Postgres)) {
+        if (awaitsTakeOver(context, *host)) // that moves them to where Patroni has the last word
+            continue;
         const HostFacts &facts = context.factsOf(*host);
         StepBuilder step(stepId(*host, "own-settings"), facts, QStringLiteral("Take back what ALTER SYSTEM has set"));
         step.needs(stepId(*host, "patroni"));

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
+#include "core/plan/recipes/take_over.h"
 
 #include "core/plan/rotation.h"
 #include "core/project/required_secrets.h"
@@ -15,8 +16,10 @@ namespace {
 bool isSettled(const PlanContext &context, const PasswordRole &account, const Secret &stored, bool fits)
 {
     const Secrets &secrets = context.inputs.secrets;
-    if (stored.isEmpty() || !account.isOwner || isBeingReplaced(secrets, account.secret))
+    if (!account.isOwner || isBeingReplaced(secrets, account.secret))
         return fits;
+    if (stored.isEmpty()) // on a server that was somebody's before, that is meant
+        return isAdopted(context.project);
     const bool isOurs = hasSalt(stored, ownSalt(context, account.role));
     return fits ? isOurs || !isAscii(secrets.value(account.secret)) : !isOurs;
 }

@@ -5,6 +5,7 @@
 #include "core/plan/recipes/access_rules.h"
 #include "core/plan/recipes/member_tags.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/take_over.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 
@@ -30,7 +31,8 @@ constexpr auto archivesNothing = "/bin/true";
 bool othersArchive(const PlanContext &context)
 {
     const QString present = presentArchiveCommand(context);
-    return context.project.backup.type == RepositoryType::None && !present.isEmpty()
+    // That of a server which was taken over stands in its postgresql.base.conf.
+    return context.project.backup.type == RepositoryType::None && (!present.isEmpty() || isAdopted(context.project))
            && present != QLatin1String(archivesNothing) && !present.startsWith(archiveCommand(context.project));
 }
 

@@ -6,6 +6,7 @@
 #include "core/plan/recipes/patroni_files.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/start_from_backup.h"
+#include "core/plan/recipes/take_over.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
 
@@ -215,7 +216,8 @@ bool isLockedOut(const HostFacts &facts)
 Act waitUntilItRuns(const PlanContext &context, const Host &host)
 {
     const bool leads = context.leader == &host;
-    const MemberStart start = nobodyLeads(context)  ? MemberStart::Election // databases are made where it leads
+    const bool isElected = nobodyLeads(context) || awaitsTakeOver(context, host);
+    const MemberStart start = isElected             ? MemberStart::Election // databases are made where it leads
                               : context.initialized ? MemberStart::Rejoin
                               : leads               ? MemberStart::Bootstrap
                                                     : MemberStart::Replica;
@@ -245,7 +247,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time")});
     if (!runs)
         step.needs(stepId(host, "patroni-files"));
-    step.needs(stepId(host, "firewall"));
+    step.needs({stepId(host, "firewall"), stepId(host, "take-over")});
     // Patroni tries a new password at once. With the old one it would get in no more, but for the connections that it has.
     if (context.leader != nullptr)
         step.needs(stepId(*context.leader, "passwords"));

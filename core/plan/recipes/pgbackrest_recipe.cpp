@@ -1,5 +1,6 @@
 #include "core/plan/recipes/configured_repository.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/take_over.h"
 
 #include "core/project/required_secrets.h"
 #include "core/render/text_template.h"
@@ -54,7 +55,8 @@ bool repositoryHas(const PlanContext &context, const Host &leader, Sees sees)
 {
     const HostFacts &facts = context.factsOf(leader);
     const bool isShared = context.project.backup.type == RepositoryType::S3;
-    return isArchivedTo(context)
+    // What an earlier take-over has backed up is cut off from what the old server has written since.
+    return isArchivedTo(context) && oldPrimary(context) == nullptr
            && (sees(stanzaOf(context.project, facts))
                || (isShared && context.initialized && anotherSees(context, leader, sees)));
 }
@@ -145,6 +147,21 @@ Command pgbackrest(const PlanContext &context, const QStringList &words)
         .as(QStringLiteral("postgres"));
 }
 
+/// The archiver of a server that is written to holds the stanza's lock now and then, and pgBackRest waits for none: it ends with 50.
+Command whenUnlocked(const Command &command)
+{
+    return Command::script(QString::fromLatin1(R"sh(tries=0
+until "$@"; do
+    status=$? tries=$((tries + 1))
+    [ "$status" -eq 50 ] && [ "$tries" -lt 60 ] || exit "$status"
+    sleep 1
+done
+)sh"),
+                           command.argv())
+        .as(command.user())
+        .shownAs(command.display());
+}
+
 /// Patroni hands new settings over in its next round. Where archive_mode is off, the check says so.
 Command awaitArchiving(const PlanContext &context, const Host &leader)
 {
@@ -172,7 +189,7 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     const HostFacts &facts = context.factsOf(leader);
     const bool isThere = repositoryHas(context, leader, isUsable);
     const auto isDone = [isThere](const HostFacts &) { return isThere; };
-    const Command create = pgbackrest(context, {QStringLiteral("stanza-create")}).within(120s);
+    const Command create = whenUnlocked(pgbackrest(context, {QStringLiteral("stanza-create")})).within(120s);
     const Command check = pgbackrest(context, {QStringLiteral("check")}).within(120s);
 
     StepBuilder repository(stepId(leader, "repository"), facts, QStringLiteral("Create the backup stanza"));

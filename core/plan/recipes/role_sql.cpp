@@ -1,5 +1,6 @@
 #include "core/plan/recipes/role_sql.h"
 
+#include "core/plan/recipes/take_over.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 #include "core/secrets/stored_password.h"
@@ -35,9 +36,10 @@ QString alterRole(const PlanContext &context, const QString &role, const Secret 
 
 std::vector<PasswordRole> passwordRoles(const Project &project)
 {
-    std::vector<PasswordRole> roles{{QStringLiteral("postgres"), QLatin1String(secret_name::superuser)},
-                                    {QStringLiteral("replicator"), QLatin1String(secret_name::replication)},
-                                    {QStringLiteral("rewinder"), QLatin1String(secret_name::rewind)}};
+    std::vector<PasswordRole> roles{
+        {QStringLiteral("postgres"), QLatin1String(secret_name::superuser), isAdopted(project)},
+        {QStringLiteral("replicator"), QLatin1String(secret_name::replication)},
+        {QStringLiteral("rewinder"), QLatin1String(secret_name::rewind)}};
     for (const QString &owner : databaseOwners(project))
         roles.push_back({owner, secret_name::databaseOwner(owner), true});
     return roles;
@@ -57,6 +59,16 @@ Secret createRoleSql(const PlanContext &context, const QString &role, const Secr
 Secret setPasswordSql(const PlanContext &context, const QString &role, const Secret &password)
 {
     return Secret(unseen() + alterRole(context, role, password, {}));
+}
+
+QString rewindGrants(const QString &role)
+{
+    QString sql;
+    for (const char *function : {"pg_ls_dir(text, boolean, boolean)", "pg_stat_file(text, boolean)",
+                                 "pg_read_binary_file(text)", "pg_read_binary_file(text, bigint, bigint, boolean)"})
+        sql += QStringLiteral("GRANT EXECUTE ON FUNCTION pg_catalog.%1 TO %2;\n")
+                   .arg(QLatin1String(function), sqlIdentifier(role));
+    return sql;
 }
 
 QByteArray ownSalt(const PlanContext &context, const QString &role)

@@ -7,8 +7,9 @@ namespace howdah {
 
 struct PasswordRole {
     QString role;
-    QString secret;       ///< the name of its password among the secrets
-    bool isOwner = false; ///< of a database: an application logs in with it, and its owner may change the password
+    QString secret; ///< the name of its password among the secrets
+    /// Of a database, or of a server that was taken over: others log in with it, and may change the password.
+    bool isOwner = false;
 };
 
 /// Every role that a deployment gives a password.
@@ -22,6 +23,9 @@ inline constexpr QLatin1String onlyBuiltIn("SET search_path = pg_catalog;\n");
                                    const QString &attributes = {});
 /// Gives a role that is there another password.
 [[nodiscard]] Secret setPasswordSql(const PlanContext &context, const QString &role, const Secret &password);
+
+/// What pg_rewind reads of a server that runs.
+[[nodiscard]] QString rewindGrants(const QString &role);
 
 /// The salt with which these secrets give a role its password: by the cluster's CA, which stays when passwords are changed. Whoever else changes the
 /// password takes another salt, and what a restored cluster had under secrets that are lost has another one, too.

@@ -3,6 +3,7 @@
 #include "core/plan/lone_server.h"
 #include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/take_over.h"
 #include "core/resource/act.h"
 
 #include <algorithm>
@@ -36,7 +37,8 @@ bool hasNoData(const PlanContext &context)
     const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
     return std::all_of(members.begin(), members.end(), [&](const Host *member) {
         const FileFact &data = context.factsOf(*member).file(context.dataDirectory(*member));
-        return data.kind == FileKind::Absent || (data.kind == FileKind::Directory && data.empty);
+        return oldDataOf(context, *member) == nullptr
+               && (data.kind == FileKind::Absent || (data.kind == FileKind::Directory && data.empty));
     });
 }
 

@@ -162,7 +162,7 @@ no_row_lost() {
 }
 
 # superuser HOST DATABASE STATEMENTS
-superuser() { as_root "$1" runuser -u postgres -- env -C / psql -XAtq -v ON_ERROR_STOP=1 -d "$2" <<<"$3"; }
+superuser() { as_root "$1" runuser -u postgres -- env -C / psql -XAtq -v ON_ERROR_STOP=1 -h /var/run/postgresql -d "$2" <<<"$3"; }
 
 # cut_power_behind STEPS COMMAND…: runs howdahctl, and cuts the power of all $hosts as soon as a step has ended that fits the pattern; they come back.
 # Sets $step. Fails where the run ended well without such a one.

@@ -144,6 +144,10 @@ void Simulation::runScript(const Step &step, const Command &command)
     } else if (shown.startsWith(QLatin1String("etcdctl member ")) || shown.startsWith(QLatin1String("start etcd once"))
                || shown.contains(QLatin1String("/member "))) {
         changeVoters(step, shown, args);
+    } else if (shown.endsWith(QLatin1String("stanza-create"))) {
+        pgbackrest(args);
+    } else if (shown.contains(QLatin1String("howdah-kept")) || shown.startsWith(QLatin1String("end the watch"))) {
+        EXPECT_FALSE(host.control.isEmpty()) << "without data, nothing names a library";
     } else if (shown.startsWith(QLatin1String("pgbackrest repo-ls"))) {
         EXPECT_FALSE(host.patroni) << "too late: the cluster is made";
     } else if (shown.startsWith(QLatin1String("SHOW archive_command"))) {

@@ -1,0 +1,115 @@
+#include "core/adopt/adoption.h"
+
+#include "core/adopt/adoption_parts.h"
+#include "core/project/validation.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+void addHosts(const AdoptionWish &wish, const std::vector<FoundHost> &hosts, Project &project)
+{
+    const std::size_t voters = hosts.size() >= 3 ? 3 : 1;
+    for (const FoundHost &found : hosts) {
+        Host host;
+        host.name = found.facts.hostname.section(QLatin1Char('.'), 0, 0);
+        if (host.name.isEmpty() || host.name == QLatin1String("localhost") || project.findHost(host.name) != nullptr)
+            host.name = QStringLiteral("host%1").arg(project.hosts.size() + 1);
+        host.address = found.address;
+        if (!found.facts.addresses.contains(found.address)) // a name, or a NAT's address
+            host.clusterAddress = found.facts.addresses.value(0);
+        host.adopt = found.server.data;
+        if (wish.members.contains(found.address))
+            host.roles.insert(Role::Postgres);
+        if (wish.balancers.contains(found.address))
+            host.roles.insert(Role::Haproxy);
+        if (project.hosts.size() < voters)
+            host.roles.insert(Role::Etcd);
+        project.hosts.push_back(host);
+    }
+}
+
+Error withoutPrimary(const AdoptionWish &wish, const std::vector<FoundHost> &hosts)
+{
+    QStringList ports;
+    for (const FoundHost &host : hosts) {
+        if (host.server.standby)
+            return {ErrorKind::Blocked,
+                    AdoptText::tr("%1 is a standby of a primary that is not among these hosts").arg(host.address),
+                    AdoptText::tr("Name the primary, too."),
+                    {}};
+        ports << host.server.otherPorts;
+    }
+    ports.removeDuplicates();
+    return {ErrorKind::Blocked,
+            AdoptText::tr("no PostgreSQL runs at port %1 of these hosts").arg(wish.port),
+            ports.isEmpty()
+                ? AdoptText::tr("Start it: it is read while it runs.")
+                : AdoptText::tr("Name the port of one that runs: %1.").arg(ports.join(QStringLiteral(", "))),
+            {}};
+}
+
+void checkStandbys(const FoundHost &primary, const std::vector<FoundHost> &hosts, std::vector<Error> &obstacles)
+{
+    const auto add = [&](const QString &what, const QString &hint) {
+        obstacles.push_back({ErrorKind::Blocked, what, hint, {}});
+    };
+    QStringList coming;
+    for (const FoundHost &host : hosts) {
+        const FoundServer &server = host.server;
+        if (&host == &primary || server.identifier.isEmpty())
+            continue;
+        coming << host.facts.addresses;
+        const QString anew =
+            AdoptText::tr("Leave out the host whose data are not wanted, or stop its server: then it gets a copy.");
+        if (!server.standby)
+            add(AdoptText::tr("%1 and %2 both take writes").arg(primary.address, host.address), anew);
+        else if (server.identifier != primary.server.identifier || !server.streams)
+            add(AdoptText::tr("%1 does not stream from %2").arg(host.address, primary.address), anew);
+    }
+    const QMap<QString, QString> &physical = primary.server.physicalSlots;
+    for (auto slot = physical.begin(); slot != physical.end(); ++slot) {
+        if (!coming.contains(slot.value()))
+            add(AdoptText::tr("the replication slot %1 is of none of these standbys, and Patroni would drop it")
+                    .arg(slot.key()),
+                AdoptText::tr("Name the host of its standby, too; or let its reader do without, and drop it."));
+    }
+}
+
+} // namespace
+
+Adoption adoptionOf(const AdoptionWish &wish, const std::vector<FoundHost> &hosts)
+{
+    Adoption adoption{newProject(), {}, {}};
+    Project &project = adoption.project;
+    project.cluster = wish.cluster;
+    project.ssh = wish.ssh;
+    project.postgres.port = wish.port;
+    addHosts(wish, hosts, project);
+    for (const FoundHost &host : hosts) {
+        for (const Error &obstacle : host.server.obstacles)
+            adoption.obstacles.push_back(
+                {obstacle.kind, host.address + QStringLiteral(": ") + obstacle.what, obstacle.hint, {}});
+    }
+    const auto primary = std::find_if(hosts.begin(), hosts.end(), [](const FoundHost &host) {
+        return !host.server.identifier.isEmpty() && !host.server.standby;
+    });
+    if (primary == hosts.end()) {
+        if (adoption.obstacles.empty())
+            adoption.obstacles.push_back(withoutPrimary(wish, hosts));
+        return adoption;
+    }
+    checkStandbys(*primary, hosts, adoption.obstacles);
+    takeServer(*primary, adoption);
+    addAdoptionNotes(*primary, hosts, adoption);
+    for (const Finding &finding : validate(project)) {
+        if (finding.severity == Severity::Problem)
+            adoption.obstacles.push_back(
+                {ErrorKind::Blocked, finding.field + QStringLiteral(": ") + finding.text, finding.hint, {}});
+    }
+    return adoption;
+}
+
+} // namespace howdah

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "core/adopt/adoption.h"
+
+namespace howdah {
+
+// The parts of adoptionOf().
+
+/// Settings, rules, databases and slots of the primary, into the project.
+void takeServer(const FoundHost &primary, Adoption &adoption);
+
+/// What no project can say, and what applications have to do.
+void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &hosts, Adoption &adoption);
+
+} // namespace howdah

@@ -1,0 +1,99 @@
+#include "core/adopt/found_server.h"
+
+#include "core/project/hba_line.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace howdah {
+
+namespace {
+
+QStringList textsOf(const QJsonValue &list)
+{
+    return list.toVariant().toStringList();
+}
+
+QStringList rulesIn(QString file)
+{
+    QStringList rules;
+    for (const QString &text : file.remove(QLatin1Char('\r')).remove(QLatin1String("\\\n")).split(QLatin1Char('\n'))) {
+        // What is no rule, such as an include, stays as it is: validation names it.
+        QStringList columns{text.section(QLatin1Char('#'), 0, 0).simplified()};
+        if (const std::optional<HbaLine> line = parseHbaLine(text))
+            columns = QStringList{line->type, line->database, line->user, line->address, line->method} + line->options;
+        columns.removeAll(QString());
+        if (!columns.isEmpty())
+            rules << columns.join(QLatin1Char(' '));
+    }
+    return rules;
+}
+
+void takeAnswer(const QJsonObject &json, FoundServer &server)
+{
+    server.identifier = json[u"identifier"].toString();
+    server.standby = json[u"standby"].toBool();
+    server.streams = json[u"streams"].toBool();
+    const QJsonObject settings = json[u"settings"].toObject();
+    for (auto it = settings.begin(); it != settings.end(); ++it)
+        server.settings.insert(it.key(), it.value().toString());
+    server.ownSettings = textsOf(json[u"own"]);
+    server.hiddenSettings = textsOf(json[u"hidden"]);
+    server.hba = rulesIn(json[u"hba"].toString());
+    server.md5Roles = textsOf(json[u"md5"]);
+    server.tablespaces = textsOf(json[u"tablespaces"]);
+    server.subscriptions = textsOf(json[u"subscriptions"]);
+    server.followers = textsOf(json[u"followers"]);
+    for (const QJsonValue slot : json[u"slots"].toArray()) {
+        if (slot[u"plugin"].isString())
+            server.logicalSlots.push_back(
+                {slot[u"name"].toString(), slot[u"database"].toString(), slot[u"plugin"].toString()});
+        else
+            server.physicalSlots.insert(slot[u"name"].toString(), slot[u"from"].toString());
+    }
+    for (const QJsonValue client : json[u"clients"].toArray())
+        server.clients.push_back(
+            {client[u"role"].toString(), client[u"database"].toString(), client[u"address"].toString()});
+}
+
+} // namespace
+
+Result<FoundServer> parseFoundServer(const QByteArray &output)
+{
+    const QString obstacle = QStringLiteral("in the way of a take-over: ");
+    FoundServer server;
+    for (const QString &line : QString::fromUtf8(output).split(QLatin1Char('\n'))) {
+        const QString word = line.section(QLatin1Char(' '), 0, 0);
+        const QString rest = line.section(QLatin1Char(' '), 1);
+        const QJsonObject json = QJsonDocument::fromJson(rest.toUtf8()).object();
+        if (line.startsWith(obstacle)) {
+            const QStringList halves = line.mid(obstacle.size()).split(QStringLiteral(" => "));
+            server.obstacles.push_back({ErrorKind::Blocked, halves.front(), halves.value(1), {}});
+        } else if (word == u"data") {
+            server.data = rest;
+        } else if (word == u"other") {
+            server.otherPorts << rest;
+        } else if (word == u"programs") {
+            server.programs = rest;
+        } else if (word == u"home") {
+            server.liesByHome = true;
+        } else if (word == u"above") {
+            server.ownerAbove = rest;
+        } else if (word == u"cron") {
+            server.cronFiles << rest;
+        } else if (word == u"database") {
+            server.databases.push_back(
+                {json[u"name"].toString(), json[u"owner"].toString(), textsOf(json[u"extensions"])});
+            server.locales << textsOf(json[u"locales"]);
+        } else if (word == u"server") {
+            takeAnswer(json, server);
+        }
+    }
+    server.locales.removeDuplicates();
+    if (!server.data.isEmpty() && server.identifier.isEmpty() && server.obstacles.empty())
+        return fail(ErrorKind::Parse, QStringLiteral("the answer of the server in %1 cannot be read").arg(server.data));
+    return server;
+}
+
+} // namespace howdah

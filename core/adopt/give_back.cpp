@@ -1,0 +1,122 @@
+#include "core/adopt/give_back.h"
+
+#include "core/plan/recipes/take_over.h"
+#include "core/resource/act.h"
+#include "core/resource/service.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+// It may have been elected since this was planned.
+constexpr auto leaveScript = R"sh(unit=$1 data=$2
+if [ -e "$data/postmaster.pid" ] && [ ! -e "$data/standby.signal" ]; then
+    echo 'this member leads by now: switch over to the former primary first' >&2
+    exit 1
+fi
+[ ! -e "/etc/systemd/system/$unit" ] || systemctl disable --now "$unit"
+)sh";
+
+// Under their own name, a later deployment would start them beside the old server.
+constexpr auto asideScript = R"sh(rm -f "/etc/systemd/system/$1"
+systemctl daemon-reload
+[ ! -e "$2" ] || mv -T "$2" "$2.before-give-back-$(date -u +%Y%m%dT%H%M%SZ)"
+)sh";
+
+bool was(const char *role, const HostFacts &facts)
+{
+    return facts.file(take_over::role).content == Secret(QByteArray(role).append('\n'));
+}
+
+bool isMember(const PlanContext &context, const Host &host)
+{
+    const HostFacts &facts = context.factsOf(host);
+    return facts.control.contains(context.dataDirectory(host))
+           || facts.unit(context.paths.patroniUnit()).enabled == QLatin1String("enabled");
+}
+
+void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, PlanBuilder &plan)
+{
+    StepBuilder step(stepId(host, "leave"), context.factsOf(host), QStringLiteral("Leave the cluster"));
+    const QString unit = context.paths.patroniUnit();
+    if (!isPrimary && isMember(context, host))
+        step.add(Act::always(QStringLiteral("Stop Patroni, so that nobody takes over from the former primary"),
+                             {Command::script(QString::fromLatin1(leaveScript), {unit, context.dataDirectory(host)})
+                                  .within(300s)
+                                  .shownAs(QStringLiteral("unless it leads: systemctl disable --now %1").arg(unit))},
+                             {QStringLiteral("PostgreSQL")}));
+    for (const char *type : {"full", "diff"})
+        step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
+                                QStringLiteral("the old server has its own backups")});
+    plan.add(std::move(step));
+}
+
+void planReturn(const PlanContext &context, const Host &host, const QStringList &before, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const QString data = context.dataDirectory(host);
+    StepBuilder step(stepId(host, "give-back"), facts, QStringLiteral("Give the data back"));
+    step.needs(before);
+    if (was("primary", facts) || was("standby", facts))
+        step.add(Act::always(QStringLiteral("Rename %1 to %2, and start the server of before with its own settings")
+                                 .arg(data, host.adopt),
+                             {Command::program({take_over::giveBack}).detached(QStringLiteral("give-back")).within(2h)},
+                             {QStringLiteral("PostgreSQL")}));
+    else if (isMember(context, host))
+        step.add(Act::always(
+            QStringLiteral("Keep %1 under another name").arg(data),
+            {Command::script(QString::fromLatin1(asideScript), {context.paths.patroniUnit(), data})
+                 .shownAs(QStringLiteral("remove Patroni's unit; mv %1 %1.before-give-back-<time>").arg(data))}));
+    if (was("primary", facts))
+        step.note(
+            {{QStringLiteral("ends failover and the cluster's backups, and load balancers lead nowhere from then on"),
+              QStringLiteral("point clients at %1 again, and take a new backup as you did before").arg(host.name)}});
+    plan.add(std::move(step));
+}
+
+} // namespace
+
+Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs)
+{
+    PlanBuilder builder;
+    const Redactor redactor(inputs.secrets);
+    const std::optional<PlanContext> context = learnContext(project, facts, inputs, builder);
+    if (!context)
+        return builder.finish(redactor);
+    const std::vector<const Host *> members = project.withRole(Role::Postgres);
+    const auto taken = std::find_if(members.begin(), members.end(),
+                                    [&](const Host *host) { return was("primary", context->factsOf(*host)); });
+    const Host *primary = taken != members.end() ? *taken : oldPrimary(*context);
+    if (primary == nullptr) {
+        builder.refuse({ErrorKind::Blocked,
+                        QStringLiteral("no host of %1 has a primary that was taken over").arg(project.cluster),
+                        QStringLiteral("its line \"adopt\" has to be in the project"),
+                        {}});
+        return builder.finish(redactor);
+    }
+    // Once it has its data back, those of members that are stopped count no more.
+    if (context->leader != primary
+        && (oldDataOf(*context, *primary) == nullptr || saysLeader(context->factsOf(*context->leader)))) {
+        builder.refuse(
+            {ErrorKind::Blocked,
+             QStringLiteral("%1 has the newest data, and the primary of before is %2")
+                 .arg(context->leader->name, primary->name),
+             QStringLiteral("howdahctl switchover PROJECT --candidate %1, then give it back").arg(primary->name),
+             {}});
+        return builder.finish(redactor);
+    }
+    QStringList left;
+    for (const Host *host : members) {
+        planLeaving(*context, *host, host == primary, builder);
+        left << stepId(*host, "leave");
+    }
+    for (const Host *host : members)
+        planReturn(*context, *host, host == primary ? left : QStringList{stepId(*primary, "give-back")}, builder);
+    return builder.finish(redactor);
+}
+
+} // namespace howdah

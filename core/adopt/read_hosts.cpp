@@ -1,0 +1,57 @@
+#include "core/adopt/adoption.h"
+
+#include "core/facts/gather.h"
+#include "core/plan/recipes/recipe_script.h"
+
+namespace howdah {
+
+namespace {
+
+Result<FoundHost> readHost(const HostAddress &address, int port, const TransportFactory &connect,
+                           const std::stop_token &stop)
+{
+    const Result<std::unique_ptr<Transport>> transport = connect(address, stop);
+    if (!transport)
+        return fail(transport.error());
+    const Result<HostFacts> facts = gatherFacts(address.name, {}, **transport, stop);
+    if (!facts)
+        return fail(facts.error());
+    const QString script =
+        recipeScript(QStringLiteral("old_server.sh")) + recipeScript(QStringLiteral("read_server.sh"));
+    const Result<CommandOutput> told =
+        (*transport)->run(Command::script(script, {QString::number(port)}).within(std::chrono::minutes(10)), stop);
+    if (!told)
+        return fail(told.error());
+    if (told->status != 0)
+        return fail(
+            ErrorKind::RemoteExit, AdoptText::tr("The PostgreSQL of %1 cannot be read").arg(address.name),
+            AdoptText::tr("It has to be version 14 or newer, and to let the user postgres into every database."),
+            QString::fromUtf8(told->err).trimmed());
+    const Result<FoundServer> server = parseFoundServer(told->out);
+    if (!server)
+        return fail(server.error());
+    return FoundHost{address.address, *facts, *server};
+}
+
+} // namespace
+
+Result<Adoption> readForAdoption(const AdoptionWish &wish, const TransportFactory &connect,
+                                 const QString &knownHostsFile, const std::stop_token &stop)
+{
+    QStringList addresses = wish.members + wish.balancers;
+    addresses.removeDuplicates();
+    std::vector<FoundHost> hosts;
+    for (const QString &address : addresses) {
+        const SshAccess &ssh = wish.ssh;
+        Result<FoundHost> host = readHost({address, address, ssh.port, ssh.user, ssh.key, ssh.jumpHost, knownHostsFile},
+                                          wish.port, connect, stop);
+        if (!host)
+            return fail(host.error());
+        if (!wish.members.contains(address))
+            host->server = {};
+        hosts.push_back(std::move(*host));
+    }
+    return adoptionOf(wish, hosts);
+}
+
+} // namespace howdah

@@ -1,0 +1,151 @@
+#include "core/adopt/adoption_parts.h"
+
+#include "core/plan/recipes/locale.h"
+#include "core/plan/tuning.h"
+#include "core/platform/platform.h"
+#include "core/project/contrib_extensions.h"
+#include "core/project/hba_line.h"
+#include "core/project/network_address.h"
+#include "core/project/validation.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+void takePrograms(const FoundHost &primary, Adoption &adoption)
+{
+    Project &project = adoption.project;
+    const FoundServer &server = primary.server;
+    project.postgres.version = server.settings.value(QStringLiteral("server_version_num")).toInt() / 10000;
+    if (server.settings.value(QStringLiteral("server_version")).contains(QLatin1String("pgdg"))
+        || !platformFor(project, primary.facts.os))
+        project.packages.source = PackageSource::Pgdg;
+    const Result<Platform> platform = platformFor(project, primary.facts.os);
+    if (!platform)
+        adoption.notes << describe(platform.error());
+    else if (platform->binDir != server.programs)
+        adoption.notes << AdoptText::tr("It runs with the programs of %1, and the cluster’s packages have theirs in "
+                                        "%2. Before you deploy, name a vendor’s build in packages.repository, or start "
+                                        "one that was compiled by hand with the packaged programs.")
+                              .arg(server.programs, platform->binDir);
+    if (server.liesByHome)
+        return;
+    // A deployment gives this directory to postgres.
+    const QString above = server.data.section(QLatin1Char('/'), 0, -2);
+    project.postgres.dataParent =
+        server.ownerAbove == QLatin1String("postgres") ? above : above + QStringLiteral("/howdah");
+}
+
+void takeDatabases(const FoundServer &server, Project &project)
+{
+    PostgresSettings &postgres = project.postgres;
+    for (Database database : server.databases) {
+        for (const QString &extension : std::as_const(database.extensions)) {
+            const bool isPostgis = extension.startsWith(QLatin1String("postgis"))
+                                   || extension.startsWith(QLatin1String("address_standardizer"));
+            if (!isContribExtension(extension))
+                postgres.extensions << (isPostgis ? QStringLiteral("postgis") : extension);
+        }
+        // In a project that word stands for its whole set, which a deployment would complete.
+        if (database.extensions.removeAll(QStringLiteral("postgis")) > 0)
+            project.acceptedWarnings = QStringList{QStringLiteral("extension-unused")};
+        // One that a project cannot name stays all the same.
+        Project trial;
+        trial.postgres.databases = {database};
+        const std::vector<Finding> findings = validate(trial);
+        const bool canBeNamed = std::none_of(findings.begin(), findings.end(), [](const Finding &finding) {
+            return finding.rule.startsWith(QLatin1String("database-"));
+        });
+        if (canBeNamed && database.name != QLatin1String("postgres"))
+            postgres.databases.push_back(database);
+    }
+    postgres.extensions.removeDuplicates();
+    postgres.logicalSlots = server.logicalSlots;
+    postgres.dataChecksums = server.settings.value(QStringLiteral("data_checksums")) == QLatin1String("on");
+    // The one that new members have to be given.
+    const auto locale = std::find_if_not(server.locales.begin(), server.locales.end(), sortsEverywhereAlike);
+    if (locale != server.locales.end())
+        postgres.locale = *locale;
+}
+
+/// What somebody has set, and what Howdah would: a take-over tunes nothing.
+void takeParameters(const FoundServer &server, Adoption &adoption)
+{
+    Project &project = adoption.project;
+    QMap<QString, QString> &parameters = project.postgres.parameters;
+    for (const QString &name : server.ownSettings + tunedParameters({}, project.postgres).keys()) {
+        if (server.settings.contains(name))
+            parameters.insert(name, server.settings[name]);
+    }
+    // Standbys lose their slots some seconds before they get new ones.
+    if (parameters.value(QStringLiteral("wal_keep_size")) == QLatin1String("0"))
+        parameters.remove(QStringLiteral("wal_keep_size"));
+    parameters.remove(QStringLiteral("password_encryption"));
+    parameters.remove(QStringLiteral("stats_temp_directory")); // the old service made it
+    for (const Finding &finding : validate(project)) {
+        if (finding.rule == QLatin1String("parameter-owned"))
+            parameters.remove(finding.field.section(QLatin1Char('.'), 2));
+    }
+    const QMap<QString, QString> afterwards = tunedParameters({}, project.postgres);
+    QStringList changes;
+    for (auto it = afterwards.begin(); it != afterwards.end(); ++it) {
+        if (server.settings.value(it.key(), it.value()).remove(QLatin1Char(' '))
+            != QString(it.value()).remove(QLatin1Char(' ')))
+            changes << it.key();
+    }
+    if (!changes.isEmpty())
+        adoption.notes
+            << AdoptText::tr(
+                   "Settings stay as they are, but for paths, certificates and these, which a cluster needs: %1.")
+                   .arg(changes.join(QStringLiteral(", ")));
+    if (!server.settings.value(QStringLiteral("synchronous_standby_names")).isEmpty()) {
+        project.patroni.synchronousMode = SynchronousMode::On;
+        adoption.notes << AdoptText::tr(
+            "Commits wait for one standby, which Patroni chooses, and for none while there is none. To have them wait "
+            "then, too, set patroni.synchronous_mode to strict.");
+    }
+}
+
+void takeAccess(const FoundServer &server, Adoption &adoption)
+{
+    Project &project = adoption.project;
+    project.postgres.hba = server.hba;
+    if (server.settings.value(QStringLiteral("listen_addresses")) != QLatin1String("localhost"))
+        project.postgres.listen = Listen::All;
+    for (qsizetype i = 0; i < server.hba.size(); ++i) {
+        const HbaLine line = parseHbaLine(server.hba[i]).value_or(HbaLine());
+        const auto refuse = [&](const QString &what, const QString &hint) {
+            adoption.obstacles.push_back({ErrorKind::Blocked, what.arg(i + 1), hint, {}});
+        };
+        if (QStringLiteral(",%1,%2").arg(line.database, line.user).contains(QLatin1String(",@")))
+            refuse(AdoptText::tr("rule %1 of pg_hba.conf reads names from a file"),
+                   AdoptText::tr("Write them into the rule."));
+        if (line.method == QLatin1String("cert") || !line.options.filter(QStringLiteral("clientcert")).isEmpty())
+            refuse(AdoptText::tr(
+                       "rule %1 of pg_hba.conf wants certificates of clients, and the cluster trusts its own CA alone"),
+                   AdoptText::tr("Let these clients in with passwords until they have certificates of that CA."));
+        // Load balancers and firewalls let in the networks that get into every database already.
+        const std::optional<IpNetwork> network = parseIpNetwork(line.address);
+        const bool isLoopback =
+            line.address.startsWith(QLatin1String("127.")) || line.address.startsWith(QLatin1String("::1/"));
+        if (network && network->prefix > 0 && !isLoopback && line.database == QLatin1String("all")
+            && line.user == QLatin1String("all")
+            && (line.method == QLatin1String("md5") || line.method == QLatin1String("scram-sha-256")))
+            project.postgres.clientNetworks << line.address;
+    }
+    project.postgres.clientNetworks.removeDuplicates();
+}
+
+} // namespace
+
+void takeServer(const FoundHost &primary, Adoption &adoption)
+{
+    takeDatabases(primary.server, adoption.project);
+    takePrograms(primary, adoption);
+    takeParameters(primary.server, adoption);
+    takeAccess(primary.server, adoption);
+}
+
+} // namespace howdah

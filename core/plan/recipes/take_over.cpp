@@ -1,0 +1,174 @@
+#include "core/plan/recipes/take_over.h"
+
+#include "core/plan/recipes/role_sql.h"
+#include "core/plan/recipes/start_from_backup.h"
+#include "core/resource/packages.h"
+#include "core/secrets/stored_password.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+bool isOfStandby(const ControlData &data)
+{
+    return data.state == QLatin1String("in archive recovery") || data.state == QLatin1String("shut down in recovery");
+}
+
+void decline(PlanBuilder &plan, const QString &what, const QString &hint)
+{
+    plan.refuse(Error{ErrorKind::Blocked, what, hint, {}});
+}
+
+void refuseOldData(const PlanContext &context, const Host &host, const ControlData &data, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const Platform &platform = context.platformOf(host);
+    const Host &leader = *context.leader;
+    const ControlData *leaders = oldDataOf(context, leader);
+    const QString cluster = leaders != nullptr
+                                ? leaders->systemIdentifier
+                                : context.factsOf(leader).control.value(context.dataDirectory(leader)).systemIdentifier;
+    const QString where = QStringLiteral("%1 on %2").arg(host.adopt, host.name);
+    const QString without =
+        QStringLiteral("if %1 shall do without these data, stop their server and move them aside").arg(host.name);
+    const QStringList lacking = Packages{platform.packagesOf(Component::Postgresql)}.missing(facts);
+    if (facts.control.contains(context.dataDirectory(host)))
+        decline(plan, QStringLiteral("%1 holds data, and so does %2").arg(where, context.dataDirectory(host)), without);
+    else if (data.majorVersion != platform.postgresVersion)
+        decline(plan,
+                QStringLiteral("%1 is of PostgreSQL %2, and the project wants %3")
+                    .arg(where)
+                    .arg(data.majorVersion)
+                    .arg(platform.postgresVersion),
+                QStringLiteral("set postgres.version to %1").arg(data.majorVersion));
+    else if (!lacking.isEmpty())
+        decline(plan,
+                QStringLiteral("%1 lacks %2, whose installation may update and restart the server")
+                    .arg(host.name, lacking.join(QStringLiteral(", "))),
+                QStringLiteral("install that yourself, in the version of the server that runs"));
+    else if (data.systemIdentifier.isEmpty() || data.systemIdentifier != cluster)
+        decline(plan,
+                QStringLiteral("%1 is no copy of the data of %2: system identifiers %3 and %4")
+                    .arg(where, leader.name, data.systemIdentifier, cluster),
+                without);
+    else if (!isOfStandby(data) && (&host != &leader || context.initialized))
+        decline(plan, QStringLiteral("%1 takes writes, and is not the only one that does or did").arg(where),
+                QStringLiteral("decide which data are right; ") + without);
+    else if (!facts.postgres)
+        decline(plan,
+                QStringLiteral("no server answers for %1, at port %2").arg(where).arg(context.project.postgres.port),
+                facts.file(take_over::open).kind == FileKind::File
+                    ? QStringLiteral("on %1: %2, which starts it as before").arg(host.name, take_over::giveBack)
+                    : QStringLiteral("start it as before, and set postgres.port to its port"));
+}
+
+/// Standbys of before may log in as "replicator", and so may others.
+void refuseOtherPasswords(const PlanContext &context, const PostgresFacts &server, PlanBuilder &plan)
+{
+    for (const PasswordRole &account : passwordRoles(context.project)) {
+        const Secret password = context.inputs.secrets.value(account.secret); // a check goes without
+        const Secret stored = server.passwords.value(account.role);
+        if (!account.isOwner && !password.isEmpty() && !stored.isEmpty() && !opensRole(password, account.role, stored))
+            decline(
+                plan,
+                QStringLiteral(
+                    "the role %1, which Patroni logs in as, is there with a password that the secrets do not have")
+                    .arg(account.role),
+                QStringLiteral("deploy with \"howdahctl rotate PROJECT --typed %1\" and type it; or rename that role")
+                    .arg(account.secret));
+    }
+}
+
+void refuseOtherBeginnings(const PlanContext &context, const Host &primary, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(primary);
+    const BackupSettings &backup = context.project.backup;
+    if (backup.startFromBackup)
+        decline(plan,
+                QStringLiteral("the cluster cannot begin both with a backup and with the data of %1").arg(primary.name),
+                QStringLiteral("take backup.start_from_backup out"));
+    if (context.project.os.upgrade)
+        decline(plan,
+                QStringLiteral("os.upgrade would restart the server of %1 before anybody could take its place")
+                    .arg(primary.name),
+                QStringLiteral("leave it out, and afterwards: howdahctl update --system"));
+    if (primary.tags.noFailover)
+        decline(plan, QStringLiteral("%1 is the primary, and with nofailover it would not lead").arg(primary.name),
+                QStringLiteral("set that tag after the take-over"));
+    if (backup.type != RepositoryType::None && facts.settings
+        && !facts.settings->inForce.value(QStringLiteral("archive_library")).value.isEmpty())
+        decline(plan, QStringLiteral("%1 archives with a library, beside which pgBackRest cannot").arg(primary.name),
+                QStringLiteral("reset archive_library, or leave the section backup out"));
+    for (const HostFacts &voter : context.facts) {
+        const QString known = voter.patroniKeys ? voter.patroniKeys->initialize : QString();
+        if (!known.isEmpty() && known != oldDataOf(context, primary)->systemIdentifier)
+            decline(plan,
+                    QStringLiteral("etcd on %1 knows another cluster %2").arg(voter.host, context.project.cluster),
+                    QStringLiteral("give this one another name"));
+    }
+}
+
+} // namespace
+
+bool isAdopted(const Project &project)
+{
+    return std::any_of(project.hosts.begin(), project.hosts.end(),
+                       [](const Host &host) { return !host.adopt.isEmpty(); });
+}
+
+const ControlData *oldDataOf(const PlanContext &context, const Host &host)
+{
+    const QMap<QString, ControlData> &control = context.factsOf(host).control;
+    const auto found = control.constFind(host.adopt);
+    return found == control.constEnd() ? nullptr : &*found;
+}
+
+bool awaitsTakeOver(const PlanContext &context, const Host &host)
+{
+    return oldDataOf(context, host) != nullptr || context.factsOf(host).file(take_over::open).kind == FileKind::File;
+}
+
+const Host *oldPrimary(const PlanContext &context)
+{
+    for (const Host &host : context.project.hosts) {
+        if (const ControlData *data = oldDataOf(context, host); data != nullptr && !isOfStandby(*data))
+            return &host;
+    }
+    return nullptr;
+}
+
+void askForTakeOver(const Host &host, FactRequest &request)
+{
+    if (host.adopt.isEmpty())
+        return;
+    request.dataDirectories << host.adopt;
+    request.files << take_over::open << take_over::role << take_over::giveBack;
+}
+
+void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan)
+{
+    if (!isAdopted(context.project) || context.leader == nullptr)
+        return;
+    const Host *primary = oldPrimary(context);
+    if (primary == nullptr && !context.initialized && !startsFromBackup(context)) {
+        decline(plan,
+                QStringLiteral("no host has the data of a primary where its line \"adopt\" says, and the cluster would "
+                               "be an empty one"),
+                QStringLiteral("is a disk not mounted, or the primary's host missing? howdahctl adopt --check HOST… "
+                               "says what is there"));
+        return;
+    }
+    for (const Host *host : context.project.withRole(Role::Postgres)) {
+        if (const ControlData *data = oldDataOf(context, *host))
+            refuseOldData(context, *host, *data, plan);
+    }
+    if (primary == nullptr)
+        return;
+    refuseOtherBeginnings(context, *primary, plan);
+    if (const std::optional<PostgresFacts> &server = context.factsOf(*primary).postgres)
+        refuseOtherPasswords(context, *server, plan);
+}
+
+} // namespace howdah

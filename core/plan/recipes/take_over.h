@@ -1,0 +1,34 @@
+#pragma once
+
+#include "core/plan/context.h"
+#include "core/plan/plan_builder.h"
+
+namespace howdah {
+
+// A PostgreSQL that was there before (Host::adopt) becomes a member by one rename of its data directory, inside one restart.
+
+/// What a host keeps of it.
+namespace take_over {
+inline constexpr QLatin1String state("/var/lib/howdah/taken-over");
+/// Is there while it is under way, in either direction.
+inline constexpr QLatin1String open("/var/lib/howdah/taken-over/open");
+inline constexpr QLatin1String role("/var/lib/howdah/taken-over/role"); ///< "primary" or "standby": what it was
+inline constexpr QLatin1String giveBack("/usr/local/sbin/howdah-give-back");
+} // namespace take_over
+
+/// Was this cluster somebody's server before? Then its rules, passwords and archive stay theirs.
+[[nodiscard]] bool isAdopted(const Project &project);
+/// Of data that still have their old name; null = there are none.
+[[nodiscard]] const ControlData *oldDataOf(const PlanContext &context, const Host &host);
+/// They have, or the run that renamed them was cut.
+[[nodiscard]] bool awaitsTakeOver(const PlanContext &context, const Host &host);
+/// Whose old server takes the writes; null = nobody's any more.
+[[nodiscard]] const Host *oldPrimary(const PlanContext &context);
+
+void askForTakeOver(const Host &host, FactRequest &request);
+/// Whatever would end in an empty cluster, in two that take writes, or with somebody locked out.
+void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan);
+/// <host>/old-server, <leader>/roles, <host>/take-over
+void planTakeOver(const PlanContext &context, PlanBuilder &plan);
+
+} // namespace howdah

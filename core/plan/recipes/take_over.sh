@@ -1,0 +1,108 @@
+# shellcheck shell=sh
+# shellcheck disable=SC2154 # pid, port and programs come from old_server.sh, which stands before this
+# WHAT OLD NEW BIN UNIT CONFIG STATE ROLE STANDBYS: see take_over_recipe.cpp. WHAT is "check" or "do".
+#
+# Until the data have their new name, nothing keeps the old server from starting with its host; and Patroni does not start before that, or it would make an
+# empty cluster. STATE is root's, and has what templates/give-back needs; its file "open" says that this has yet to come to its end.
+what=$1 old=$2 new=$3 bin=$4 patroni=$5 config=$6 state=$7 role=$8 standbys=$9
+
+further_obstacles() {
+    [ "$programs" = "$(readlink -f "$bin")" ] ||
+        obstacle "it runs with the programs of $programs, and the cluster's are in $bin" "start it with those once, or name a vendor's build in packages.repository"
+    above=${new%/*}
+    until [ -e "$above/" ]; do above=${above%/*}; done
+    [ "$(stat -c %m "$old")" = "$(stat -c %m "$above/")" ] ||
+        obstacle "$old and $new are on different mounts, which takes a copy" 'set postgres.data_parent to a folder on the disk of the data'
+    [ ! -e "$new" ] || obstacle "$new is there already" 'look at it, and move it aside'
+    [ "$(sql "SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END")" = "$role" ] || obstacle "it is no $role any more" 'plan again'
+    [ "$(sql "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT temporary")" -le "$standbys" ] ||
+        obstacle 'it has more physical replication slots than standbys come along, and Patroni drops the others' 'drop those, or add their standbys to the project'
+}
+
+check() {
+    found=$(
+        set -e
+        meet "$old" || { obstacle "no server runs in $old" 'start it as before' && exit; }
+        can_be_asked "$old" || exit 0
+        obstacles "$old"
+        further_obstacles
+    )
+    [ -z "$found" ] || { echo "$found" >&2 && exit 1; }
+}
+
+# Every setting in one file, wherever it stood, for Patroni to build on: also those that the project does not have, as they may hold a secret. Left out is
+# what Patroni alone decides. Archiving is switched on where it is off: backups may be wanted later, and that would take another restart.
+settings_sql="
+SELECT format('%s = ''%s''', name, replace(replace(replace(setting, chr(92), repeat(chr(92), 2)), '''', ''''''), chr(10), chr(92) || 'n'))
+FROM (SELECT seqno, name, setting FROM pg_file_settings
+    UNION ALL SELECT 1000000, name, current_setting(name) FROM pg_settings WHERE source = 'command line'
+    UNION ALL SELECT 1000001, * FROM (VALUES ('archive_mode', 'on'), ('archive_command', '/bin/true')) AS idle WHERE current_setting('archive_mode') = 'off') AS line
+WHERE name !~* '^(data_directory|(config|hba|ident|external_pid|promote_trigger)_file|stats_temp_directory|(restore|archive_cleanup|recovery_end)_command)$'
+    AND name !~* '^(primary_|recovery_target|synchronous_standby_|synchronized_standby_)[a-z_]*$'
+ORDER BY seqno"
+
+remember() {
+    install -d -m 0700 "$state"
+    sql "$settings_sql" >"$state/settings"
+    sql "SELECT pg_read_file(current_setting('ident_file'), 0, 1048576, true)" >"$state/ident"
+    sql "SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT temporary" >"$state/slots"
+    # shellcheck disable=SC2016
+    as_postgres sh -c 'cd "$1" && ls -d *.conf *.signal postmaster.opts 2>/dev/null | tar -c -T -' files "$old" >"$state/files.tar"
+    # One that was started by hand stands in the unit of a login, or of cron.
+    unit=$(sed -n 's|.*/\([^/]*\.service\)$|\1|p' "/proc/$pid/cgroup" | head -n 1)
+    [ -n "$unit" ] && [ "$(systemctl show -p MainPID --value "$unit")" = "$pid" ] || unit=
+    echo "$unit" >"$state/unit"
+    { [ -z "$unit" ] || systemctl is-enabled "$unit" || :; } >"$state/enabled"
+    start=$(dirname "$(sql 'SHOW config_file')")/start.conf
+    as_postgres grep -qs '^auto' "$start" || start=
+    echo "$start" >"$state/start-file"
+    echo "$role" >"$state/role"
+    touch "$state/open"
+    sync "$state" "$state"/*
+}
+
+stop_old() {
+    sql CHECKPOINT # what is written now, need not be while nobody is served
+    [ -z "$unit" ] || systemctl stop "$unit"
+    ! meet "$old" || as_postgres "$bin/pg_ctl" -D "$old" -m fast -t 3600 stop
+    if ! as_postgres env LC_ALL=C "$bin/pg_controldata" -D "$old" | grep -q '^Database cluster state: *shut down'; then
+        echo "the server of $old has not shut down in order, or a second one uses the data" >&2
+        return 1
+    fi
+}
+
+# FILE: of the new data directory, from standard input. It may have been a link into /etc.
+lay() {
+    # shellcheck disable=SC2016
+    as_postgres sh -ec 'umask 077; cat >"$1.new"; sync "$1.new"; mv -T "$1.new" "$1"' lay "$new/$1"
+}
+
+if [ -e "$old/PG_VERSION" ]; then
+    check
+    [ "$what" != check ] || exit 0
+    as_postgres timeout 60 patronictl -c "$config" list >/dev/null # Patroni is there, and gets into etcd
+    systemctl daemon-reload
+    meet "$old"
+    remember
+    if ! stop_old || ! mv -T "$old" "$new"; then
+        /usr/local/sbin/howdah-give-back
+        exit 1
+    fi
+    sync "${new%/*}"
+fi
+[ "$what" != check ] && [ -e "$state/open" ] || exit 0
+[ -e "$new/PG_VERSION" ] || { echo "there are no data in $old, nor in $new" >&2 && exit 1; }
+if ! systemctl -q is-active "$patroni"; then
+    lay postgresql.base.conf <"$state/settings"
+    lay pg_ident.conf <"$state/ident"
+    for file in postgresql.auto.conf pg_hba.conf; do lay "$file" </dev/null; done
+    echo "include 'postgresql.base.conf'" | lay postgresql.conf
+fi
+systemctl start "$patroni"
+read -r unit <"$state/unit"
+read -r start <"$state/start-file"
+[ -z "$start" ] || as_postgres sed -i 's/^auto/manual/' "$start"
+! grep -qx enabled "$state/enabled" || systemctl disable --no-reload "$unit"
+systemctl enable "$patroni"
+sync /etc/systemd/system/multi-user.target.wants
+rm "$state/open"

@@ -1,0 +1,182 @@
+#include "core/adopt/adoption.h"
+#include "core/adopt/give_back.h"
+#include "core/plan/recipes/access_rules.h"
+#include "core/plan/recipes/take_over.h"
+#include "tests/unit/plan/plan_text.h"
+#include "tests/unit/plan/scenarios.h"
+
+#include <gmock/gmock.h>
+
+namespace howdah::test::take_over_test {
+namespace {
+
+using testing::HasSubstr;
+
+constexpr auto oldData = "/var/lib/postgresql/17/main";
+constexpr auto newData = "/var/lib/postgresql/data_prod";
+
+constexpr auto told =
+    R"(data /var/lib/postgresql/17/main
+programs /usr/lib/postgresql/17/bin
+home /var/lib/postgresql
+database {"name": "shop", "owner": "shop", "locales": ["de_DE.UTF-8"], "extensions": ["hstore", "postgis"]}
+database {"name": "Old Stuff", "owner": "shop", "locales": ["C"], "extensions": []}
+server {"identifier": "7", "own": ["port", "work_mem"], "slots": [{"name": "audit", "database": "shop", "plugin": "pgoutput"}], )"
+    R"("settings": {"server_version_num": "170009", "port": "5432", "work_mem": "7MB", "random_page_cost": "4", "wal_level": "logical"}, )"
+    R"("hba": "# who may\r\nhost  all guest all\treject # no more\r\nhost all all \\\n 10.2.0.0/16 md5\nhost shop all 10.3.0.0/16 md5\n"}
+)";
+
+/// pg2 is a primary, pg1 its standby, and pg3 has nothing.
+class TakeOver : public testing::Test {
+protected:
+    TakeOver()
+    {
+        const Project plain = plainProject();
+        for (const Host *host : plain.withRole(Role::Postgres)) {
+            wish.members << host->address;
+            hosts.push_back({host->address, bareHost(*host), {}});
+            hosts.back().facts.hostname = host->name;
+        }
+        for (FoundHost *host : {&hosts.front(), &hosts[1]}) {
+            const bool standby = host == &hosts.front();
+            host->server = parseFoundServer(told).value();
+            host->server.standby = host->server.streams = standby;
+            host->facts.control[oldData] = {
+                "7", standby ? "in archive recovery" : "in production", 17, "1", "0/1500000", {}};
+            host->facts.postgres =
+                PostgresFacts{standby, {"postgres", "shop"}, {{"shop", "shop", {"hstore", "postgis"}}}, {}, {}};
+            host->facts.listeners.push_back({"0.0.0.0", 5432, "postgres", 9, oldData});
+            host->facts.installed.insert({{"postgresql-17", "17.9-1"}, {"postgresql-client-17", "17.9-1"}});
+        }
+        project = adoptionOf(wish, hosts).project;
+        for (const FoundHost &host : hosts)
+            facts[host.facts.hostname] = host.facts;
+    }
+    [[nodiscard]] Plan planned() const { return plan(project, facts, markedInputs(project)); }
+    [[nodiscard]] static std::string first(const std::vector<Error> &errors)
+    {
+        return errors.empty() ? "" : describe(errors.front()).toStdString();
+    }
+    [[nodiscard]] std::string obstacle() const { return first(adoptionOf(wish, hosts).obstacles); }
+    /// As a run leaves it that is cut right behind the rename.
+    void renamed(const char *name, const char *role)
+    {
+        HostFacts &host = facts[name];
+        host.control[newData] = host.control.take(oldData);
+        host.files[newData] = directoryOf("postgres", "postgres", 0700, false);
+        for (const QString &path : QStringList{"/etc/patroni_prod.yml", take_over::open, take_over::role})
+            host.files[path].kind = FileKind::File;
+        host.files[take_over::role].content = Secret(QByteArray(role));
+        host.postgres.reset();
+        host.listeners.clear();
+    }
+
+    AdoptionWish wish;
+    std::vector<FoundHost> hosts;
+    Project project;
+    ClusterFacts facts;
+};
+
+bool waitsFor(const Plan &plan, const QString &later, const QString &earlier)
+{
+    const Step *step = plan.find(later);
+    return step != nullptr && std::any_of(step->needs.begin(), step->needs.end(), [&](const QString &need) {
+               return need == earlier || waitsFor(plan, need, earlier);
+           });
+}
+
+TEST_F(TakeOver, the_project_says_what_the_server_does_and_tunes_nothing)
+{
+    EXPECT_EQ(obstacle(), "");
+    const PostgresSettings &postgres = project.postgres;
+    EXPECT_EQ(postgres.parameters,
+              (QMap<QString, QString>{{"work_mem", "7MB"}, {"random_page_cost", "4"}, {"wal_level", "logical"}}));
+    EXPECT_EQ(postgres.hba, (QStringList{"host all guest all reject", "host all all 10.2.0.0/16 md5",
+                                         "host shop all 10.3.0.0/16 md5"}));
+    EXPECT_EQ(postgres.clientNetworks, QStringList{"10.2.0.0/16"});
+    EXPECT_EQ(postgres.databases, (std::vector<Database>{{"shop", "shop", {"hstore"}}}));
+    EXPECT_EQ(postgres.extensions, QStringList{"postgis"});
+    EXPECT_EQ(postgres.locale, "de_DE.UTF-8");
+    EXPECT_EQ(postgres.logicalSlots.size(), 1U);
+}
+
+TEST_F(TakeOver, no_rule_for_everybody_comes_before_those_of_the_server)
+{
+    const QStringList rules = hbaRules(project, facts);
+    const qsizetype own = rules.indexOf("host all guest all reject");
+    ASSERT_GT(own, 0);
+    EXPECT_EQ(rules.first(own).filter(" all all "), QStringList());
+}
+
+TEST_F(TakeOver, data_on_a_mount_of_their_own_stay_there_and_no_foreign_folder_changes_hands)
+{
+    hosts[1].server.liesByHome = false;
+    hosts[1].server.data = "/mnt/fast/pg";
+    hosts[1].server.ownerAbove = "root";
+    EXPECT_EQ(adoptionOf(wish, hosts).project.postgres.dataParent, "/mnt/fast/howdah");
+}
+
+TEST_F(TakeOver, what_is_in_the_way_is_named_before_there_is_a_project)
+{
+    hosts[1].server.hba << "include_dir more";
+    EXPECT_THAT(obstacle(), HasSubstr("is not a line of pg_hba.conf"));
+    hosts[1].server.hba << "hostssl all all all cert";
+    EXPECT_THAT(obstacle(), HasSubstr("rule 5 of pg_hba.conf wants certificates"));
+    hosts[1].server.physicalSlots["barman"] = "10.9.9.9";
+    EXPECT_THAT(obstacle(), HasSubstr("slot barman"));
+    hosts[0].server.standby = false;
+    EXPECT_THAT(obstacle(), HasSubstr("both take writes"));
+    hosts[0].server.standby = hosts[1].server.standby = true;
+    EXPECT_THAT(obstacle(), HasSubstr("a primary that is not among these hosts"));
+    EXPECT_FALSE(parseFoundServer("data /x\nserver {\"identi")) << "half an answer is not a server without settings";
+}
+
+TEST_F(TakeOver, nobody_is_interrupted_before_all_is_ready_and_the_primary_comes_first)
+{
+    const Plan plan = planned();
+    ASSERT_EQ(first(plan.blocked), "");
+    for (const char *earlier : {"pg1/old-server", "pg2/roles", "pg3/packages", "pg3/etcd"})
+        EXPECT_TRUE(waitsFor(plan, "pg2/take-over", earlier)) << earlier;
+    EXPECT_TRUE(waitsFor(plan, "pg2/patroni", "pg2/take-over"));
+    EXPECT_TRUE(waitsFor(plan, "pg1/take-over", "pg2/patroni"));
+    EXPECT_TRUE(waitsFor(plan, "pg3/patroni", "pg2/patroni"));
+    EXPECT_EQ(plan.find("pg2/databases"), nullptr);
+    EXPECT_THAT(textOf(plan).toStdString(), Not(HasSubstr("archive_command"))) << "its archive is its own";
+}
+
+TEST_F(TakeOver, one_that_was_cut_goes_on_and_takes_small_data_for_no_leavings)
+{
+    renamed("pg2", "primary\n");
+    const Plan plan = planned();
+    ASSERT_EQ(first(plan.blocked), "");
+    EXPECT_TRUE(waitsFor(plan, "pg1/take-over", "pg2/take-over"));
+    EXPECT_THAT(textOf(plan).toStdString(), Not(HasSubstr("interrupted initdb")));
+}
+
+TEST_F(TakeOver, ends_neither_in_an_empty_cluster_nor_in_two_that_take_writes)
+{
+    facts["pg2"].postgres->passwords["replicator"] = seenOf(Secret(QByteArray("theirs")), "replicator");
+    EXPECT_THAT(first(planned().blocked), HasSubstr("the role replicator"));
+    facts["pg1"].control[oldData].systemIdentifier = "8";
+    EXPECT_THAT(first(planned().blocked), HasSubstr("is no copy of the data of pg2"));
+    facts["pg1"].control[oldData] = facts["pg2"].control[oldData];
+    renamed("pg2", "primary\n");
+    EXPECT_THAT(first(planned().blocked), HasSubstr("on pg1 takes writes"));
+    facts = bareFacts(project);
+    EXPECT_THAT(first(planned().blocked), HasSubstr("would be an empty one"));
+}
+
+TEST_F(TakeOver, is_given_back_when_nobody_else_could_lead_and_only_with_the_newest_data)
+{
+    EXPECT_TRUE(planGiveBack(project, facts, {}).isEmpty());
+    renamed("pg2", "primary\n");
+    renamed("pg1", "standby\n");
+    const Plan plan = planGiveBack(project, facts, {});
+    EXPECT_TRUE(waitsFor(plan, "pg2/give-back", "pg1/leave"));
+    EXPECT_TRUE(waitsFor(plan, "pg1/give-back", "pg2/give-back"));
+    facts["pg1"].control[newData].timeline = "3";
+    EXPECT_THAT(first(planGiveBack(project, facts, {}).blocked), HasSubstr("pg1 has the newest data"));
+}
+
+} // namespace
+} // namespace howdah::test::take_over_test
