@@ -150,6 +150,10 @@
         <source>Updates</source>
         <translation>Updates</translation>
     </message>
+    <message>
+        <source>Taking over a PostgreSQL</source>
+        <translation>Ein PostgreSQL übernehmen</translation>
+    </message>
 </context>
 <context>
     <name>HostCells</name>
@@ -1176,6 +1180,145 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::Adoption</name>
+    <message>
+        <source>%1 is a standby of a primary that is not among these hosts</source>
+        <translation>%1 ist Standby eines Primary, der nicht unter diesen Hosts ist</translation>
+    </message>
+    <message>
+        <source>Name the primary, too.</source>
+        <translation>Nennen Sie auch den Primary.</translation>
+    </message>
+    <message>
+        <source>no PostgreSQL runs at port %1 of these hosts</source>
+        <translation>auf Port %1 dieser Hosts läuft kein PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Start it: it is read while it runs.</source>
+        <translation>Starten Sie es: Es wird im Betrieb gelesen.</translation>
+    </message>
+    <message>
+        <source>Name the port of one that runs: %1.</source>
+        <translation>Nennen Sie den Port eines laufenden: %1.</translation>
+    </message>
+    <message>
+        <source>Leave out the host whose data are not wanted, or stop its server: then it gets a copy.</source>
+        <translation>Lassen Sie den Host weg, dessen Daten nicht gebraucht werden, oder halten Sie seinen Server an: Dann bekommt er eine Kopie.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both take writes</source>
+        <translation>%1 und %2 nehmen beide Schreibzugriffe an</translation>
+    </message>
+    <message>
+        <source>%1 does not stream from %2</source>
+        <translation>%1 streamt nicht von %2</translation>
+    </message>
+    <message>
+        <source>the replication slot %1 is of none of these standbys, and Patroni would drop it</source>
+        <translation>der Replikationsslot %1 gehört keinem dieser Standbys, und Patroni würde ihn löschen</translation>
+    </message>
+    <message>
+        <source>Name the host of its standby, too; or let its reader do without, and drop it.</source>
+        <translation>Nennen Sie auch den Host seines Standbys; oder lassen Sie seinen Leser ohne ihn auskommen, und löschen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>%1 gets the primary’s values in place of its own for: %2.</source>
+        <translation>%1 bekommt die Werte des Primary statt der eigenen für: %2.</translation>
+    </message>
+    <message>
+        <source>%1 has other rules in pg_hba.conf than the primary, and gets the primary’s. Add what it needs to postgres.hba.</source>
+        <translation>%1 hat andere Regeln in pg_hba.conf als der Primary und bekommt dessen Regeln. Ergänzen Sie in postgres.hba, was er braucht.</translation>
+    </message>
+    <message>
+        <source>%1 is connected to %2 from %3. To follow a failover it needs: %4</source>
+        <translation>%1 ist von %3 aus mit %2 verbunden. Um einem Failover zu folgen, braucht es: %4</translation>
+    </message>
+    <message>
+        <source>The primary is PostgreSQL %1 in %2 on %3. Its sessions end once, for some seconds; address, port and passwords stay.</source>
+        <translation>Der Primary ist PostgreSQL %1 in %2 auf %3. Seine Sitzungen enden einmal, für einige Sekunden; Adresse, Port und Passwörter bleiben.</translation>
+    </message>
+    <message>
+        <source>These settings may hold secrets, so they stay on the hosts and out of the project: %1.</source>
+        <translation>Diese Einstellungen können Geheimnisse enthalten; sie bleiben auf den Hosts und kommen nicht ins Projekt: %1.</translation>
+    </message>
+    <message>
+        <source>These roles have md5 passwords, which go on working: %1.</source>
+        <translation>Diese Rollen haben md5-Passwörter, die weiter gelten: %1.</translation>
+    </message>
+    <message>
+        <source>Tablespaces stay where they are. A new member needs these directories, empty and owned by postgres: %1.</source>
+        <translation>Tablespaces bleiben, wo sie sind. Ein neues Mitglied braucht diese Verzeichnisse, leer und im Besitz von postgres: %1.</translation>
+    </message>
+    <message>
+        <source>The publishers of these subscriptions have to let in every member: %1.</source>
+        <translation>Die Publisher dieser Subskriptionen müssen jedes Mitglied hereinlassen: %1.</translation>
+    </message>
+    <message>
+        <source>A new member needs these locales, too, before it is deployed: %1.</source>
+        <translation>Ein neues Mitglied braucht vor dem Ausrollen auch diese Locales: %1.</translation>
+    </message>
+    <message>
+        <source>No WAL is archived. Give the project a section backup, and the deployment takes the first one.</source>
+        <translation>Es wird kein WAL archiviert. Richten Sie im Projekt Backups ein, dann entsteht beim Ausrollen das erste.</translation>
+    </message>
+    <message>
+        <source>Its archive goes on until the project gets a section backup. Every member has to be able to write to it.</source>
+        <translation>Sein Archiv läuft weiter, bis das Projekt eigene Backups bekommt. Jedes Mitglied muss hineinschreiben können.</translation>
+    </message>
+    <message>
+        <source>The server gets a certificate of the cluster’s CA. Clients that verify it need that CA beforehand, or name yours in security.ca_file.</source>
+        <translation>Der Server bekommt ein Zertifikat von der CA des Clusters. Clients, die es prüfen, brauchen diese CA vorher; oder nennen Sie Ihre in security.ca_file.</translation>
+    </message>
+    <message>
+        <source>Its socket will be in /var/run/postgresql alone.</source>
+        <translation>Sein Socket liegt künftig nur in /var/run/postgresql.</translation>
+    </message>
+    <message>
+        <source>Jobs on %1 may name the old data directory or service, or expect it to lead: %2.</source>
+        <translation>Jobs auf %1 nennen vielleicht das alte Datenverzeichnis oder den alten Dienst, oder erwarten, dass er führt: %2.</translation>
+    </message>
+    <message>
+        <source>These stream its WAL and are no members, so that they follow no failover: %1.</source>
+        <translation>Diese streamen sein WAL und sind keine Mitglieder, folgen also keinem Failover: %1.</translation>
+    </message>
+    <message>
+        <source>The PostgreSQL of %1 cannot be read</source>
+        <translation>Das PostgreSQL von %1 lässt sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>It has to be version 14 or newer, and to let the user postgres into every database.</source>
+        <translation>Es muss Version 14 oder neuer sein und den Benutzer postgres in jede Datenbank lassen.</translation>
+    </message>
+    <message>
+        <source>It runs with the programs of %1, and the cluster’s packages have theirs in %2. Before you deploy, name a vendor’s build in packages.repository, or start one that was compiled by hand with the packaged programs.</source>
+        <translation>Es läuft mit den Programmen aus %1, und die Pakete des Clusters haben ihre in %2. Nennen Sie vor dem Ausrollen den Build eines Herstellers in packages.repository, oder starten Sie einen selbst übersetzten Server mit den Programmen der Pakete.</translation>
+    </message>
+    <message>
+        <source>Settings stay as they are, but for paths, certificates and these, which a cluster needs: %1.</source>
+        <translation>Die Einstellungen bleiben, bis auf Pfade, Zertifikate und diese, die ein Cluster braucht: %1.</translation>
+    </message>
+    <message>
+        <source>Commits wait for one standby, which Patroni chooses, and for none while there is none. To have them wait then, too, set patroni.synchronous_mode to strict.</source>
+        <translation>Commits warten auf einen Standby, den Patroni wählt, und auf keinen, solange es keinen gibt. Sollen sie auch dann warten, setzen Sie patroni.synchronous_mode auf strict.</translation>
+    </message>
+    <message>
+        <source>rule %1 of pg_hba.conf reads names from a file</source>
+        <translation>Regel %1 in pg_hba.conf liest Namen aus einer Datei</translation>
+    </message>
+    <message>
+        <source>Write them into the rule.</source>
+        <translation>Schreiben Sie sie in die Regel.</translation>
+    </message>
+    <message>
+        <source>rule %1 of pg_hba.conf wants certificates of clients, and the cluster trusts its own CA alone</source>
+        <translation>Regel %1 in pg_hba.conf verlangt Zertifikate von Clients, und der Cluster vertraut nur seiner eigenen CA</translation>
+    </message>
+    <message>
+        <source>Let these clients in with passwords until they have certificates of that CA.</source>
+        <translation>Lassen Sie diese Clients mit Passwörtern herein, bis sie Zertifikate dieser CA haben.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::Alerts</name>
     <message>
         <source>etcd has no quorum, so Patroni cannot choose a leader</source>
@@ -1979,6 +2122,38 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Bring it into force, one host after another: howdahctl update PROJECT.</source>
         <translation>In Kraft setzen, ein Host nach dem anderen: howdahctl update PROJECT.</translation>
+    </message>
+    <message>
+        <source>%1 still runs code that an update has replaced: %2.</source>
+        <translation>Auf %1 läuft noch Code, den ein Update ersetzt hat: %2.</translation>
+    </message>
+    <message>
+        <source>the leader is newer than a replica, which may not understand all of its WAL</source>
+        <translation>der Leader ist neuer als eine Replika, die vielleicht nicht sein ganzes WAL versteht</translation>
+    </message>
+    <message>
+        <source>with Patroni 4 beside one before 3.1, a failover may not happen</source>
+        <translation>mit Patroni 4 neben einem vor 3.1 kann ein Failover ausbleiben</translation>
+    </message>
+    <message>
+        <source>voters of etcd may be one minor version apart, and no more</source>
+        <translation>die Stimmen von etcd dürfen höchstens eine Nebenversion auseinander sein</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>%1 runs in several versions: %2.</source>
+        <translation>%1 läuft in mehreren Versionen: %2.</translation>
+    </message>
+    <message>
+        <source>not every host is updated yet; these versions work together</source>
+        <translation>noch ist nicht jeder Host aktualisiert; diese Versionen passen zusammen</translation>
+    </message>
+    <message>
+        <source>Bring the others up to date: howdahctl update PROJECT.</source>
+        <translation>Aktualisieren Sie die übrigen: howdahctl update PROJEKT.</translation>
     </message>
 </context>
 <context>
@@ -3220,6 +3395,22 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>The account etcd has to get through every directory above it: namei -l %1.</source>
         <translation>Das Konto etcd muss durch jedes Verzeichnis darüber kommen: namei -l %1.</translation>
+    </message>
+    <message>
+        <source>the server cannot be taken over: %1</source>
+        <translation>der Server lässt sich nicht übernehmen: %1</translation>
+    </message>
+    <message>
+        <source>It runs as before. The way out: %2.</source>
+        <translation>Er läuft wie zuvor. Der Ausweg: %2.</translation>
+    </message>
+    <message>
+        <source>the update cannot go on: %1</source>
+        <translation>das Update kommt nicht weiter: %1</translation>
+    </message>
+    <message>
+        <source>No further host was touched. howdahctl status says more; when that is settled, update again.</source>
+        <translation>Kein weiterer Host wurde berührt. howdahctl status sagt mehr; ist das behoben, aktualisieren Sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -6734,6 +6925,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Check the address and the port of the host.</source>
         <translation>Prüfen Sie Adresse und Port des Hosts.</translation>
     </message>
+    <message>
+        <source>The host seems to be in FIPS mode, which takes no Ed25519 key. Make another one (`ssh-keygen -t ecdsa`), add it to ~/.ssh/authorized_keys of %1 there, and name it in the project.</source>
+        <translation>Der Host scheint im FIPS-Modus zu laufen, der keinen Ed25519-Schlüssel annimmt. Erzeugen Sie einen anderen (`ssh-keygen -t ecdsa`), tragen Sie ihn dort in ~/.ssh/authorized_keys von %1 ein, und nennen Sie ihn im Projekt.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::RequiredSecrets</name>
@@ -6979,6 +7174,50 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>%1 on %2: %3</source>
         <translation>%1 auf %2: %3</translation>
+    </message>
+    <message>
+        <source>Write 02:00 for the next night, or 2026-05-01 02:00.</source>
+        <translation>Schreiben Sie 02:00 für die nächste Nacht, oder 2026-05-01 02:00.</translation>
+    </message>
+    <message>
+        <source>“%1” is no time</source>
+        <translation>„%1“ ist keine Zeit</translation>
+    </message>
+    <message>
+        <source>%1 is not after %2</source>
+        <translation>%1 liegt nicht nach %2</translation>
+    </message>
+    <message>
+        <source>stopped before the update began; nothing was changed</source>
+        <translation>angehalten, bevor das Update begann; nichts wurde geändert</translation>
+    </message>
+    <message>
+        <source>The update was to begin at %1, and that is too long ago; nothing was changed</source>
+        <translation>Das Update sollte %1 beginnen, und das ist zu lange her; nichts wurde geändert</translation>
+    </message>
+    <message>
+        <source>Has this computer slept? Choose another time, on one that stays awake.</source>
+        <translation>Hat dieser Rechner geschlafen? Wählen Sie eine andere Zeit, auf einem, der wach bleibt.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 to end</source>
+        <translation>das Ende von %1 auf %2</translation>
+    </message>
+    <message>
+        <source>An update asks package sources, and this project&apos;s packages come from a folder</source>
+        <translation>Ein Update fragt Paketquellen, und die Pakete dieses Projekts kommen aus einem Ordner</translation>
+    </message>
+    <message>
+        <source>Install the newer packages on the hosts; then howdahctl restart --role any puts them in force.</source>
+        <translation>Installieren Sie die neueren Pakete auf den Hosts; howdahctl restart --role any setzt sie dann in Kraft.</translation>
+    </message>
+    <message>
+        <source>%1 %2 has come out since the update was agreed to; nothing was changed</source>
+        <translation>%1 %2 ist erschienen, seit dem Update zugestimmt wurde; nichts wurde geändert</translation>
+    </message>
+    <message>
+        <source>Look at the new plan, then update.</source>
+        <translation>Sehen Sie sich den neuen Plan an, und aktualisieren Sie dann.</translation>
     </message>
 </context>
 <context>
@@ -7288,6 +7527,26 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Let nobody in with a certificate that was replaced</source>
         <translation>Niemanden mehr mit ersetztem Zertifikat einlassen</translation>
+    </message>
+    <message>
+        <source>Look at the server that is there</source>
+        <translation>Den vorhandenen Server prüfen</translation>
+    </message>
+    <message>
+        <source>Take over PostgreSQL</source>
+        <translation>PostgreSQL übernehmen</translation>
+    </message>
+    <message>
+        <source>Ask the package sources</source>
+        <translation>Die Paketquellen fragen</translation>
+    </message>
+    <message>
+        <source>Update the host</source>
+        <translation>Den Host aktualisieren</translation>
+    </message>
+    <message>
+        <source>Update the databases&apos; extensions</source>
+        <translation>Die Erweiterungen der Datenbanken aktualisieren</translation>
     </message>
 </context>
 <context>
@@ -8730,6 +8989,22 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Give its address with https, or take the user out.</source>
         <translation>Ihre Adresse mit https angeben oder den Benutzer herausnehmen.</translation>
     </message>
+    <message>
+        <source>%1 has a server to take over, and is no member of the cluster</source>
+        <translation>%1 hat einen Server zum Übernehmen und ist kein Mitglied des Clusters</translation>
+    </message>
+    <message>
+        <source>Give it the role postgres.</source>
+        <translation>Geben Sie ihm die Rolle postgres.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is no path of a data directory</source>
+        <translation>„%1“ ist kein Pfad eines Datenverzeichnisses</translation>
+    </message>
+    <message>
+        <source>Write it whole and without blanks, such as /var/lib/postgresql/17/main.</source>
+        <translation>Schreiben Sie ihn ganz und ohne Leerzeichen, etwa /var/lib/postgresql/17/main.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ActivityWindow</name>
@@ -10032,6 +10307,34 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>agent, or as ~/.ssh/config says</source>
         <translation>Agent, oder wie in ~/.ssh/config</translation>
     </message>
+    <message>
+        <source>It cannot be taken over as it is</source>
+        <translation>So, wie es ist, lässt es sich nicht übernehmen</translation>
+    </message>
+    <message>
+        <source>Take over PostgreSQL</source>
+        <translation>PostgreSQL übernehmen</translation>
+    </message>
+    <message>
+        <source>&amp;Addresses</source>
+        <translation>&amp;Adressen</translation>
+    </message>
+    <message>
+        <source>The primary, its standbys, and hosts that shall get a copy; with blanks between them.</source>
+        <translation>Der Primary, seine Standbys und Hosts, die eine Kopie bekommen sollen; mit Leerzeichen dazwischen.</translation>
+    </message>
+    <message>
+        <source>Port of Postg&amp;reSQL</source>
+        <translation>Port von Postg&amp;reSQL</translation>
+    </message>
+    <message>
+        <source>&amp;Open as a project</source>
+        <translation>Als Projekt ö&amp;ffnen</translation>
+    </message>
+    <message>
+        <source>The servers are read, as root over SSH. Nothing is changed before you deploy.</source>
+        <translation>Die Server werden gelesen, als root über SSH. Nichts wird geändert, bevor Sie ausrollen.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ConnectionDialog</name>
@@ -10494,6 +10797,22 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>&amp;Connect…</source>
         <translation>&amp;Verbinden …</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>Update</translation>
+    </message>
+    <message>
+        <source>The time is over, and no host is half done</source>
+        <translation>Die Zeit ist um, und kein Host ist halb fertig</translation>
+    </message>
+    <message>
+        <source>You stopped the update</source>
+        <translation>Sie haben das Update angehalten</translation>
+    </message>
+    <message>
+        <source>Stop the update?</source>
+        <translation>Das Update anhalten?</translation>
     </message>
 </context>
 <context>
@@ -12678,6 +12997,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>&amp;Import an inventory or patroni.yml…</source>
         <translation>Inventory oder patroni.yml &amp;importieren…</translation>
+    </message>
+    <message>
+        <source>Update pac&amp;kages…</source>
+        <translation>Pake&amp;te aktualisieren…</translation>
     </message>
 </context>
 <context>
@@ -15106,6 +15429,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>PostgreSQL goes by the project’s settings</source>
         <translation>PostgreSQL richtet sich nach den Einstellungen des Projekts</translation>
     </message>
+    <message>
+        <source>%1 hosts run their newest packages</source>
+        <translation>Auf %1 Hosts laufen ihre neuesten Pakete</translation>
+    </message>
+    <message>
+        <source>Update of %1</source>
+        <translation>Update von %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::QuestionStack</name>
@@ -16072,6 +16403,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Of Ansible, autobase or pigsty. You see what is taken before a project is made.</source>
         <translation>Von Ansible, autobase oder pigsty. Was übernommen wird, ist zu sehen, bevor ein Projekt entsteht.</translation>
     </message>
+    <message>
+        <source>&amp;Take over PostgreSQL…</source>
+        <translation>Post&amp;greSQL übernehmen…</translation>
+    </message>
+    <message>
+        <source>With its data, in one restart</source>
+        <translation>Mit seinen Daten, in einem Neustart</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::StartFlow</name>
@@ -16437,6 +16776,124 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>That is something else.</source>
         <translation>Das ist etwas anderes.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::UpdateDialog</name>
+    <message>
+        <source>All packages of the &amp;system, too, with a reboot where one is needed</source>
+        <translation>Auch alle Pakete des &amp;Systems, mit einem Neustart, wo einer nötig ist</translation>
+    </message>
+    <message>
+        <source>All packages of the &amp;system, too; the project allows no reboot</source>
+        <translation>Auch alle Pakete des &amp;Systems; das Projekt erlaubt keinen Neustart</translation>
+    </message>
+    <message>
+        <source>&amp;Ask again</source>
+        <translation>&amp;Erneut fragen</translation>
+    </message>
+    <message>
+        <source>Update %1</source>
+        <translation>%1 aktualisieren</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Waiting for %1.</source>
+        <translation>Warten auf %1.</translation>
+    </message>
+    <message>
+        <source>&amp;Begin at</source>
+        <translation>&amp;Beginn</translation>
+    </message>
+    <message>
+        <source>now; or 02:00</source>
+        <translation>jetzt; oder 02:00</translation>
+    </message>
+    <message>
+        <source>&amp;No further host after</source>
+        <translation>&amp;Kein weiterer Host nach</translation>
+    </message>
+    <message>
+        <source>without an end; or 04:00</source>
+        <translation>ohne Ende; oder 04:00</translation>
+    </message>
+    <message>
+        <source>The update begins at %1</source>
+        <translation>Das Update beginnt %1</translation>
+    </message>
+    <message>
+        <source>This window has to stay open until then, and this computer awake. Cancel calls it off.</source>
+        <translation>Dieses Fenster muss bis dahin offen bleiben und dieser Rechner wach. „Abbrechen“ sagt es ab.</translation>
+    </message>
+    <message>
+        <source>Asking the hosts and their package sources…</source>
+        <translation>Die Hosts und ihre Paketquellen werden gefragt…</translation>
+    </message>
+    <message>
+        <source>Nothing is installed by that.</source>
+        <translation>Dabei wird nichts installiert.</translation>
+    </message>
+    <message>
+        <source>Every host has the newest packages, and runs them</source>
+        <translation>Jeder Host hat die neuesten Pakete, und sie sind in Kraft</translation>
+    </message>
+    <message>
+        <source>Each carries its part again before the next one begins. A leader that has to restart hands over first: writers are interrupted once, for some seconds.</source>
+        <translation>Jeder trägt seinen Teil wieder, bevor der nächste beginnt. Muss der Leader neu starten, übergibt er vorher: Wer schreibt, wird einmal für einige Sekunden unterbrochen.</translation>
+    </message>
+    <message>
+        <source>One host after another: %1</source>
+        <translation>Ein Host nach dem anderen: %1</translation>
+    </message>
+    <message>
+        <source>From %1.</source>
+        <translation>Ab %1.</translation>
+    </message>
+    <message>
+        <source>Until %1.</source>
+        <translation>Bis %1.</translation>
+    </message>
+    <message>
+        <source>&amp;Update now</source>
+        <translation>Jetzt &amp;aktualisieren</translation>
+    </message>
+    <message>
+        <source>&amp;Update then</source>
+        <translation>Dann &amp;aktualisieren</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::UpdateView</name>
+    <message>
+        <source>Package</source>
+        <translation>Paket</translation>
+    </message>
+    <message>
+        <source>Installed</source>
+        <translation>Installiert</translation>
+    </message>
+    <message>
+        <source>Offered</source>
+        <translation>Angeboten</translation>
+    </message>
+    <message>
+        <source>On</source>
+        <translation>Auf</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versionen</translation>
+    </message>
+    <message>
+        <source>Steps and commands</source>
+        <translation>Schritte und Befehle</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <translation>abgebrochen</translation>
     </message>
 </context>
 <context>

@@ -26,6 +26,8 @@ constexpr const char *titles[] = {
     QT_TRANSLATE_NOOP("howdah::StepTitle", "Set the passwords of roles"),
     QT_TRANSLATE_NOOP("howdah::StepTitle", "Restart PostgreSQL for new libraries"),
     QT_TRANSLATE_NOOP("howdah::StepTitle", "Take back what ALTER SYSTEM has set"),
+    QT_TRANSLATE_NOOP("howdah::StepTitle", "Look at the server that is there"),
+    QT_TRANSLATE_NOOP("howdah::StepTitle", "Take over PostgreSQL"),
     QT_TRANSLATE_NOOP("howdah::StepTitle", "Configure Patroni"),
     QT_TRANSLATE_NOOP("howdah::StepTitle", "Start Patroni"),
     QT_TRANSLATE_NOOP("howdah::StepTitle", "Start Patroni as leader"),

@@ -1,5 +1,6 @@
 #include "ui/start/connect_dialog.h"
 
+#include "core/adopt/adoption.h"
 #include "core/facts/gather.h"
 #include "core/plan/context.h"
 #include "ui/document/question_stack.h"
@@ -12,6 +13,7 @@
 #include <QDialogButtonBox>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QSpinBox>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -53,23 +55,43 @@ Result<RunningCluster> ask(const TransportFactory &connect, const HostAddress &h
     return running;
 }
 
+/// `hosts` has all addresses, as they were typed.
+Result<RunningCluster> askServers(const TransportFactory &connect, const HostAddress &hosts, int port,
+                                  const std::stop_token &stop)
+{
+    AdoptionWish wish{hosts.address.split(QRegularExpression(QStringLiteral("[\\s,;]+")), Qt::SkipEmptyParts)};
+    wish.ssh = {hosts.user, hosts.port, hosts.keyFile, hosts.jumpHost};
+    wish.port = port;
+    const Result<Adoption> found = readForAdoption(wish, connect, hosts.knownHostsFile, stop);
+    if (!found)
+        return fail(found.error());
+    QStringList obstacles;
+    for (const Error &obstacle : found->obstacles)
+        obstacles << obstacle.what + QLatin1Char('\n') + obstacle.hint;
+    if (!obstacles.isEmpty())
+        return fail(ErrorKind::Blocked, ConnectDialog::tr("It cannot be taken over as it is"),
+                    obstacles.join(QStringLiteral("\n\n")));
+    return RunningCluster{found->project, found->notes};
+}
+
 } // namespace
 
-ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent)
+ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
     : QDialog(parent),
       workspace_(workspace),
+      takesOver_(aim == Aim::TakeOver),
       address_(new QLineEdit),
       user_(new QLineEdit),
       port_(portField(0, 0)),
       key_(new PathField(tr("private key"), tr("All files (*)"))),
       jump_(new QLineEdit),
-      rest_(portField(8008, 1)),
+      service_(portField(takesOver_ ? 5432 : 8008, 1)),
       result_(new QStackedWidget),
       hint_(textLabel()),
       failure_(new InlineQuestion(Tone::Problem)),
       summary_(new SummaryView(tr("What was found"), tr("What to know")))
 {
-    setWindowTitle(tr("Connect to a running cluster"));
+    setWindowTitle(takesOver_ ? tr("Take over PostgreSQL") : tr("Connect to a running cluster"));
     setWindowModality(Qt::WindowModal);
     resize(860, 680);
     hint_->setAlignment(Qt::AlignCenter);
@@ -104,7 +126,7 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent)
     };
     for (QLineEdit *field : {address_, user_, jump_})
         connect(field, &QLineEdit::textChanged, this, typed);
-    for (QSpinBox *field : {port_, rest_})
+    for (QSpinBox *field : {port_, service_})
         connect(field, &QSpinBox::valueChanged, this, typed);
     connect(key_, &PathField::pathChanged, this, typed);
     setPhase(Phase::Asking);
@@ -119,13 +141,18 @@ QWidget *ConnectDialog::makeForm()
     jump_->setPlaceholderText(tr("none, or as ~/.ssh/config says"));
     key_->setPlaceholder(tr("agent, or as ~/.ssh/config says"));
     port_->setSpecialValueText(tr("as usual"));
-    form->addField(QStringLiteral("address"), tr("&Address of a member"), address_,
-                   tr("Any database host of the cluster: it tells the others."));
+    if (takesOver_)
+        form->addField(QStringLiteral("address"), tr("&Addresses"), address_,
+                       tr("The primary, its standbys, and hosts that shall get a copy; with blanks between them."));
+    else
+        form->addField(QStringLiteral("address"), tr("&Address of a member"), address_,
+                       tr("Any database host of the cluster: it tells the others."));
     form->addField(QStringLiteral("user"), tr("SSH &user"), user_);
     form->addField(QStringLiteral("key"), tr("Private &key"), key_);
     form->addField(QStringLiteral("port"), tr("SSH &port"), port_);
     form->addField(QStringLiteral("jump"), tr("&Jump host"), jump_);
-    form->addField(QStringLiteral("rest"), tr("Patroni’s &REST port"), rest_);
+    form->addField(QStringLiteral("rest"), takesOver_ ? tr("Port of Postg&reSQL") : tr("Patroni’s &REST port"),
+                   service_);
     form->setMaximumWidth(QWIDGETSIZE_MAX);
     return form;
 }
@@ -163,8 +190,8 @@ void ConnectDialog::start()
     if (work_.isRunning() || address_->text().trimmed().isEmpty())
         return;
     setPhase(Phase::Running);
-    work_.start([factory = workspace_.access().connect, host = hostAddress(),
-                 rest = rest_->value()](const std::stop_token &stop) { return ask(factory, host, rest, stop); },
+    work_.start([read = takesOver_ ? askServers : ask, factory = workspace_.access().connect, host = hostAddress(),
+                 rest = service_->value()](const std::stop_token &stop) { return read(factory, host, rest, stop); },
                 [this](const Result<RunningCluster> &result) { showResult(result); });
 }
 
@@ -172,15 +199,19 @@ void ConnectDialog::setPhase(Phase phase)
 {
     phase_ = phase;
     const bool running = phase == Phase::Running;
-    for (QWidget *field : std::initializer_list<QWidget *>{address_, user_, port_, key_, jump_, rest_})
+    for (QWidget *field : std::initializer_list<QWidget *>{address_, user_, port_, key_, jump_, service_})
         field->setEnabled(!running);
-    go_->setText(running ? tr("Stop") : phase == Phase::Found ? tr("&Open read-only") : tr("Co&nnect"));
+    const QString open = takesOver_ ? tr("&Open as a project") : tr("&Open read-only");
+    go_->setText(running ? tr("Stop") : phase == Phase::Found ? open : tr("Co&nnect"));
     go_->setEnabled(running || !address_->text().trimmed().isEmpty());
     if (phase == Phase::Found)
         return;
     project_.reset();
     hint_->setText(running ? tr("Asking %1…").arg(address_->text().trimmed())
-                           : tr("One host is asked what Patroni knows, as root over SSH. Nothing is changed on it."));
+
+                   : takesOver_
+                       ? tr("The servers are read, as root over SSH. Nothing is changed before you deploy.")
+                       : tr("One host is asked what Patroni knows, as root over SSH. Nothing is changed on it."));
     result_->setCurrentIndex(0);
 }
 

@@ -18,19 +18,23 @@ class InlineQuestion;
 class PathField;
 class SummaryView;
 
-/// Makes a project of a cluster that Howdah did not deploy: one member is asked over SSH for all of them. Nothing is changed anywhere.
-/// Opened with open().
+/// Makes a project of what runs already and Howdah did not deploy, by asking it over SSH. Nothing is changed anywhere. Opened with open().
 class ConnectDialog final : public QDialog {
     Q_OBJECT
 
 public:
+    enum class Aim {
+        Watch,   ///< a cluster of Patroni: one member is asked for all of them
+        TakeOver ///< a PostgreSQL, alone or with its standbys
+    };
+
     /// Uses the workspace's way to the hosts and its questions; not its document.
-    explicit ConnectDialog(Workspace &workspace, QWidget *parent = nullptr);
+    explicit ConnectDialog(Workspace &workspace, QWidget *parent = nullptr, Aim aim = Aim::Watch);
 
     void done(int result) override;
 
 Q_SIGNALS:
-    void connected(const howdah::Project &project); ///< never saved, to be opened read-only; the dialog is closed
+    void connected(const howdah::Project &project); ///< never saved; the dialog is closed
 
 private:
     enum class Phase { Asking, Running, Found };
@@ -43,12 +47,13 @@ private:
     [[nodiscard]] HostAddress hostAddress() const;
 
     Workspace &workspace_;
+    const bool takesOver_;
     QLineEdit *address_;
     QLineEdit *user_;
     QSpinBox *port_;
     PathField *key_;
     QLineEdit *jump_;
-    QSpinBox *rest_;
+    QSpinBox *service_; ///< the port of Patroni's REST API, or of PostgreSQL
     QStackedWidget *result_;
     QLabel *hint_;
     InlineQuestion *failure_;

@@ -51,6 +51,8 @@ StartActions::StartActions(QWidget *parent)
                         tr("Of Ansible, autobase or pigsty. You see what is taken before a project is made."));
     auto *connectTo = new CommandLink(QStringLiteral("network-connect"), tr("Connect to a r&unning cluster…"),
                                       tr("One Patroni member is enough. Starts read-only."));
+    auto *takeOver = new CommandLink(QStringLiteral("server-database"), tr("&Take over PostgreSQL…"),
+                                     tr("With its data, in one restart"));
     new_->setShortcutText(QKeySequence(QKeySequence::New).toString(QKeySequence::NativeText));
     open->setShortcutText(QKeySequence(QKeySequence::Open).toString(QKeySequence::NativeText));
 
@@ -59,7 +61,7 @@ StartActions::StartActions(QWidget *parent)
     column->setSpacing(6);
     column->addLayout(head);
     column->addSpacing(18);
-    for (CommandLink *link : {new_, open, import, connectTo, try_})
+    for (CommandLink *link : {new_, open, import, takeOver, connectTo, try_})
         column->addWidget(link);
     column->addStretch(1);
     QLabel *promise = mutedLabel(tr("Projects stay in files on this computer, their secrets in the keychain or sealed. "
@@ -69,7 +71,7 @@ StartActions::StartActions(QWidget *parent)
     column->addWidget(promise);
 
     int width = usualWidth;
-    for (const CommandLink *link : {new_, open, import, connectTo, try_})
+    for (const CommandLink *link : {new_, open, import, takeOver, connectTo, try_})
         width = std::max(width, link->minimumSizeHint().width() + 37);
     setFixedWidth(width);
 
@@ -77,6 +79,7 @@ StartActions::StartActions(QWidget *parent)
     connect(open, &CommandLink::clicked, this, &StartActions::openFileRequested);
     connect(import, &CommandLink::clicked, this, &StartActions::importRequested);
     connect(connectTo, &CommandLink::clicked, this, &StartActions::connectRequested);
+    connect(takeOver, &CommandLink::clicked, this, &StartActions::takeOverRequested);
     connect(try_, &CommandLink::clicked, this, &StartActions::tryRequested);
 }
 

@@ -22,6 +22,7 @@ Q_SIGNALS:
     void openFileRequested();
     void importRequested();
     void connectRequested();
+    void takeOverRequested();
     void tryRequested();
 
 protected:

@@ -187,6 +187,7 @@ void StartPage::connectList()
     connect(actions_, &StartActions::newRequested, this, &StartPage::newRequested);
     connect(actions_, &StartActions::openFileRequested, this, &StartPage::openFileRequested);
     connect(actions_, &StartActions::importRequested, this, [this] { Q_EMIT importRequested({}); });
+    connect(actions_, &StartActions::takeOverRequested, this, &StartPage::takeOverRequested);
     connect(actions_, &StartActions::connectRequested, this, &StartPage::connectRequested);
     connect(actions_, &StartActions::tryRequested, this, &StartPage::tryRequested);
 

@@ -36,6 +36,7 @@ Q_SIGNALS:
     void openFileRequested();                       ///< a file is to be chosen
     void importRequested(const QStringList &files); ///< hosts.cfg and vars.yml where they were dropped, else none
     void connectRequested();
+    void takeOverRequested();
     void tryRequested();
     void checkRequested(const QStringList &paths);
     void stopCheckRequested();

@@ -59,6 +59,7 @@ const std::vector<HelpPage> &helpPages()
         {"postgresql", QT_TRANSLATE_NOOP("Help", "PostgreSQL and Patroni")},
         {"backups", QT_TRANSLATE_NOOP("Help", "Backups")},
         {"network", QT_TRANSLATE_NOOP("Help", "Network, etcd, load balancers")},
+        {"take-over", QT_TRANSLATE_NOOP("Help", "Taking over a PostgreSQL")},
         {"deploy", QT_TRANSLATE_NOOP("Help", "Review, deploy, resume")},
         {"monitor", QT_TRANSLATE_NOOP("Help", "Monitor")},
         {"updates", QT_TRANSLATE_NOOP("Help", "Updates")},

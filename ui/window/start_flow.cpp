@@ -21,6 +21,7 @@ StartFlow::StartFlow(Workspace &workspace, RecentProjects &recent, ProjectFiles 
     : QObject(window), workspace_(workspace), recent_(recent), files_(files), window_(window)
 {
     connect(&start, &StartPage::importRequested, this, &StartFlow::openImport);
+    connect(&start, &StartPage::takeOverRequested, this, &StartFlow::openTakeOver);
     connect(&start, &StartPage::connectRequested, this, &StartFlow::openConnect);
     connect(&start, &StartPage::tryRequested, this, &StartFlow::openTry);
     connect(&start, &StartPage::locateRequested, this, &StartFlow::locate);
@@ -50,6 +51,14 @@ void StartFlow::openConnect()
         files_.begin(project, true, true);
         Q_EMIT clusterConnected();
     });
+    dialog->open();
+}
+
+void StartFlow::openTakeOver()
+{
+    auto *dialog = new ConnectDialog(workspace_, window_, ConnectDialog::Aim::TakeOver);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &ConnectDialog::connected, this, [this](const Project &project) { files_.begin(project, true); });
     dialog->open();
 }
 

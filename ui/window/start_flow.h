@@ -25,6 +25,7 @@ Q_SIGNALS:
 
 private:
     void openConnect();
+    void openTakeOver();
     void openTry();
     void locate(const QString &path);
 
