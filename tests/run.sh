@@ -5,8 +5,8 @@
 #   tests/run.sh                unit, UI and loopback tests (also: --fast)
 #   tests/run.sh --sanitizers   the same under AddressSanitizer, and what has threads under ThreadSanitizer; lint; each fuzzer for half a minute
 #   tests/run.sh --lab          scenarios on real hosts
-#   tests/run.sh --long         further ones: growth, firewalls, cold start, an etcd elsewhere, rarer operations, Debian 12
-#   tests/run.sh --faults       fault injection on real hosts, one to two hours; ends with the tables of all cases
+#   tests/run.sh --long         further ones: growth, firewalls, cold start, an etcd elsewhere, rarer operations, other systems, updates, take-overs
+#   tests/run.sh --faults       fault injection on real hosts, some hours; ends with the tables of all cases
 #   tests/run.sh --package      makes the packages, and installs them on fresh hosts of the lab
 #   tests/run.sh --all          all of these
 #   tests/run.sh --no-lab       what needs no lab: the first two
