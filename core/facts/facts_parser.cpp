@@ -124,6 +124,12 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
         return fail(packaged.error());
     facts.packagedClusters = std::move(*packaged);
 
+    for (const char *firewall : {"firewall-ufw", "firewall-firewalld", "firewall-nft"}) {
+        if (sections.body(firewall).contains("no answer within 20 s: "))
+            return fail(ErrorKind::Parse, QStringLiteral("the firewall does not tell its rules"),
+                        QStringLiteral("Is the host overloaded, or does its firewall hang? Then run again."),
+                        text(sections.body(firewall)).trimmed().section(QLatin1Char('\n'), -1));
+    }
     const QByteArrayList mark = entries(sections.body("firewall-mark"));
     if (!mark.isEmpty())
         facts.firewalls = parseFirewalls({text(mark.first()), sections.body("firewall-ufw"),

@@ -151,6 +151,15 @@ TEST(ParseFacts, units_are_known_by_the_name_that_was_asked)
     EXPECT_EQ(facts->timeService, QStringLiteral("chrony.service"));
 }
 
+TEST(ParseFacts, silence_of_a_firewall_is_not_one_without_rules)
+{
+    const auto silent =
+        parseFacts(QStringLiteral("pg1"),
+                   scriptOutput({{"firewall-firewalld", "running\nno answer within 20 s: firewall-cmd\n"}}));
+    ASSERT_FALSE(silent);
+    EXPECT_EQ(silent.error().what, QStringLiteral("pg1: the firewall does not tell its rules"));
+}
+
 TEST(ParseFacts, silence_about_a_unit_is_not_its_absence)
 {
     const std::pair<QByteArray, QByteArray> names{"unit-names", QByteArray("patroni.service\0", 16)};
