@@ -12,19 +12,19 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// It may have been elected since this was planned.
+// It may have been elected since this was planned. Without its unit no recovery starts it beside the old server, should this run be cut.
 constexpr auto leaveScript = R"sh(unit=$1 data=$2
 if [ -e "$data/postmaster.pid" ] && [ ! -e "$data/standby.signal" ]; then
     echo 'this member leads by now: switch over to the former primary first' >&2
     exit 1
 fi
 [ ! -e "/etc/systemd/system/$unit" ] || systemctl disable --now "$unit"
+rm -f "/etc/systemd/system/$unit"
+systemctl daemon-reload
 )sh";
 
 // Under their own name, a later deployment would start them beside the old server.
-constexpr auto asideScript = R"sh(rm -f "/etc/systemd/system/$1"
-systemctl daemon-reload
-[ ! -e "$2" ] || mv -T "$2" "$2.before-give-back-$(date -u +%Y%m%dT%H%M%SZ)"
+constexpr auto asideScript = R"sh([ ! -e "$1" ] || mv -T "$1" "$1.before-give-back-$(date -u +%Y%m%dT%H%M%SZ)"
 )sh";
 
 bool was(const char *role, const HostFacts &facts)
@@ -44,11 +44,13 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
     StepBuilder step(stepId(host, "leave"), context.factsOf(host), QStringLiteral("Leave the cluster"));
     const QString unit = context.paths.patroniUnit();
     if (!isPrimary && isMember(context, host))
-        step.add(Act::always(QStringLiteral("Stop Patroni, so that nobody takes over from the former primary"),
-                             {Command::script(QString::fromLatin1(leaveScript), {unit, context.dataDirectory(host)})
-                                  .within(300s)
-                                  .shownAs(QStringLiteral("unless it leads: systemctl disable --now %1").arg(unit))},
-                             {QStringLiteral("PostgreSQL")}));
+        step.add(Act::always(
+            QStringLiteral("Stop Patroni, so that nobody takes over from the former primary"),
+            {Command::script(QString::fromLatin1(leaveScript), {unit, context.dataDirectory(host)})
+                 .within(300s)
+                 .shownAs(
+                     QStringLiteral("unless it leads: systemctl disable --now %1, and remove that unit").arg(unit))},
+            {QStringLiteral("PostgreSQL")}));
     for (const char *type : {"full", "diff"})
         step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
                                 QStringLiteral("the old server has its own backups")});
@@ -67,10 +69,9 @@ void planReturn(const PlanContext &context, const Host &host, const QStringList 
                              {Command::program({take_over::giveBack}).detached(QStringLiteral("give-back")).within(2h)},
                              {QStringLiteral("PostgreSQL")}));
     else if (isMember(context, host))
-        step.add(Act::always(
-            QStringLiteral("Keep %1 under another name").arg(data),
-            {Command::script(QString::fromLatin1(asideScript), {context.paths.patroniUnit(), data})
-                 .shownAs(QStringLiteral("remove Patroni's unit; mv %1 %1.before-give-back-<time>").arg(data))}));
+        step.add(Act::always(QStringLiteral("Keep %1 under another name").arg(data),
+                             {Command::script(QString::fromLatin1(asideScript), {data})
+                                  .shownAs(QStringLiteral("mv %1 %1.before-give-back-<time>").arg(data))}));
     if (was("primary", facts))
         step.note(
             {{QStringLiteral("ends failover and the cluster's backups, and load balancers lead nowhere from then on"),

@@ -55,7 +55,8 @@ void refuseOldData(const PlanContext &context, const Host &host, const ControlDa
                 without);
     else if (!isOfStandby(data) && (&host != &leader || context.initialized))
         decline(plan, QStringLiteral("%1 takes writes, and is not the only one that does or did").arg(where),
-                QStringLiteral("decide which data are right; ") + without);
+                QStringLiteral("if howdahctl give-back was cut, give it again. Else decide which data are right; ")
+                    + without);
     else if (!facts.postgres)
         decline(plan,
                 QStringLiteral("no server answers for %1, at port %2").arg(where).arg(context.project.postgres.port),
