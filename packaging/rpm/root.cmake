@@ -1,6 +1,6 @@
 # What the rpm of howdahctl holds.
 #
-#   cmake -DBUILD=build/release -DROOT=FOLDER -P packaging/rpm/root.cmake
+#   cmake -DBUILD=build/package -DROOT=FOLDER -P packaging/rpm/root.cmake
 #
 # Every library comes along, glibc and its loader too: release 9 has no Qt 6 of its own, and a glibc that is older than any Debian's that builds Howdah.
 cmake_minimum_required(VERSION 3.25)
