@@ -49,11 +49,12 @@ std::optional<Consent> agreed(const CommonOptions &common, const OperationForeca
     return agreed(common, seen.peril, confirm, QStringLiteral("Go on?"));
 }
 
-void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome)
+void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome,
+            bool isRestore)
 {
-    const Result<> written =
-        ClusterJournal::of(project.id)
-            .append({JournalEntry::Kind::Asked, began, QDateTime::currentDateTimeUtc(), {}, title, outcome});
+    JournalEntry entry = askedHere(began, title, outcome);
+    entry.isRestore = isRestore;
+    const Result<> written = ClusterJournal::of(project.id).append(entry);
     if (!written)
         tell(QStringLiteral("howdahctl: %1").arg(written.error().what));
 }

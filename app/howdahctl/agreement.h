@@ -19,6 +19,7 @@ namespace howdah::ctl {
                                             const QString &confirm);
 
 /// For the time line of events; what was done is done, whether this can be written or not.
-void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome);
+void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome,
+            bool isRestore = false);
 
 } // namespace howdah::ctl

@@ -86,6 +86,15 @@ int tellEnd(const CommonOptions &common, const RecoveryPicture &picture, const R
     return Success;
 }
 
+QString outcomeText(const Result<RecoverOutcome> &outcome)
+{
+    if (!outcome)
+        return outcome.error().what;
+    return (outcome->open.isEmpty() ? QStringLiteral("done: %1 leads")
+                                    : QStringLiteral("%1 leads, and something is left open"))
+        .arg(outcome->after.leader);
+}
+
 } // namespace
 
 int carryOut(Session &session, const Survey &found, const RecoveryPicture &picture, const QString &confirm,
@@ -131,8 +140,7 @@ int carryOut(Session &session, const Survey &found, const RecoveryPicture &pictu
                  [&](const QString &host, const std::stop_token &) { return transports.value(host); }, look,
                  [](const QString &text) { tell(QStringLiteral("  %1").arg(text)); }},
                 session.stop());
-    record(project, picture.forecast.title, began,
-           outcome ? QStringLiteral("%1 leads").arg(outcome->after.leader) : outcome.error().what);
+    record(project, picture.forecast.title, began, outcomeText(outcome), picture.verdict == RecoveryVerdict::Restore);
     return tellEnd(common, picture, outcome);
 }
 

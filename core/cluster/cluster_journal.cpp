@@ -8,8 +8,11 @@
 #include <QFileInfo>
 #include <QJsonDocument>
 #include <QStandardPaths>
+#include <QSysInfo>
 
 #include <array>
+#include <pwd.h>
+#include <unistd.h>
 
 namespace howdah {
 
@@ -31,6 +34,23 @@ QDateTime timeOf(const QJsonValue &value)
 
 } // namespace
 
+QString whoIsHere()
+{
+    // Not $USER, which anybody can set.
+    passwd entry{};
+    passwd *found = nullptr;
+    std::array<char, 16384> room{};
+    getpwuid_r(getuid(), &entry, room.data(), room.size(), &found);
+    return QStringLiteral("%1@%2").arg(found == nullptr ? QString::number(getuid())
+                                                        : QString::fromLocal8Bit(found->pw_name),
+                                       QSysInfo::machineHostName());
+}
+
+JournalEntry askedHere(const QDateTime &began, const QString &what, const QString &outcome)
+{
+    return {JournalEntry::Kind::Asked, began, QDateTime::currentDateTimeUtc(), {}, what, outcome, whoIsHere()};
+}
+
 QJsonObject toJson(const JournalEntry &entry)
 {
     QJsonObject object;
@@ -43,10 +63,13 @@ QJsonObject toJson(const JournalEntry &entry)
         object.insert(QStringLiteral("to"), entry.to.toUTC().toString(Qt::ISODateWithMs));
     for (const auto &[key, value] : {std::pair(QStringLiteral("host"), entry.host),
                                      {QStringLiteral("what"), entry.what},
-                                     {QStringLiteral("outcome"), entry.outcome}}) {
+                                     {QStringLiteral("outcome"), entry.outcome},
+                                     {QStringLiteral("who"), entry.who}}) {
         if (!value.isEmpty())
             object.insert(key, value);
     }
+    if (entry.isRestore)
+        object.insert(QStringLiteral("restore"), true);
     return object;
 }
 
@@ -66,6 +89,8 @@ std::optional<JournalEntry> journalEntry(const QJsonObject &object)
     entry.host = object.value(QLatin1String("host")).toString();
     entry.what = object.value(QLatin1String("what")).toString();
     entry.outcome = object.value(QLatin1String("outcome")).toString();
+    entry.who = object.value(QLatin1String("who")).toString();
+    entry.isRestore = object.value(QLatin1String("restore")).toBool();
     return known && entry.from.isValid() ? std::optional(entry) : std::nullopt;
 }
 

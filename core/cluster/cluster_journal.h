@@ -23,9 +23,16 @@ struct JournalEntry {
     QDateTime to; ///< invalid = a moment
     QString host; ///< "" = the cluster
     QString what;
-    QString outcome; ///< "done", "refused: …"; "" where there is none
+    QString outcome;        ///< "done", "refused: …"; "" where there is none
+    QString who{};          ///< asked for it: "account@computer"; "" = not kept
+    bool isRestore = false; ///< a backup was put to the test by it, whatever language `what` is in
     bool operator==(const JournalEntry &) const = default;
 };
+
+/// An operation that ends now, asked for by whoever runs this program.
+[[nodiscard]] JournalEntry askedHere(const QDateTime &began, const QString &what, const QString &outcome);
+/// "account@computer"
+[[nodiscard]] QString whoIsHere();
 
 [[nodiscard]] QJsonObject toJson(const JournalEntry &entry);
 /// nullopt: a line of another form.

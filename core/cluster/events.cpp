@@ -59,6 +59,8 @@ void addJournal(const EventSources &sources, std::vector<ClusterEvent> &events)
             entry.kind == JournalEntry::Kind::Raised};
         if (watched)
             event.text = Words::tr("watched");
+        if (!entry.who.isEmpty())
+            event.detail = Words::tr("%1; asked for by %2").arg(entry.outcome, entry.who);
         events.push_back(std::move(event));
     }
 }

@@ -11,6 +11,8 @@
 
 #include <QDialog>
 
+#include <utility>
+
 namespace howdah::ui {
 
 namespace {
@@ -138,6 +140,7 @@ void OperationRun::backUp(const QString &type)
 void OperationRun::recover(const RecoveryPicture &picture, const Consent &consent)
 {
     begin(picture.forecast.title);
+    restores_ = picture.verdict == RecoveryVerdict::Restore;
     const Project project = workspace_.monitor.project();
     const QString stamp = QDateTime::currentDateTimeUtc().toString(QStringLiteral("yyyyMMdd-HHmmss"));
     work_.start(
@@ -185,7 +188,9 @@ void OperationRun::finish(const OperationEnd &end)
     leaveOperations();
     const QDateTime now = QDateTime::currentDateTimeUtc();
     workspace_.monitor.lookAgain();
-    workspace_.monitor.log().add({JournalEntry::Kind::Asked, now.addMSecs(-elapsed()), now, {}, title_, end.text});
+    JournalEntry entry = askedHere(now.addMSecs(-elapsed()), title_, end.text);
+    entry.isRestore = std::exchange(restores_, false);
+    workspace_.monitor.log().add(entry);
     Q_EMIT endChanged();
 }
 

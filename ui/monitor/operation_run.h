@@ -66,6 +66,7 @@ private:
     QString title_;
     std::atomic<bool> closed_ = false;
     bool isListed_ = false; ///< among the workspace's operations
+    bool restores_ = false;
     QElapsedTimer clock_;
     std::optional<OperationEnd> end_;
     Background work_; // last: its thread ends first

@@ -103,5 +103,16 @@ TEST(ClusterJournal, AFolderThatCannotBeWrittenIsSaid)
     EXPECT_FALSE(ClusterJournal("/proc/nowhere/one.jsonl").append({}));
 }
 
+TEST(Events, say_who_asked_for_an_operation)
+{
+    JournalEntry entry = askedHere(QDateTime::currentDateTimeUtc(), "Make a copy", "done");
+    entry.isRestore = true;
+    EXPECT_GT(entry.who.indexOf('@'), 0);
+    EXPECT_EQ(journalEntry(toJson(entry)), entry);
+    EventSources sources;
+    sources.journal = {entry};
+    EXPECT_EQ(eventsOf(sources, entry.from).at(0).detail, "done; asked for by " + entry.who);
+}
+
 } // namespace
 } // namespace howdah::test::events_test
