@@ -107,6 +107,19 @@ QString connectionString(const Project &project, ConnectionForm form, const Conn
     return QStringLiteral("psycopg.connect(\"%1\")").arg(libpq(project, way, user, wish));
 }
 
+std::optional<Secret> connectionSecret(const Project &project, ConnectionForm form, const ConnectionWish &wish,
+                                       const Secret &password)
+{
+    QByteArray text = connectionString(project, form, wish).toUtf8();
+    if (text.isEmpty() || form == ConnectionForm::Psql)
+        return std::nullopt;
+    if (form == ConnectionForm::Npgsql)
+        return Secret(text.append(";Password='").append(QByteArray(password.reveal()).replace("'", "''")).append('\''));
+    const QByteArray parameter =
+        (text.contains('?') ? "&password=" : "?password=") + password.reveal().toPercentEncoding();
+    return Secret(text.insert(form == ConnectionForm::Psycopg ? text.lastIndexOf('"') : text.size(), parameter));
+}
+
 Database firstDatabase(const Project &project)
 {
     // The superuser is let in where a database is his; who makes databases by himself has roles of his own.

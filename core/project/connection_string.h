@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/secret.h"
 #include "core/project/project.h"
 
 namespace howdah {
@@ -22,6 +23,10 @@ struct ConnectionWish {
 /// What an application connects with: through the load balancers, else to the members themselves. "" in a project without PostgreSQL hosts. The
 /// password is a secret and stands in none. Pure.
 [[nodiscard]] QString connectionString(const Project &project, ConnectionForm form, const ConnectionWish &wish);
+
+/// The same with the password in it, for an application's own secrets. Nothing for psql: its arguments are seen by everybody on a computer.
+[[nodiscard]] std::optional<Secret> connectionSecret(const Project &project, ConnectionForm form,
+                                                     const ConnectionWish &wish, const Secret &password);
 
 /// The first database of the project; where it has none, words that stand for one.
 [[nodiscard]] Database firstDatabase(const Project &project);

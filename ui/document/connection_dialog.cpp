@@ -42,6 +42,7 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, QWidget *parent)
       form_(new QComboBox),
       text_(new QPlainTextEdit),
       note_(mutedLabel()),
+      whole_(new QPushButton(icon(QStringLiteral("edit-copy")), tr("Copy &with password"))),
       password_(new QPushButton(icon(QStringLiteral("edit-copy")), tr("Copy the &password"))),
       certificate_(new QPushButton(icon(QStringLiteral("document-save")), tr("&Save the certificate…")))
 {
@@ -72,7 +73,7 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, QWidget *parent)
     auto *copy = new QPushButton(icon(QStringLiteral("edit-copy")), tr("&Copy"));
     auto *close = new QPushButton(tr("Close"));
     auto *buttons = new QHBoxLayout;
-    for (QPushButton *button : {copy, password_, certificate_}) {
+    for (QPushButton *button : {copy, whole_, password_, certificate_}) {
         button->setAutoDefault(false);
         buttons->addWidget(button);
     }
@@ -91,6 +92,7 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, QWidget *parent)
         connect(choice, &QComboBox::currentIndexChanged, this, &ConnectionDialog::follow);
     connect(&workspace.vault, &SecretVault::changed, this, &ConnectionDialog::follow);
     connect(copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(text()); });
+    connect(whole_, &QPushButton::clicked, this, &ConnectionDialog::copyWithPassword);
     connect(password_, &QPushButton::clicked, this,
             [this] { workspace_.vault.copy(secret_name::databaseOwner(database().owner)); });
     connect(certificate_, &QPushButton::clicked, this, &ConnectionDialog::saveCertificate);
@@ -109,18 +111,37 @@ Database ConnectionDialog::database() const
     return all.empty() ? firstDatabase(project_) : all[static_cast<std::size_t>(database_->currentIndex())];
 }
 
+ConnectionForm ConnectionDialog::chosenForm() const
+{
+    return static_cast<ConnectionForm>(form_->currentData().toInt());
+}
+
+ConnectionWish ConnectionDialog::wish() const
+{
+    return {database(), access_->currentData().toBool(), authority_};
+}
+
+void ConnectionDialog::copyWithPassword() const
+{
+    const Secret password = workspace_.vault.secrets().value(secret_name::databaseOwner(database().owner));
+    if (const std::optional<Secret> whole = connectionSecret(project_, chosenForm(), wish(), password))
+        SecretVault::copy(*whole);
+}
+
 void ConnectionDialog::follow()
 {
-    text_->setPlainText(connectionString(project_, static_cast<ConnectionForm>(form_->currentData().toInt()),
-                                         {database(), access_->currentData().toBool(), authority_}));
+    text_->setPlainText(connectionString(project_, chosenForm(), wish()));
     password_->setEnabled(workspace_.vault.has(secret_name::databaseOwner(database().owner)));
+    const bool isCommand = chosenForm() == ConnectionForm::Psql;
+    whole_->setEnabled(password_->isEnabled() && !isCommand);
+    whole_->setToolTip(isCommand ? tr("psql asks for it: in a command it would be seen by everybody on that computer")
+                                 : QString());
     certificate_->setVisible(project_.security.tls);
-    note_->setText(
-        project_.security.tls
-            ? tr("The password stands in no string. %1 is the CA’s certificate: the program needs it to know "
-                 "the servers. Put it where it runs.")
-                  .arg(authority_)
-            : tr("The password stands in no string."));
+    note_->setText(project_.security.tls
+                       ? tr("The password is not shown. %1 is the CA’s certificate: the program needs it to know "
+                            "the servers. Put it where it runs.")
+                             .arg(authority_)
+                       : tr("The password is not shown."));
 }
 
 void ConnectionDialog::saveCertificate()

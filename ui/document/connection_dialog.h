@@ -23,6 +23,9 @@ public:
 
 private:
     [[nodiscard]] Database database() const;
+    [[nodiscard]] ConnectionForm chosenForm() const;
+    [[nodiscard]] ConnectionWish wish() const;
+    void copyWithPassword() const;
     void follow();
     void saveCertificate();
 
@@ -34,6 +37,7 @@ private:
     QComboBox *form_;
     QPlainTextEdit *text_;
     QLabel *note_;
+    QPushButton *whole_;
     QPushButton *password_;
     QPushButton *certificate_;
 };

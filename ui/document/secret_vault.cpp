@@ -104,7 +104,12 @@ void SecretVault::take(const Secrets &stored)
 
 void SecretVault::copy(const QString &name) const
 {
-    copySecret(QString::fromUtf8(secrets_.value(name).reveal()));
+    copy(secrets_.value(name));
+}
+
+void SecretVault::copy(const Secret &secret)
+{
+    copySecret(QString::fromUtf8(secret.reveal()));
 }
 
 bool SecretVault::agreesWith(const Secrets &used) const

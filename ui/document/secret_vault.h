@@ -37,6 +37,7 @@ public:
     [[nodiscard]] bool has(const QString &name) const { return !secrets_.value(name).isEmpty(); }
     /// To the clipboard, which forgets it soon.
     void copy(const QString &name) const;
+    static void copy(const Secret &secret); ///< likewise what was made of one
     /// None of them is another one by now.
     [[nodiscard]] bool agreesWith(const Secrets &used) const;
 

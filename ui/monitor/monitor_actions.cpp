@@ -68,8 +68,10 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     drift->setToolTip(tr("Where the cluster is not as the project says"));
     renew = make(QStringLiteral("view-refresh"), tr("Re&new certificates…"), [this] { renewCertificates(); });
     connect(&workspace_.vault, &SecretVault::statusChanged, this, &MonitorActions::update);
-    terminal = make(QStringLiteral("dialog-scripts"), tr("SSH &terminal"), [this] { openShell(); });
+    terminal = make(QStringLiteral("dialog-scripts"), tr("SSH &terminal"), [this] { openShell(sshCommand); });
     terminal->setProperty("changesHosts", false);
+    psql = make(QStringLiteral("dialog-scripts"), tr("Open ps&ql"), [this] { openShell(psqlCommand); });
+    psql->setProperty("changesHosts", false);
     connect(&pauseKeeper_, &PauseKeeper::resumed, this,
             [this](const QString &text) { Q_EMIT told(tr("Resuming automatic failover: %1").arg(text)); });
     reload = make(QStringLiteral("view-refresh"), tr("Re&load…"), [this] { ask(Reload{member_}); });
@@ -239,6 +241,7 @@ void MonitorActions::updateMember()
     });
     cancelRestart->setVisible(scheduled);
     terminal->setEnabled(host != nullptr);
+    psql->setEnabled(database);
     judge(restart, database ? seen(Restart{member_}) : none);
     OperationForecast reloading = database ? seen(Reload{member_}) : none;
     if (database && workspace_.monitor.host(member_).isLost())
@@ -336,13 +339,13 @@ void MonitorActions::pauseFailover()
     open(dialog);
 }
 
-void MonitorActions::openShell()
+void MonitorActions::openShell(QStringList (*commandFor)(const Project &, const Host &, const QString &))
 {
     const Project &project = workspace_.monitor.project();
     const Host *host = project.findHost(member_);
     if (host == nullptr)
         return;
-    const QStringList command = sshCommand(project, *host, workspace_.access().knownHostsFile);
+    const QStringList command = commandFor(project, *host, workspace_.access().knownHostsFile);
     if (openTerminal(command))
         return;
     auto *box = new QMessageBox(QMessageBox::Information, tr("SSH terminal"),

@@ -42,6 +42,7 @@ public:
     QAction *clients;  ///< how they connect; changes nothing
     QAction *renew;    ///< certificates
     QAction *terminal; ///< changes nothing by itself
+    QAction *psql;     ///< likewise
 
     /// In named groups; returns the names that may give way where there is no room. The member's stays: it says on whom.
     QList<QAction *> fill(QToolBar *bar);
@@ -79,7 +80,7 @@ private:
     void pauseFailover();
     [[nodiscard]] QString whyNoRenewal() const; ///< "" = the certificates can be renewed
     void renewCertificates();
-    void openShell();
+    void openShell(QStringList (*commandFor)(const Project &, const Host &, const QString &knownHostsFile));
 
     Workspace &workspace_;
     QWidget *window_;

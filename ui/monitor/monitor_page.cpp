@@ -392,7 +392,7 @@ void MonitorPage::showMenu(const QPoint &globalPlace)
         {actions_->restart, actions_->cancelRestart, actions_->reload, actions_->reinitialize, actions_->services});
     menu->addSeparator();
     menu->addActions({actions_->activity, actions_->logs, actions_->files, actions_->copyFacts});
-    menu->addAction(actions_->terminal);
+    menu->addActions({actions_->terminal, actions_->psql});
     menu->popup(globalPlace);
 }
 

@@ -26,6 +26,17 @@ QStringList sshCommand(const Project &project, const Host &host, const QString &
     return command;
 }
 
+QStringList psqlCommand(const Project &project, const Host &host, const QString &knownHostsFile)
+{
+    const QString &binDir = project.packages.repository.binDir;
+    const QString psql = binDir.isEmpty() ? QStringLiteral("psql") : shellQuoted(binDir + QStringLiteral("/psql"));
+    QStringList command = sshCommand(project, host, knownHostsFile);
+    command.insert(1, QStringLiteral("-t"));
+    command << QStringLiteral("sudo -iu postgres %1 -h /var/run/postgresql -p %2")
+                   .arg(psql, QString::number(project.postgres.port));
+    return command;
+}
+
 QString typed(const QStringList &command)
 {
     static const QRegularExpression plain(QStringLiteral("^[A-Za-z0-9_@%+=:,./-]+$"));

@@ -8,6 +8,8 @@ namespace howdah::ui {
 
 /// The command line that reaches a host as the project does: program and arguments. Pure.
 [[nodiscard]] QStringList sshCommand(const Project &project, const Host &host, const QString &knownHostsFile);
+/// The one that opens psql on a member, as its superuser: over the socket there, which needs no password.
+[[nodiscard]] QStringList psqlCommand(const Project &project, const Host &host, const QString &knownHostsFile);
 /// The same as a person would type it.
 [[nodiscard]] QString typed(const QStringList &command);
 

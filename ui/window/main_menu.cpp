@@ -153,7 +153,8 @@ void MainMenu::fillOperations(MonitorActions &actions)
     member->addActions(
         {actions.restart, actions.cancelRestart, actions.reload, actions.reinitialize, actions.services});
     member->addSeparator();
-    member->addActions({actions.activity, actions.logs, actions.files, actions.terminal, actions.copyFacts});
+    member->addActions(
+        {actions.activity, actions.logs, actions.files, actions.terminal, actions.psql, actions.copyFacts});
 
     QMenu *backups = addProjectMenu(tr("&Backups"));
     backups->addActions({actions.backUp, actions.restore});

@@ -40,5 +40,22 @@ TEST(ConnectionString, FindsTheLeaderWhereNoBalancerDoes)
     EXPECT_EQ(of(project, ConnectionForm::Uri), "");
 }
 
+TEST(ConnectionSecret, HasThePasswordAsEachDriverReadsItAndIsNoCommandLine)
+{
+    Project project;
+    project.hosts.resize(1);
+    project.hosts[0].address = "lb1";
+    project.hosts[0].roles = {Role::Haproxy};
+    project.security.tls = false;
+    const auto with = [&](ConnectionForm form) {
+        return connectionSecret(project, form, {{"shop", "app", {}}}, Secret(QByteArray("a&b';c")));
+    };
+    EXPECT_EQ(with(ConnectionForm::Uri)->reveal(), "postgresql://app@lb1:5000/shop?password=a%26b%27%3Bc");
+    EXPECT_TRUE(with(ConnectionForm::Jdbc)->reveal().endsWith("?user=app&password=a%26b%27%3Bc"));
+    EXPECT_TRUE(with(ConnectionForm::Psycopg)->reveal().endsWith("?password=a%26b%27%3Bc\")"));
+    EXPECT_TRUE(with(ConnectionForm::Npgsql)->reveal().endsWith(";Password='a&b'';c'"));
+    EXPECT_FALSE(with(ConnectionForm::Psql).has_value());
+}
+
 } // namespace
 } // namespace howdah::test

@@ -153,5 +153,15 @@ TEST(SshTerminal, TheCommandIsThatOfTheProject)
                                   "me@bastion.example.net -- deploy@-oProxyCommand=evil");
 }
 
+TEST(SshTerminal, PsqlGetsATerminalAndTheClustersPort)
+{
+    Project project = newProject();
+    project.postgres.port = 5433;
+    Host host;
+    host.address = "pg1";
+    EXPECT_EQ(ui::typed(ui::psqlCommand(project, host, {})),
+              "ssh -t -- pg1 'sudo -iu postgres psql -h /var/run/postgresql -p 5433'");
+}
+
 } // namespace
 } // namespace howdah::test
