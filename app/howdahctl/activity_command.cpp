@@ -4,6 +4,8 @@
 #include "app/howdahctl/console.h"
 #include "app/howdahctl/exit_code.h"
 
+#include "core/cluster/ask_server.h"
+
 #include <QJsonDocument>
 
 #include <algorithm>
@@ -14,19 +16,25 @@ namespace {
 
 Result<QByteArray> ask(const Asked &asked, Transport &transport, const QString &member, const Command &command)
 {
-    Result<CommandOutput> output = transport.run(command, asked.session.stop());
-    if (!output)
-        return fail(output.error());
-    if (output->status != 0)
-        return fail(ErrorKind::RemoteExit, QStringLiteral("PostgreSQL on %1 does not tell what it does").arg(member),
-                    QStringLiteral("look with howdahctl status"), QString::fromUtf8(output->err).trimmed());
-    return output->out;
+    return askServer(transport, member, command, asked.session.stop());
 }
 
 Result<Activity> look(const Asked &asked, Transport &transport, const QString &member)
 {
     const Result<QByteArray> output = ask(asked, transport, member, activityCommand(asked.session.project()));
     return output ? parseActivity(*output) : Result<Activity>(fail(output.error()));
+}
+
+int showQueries(const Asked &asked, Transport &transport, const QString &member)
+{
+    const Result<QByteArray> output = ask(asked, transport, member, topQueriesCommand(asked.session.project()));
+    const Result<TopQueries> top = output ? parseTopQueries(*output) : Result<TopQueries>(fail(output.error()));
+    if (!top)
+        return report(top.error());
+    print(asked.session.common().json
+              ? QString::fromUtf8(QJsonDocument(toJson(member, *top)).toJson(QJsonDocument::Compact))
+              : queriesText(member, *top));
+    return Success;
 }
 
 int end(const Asked &asked, Transport &transport, const QString &member, const Activity &activity,
@@ -85,6 +93,8 @@ int runActivity(const CommonOptions &common, const ActivityOptions &options)
     const std::shared_ptr<Transport> transport = asked->found.transports.value(member);
     if (!transport)
         return report({ErrorKind::Connect, QStringLiteral("%1 does not answer").arg(member), {}, {}});
+    if (options.queries)
+        return showQueries(*asked, *transport, member);
     const Result<Activity> activity = look(*asked, *transport, member);
     if (!activity)
         return report(activity.error());

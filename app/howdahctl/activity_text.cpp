@@ -19,6 +19,12 @@ QString durationText(qint64 seconds)
     return QStringLiteral("%1 h").arg(seconds / hour);
 }
 
+QString shortened(const QString &query)
+{
+    constexpr int longest = 160;
+    return query.size() > longest ? query.left(longest) + QStringLiteral("…") : query;
+}
+
 QStringList countsText(const Activity &activity)
 {
     QStringList counts;
@@ -31,7 +37,6 @@ QStringList countsText(const Activity &activity)
 
 QString sessionText(const ServerSession &session)
 {
-    constexpr int longestQuery = 160;
     QString text = QStringLiteral("%1 %2").arg(session.pid).arg(session.user);
     if (!session.database.isEmpty())
         text += QLatin1Char('@') + session.database;
@@ -48,8 +53,7 @@ QString sessionText(const ServerSession &session)
         text += QStringLiteral(", waits for %1").arg(session.waits);
     if (!session.progress.isEmpty())
         text += QStringLiteral(", %1").arg(session.progress);
-    const QString query =
-        session.query.size() > longestQuery ? session.query.left(longestQuery) + QStringLiteral("…") : session.query;
+    const QString query = shortened(session.query);
     return query.isEmpty() ? text : text + QStringLiteral(": ") + query;
 }
 
@@ -58,6 +62,13 @@ QString activityText(const QString &member, const Activity &activity)
     QStringList lines{QStringLiteral("%1: %2").arg(member, activity.states.isEmpty()
                                                                ? QStringLiteral("no client is connected")
                                                                : countsText(activity).join(QStringLiteral(", ")))};
+    if (const ServerSession *oldest = oldestTransaction(activity))
+        lines
+            << QStringLiteral(
+                   "Oldest transaction: session %1, for %2; vacuum leaves what was deleted in the last %3 transactions")
+                   .arg(oldest->pid)
+                   .arg(durationText(*oldest->transactionSeconds))
+                   .arg(oldest->heldBack);
     const std::vector<Waiting> tree = lockTree(activity);
     if (!tree.empty())
         lines << QString() << QStringLiteral("Who blocks whom, blockers first:");
@@ -75,6 +86,22 @@ QString activityText(const QString &member, const Activity &activity)
         lines << QString() << QStringLiteral("At work, the longest transaction first:") << others;
     if (activity.leftOut > 0)
         lines << QStringLiteral("  … and %1 more").arg(activity.leftOut);
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString queriesText(const QString &member, const TopQueries &top)
+{
+    QStringList lines{QStringLiteral("%1: the %2 of %3 queries that took most time")
+                          .arg(member)
+                          .arg(top.queries.size())
+                          .arg(top.known),
+                      QStringLiteral("  share       calls     mean ms  query")};
+    for (const KnownQuery &query : top.queries)
+        lines << QStringLiteral("%1 % %2 %3  %4@%5: %6")
+                     .arg(100 * query.share, 5, 'f', 1)
+                     .arg(query.calls, 11)
+                     .arg(query.meanMilliseconds(), 11, 'f', 2)
+                     .arg(query.user, query.database, shortened(query.query));
     return lines.join(QLatin1Char('\n'));
 }
 

@@ -59,9 +59,10 @@ struct ConnectOptions {
 };
 
 struct ActivityOptions {
-    QString member;    ///< "" = the leader
-    int cancel = 0;    ///< --cancel: the session whose query ends
-    int terminate = 0; ///< --terminate: the session that ends
+    QString member;       ///< "" = the leader
+    int cancel = 0;       ///< --cancel: the session whose query ends
+    int terminate = 0;    ///< --terminate: the session that ends
+    bool queries = false; ///< --queries: those that took most time, instead of the sessions
 };
 
 struct ImportOptions {

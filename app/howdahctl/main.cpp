@@ -195,6 +195,8 @@ int main(int argc, char **argv)
     activity->add_option("--terminate", activityOptions.terminate, "End this session (PID)")
         ->check(CLI::PositiveNumber)
         ->excludes(cancel);
+    activity->add_flag("--queries", activityOptions.queries, "The queries that took most time, by pg_stat_statements")
+        ->excludes("--cancel", "--terminate");
     activity->add_flag("-y,--yes", common.assumeYes, "Agree beforehand");
     activity->callback([&] { code = runActivity(common, activityOptions); });
 

@@ -2,8 +2,8 @@
 
 #include "core/base/redactor.h"
 #include "core/base/sql_text.h"
+#include "core/cluster/ask_server.h"
 #include "core/cluster/cluster_text.h"
-#include "core/facts/find_psql.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -17,24 +17,17 @@ namespace howdah {
 
 namespace {
 
-using namespace std::chrono_literals;
-
-constexpr auto psqlScript =
-    R"sh(export PGOPTIONS='-c statement_timeout=5s -c default_transaction_read_only=on -c search_path=pg_catalog'
-export PGREQUIREPEER=postgres PGCONNECT_TIMEOUT=5 LC_ALL=C.UTF-8
-exec "$psql" -XAtqw -h /var/run/postgresql -p "$1" -U postgres -d postgres -v ON_ERROR_STOP=1
-)sh";
-
 // Who blocks whom is asked for at most 200 waiting sessions: each such question stops the whole table of locks for a moment.
+// Of each, twenty blockers are kept: in a queue each waits for all before it.
 constexpr auto activitySql = R"sql(
 WITH shown AS MATERIALIZED (
     SELECT pid, backend_start, backend_type, state, coalesce(usename, backend_type) AS "user", datname, application_name, host(client_addr) AS client,
         CASE WHEN state <> 'idle' AND wait_event_type NOT IN ('Client', 'Activity') THEN wait_event_type || ': ' || wait_event END AS waits,
         extract(epoch FROM clock_timestamp() - xact_start)::bigint AS transaction_seconds,
         extract(epoch FROM clock_timestamp() - state_change)::bigint AS state_seconds,
-        coalesce(age(backend_xmin), 0) AS held_back, left(query, 2000) AS query,
+        greatest(age(backend_xmin), age(backend_xid), 0) AS held_back, left(query, 2000) AS query,
         CASE WHEN wait_event_type = 'Lock' AND row_number() OVER (PARTITION BY wait_event_type ORDER BY state_change) <= 200
-            THEN pg_blocking_pids(pid) ELSE '{}' END AS waits_for
+            THEN (pg_blocking_pids(pid))[1:20] ELSE '{}' END AS waits_for
     FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND backend_type IN ('client backend', 'autovacuum worker')
 ), blocking AS (
     SELECT DISTINCT unnest(waits_for) AS pid FROM shown
@@ -50,6 +43,7 @@ SELECT json_build_object(
     'states', (SELECT json_object_agg(coalesce(state, 'unknown'), number)
         FROM (SELECT state, count(*) AS number FROM shown WHERE backend_type = 'client backend' GROUP BY state) AS counted),
     'busy', (SELECT count(*) FROM busy),
+    'blocked', (SELECT count(*) FROM busy WHERE waits LIKE 'Lock:%'),
     'sessions', (SELECT json_agg(one) FROM (
         SELECT busy.*, progress.text AS progress FROM busy LEFT JOIN progress USING (pid)
         ORDER BY waits_for <> '{}' OR pid IN (SELECT pid FROM blocking) DESC, transaction_seconds DESC NULLS LAST, pid LIMIT 300) AS one));
@@ -57,11 +51,7 @@ SELECT json_build_object(
 
 Command asked(const Project &project, const QString &sql)
 {
-    return Command::script(findPsql(project.packages.repository.binDir) + QString::fromLatin1(psqlScript),
-                           {QString::number(project.postgres.port)})
-        .as(QStringLiteral("postgres"))
-        .withInput(sql.toUtf8())
-        .within(15s);
+    return serverScript(project, QStringLiteral("ask\n"), sql);
 }
 
 ServerSession sessionOf(const QJsonObject &row)
@@ -110,7 +100,16 @@ Result<Activity> parseActivity(const QByteArray &output)
     for (const QJsonValue &row : document[QLatin1String("sessions")].toArray())
         activity.sessions.push_back(sessionOf(row.toObject()));
     activity.leftOut = document[QLatin1String("busy")].toInt() - static_cast<int>(activity.sessions.size());
+    activity.blocked = document[QLatin1String("blocked")].toInt();
     return activity;
+}
+
+const ServerSession *oldestTransaction(const Activity &activity)
+{
+    const auto found = std::max_element(
+        activity.sessions.begin(), activity.sessions.end(),
+        [](const ServerSession &a, const ServerSession &b) { return a.transactionSeconds < b.transactionSeconds; });
+    return found != activity.sessions.end() && found->transactionSeconds ? &*found : nullptr;
 }
 
 std::vector<Waiting> lockTree(const Activity &activity)

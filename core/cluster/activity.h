@@ -33,11 +33,15 @@ struct Activity {
     QMap<QString, int> states;           ///< of clients' sessions
     std::vector<ServerSession> sessions; ///< those that do something, wait, or are waited for
     int leftOut = 0;                     ///< of those, as there are too many
+    int blocked = 0;                     ///< wait for a lock, also of those that are left out
 };
 
 /// One look, bounded in time and size however many sessions there are.
 [[nodiscard]] Command activityCommand(const Project &project);
 [[nodiscard]] Result<Activity> parseActivity(const QByteArray &output);
+
+/// The session whose transaction is open for longest; null = none is in one.
+[[nodiscard]] const ServerSession *oldestTransaction(const Activity &activity);
 
 /// A session below the one whose locks it waits for.
 struct Waiting {

@@ -2365,6 +2365,34 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>PostgreSQL did not tell what its sessions do</source>
         <translation>PostgreSQL hat nicht gesagt, was seine Sitzungen tun</translation>
     </message>
+    <message>
+        <source>PostgreSQL on %1 does not tell what it does</source>
+        <translation>PostgreSQL auf %1 sagt nicht, was es tut</translation>
+    </message>
+    <message>
+        <source>see the member’s state and its log</source>
+        <translation>sehen Sie nach dem Zustand des Mitglieds und in sein Log</translation>
+    </message>
+    <message>
+        <source>This server has not loaded pg_stat_statements</source>
+        <translation>Dieser Server hat pg_stat_statements nicht geladen</translation>
+    </message>
+    <message>
+        <source>add it to the extensions of the project and of a database, deploy, and restart the members</source>
+        <translation>nehmen Sie es in die Erweiterungen des Projekts und einer Datenbank auf, rollen Sie aus und starten Sie die Mitglieder neu</translation>
+    </message>
+    <message>
+        <source>The extension pg_stat_statements is neither in the database postgres nor in the busiest others</source>
+        <translation>Die Erweiterung pg_stat_statements ist weder in der Datenbank postgres noch in den meistbenutzten anderen</translation>
+    </message>
+    <message>
+        <source>run CREATE EXTENSION pg_stat_statements in the database postgres, on the leader</source>
+        <translation>führen Sie auf dem Leader in der Datenbank postgres CREATE EXTENSION pg_stat_statements aus</translation>
+    </message>
+    <message>
+        <source>PostgreSQL did not tell its queries</source>
+        <translation>PostgreSQL hat seine Abfragen nicht genannt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Diagnosis</name>
@@ -3434,6 +3462,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>watched</source>
         <translation>beobachtet</translation>
+    </message>
+    <message>
+        <source>%1; asked for by %2</source>
+        <translation>%1; verlangt von %2</translation>
     </message>
 </context>
 <context>
@@ -9009,14 +9041,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
 <context>
     <name>howdah::ui::ActivityWindow</name>
     <message>
-        <source>from %1</source>
-        <translation>von %1</translation>
-    </message>
-    <message>
-        <source>vacuum leaves what was deleted in the last %1 transactions</source>
-        <translation>Vacuum lässt stehen, was in den letzten %1 Transaktionen gelöscht wurde</translation>
-    </message>
-    <message>
         <source>Cancel &amp;query…</source>
         <translation>&amp;Abfrage abbrechen…</translation>
     </message>
@@ -9029,36 +9053,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Aktivität von %1</translation>
     </message>
     <message>
-        <source>Session</source>
-        <translation>Sitzung</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Zustand</translation>
-    </message>
-    <message>
-        <source>For</source>
-        <translation>Seit</translation>
-    </message>
-    <message>
-        <source>Waits for</source>
-        <translation>Wartet auf</translation>
-    </message>
-    <message>
-        <source>Query</source>
-        <translation>Abfrage</translation>
-    </message>
-    <message>
-        <source>Sessions, those that others wait for first</source>
-        <translation>Sitzungen, zuerst die, auf die andere warten</translation>
-    </message>
-    <message>
         <source>%1 does not answer</source>
         <translation>%1 antwortet nicht</translation>
-    </message>
-    <message>
-        <source>PostgreSQL does not answer</source>
-        <translation>PostgreSQL antwortet nicht</translation>
     </message>
     <message numerus="yes">
         <source>%n session(s)</source>
@@ -9066,10 +9062,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
             <numerusform>%n Sitzung</numerusform>
             <numerusform>%n Sitzungen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 active</source>
-        <translation>%1 aktiv</translation>
     </message>
     <message numerus="yes">
         <source>%n wait(s) for locks</source>
@@ -9129,6 +9121,26 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>End session %1</source>
         <translation>Die Sitzung %1 beenden</translation>
+    </message>
+    <message>
+        <source>&amp;Sessions</source>
+        <translation>S&amp;itzungen</translation>
+    </message>
+    <message>
+        <source>&amp;Top queries</source>
+        <translation>&amp;Teuerste Abfragen</translation>
+    </message>
+    <message>
+        <source>No session is in a transaction.</source>
+        <translation>Keine Sitzung ist in einer Transaktion.</translation>
+    </message>
+    <message>
+        <source>Oldest transaction: session %1, for %2. Vacuum leaves what was deleted in the last %L3 transactions.</source>
+        <translation>Älteste Transaktion: Sitzung %1, seit %2. Vacuum lässt liegen, was in den letzten %L3 Transaktionen gelöscht wurde.</translation>
+    </message>
+    <message>
+        <source>%1 of %L2 queries, since the figures of pg_stat_statements were last reset</source>
+        <translation>%1 von %L2 Abfragen, seit die Zahlen von pg_stat_statements zuletzt zurückgesetzt wurden</translation>
     </message>
 </context>
 <context>
@@ -10399,20 +10411,28 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Schließen</translation>
     </message>
     <message>
-        <source>The password stands in no string. %1 is the CA’s certificate: the program needs it to know the servers. Put it where it runs.</source>
-        <translation>Das Passwort steht in keiner Zeichenkette. %1 ist das Zertifikat der CA: Das Programm braucht es, um die Server zu erkennen. Legen Sie es dorthin, wo es läuft.</translation>
-    </message>
-    <message>
-        <source>The password stands in no string.</source>
-        <translation>Das Passwort steht in keiner Zeichenkette.</translation>
-    </message>
-    <message>
         <source>Save the certificate</source>
         <translation>Zertifikat speichern</translation>
     </message>
     <message>
         <source>Certificates (*.pem *.crt)</source>
         <translation>Zertifikate (*.pem *.crt)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;with password</source>
+        <translation>&amp;Mit Passwort kopieren</translation>
+    </message>
+    <message>
+        <source>psql asks for it: in a command it would be seen by everybody on that computer</source>
+        <translation>psql fragt danach: In einem Befehl sähe es jeder auf jenem Rechner</translation>
+    </message>
+    <message>
+        <source>The password is not shown. %1 is the CA’s certificate: the program needs it to know the servers. Put it where it runs.</source>
+        <translation>Das Passwort wird nicht gezeigt. %1 ist das Zertifikat der CA: Das Programm braucht es, um die Server zu erkennen. Legen Sie es dorthin, wo es läuft.</translation>
+    </message>
+    <message>
+        <source>The password is not shown.</source>
+        <translation>Das Passwort wird nicht gezeigt.</translation>
     </message>
 </context>
 <context>
@@ -13487,6 +13507,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>What its sessions do, and who blocks whom</source>
         <translation>Was die Sitzungen tun, und wer wen blockiert</translation>
     </message>
+    <message>
+        <source>Open ps&amp;ql</source>
+        <translation>ps&amp;ql öffnen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorBanner</name>
@@ -15439,6 +15463,41 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::QueryList</name>
+    <message>
+        <source>Share</source>
+        <translation>Anteil</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>Gesamt</translation>
+    </message>
+    <message>
+        <source>Calls</source>
+        <translation>Aufrufe</translation>
+    </message>
+    <message>
+        <source>Mean</source>
+        <translation>Mittel</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>Zeilen</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>Wer</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>Abfrage</translation>
+    </message>
+    <message>
+        <source>Queries, those that took most time first</source>
+        <translation>Abfragen, die mit der meisten Zeit zuerst</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::QuestionStack</name>
     <message>
         <source>1 of %1</source>
@@ -16207,6 +16266,41 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>&amp;Start</source>
         <translation>&amp;Starten</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::SessionTree</name>
+    <message>
+        <source>from %1</source>
+        <translation>von %1</translation>
+    </message>
+    <message>
+        <source>vacuum leaves what was deleted in the last %1 transactions</source>
+        <translation>Vacuum lässt stehen, was in den letzten %1 Transaktionen gelöscht wurde</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>Sitzung</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>For</source>
+        <translation>Seit</translation>
+    </message>
+    <message>
+        <source>Waits for</source>
+        <translation>Wartet auf</translation>
+    </message>
+    <message>
+        <source>Query</source>
+        <translation>Abfrage</translation>
+    </message>
+    <message>
+        <source>Sessions, those that others wait for first</source>
+        <translation>Sitzungen, zuerst die, auf die andere warten</translation>
     </message>
 </context>
 <context>

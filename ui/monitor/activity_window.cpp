@@ -1,103 +1,73 @@
 #include "ui/monitor/activity_window.h"
 
 #include "core/base/moment.h"
+#include "core/cluster/ask_server.h"
 #include "ui/monitor/close_behind.h"
-#include "ui/theme/fonts.h"
+#include "ui/monitor/query_list.h"
+#include "ui/monitor/session_tree.h"
+#include "ui/monitor/trouble_line.h"
+#include "ui/monitor/view_switch.h"
 #include "ui/widgets/text.h"
 
-#include <QHBoxLayout>
-#include <QHeaderView>
 #include <QMessageBox>
 #include <QPushButton>
-#include <QScrollBar>
-#include <QSet>
-#include <QTreeWidget>
 #include <QVBoxLayout>
 
-#include <algorithm>
+#include <numeric>
+#include <utility>
 
 namespace howdah::ui {
 
-namespace {
-
 using namespace std::chrono_literals;
-
-enum Column { Who, Doing, For, WaitsFor, Query };
-
-QString whoText(const ServerSession &session)
-{
-    const QString who = session.database.isEmpty() ? session.user : session.user + QLatin1Char('@') + session.database;
-    return QStringLiteral("%1  %2").arg(session.pid).arg(who);
-}
-
-QTreeWidgetItem *itemOf(const ServerSession &session)
-{
-    auto *item = new QTreeWidgetItem;
-    item->setText(Who, whoText(session));
-    item->setText(Doing, session.progress.isEmpty() ? session.state : session.progress);
-    item->setText(For, durationText(1000 * session.transactionSeconds.value_or(session.stateSeconds)));
-    item->setText(WaitsFor, session.waits);
-    item->setText(Query, session.query);
-    item->setFont(Query, codeFont());
-    item->setTextAlignment(For, Qt::AlignRight | Qt::AlignVCenter);
-    item->setData(Who, Qt::UserRole, session.pid);
-    QStringList more;
-    if (!session.client.isEmpty())
-        more << ActivityWindow::tr("from %1").arg(session.client);
-    if (!session.application.isEmpty())
-        more << session.application;
-    if (session.heldBack > 0)
-        more << ActivityWindow::tr("vacuum leaves what was deleted in the last %1 transactions").arg(session.heldBack);
-    item->setToolTip(Who, more.join(QLatin1Char('\n')));
-    item->setToolTip(Query, session.query);
-    return item;
-}
-
-} // namespace
 
 ActivityWindow::ActivityWindow(Workspace &workspace, const QString &member, bool readOnly, QWidget *parent)
     : QDialog(parent),
       workspace_(workspace),
+      project_(workspace.monitor.project()),
       member_(member),
       readOnly_(readOnly),
-      link_(std::make_shared<ClusterLink>(workspace.monitor.project(), workspace.access().connect,
-                                          workspace.access().knownHostsFile)),
-      counts_(new QLabel),
+      switch_(new ViewSwitch),
+      counts_(textLabel()),
       status_(mutedLabel()),
-      sessions_(new QTreeWidget),
+      trouble_(new TroubleLine),
+      sessions_(new SessionTree),
+      queries_(new QueryList),
+      oldest_(textLabel()),
+      outcome_(textLabel()),
       cancel_(new QPushButton(tr("Cancel &query…"))),
       end_(new QPushButton(tr("&End session…")))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Activity of %1").arg(member));
     resize(980, 560);
-    sessions_->setHeaderLabels({tr("Session"), tr("State"), tr("For"), tr("Waits for"), tr("Query")});
-    sessions_->setAccessibleName(tr("Sessions, those that others wait for first"));
-    sessions_->setUniformRowHeights(true);
-    sessions_->setColumnWidth(Who, 230);
-    sessions_->setColumnWidth(Doing, 150);
-    sessions_->setColumnWidth(For, 100);
-    sessions_->setColumnWidth(WaitsFor, 150);
+    switch_->addView(Sessions, tr("&Sessions"));
+    switch_->addView(Queries, tr("&Top queries"));
+    switch_->setCurrent(Sessions);
+    queries_->hide();
     for (QPushButton *button : {cancel_, end_})
         button->setAutoDefault(false);
     auto *head = new QHBoxLayout;
+    head->addWidget(switch_);
     head->addWidget(counts_, 1);
     head->addWidget(status_);
     auto *buttons = new QHBoxLayout;
-    buttons->addStretch(1);
+    buttons->addWidget(outcome_, 1);
     buttons->addWidget(cancel_);
     buttons->addWidget(end_);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 10, 12, 12);
     layout->setSpacing(8);
     layout->addLayout(head);
+    layout->addWidget(trouble_);
     layout->addWidget(sessions_, 1);
+    layout->addWidget(queries_, 1);
+    layout->addWidget(oldest_);
     layout->addLayout(buttons);
+    connect(switch_, &ViewSwitch::chosen, this, &ActivityWindow::changeView);
     connect(sessions_, &QTreeWidget::itemSelectionChanged, this, &ActivityWindow::updateButtons);
     connect(cancel_, &QPushButton::clicked, this, [this] { askToEnd(SessionEnd::CancelQuery); });
     connect(end_, &QPushButton::clicked, this, [this] { askToEnd(SessionEnd::EndSession); });
     again_.setSingleShot(true);
-    again_.setInterval(3s);
     connect(&again_, &QTimer::timeout, this, &ActivityWindow::look);
     updateButtons();
 }
@@ -105,112 +75,113 @@ ActivityWindow::ActivityWindow(Workspace &workspace, const QString &member, bool
 void ActivityWindow::reject()
 {
     again_.stop();
-    waiting_ = nullptr;
+    waiting_.clear();
     work_.requestStop();
     closeBehind(work_, *this);
 }
 
-template <typename Read> void ActivityWindow::ask(const Command &command, Read read)
+template <typename Parse, typename Read> void ActivityWindow::ask(const Command &command, Parse parse, Read read)
 {
+    if (work_.isRunning()) {
+        waiting_.append([this, command, parse, read] { ask(command, parse, read); });
+        return;
+    }
+    using Answer = std::invoke_result_t<Parse, QByteArray>;
+    again_.stop();
+    if (!link_)
+        link_ =
+            std::make_shared<ClusterLink>(project_, workspace_.access().connect, workspace_.access().knownHostsFile);
     work_.start(
-        [link = link_, member = member_, command](const std::stop_token &stop) -> Result<QByteArray> {
+        [link = link_, member = member_, command, parse](const std::stop_token &stop) -> Answer {
             const std::shared_ptr<Transport> transport = link->to(member, stop);
             if (!transport)
                 return fail(link->why(member).value_or(
                     Error{ErrorKind::Connect, tr("%1 does not answer").arg(member), {}, {}}));
-            const Result<CommandOutput> output = transport->run(command, stop);
-            if (!output)
-                return fail(output.error());
-            if (output->status != 0)
-                return fail(ErrorKind::RemoteExit, tr("PostgreSQL does not answer"), {},
-                            QString::fromUtf8(output->err).trimmed());
-            return output->out;
+            const Result<QByteArray> output = askServer(*transport, member, command, stop);
+            return output ? parse(*output) : Answer(fail(output.error()));
         },
-        [this, read](const Result<QByteArray> &answer) {
+        [this, read](const Answer &answer) {
+            if (!answer && (answer.error().kind == ErrorKind::Connect || answer.error().kind == ErrorKind::Timeout))
+                link_.reset(); // it would keep its broken connection
             read(answer);
-            if (waiting_)
-                std::exchange(waiting_, nullptr)();
+            if (!waiting_.isEmpty())
+                waiting_.takeFirst()();
             else if (isVisible())
-                again_.start();
+                again_.start(switch_->current() == Sessions ? 3s : 30s); // for queries the server reads all their texts
         });
 }
 
 void ActivityWindow::look()
 {
-    if (work_.isRunning())
-        return;
-    ask(activityCommand(workspace_.monitor.project()), [this](const Result<QByteArray> &answer) {
-        const Result<Activity> activity = answer ? parseActivity(*answer) : Result<Activity>(fail(answer.error()));
-        if (activity)
-            showActivity(*activity);
-        else
-            status_->setText(activity.error().evidence.isEmpty() ? activity.error().what : activity.error().evidence);
-    });
+    const auto shownBy = [this](auto display) {
+        return [this, display, view = switch_->current()](const auto &answer) {
+            if (view != switch_->current())
+                return;
+            if (answer)
+                (this->*display)(*answer);
+            else
+                trouble_->setText(troubleText(answer.error()));
+        };
+    };
+    if (switch_->current() == Sessions)
+        ask(activityCommand(project_), parseActivity, shownBy(&ActivityWindow::showActivity));
+    else
+        ask(topQueriesCommand(project_), parseTopQueries, shownBy(&ActivityWindow::showQueries));
+}
+
+void ActivityWindow::changeView(int view)
+{
+    for (QWidget *part : std::initializer_list<QWidget *>{sessions_, oldest_, outcome_, cancel_, end_})
+        part->setVisible(view == Sessions);
+    queries_->setVisible(view == Queries);
+    counts_->clear();
+    status_->clear();
+    trouble_->setText({});
+    if (isVisible())
+        look();
 }
 
 void ActivityWindow::showActivity(const Activity &activity)
 {
-    const ServerSession *before = selected();
-    const int pid = before == nullptr ? 0 : before->pid;
-    const int scrolled = sessions_->verticalScrollBar()->value();
-    activity_ = activity;
-    const QSignalBlocker blocker(sessions_);
-    sessions_->clear();
-    QSet<int> placed;
-    std::vector<QTreeWidgetItem *> above; // by depth
-    const auto add = [&](const ServerSession &session, int depth) {
-        QTreeWidgetItem *item = itemOf(session);
-        if (depth == 0)
-            sessions_->addTopLevelItem(item);
-        else
-            above[static_cast<std::size_t>(depth) - 1]->addChild(item);
-        above.resize(static_cast<std::size_t>(depth));
-        above.push_back(item);
-        placed.insert(session.pid);
-        if (session.pid == pid)
-            sessions_->setCurrentItem(item);
-    };
-    for (const Waiting &line : lockTree(activity_))
-        add(*line.session, line.depth);
-    const auto blocked = std::count_if(activity_.sessions.begin(), activity_.sessions.end(),
-                                       [](const ServerSession &session) { return !session.waitsFor.empty(); });
-    for (const ServerSession &session : activity_.sessions) {
-        if (!placed.contains(session.pid))
-            add(session, 0);
-    }
-    for (int i = 0; i < sessions_->topLevelItemCount(); ++i) {
-        if (sessions_->topLevelItem(i)->childCount() > 0) // whom others wait for
-            sessions_->topLevelItem(i)->setFont(Who, boldFont());
-    }
-    sessions_->expandAll();
-    sessions_->verticalScrollBar()->setValue(scrolled);
-
-    int all = 0;
-    for (const int number : activity_.states)
-        all += number;
-    QStringList words{tr("%n session(s)", nullptr, all),
-                      tr("%1 active").arg(activity_.states.value(QStringLiteral("active")))};
-    if (blocked > 0)
-        words << tr("%n wait(s) for locks", nullptr, static_cast<int>(blocked));
-    if (activity_.leftOut > 0)
-        words << tr("%1 more than are shown").arg(activity_.leftOut);
-    counts_->setText(words.join(QStringLiteral(" · ")));
-    status_->setText(tr("read at %1").arg(clockText(QDateTime::currentDateTime(), QDateTime::currentDateTime())));
+    sessions_->setActivity(activity);
+    QStringList words{tr("%n session(s)", nullptr, std::accumulate(activity.states.begin(), activity.states.end(), 0))};
+    for (auto state = activity.states.begin(); state != activity.states.end(); ++state)
+        words << QStringLiteral("%1 %2").arg(state.value()).arg(state.key());
+    if (activity.blocked > 0)
+        words << tr("%n wait(s) for locks", nullptr, activity.blocked);
+    if (activity.leftOut > 0)
+        words << tr("%1 more than are shown").arg(activity.leftOut);
+    const ServerSession *oldest = oldestTransaction(activity);
+    oldest_->setText(
+        oldest == nullptr
+            ? tr("No session is in a transaction.")
+            : tr("Oldest transaction: session %1, for %2. Vacuum leaves what was deleted in the last %L3 transactions.")
+                  .arg(oldest->pid)
+                  .arg(durationText(1000 * *oldest->transactionSeconds))
+                  .arg(oldest->heldBack));
+    showRead(words.join(QStringLiteral(" · ")));
     updateButtons();
 }
 
-const ServerSession *ActivityWindow::selected() const
+void ActivityWindow::showQueries(const TopQueries &top)
 {
-    const QTreeWidgetItem *item = sessions_->currentItem();
-    const int pid = item == nullptr ? 0 : item->data(Who, Qt::UserRole).toInt();
-    const auto found = std::find_if(activity_.sessions.begin(), activity_.sessions.end(),
-                                    [&](const ServerSession &session) { return session.pid == pid; });
-    return found == activity_.sessions.end() ? nullptr : &*found;
+    queries_->setQueries(top.queries);
+    showRead(tr("%1 of %L2 queries, since the figures of pg_stat_statements were last reset")
+                 .arg(top.queries.size())
+                 .arg(top.known));
+}
+
+void ActivityWindow::showRead(const QString &counts)
+{
+    const QDateTime now = QDateTime::currentDateTime();
+    counts_->setText(counts);
+    status_->setText(tr("read at %1").arg(clockText(now, now)));
+    trouble_->setText({});
 }
 
 void ActivityWindow::updateButtons()
 {
-    const ServerSession *session = selected();
+    const ServerSession *session = sessions_->selected();
     cancel_->setEnabled(!readOnly_ && session != nullptr && session->state == QLatin1String("active"));
     end_->setEnabled(!readOnly_ && session != nullptr);
     for (QPushButton *button : {cancel_, end_})
@@ -219,7 +190,7 @@ void ActivityWindow::updateButtons()
 
 void ActivityWindow::askToEnd(SessionEnd how)
 {
-    const ServerSession *found = selected();
+    const ServerSession *found = sessions_->selected();
     if (found == nullptr)
         return;
     const ServerSession session = *found;
@@ -243,24 +214,20 @@ void ActivityWindow::askToEnd(SessionEnd how)
 
 void ActivityWindow::end(const ServerSession &session, SessionEnd how)
 {
-    if (work_.isRunning()) {
-        waiting_ = [this, session, how] { end(session, how); };
-        return;
-    }
-    again_.stop();
-    const QDateTime began = QDateTime::currentDateTimeUtc();
-    ask(endCommand(workspace_.monitor.project(), session, how), [this, session, how,
-                                                                 began](const Result<QByteArray> &answer) {
-        const QString outcome = !answer                    ? answer.error().what
-                                : answer->trimmed() == "t" ? tr("Done")
-                                                           : tr("It had ended by itself");
-        const QString what = how == SessionEnd::CancelQuery ? tr("Cancel what session %1 does").arg(whoText(session))
-                                                            : tr("End session %1").arg(whoText(session));
-        workspace_.monitor.log().add(
-            {JournalEntry::Kind::Asked, began, QDateTime::currentDateTimeUtc(), member_, what, outcome});
-        status_->setText(outcome);
-        waiting_ = [this] { look(); };
-    });
+    const QString what = how == SessionEnd::CancelQuery ? tr("Cancel what session %1 does").arg(whoText(session))
+                                                        : tr("End session %1").arg(whoText(session));
+    ask(
+        endCommand(project_, session, how),
+        [](const QByteArray &output) {
+            return Result<QString>(output.trimmed() == "t" ? tr("Done") : tr("It had ended by itself"));
+        },
+        [this, what, began = QDateTime::currentDateTimeUtc()](const Result<QString> &outcome) {
+            JournalEntry entry = askedHere(began, what, outcome ? *outcome : outcome.error().what);
+            entry.host = member_;
+            workspace_.monitor.log().add(entry);
+            outcome_->setText(QStringLiteral("%1: %2").arg(what, entry.outcome));
+        });
+    look();
 }
 
 } // namespace howdah::ui

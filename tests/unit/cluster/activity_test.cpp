@@ -1,5 +1,7 @@
 #include "core/cluster/activity.h"
 
+#include "core/cluster/top_queries.h"
+
 #include <gtest/gtest.h>
 
 namespace howdah::test::activity_test {
@@ -63,6 +65,34 @@ TEST(Activity, OnlyTheSessionThatWasSeenIsEnded)
     EXPECT_TRUE(cancels.contains("pg_cancel_backend(pid)"));
     EXPECT_TRUE(cancels.contains("pid = 7 AND backend_start = '2026-12-24 10:00:00+00'"));
     EXPECT_TRUE(endCommand(Project(), seen, SessionEnd::EndSession).input().contains("pg_terminate_backend(pid)"));
+}
+
+TEST(Activity, TheOldestTransactionIsOneThatIsOpen)
+{
+    Activity activity{{}, {session(1), session(2), session(3)}, 0};
+    EXPECT_EQ(oldestTransaction(activity), nullptr);
+    activity.sessions[1].transactionSeconds = 90;
+    activity.sessions[2].transactionSeconds = 0;
+    EXPECT_EQ(oldestTransaction(activity), &activity.sessions[1]);
+}
+
+TEST(TopQueries, HaveTheirShareOfAllAndNoPasswords)
+{
+    const Result<TopQueries> top = parseTopQueries(R"({"known": 900, "milliseconds": 400, "queries": [
+        {"user": "app", "datname": "shop", "calls": 4, "rows": 8, "milliseconds": 100, "query": "ALTER ROLE app PASSWORD 'hunter2'"}]})");
+    ASSERT_TRUE(top);
+    EXPECT_EQ(top->known, 900);
+    EXPECT_EQ(top->queries.at(0).share, 0.25);
+    EXPECT_EQ(top->queries.at(0).meanMilliseconds(), 25);
+    EXPECT_FALSE(top->queries.at(0).query.contains("hunter2"));
+}
+
+TEST(TopQueries, ThatCannotBeReadAreNotNone)
+{
+    EXPECT_TRUE(parseTopQueries("not-loaded\n").error().hint.contains("restart"));
+    EXPECT_TRUE(parseTopQueries("not-created\n").error().hint.contains("CREATE EXTENSION"));
+    EXPECT_EQ(parseTopQueries("").error().kind, ErrorKind::Parse);
+    EXPECT_TRUE(parseTopQueries(R"({"known": 0, "milliseconds": null, "queries": null})")->queries.empty());
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 // What `howdahctl status -o json` consists of: scripts and monitoring read it.
 
+#include "core/cluster/top_queries.h"
 #include "core/tls/cluster_certificates.h"
 #include "tests/support/promised_fields.h"
 #include "tests/unit/cluster/live_cluster.h"
@@ -53,6 +54,11 @@ TEST(Promises, WordsOfTheAlerts)
 {
     expectWords<AlertKind>("status.alerts.kind");
     expectWords<AlertLevel>("status.alerts.level");
+}
+
+TEST(Promises, TopQueries)
+{
+    expectPromised("queries.txt", {toJson("pg1", TopQueries{{{"app", "shop", "SELECT $1", 4, 4, 0.5, 1}}, 1})});
 }
 
 } // namespace

@@ -52,7 +52,7 @@ private:
 /// One session that idles in its transaction, one that waits for it, one that waits for that, and a long report.
 inline Activity sampleActivity()
 {
-    Activity activity{{{"active", 3}, {"idle", 38}, {"idle in transaction", 1}}, {}, 0};
+    Activity activity{{{"active", 3}, {"idle", 38}, {"idle in transaction", 1}}, {}, 0, 2};
     const auto add = [&](int pid, const char *user, const char *state, qint64 seconds, const char *query,
                          std::vector<int> waitsFor) {
         ServerSession session;
@@ -63,6 +63,7 @@ inline Activity sampleActivity()
         session.state = state;
         session.stateSeconds = seconds;
         session.transactionSeconds = seconds + 4;
+        session.heldBack = 310 * seconds;
         session.waits = waitsFor.empty() ? QString() : QStringLiteral("Lock: transactionid");
         session.query = query;
         session.waitsFor = std::move(waitsFor);

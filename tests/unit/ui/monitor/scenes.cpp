@@ -18,6 +18,7 @@
 #include "ui/monitor/restore_dialog.h"
 #include "ui/monitor/service_dialog.h"
 #include "ui/monitor/switchover_dialog.h"
+#include "ui/monitor/view_switch.h"
 #include "ui/monitor/watch_panel.h"
 
 #include <QCheckBox>
@@ -311,6 +312,17 @@ std::vector<Scene> monitorDialogScenes()
                [](ui::Workspace &workspace) {
                    auto *made = new ui::ActivityWindow(workspace, "pg1", false);
                    made->showActivity(sampleActivity());
+                   return made;
+               }),
+        dialog("activity-queries", plain,
+               [](ui::Workspace &workspace) {
+                   auto *made = new ui::ActivityWindow(workspace, "pg1", false);
+                   made->findChild<ui::ViewSwitch *>()->setCurrent(ui::ActivityWindow::Queries);
+                   made->showQueries(
+                       {{{"app", "shop", "UPDATE orders SET state = $1 WHERE id = $2", 9120344, 9120344, 7.4e6, 0.61},
+                         {"report", "shop", "SELECT customer, sum(total) FROM orders GROUP BY customer", 48, 912044,
+                          2.9e6, 0.24}},
+                        1840});
                    return made;
                }),
         dialog("services", plain, [](ui::Workspace &workspace) { return new ui::ServiceDialog(workspace, "pg1"); }),
