@@ -25,6 +25,7 @@ howdah_core_library(run howdah_plan)
 howdah_core_library(adopt howdah_plan)
 howdah_core_library(cluster howdah_base howdah_project howdah_facts howdah_tls)
 howdah_core_library(recovery howdah_run howdah_cluster)
+howdah_core_library(history howdah_run howdah_cluster)
 
 target_link_libraries(howdah_project PRIVATE yaml-cpp::yaml-cpp)
 target_link_libraries(howdah_secrets PRIVATE Qt6Keychain::Qt6Keychain PkgConfig::sodium OpenSSL::Crypto)
@@ -52,4 +53,4 @@ qt_add_resources(howdah_plan recipe_scripts PREFIX /recipes BASE "${CMAKE_CURREN
           "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/take_over.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/read_server.sh")
 
 add_library(howdah_core INTERFACE)
-target_link_libraries(howdah_core INTERFACE howdah_adopt howdah_import howdah_run howdah_preflight howdah_cluster howdah_recovery)
+target_link_libraries(howdah_core INTERFACE howdah_adopt howdah_import howdah_run howdah_preflight howdah_cluster howdah_recovery howdah_history)

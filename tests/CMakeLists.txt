@@ -33,6 +33,8 @@ howdah_unit_tests(base LIBS howdah_base howdah_test_support LABELS threads)
 howdah_unit_tests(remote LIBS howdah_remote howdah_test_support LABELS loopback threads)
 howdah_unit_tests(layering LIBS howdah_base)
 howdah_unit_tests(recovery LIBS howdah_recovery howdah_test_support)
+howdah_unit_tests(history LIBS howdah_history howdah_test_support LABELS threads)
+target_sources(unit_history PRIVATE unit/cluster/live_cluster.cpp)
 howdah_unit_tests(run LIBS howdah_run howdah_test_support LABELS threads)
 # The program as a whole, beside which these tests lie.
 howdah_unit_tests(howdahctl LIBS howdah_remote howdah_test_support LABELS loopback)

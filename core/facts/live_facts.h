@@ -46,6 +46,14 @@ struct AgedDatabase {
     qint64 age = 0; ///< transactions since its oldest row that is not frozen
 };
 
+/// How far a server has come with its work. Two of these tell what it did between them.
+struct WorkCounters {
+    qint64 at = 0;             ///< by its own clock, milliseconds since the epoch
+    qint64 transactions = 0;   ///< committed and rolled back, since its statistics began
+    std::optional<qint64> wal; ///< bytes ever written; absent on a replica
+    qint64 checkpoint = 0;     ///< when the last completed one began, seconds since the epoch
+};
+
 /// What the local PostgreSQL does.
 struct LivePostgres {
     bool inRecovery = false;
@@ -67,6 +75,7 @@ struct LivePostgres {
     bool replayPaused = false;  ///< a replica's: by pg_wal_replay_pause()
     std::optional<DamagedPages> damaged{};
     std::optional<AgedDatabase> aged{};
+    std::optional<WorkCounters> work{};
 };
 
 /// Why a new connection came to nothing. Patroni keeps its own open for days, and sees nothing of this.

@@ -104,6 +104,9 @@ std::optional<LivePostgres> parseLivePostgres(const QByteArray &answer)
                          damaged[QLatin1String("seen")].toInteger()};
     if (const QJsonValue aged = root->value(QLatin1String("aged")); aged.isObject())
         live.aged = AgedDatabase{aged[QLatin1String("name")].toString(), aged[QLatin1String("age")].toInteger()};
+    if (const QJsonValue work = root->value(QLatin1String("work")); work.isObject())
+        live.work = WorkCounters{work[QLatin1String("at")].toInteger(), work[QLatin1String("transactions")].toInteger(),
+                                 number(work[QLatin1String("wal")]), work[QLatin1String("checkpoint")].toInteger()};
     for (const QJsonValue row : root->value(QLatin1String("replication")).toArray())
         live.replication.push_back({row[QLatin1String("name")].toString(), row[QLatin1String("state")].toString(),
                                     row[QLatin1String("sync")].toString(), number(row[QLatin1String("receive")]),

@@ -212,6 +212,10 @@ SELECT jsonb_build_object(
         WHERE restart_lsn < here ORDER BY restart_lsn LIMIT 1),
     'slots', (SELECT jsonb_agg(slot_name ORDER BY slot_name) FROM pg_replication_slots AS slot
         WHERE slot_type = 'logical' AND NOT temporary AND wal_status IS DISTINCT FROM 'lost' AND to_jsonb(slot) ->> 'synced' IS DISTINCT FROM 'true'),
+    'work', jsonb_build_object('at', (extract(epoch FROM clock_timestamp()) * 1000)::bigint,
+        'transactions', (SELECT sum(xact_commit + xact_rollback) FROM pg_stat_database),
+        'wal', CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_lsn() - '0/0'::pg_lsn END,
+        'checkpoint', (SELECT extract(epoch FROM checkpoint_time)::bigint FROM pg_control_checkpoint())),
     'replay_paused', CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END,
     'damaged', (SELECT jsonb_build_object('database', datname, 'pages', checksum_failures, 'seen', extract(epoch FROM checksum_last_failure)::bigint)
         FROM pg_stat_database WHERE checksum_failures > 0 ORDER BY checksum_last_failure DESC LIMIT 1),

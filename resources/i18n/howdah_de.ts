@@ -3469,6 +3469,25 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::History</name>
+    <message>
+        <source>The history %1 could not be written: %2</source>
+        <translation>Der Verlauf %1 ließ sich nicht schreiben: %2</translation>
+    </message>
+    <message>
+        <source>see to the room and the rights in its folder</source>
+        <translation>prüfen Sie Platz und Rechte in seinem Ordner</translation>
+    </message>
+    <message>
+        <source>The history %1 could not be read: %2</source>
+        <translation>Der Verlauf %1 ließ sich nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>see to its rights, or remove it: it is begun anew</source>
+        <translation>prüfen Sie seine Rechte oder entfernen Sie ihn: Er wird neu begonnen</translation>
+    </message>
+</context>
+<context>
     <name>howdah::Import</name>
     <message>
         <source>%1:%2: %3 was not carried over: put such options into ~/.ssh/config, a jump host into ssh.jump_host.</source>
@@ -9908,6 +9927,89 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::ChartsWindow</name>
+    <message>
+        <source>&amp;30 minutes</source>
+        <translation>&amp;30 Minuten</translation>
+    </message>
+    <message>
+        <source>&amp;4 hours</source>
+        <translation>&amp;4 Stunden</translation>
+    </message>
+    <message>
+        <source>&amp;Day</source>
+        <translation>&amp;Tag</translation>
+    </message>
+    <message>
+        <source>&amp;Week</source>
+        <translation>&amp;Woche</translation>
+    </message>
+    <message>
+        <source>&amp;Month</source>
+        <translation>&amp;Monat</translation>
+    </message>
+    <message>
+        <source>&amp;Year</source>
+        <translation>&amp;Jahr</translation>
+    </message>
+    <message>
+        <source>Transactions</source>
+        <translation>Transaktionen</translation>
+    </message>
+    <message>
+        <source>a second, mean</source>
+        <translation>je Sekunde, Mittel</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>Sitzungen</translation>
+    </message>
+    <message>
+        <source>peak</source>
+        <translation>Spitze</translation>
+    </message>
+    <message>
+        <source>WAL written</source>
+        <translation>Geschriebenes WAL</translation>
+    </message>
+    <message>
+        <source>mean</source>
+        <translation>Mittel</translation>
+    </message>
+    <message>
+        <source>Replay lag</source>
+        <translation>Rückstand</translation>
+    </message>
+    <message>
+        <source>Disk used</source>
+        <translation>Belegung der Platte</translation>
+    </message>
+    <message>
+        <source>the fullest with data</source>
+        <translation>die vollste mit Daten</translation>
+    </message>
+    <message>
+        <source>Checkpoints</source>
+        <translation>Checkpoints</translation>
+    </message>
+    <message>
+        <source>completed</source>
+        <translation>abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Charts of %1</source>
+        <translation>Diagramme von %1</translation>
+    </message>
+    <message>
+        <source>Members that are shown</source>
+        <translation>Gezeigte Mitglieder</translation>
+    </message>
+    <message>
+        <source>A point every %1 · shaded: not seen · ▾ event</source>
+        <translation>Ein Punkt je %1 · grau: nicht gesehen · ▾ Ereignis</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::ClientsCard</name>
     <message>
         <source>Clients</source>
@@ -13511,6 +13613,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Open ps&amp;ql</source>
         <translation>ps&amp;ql öffnen</translation>
     </message>
+    <message>
+        <source>C&amp;harts</source>
+        <translation>Dia&amp;gramme</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorBanner</name>
@@ -16695,6 +16801,21 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Time of the switchover</source>
         <translation>Zeit des Switchovers</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::TimeChart</name>
+    <message>
+        <source>not seen</source>
+        <translation>nicht gesehen</translation>
+    </message>
+    <message>
+        <source>Backup: %1</source>
+        <translation>Backup: %1</translation>
+    </message>
+    <message>
+        <source>not seen in this time</source>
+        <translation>in dieser Zeit nicht gesehen</translation>
     </message>
 </context>
 <context>

@@ -1,11 +1,14 @@
 // What watching costs: the Monitor page with sixteen simulated members, three load balancers and five etcd members, each asked every two
 // seconds as the window does it. Prints the processor time of the process while it watches, and how long each painted frame kept the window's
 // thread; the first ten seconds, in which everything is made, do not count. The hosts answer at once: their time is not measured.
+// The charts are open, with half an hour in them, and so is Activity, with as many sessions as it shows at most.
 //
 //   bench_monitor [SECONDS]
 
 #include "core/facts/gather.h"
 #include "tests/support/ui/samples.h"
+#include "tests/unit/ui/monitor/history_sample.h"
+#include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/theme/appearance.h"
 
@@ -29,6 +32,7 @@ constexpr int warmUp = 10; // seconds
 Project sixteen()
 {
     Project project = newProject();
+    project.id = "bench"; // its files are those of the last time
     project.cluster = "bench";
     project.backup.type = RepositoryType::Posix;
     for (int i = 1; i <= members + 3; ++i) {
@@ -96,10 +100,12 @@ QByteArray answerOf(const Project &project, const QString &name, int round)
                                  {"timeline", 3},
                                  {"server_version", 170002}}));
         section("patroni-cluster", http({{"members", list}}));
-        section("postgres-live", QJsonDocument(QJsonObject{{"in_recovery", !leads},
-                                                           {"sessions", 10 + round % 7},
-                                                           {"replication", leads ? replication : QJsonArray()}})
-                                     .toJson(QJsonDocument::Compact));
+        section("postgres-live",
+                QJsonDocument(QJsonObject{{"in_recovery", !leads},
+                                          {"sessions", 10 + round % 7},
+                                          {"work", QJsonObject{{"at", round * 2000}, {"transactions", round * 900}}},
+                                          {"replication", leads ? replication : QJsonArray()}})
+                    .toJson(QJsonDocument::Compact));
     }
     if (host.has(Role::Etcd)) {
         section("etcd-health", http({{"health", "true"}}));
@@ -112,11 +118,30 @@ QByteArray answerOf(const Project &project, const QString &name, int round)
     return text;
 }
 
+QByteArray crowdedActivity()
+{
+    QJsonArray sessions;
+    for (int pid = 1; pid <= 300; ++pid)
+        sessions.append(QJsonObject{
+            {"pid", pid},
+            {"user", "app"},
+            {"datname", "shop"},
+            {"state", "active"},
+            {"transaction_seconds", 400 - pid},
+            {"query", QStringLiteral("UPDATE orders SET state = 'sent', changed = now() WHERE id = %1").arg(pid)},
+            {"waits_for", pid > 1 && pid <= 200 ? QJsonArray{1} : QJsonArray()}});
+    return QJsonDocument(QJsonObject{{"states", QJsonObject{{"active", 2000}}}, {"busy", 2000}, {"sessions", sessions}})
+        .toJson(QJsonDocument::Compact);
+}
+
 class Simulated final : public Transport {
 public:
     Simulated(const Project &project, QString name) : project_(project), name_(std::move(name)) {}
-    Result<CommandOutput> run(const Command &, std::stop_token, const OutputSink &) override
+    Result<CommandOutput> run(const Command &command, std::stop_token, const OutputSink &) override
     {
+        static const QByteArray activity = crowdedActivity();
+        if (command.label().contains("pg_stat_activity"))
+            return CommandOutput{0, activity, {}};
         return CommandOutput{0, answerOf(project_, name_, round_++), {}};
     }
     Result<> reconnect(std::chrono::seconds, std::stop_token) override { return {}; }
@@ -191,7 +216,11 @@ int main(int argc, char **argv)
     page.resize(1440, 780);
     page.show();
     page.showView(ui::MonitorPage::Graph);
+    if (!test::keepSampleHistory(project))
+        return 2;
     page.start();
+    page.actions().charts->trigger();
+    page.showActivity(project.hosts.front().name, true);
 
     double processor = 0;
     double windowThread = 0;
@@ -214,12 +243,12 @@ int main(int argc, char **argv)
     page.stop();
     const double share = processor / seconds * 100;
     std::printf("%d of %zu hosts answer, %d s watched\n", answering, project.hosts.size(), seconds);
-    std::printf("processor       %5.2f %% of a core (limit 5), of it the window's thread %5.2f %%\n", share,
+    std::printf("processor       %5.2f %% of a core (limit 3), of it the window's thread %5.2f %%\n", share,
                 windowThread / seconds * 100);
     std::printf("frames %6zu   median %6.2f ms  p99 %6.2f ms (limit 16)  longest %6.2f ms\n", frames.size(), at(0.5),
                 at(0.99), at(1));
     const bool good =
-        answering == static_cast<int>(project.hosts.size()) && share < 5 && at(0.99) < 16 && !frames.empty();
+        answering == static_cast<int>(project.hosts.size()) && share < 3 && at(0.99) < 16 && !frames.empty();
     std::printf("%s\n", good ? "within the limits" : "OVER A LIMIT");
     return good ? 0 : 1;
 }

@@ -124,7 +124,7 @@ void LagChart::paintEvent(QPaintEvent *)
     painter.setFont(captionFont());
     painter.setPen(tokens.muted);
     const auto clock = [](qint64 when) {
-        return QDateTime::fromMSecsSinceEpoch(when, Qt::UTC).toString(QStringLiteral("HH:mm"));
+        return QDateTime::fromMSecsSinceEpoch(when).toString(QStringLiteral("HH:mm"));
     };
     const QRectF foot(area.left(), area.bottom() + 4, area.width(), small.height());
     painter.drawText(foot, Qt::AlignLeft | Qt::AlignTop, clock(from));

@@ -88,7 +88,8 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     activity = make(QStringLiteral("server-database"), tr("Activit&y"),
                     [this] { Q_EMIT activityRequested(member_, readOnly_); });
     copyFacts = make(QStringLiteral("edit-copy"), tr("Copy &facts"), [this] { Q_EMIT copyRequested(); });
-    for (QAction *action : {logs, files, activity, copyFacts})
+    charts = make(QStringLiteral("speedometer"), tr("C&harts"), [this] { Q_EMIT chartsRequested(); });
+    for (QAction *action : {logs, files, activity, copyFacts, charts})
         action->setProperty("changesHosts", false);
     // None for what interrupts clients: a habit of another program must move no leader.
     configure->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_E));
@@ -217,7 +218,8 @@ void MonitorActions::updateCluster()
     if (!dynamicConfigOf(workspace_.monitor))
         config.refused = Error{ErrorKind::Blocked, tr("No member tells the configuration"), {}, {}};
     judge(configure, config);
-    recover->setEnabled(watching_);
+    for (QAction *action : {recover, charts})
+        action->setEnabled(watching_);
     drift->setEnabled(dynamicConfigOf(workspace_.monitor).has_value());
     const QString stays = whyNoRenewal();
     renew->setEnabled(stays.isEmpty());

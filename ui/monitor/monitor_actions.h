@@ -39,6 +39,7 @@ public:
     QAction *copyFacts;     ///< of the selected host
     QAction *cancelRestart; ///< visible while one is scheduled for the member
     QAction *drift;
+    QAction *charts;
     QAction *clients;  ///< how they connect; changes nothing
     QAction *renew;    ///< certificates
     QAction *terminal; ///< changes nothing by itself
@@ -64,6 +65,7 @@ Q_SIGNALS:
     void logsRequested(const QString &host);
     void filesRequested(const QString &host);
     void activityRequested(const QString &member, bool readOnly);
+    void chartsRequested();
     void copyRequested();
 
 private:

@@ -1,6 +1,7 @@
 #include "ui/monitor/monitor_page.h"
 
 #include "ui/monitor/activity_window.h"
+#include "ui/monitor/charts_window.h"
 #include "ui/monitor/etcd_strip.h"
 #include "ui/monitor/files_window.h"
 #include "ui/monitor/inspector.h"
@@ -31,6 +32,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace howdah::ui {
 
@@ -48,6 +50,7 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     : Page({}, {}, parent),
       workspace_(workspace),
       actions_(new MonitorActions(workspace, this)),
+      history_(new HistoryKeeper(workspace.monitor, this)),
       bar_(new QToolBar),
       banner_(new MonitorBanner),
       switch_(new ViewSwitch),
@@ -168,6 +171,8 @@ void MonitorPage::connectParts()
     connect(actions_, &MonitorActions::logsRequested, this, &MonitorPage::showLogs);
     connect(actions_, &MonitorActions::filesRequested, this, &MonitorPage::showFiles);
     connect(actions_, &MonitorActions::activityRequested, this, &MonitorPage::showActivity);
+    connect(actions_, &MonitorActions::chartsRequested, this,
+            [this] { (new ChartsWindow(workspace_.monitor, *history_, this))->show(); });
     connect(actions_, &MonitorActions::copyRequested, this,
             [this] { QApplication::clipboard()->setText(inspector_->asText()); });
     connect(inspector_, &Inspector::filesRequested, this, &MonitorPage::showFiles);
@@ -319,8 +324,21 @@ void MonitorPage::chooseSelection()
     graph_->select(selected_);
 }
 
+/// They would show one cluster with the events of another, and write into its journal.
+void MonitorPage::closeWindowsOfOthers()
+{
+    const QString before = std::exchange(projectId_, workspace_.monitor.project().id);
+    if (before.isEmpty() || before == projectId_)
+        return;
+    for (QDialog *dialog : findChildren<QDialog *>(Qt::FindDirectChildrenOnly)) {
+        if (dialog->isVisible() && !dialog->isModal())
+            dialog->reject();
+    }
+}
+
 void MonitorPage::refresh()
 {
+    closeWindowsOfOthers();
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const ClusterMonitor &monitor = workspace_.monitor;
     picture_ = pictureOf(monitor, now);

@@ -14,6 +14,7 @@ class QToolBar;
 namespace howdah::ui {
 
 class EtcdStrip;
+class HistoryKeeper;
 class Inspector;
 class MembersModel;
 class MembersTable;
@@ -64,6 +65,7 @@ private:
     void connectParts();
     void arrange();
     void refresh();
+    void closeWindowsOfOthers();
     void chooseSelection();
     void showMenu(const QPoint &globalPlace);
     void goOut(const Alert &alert);
@@ -73,7 +75,9 @@ private:
     Workspace &workspace_;
     ClusterPicture picture_;
     QString selected_;
+    QString projectId_; ///< whose the open windows are
     MonitorActions *actions_;
+    HistoryKeeper *history_;
     QToolBar *bar_;
     QList<QList<QAction *>> givingWay_; ///< of the bar, where it is narrow
     MonitorBanner *banner_;

@@ -26,6 +26,15 @@ TEST(LivePostgres, a_replica_tells_less)
     EXPECT_EQ(live->failedAt, 0);
 }
 
+TEST(LivePostgres, counts_its_work_and_on_a_replica_no_wal)
+{
+    const auto live = parseLivePostgres(
+        R"({"in_recovery": true, "work": {"at": 5, "transactions": 9000000000, "wal": null, "checkpoint": 3}})");
+    ASSERT_TRUE(live && live->work);
+    EXPECT_EQ(live->work->transactions, 9'000'000'000);
+    EXPECT_FALSE(live->work->wal);
+}
+
 TEST(LivePostgres, lag_that_is_not_known_is_not_zero)
 {
     const auto live = parseLivePostgres(

@@ -2,10 +2,12 @@
 
 #include "tests/support/ui/samples.h"
 #include "tests/unit/recovery/found.h"
+#include "tests/unit/ui/monitor/history_sample.h"
 #include "tests/unit/ui/monitor/live_sample.h"
 #include "ui/monitor/activity_window.h"
 #include "ui/monitor/backup_dialog.h"
 #include "ui/monitor/backup_view.h"
+#include "ui/monitor/charts_window.h"
 #include "ui/monitor/config_dialog.h"
 #include "ui/monitor/drift_dialog.h"
 #include "ui/monitor/failover_dialog.h"
@@ -323,6 +325,20 @@ std::vector<Scene> monitorDialogScenes()
                          {"report", "shop", "SELECT customer, sum(total) FROM orders GROUP BY customer", 48, 912044,
                           2.9e6, 0.24}},
                         1840});
+                   return made;
+               }),
+        dialog("charts", plain,
+               [](ui::Workspace &workspace) {
+                   ui::ClusterMonitor &monitor = workspace.monitor;
+                   static_cast<void>(keepSampleHistory(monitor.project()));
+                   monitor.log().add({JournalEntry::Kind::Raised,
+                                      QDateTime::currentDateTimeUtc().addSecs(-720),
+                                      {},
+                                      "pg3",
+                                      "pg3 is 1.8 MiB behind",
+                                      {}});
+                   auto *made = new ui::ChartsWindow(monitor, *new ui::HistoryKeeper(monitor, &monitor));
+                   static_cast<void>(waitUntil([&] { return !made->isReading(); }));
                    return made;
                }),
         dialog("services", plain, [](ui::Workspace &workspace) { return new ui::ServiceDialog(workspace, "pg1"); }),
