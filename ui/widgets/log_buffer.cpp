@@ -3,13 +3,10 @@
 #include <QDateTime>
 
 #include <algorithm>
-#include <limits>
 
 namespace howdah::ui {
 
 namespace {
-
-constexpr qint32 noTime = std::numeric_limits<qint32>::min();
 
 char folded(char letter)
 {
@@ -38,14 +35,8 @@ bool holds(QByteArrayView text, QByteArrayView needle, char otherCase)
 void LogBuffer::append(const LogLine &line)
 {
     Chunk &chunk = writable();
-    if (chunk.time == 0)
-        chunk.time = line.time;
-    const qint64 apart =
-        line.time == 0 ? noTime
-                       : std::clamp<qint64>(line.time - chunk.time, noTime + 1, std::numeric_limits<qint32>::max());
     chunk.text += line.text.toUtf8();
-    chunk.records.push_back(
-        {static_cast<quint32>(chunk.text.size()), static_cast<qint32>(apart), line.level, line.mark, line.source});
+    chunk.records.push_back({line.time, static_cast<quint32>(chunk.text.size()), line.level, line.mark, line.source});
     warnings_ += line.level == LineLevel::Warning ? 1 : 0;
     errors_ += line.level == LineLevel::Error ? 1 : 0;
     ++end_;
@@ -109,8 +100,7 @@ LogLine LogBuffer::at(qint64 line) const
 {
     const Place here = place(line);
     const Record &record = here.chunk->records[here.record];
-    return {record.time == noTime ? 0 : here.chunk->time + record.time, QString::fromUtf8(utf8(here)), record.level,
-            record.mark, record.source};
+    return {record.time, QString::fromUtf8(utf8(here)), record.level, record.mark, record.source};
 }
 
 LineLevel LogBuffer::level(qint64 line) const

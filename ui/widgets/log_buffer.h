@@ -61,14 +61,13 @@ private:
     static constexpr qint64 chunkLines = 2048;
 
     struct Record {
+        qint64 time = 0;
         quint32 offset = 0; ///< where its text ends in the chunk
-        qint32 time = 0;    ///< against the chunk's first
         LineLevel level = LineLevel::Normal;
         LineMark mark = LineMark::None;
         quint8 source = 0;
     };
     struct Chunk {
-        qint64 time = 0;
         QByteArray text;
         std::vector<Record> records;
     };

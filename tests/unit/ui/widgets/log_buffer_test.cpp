@@ -35,6 +35,14 @@ TEST(LogBuffer, KeepsUnknownTimesApartFromKnownOnes)
     EXPECT_EQ(buffer.at(2).text, "");
 }
 
+TEST(LogBuffer, KeepsTheTimesOfLinesThatAreMonthsApart)
+{
+    LogBuffer buffer;
+    buffer.append(LogLine{1'760'000'000'000, "started"});
+    buffer.append(LogLine{1'770'000'000'000, "reloaded"});
+    EXPECT_EQ(buffer.at(1).time, 1'770'000'000'000);
+}
+
 TEST(LogBuffer, DropsTheOldestAndKeepsTheirNumbers)
 {
     const LogBuffer buffer = numbered(10'000, 3'000);
