@@ -1,6 +1,31 @@
 #include "core/cluster/journal_line.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
+
 namespace howdah {
+
+namespace {
+
+QStringList journalctlOf(const QStringList &units)
+{
+    QStringList words{QStringLiteral("journalctl")};
+    for (const QString &unit : units)
+        words << QStringLiteral("-u") << unit;
+    return words << QStringLiteral("--no-pager") << QStringLiteral("--quiet") << QStringLiteral("--all")
+                 << QStringLiteral("--output=json") << QStringLiteral("--output-fields=MESSAGE,SYSLOG_IDENTIFIER,_PID");
+}
+
+/// What is not clean UTF-8 comes as a list of bytes.
+QString journalField(const QJsonValue &value)
+{
+    QByteArray bytes;
+    for (const QJsonValue byte : value.toArray())
+        bytes += static_cast<char>(byte.toInt());
+    return value.toString(QString::fromUtf8(bytes));
+}
+
+} // namespace
 
 QStringList clusterUnits(const Project &project, const Host &host)
 {
@@ -14,25 +39,35 @@ QStringList clusterUnits(const Project &project, const Host &host)
     return units;
 }
 
-Command followJournal(const QString &unit, int lines)
+Command journalUntil(const QStringList &units, int lines, const QDateTime &until)
 {
-    return Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), unit, QStringLiteral("-n"),
-                             QString::number(lines), QStringLiteral("--no-pager"), QStringLiteral("-o"),
-                             QStringLiteral("short-unix"), QStringLiteral("-f")})
-        .within(std::chrono::hours(24 * 365));
+    // Forwards, older versions count the lines back from the journal's end, and not from that moment.
+    QStringList words = journalctlOf(units) << QStringLiteral("--reverse") << QStringLiteral("--lines=%1").arg(lines);
+    if (until.isValid())
+        words << QStringLiteral("--until=@%1.%2")
+                     .arg(until.toSecsSinceEpoch())
+                     .arg(until.time().msec() * 1000 + 999, 6, 10, QLatin1Char('0'));
+    return Command::program(words).within(std::chrono::seconds(30));
+}
+
+Command followJournal(const QStringList &units, const QString &cursor)
+{
+    QStringList words{QStringLiteral("timeout"), QStringLiteral("--foreground"), QStringLiteral("10m")};
+    words << journalctlOf(units) << QStringLiteral("--follow") << QStringLiteral("--no-tail");
+    if (!cursor.isEmpty())
+        words << QStringLiteral("--after-cursor=") + cursor;
+    return Command::program(words).within(std::chrono::minutes(11));
 }
 
 JournalLine parseJournalLine(const QString &line)
 {
-    const qsizetype first = line.indexOf(QLatin1Char(' '));
-    const qsizetype second = line.indexOf(QLatin1Char(' '), first + 1);
-    bool isTime = false;
-    const double seconds = first > 0 ? line.left(first).toDouble(&isTime) : 0;
-    // Far beyond any clock, and far below what a qint64 of milliseconds holds. "inf" and "nan" are numbers, too.
-    constexpr double end = 1e12;
-    if (!isTime || second < 0 || !(seconds >= 0 && seconds < end))
+    const QJsonDocument entry = QJsonDocument::fromJson(line.toUtf8());
+    const auto field = [&](const char *name) { return journalField(entry[QLatin1String(name)]); };
+    const qint64 when = field("__REALTIME_TIMESTAMP").toLongLong() / 1000;
+    if (when <= 0)
         return {0, line};
-    return {static_cast<qint64>(seconds * 1000), line.mid(second + 1)};
+    return {when, QStringLiteral("%1[%2]: %3").arg(field("SYSLOG_IDENTIFIER"), field("_PID"), field("MESSAGE")),
+            field("__CURSOR")};
 }
 
 } // namespace howdah

@@ -2393,6 +2393,18 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>PostgreSQL did not tell its queries</source>
         <translation>PostgreSQL hat seine Abfragen nicht genannt</translation>
     </message>
+    <message>
+        <source>The journal %1 could not be read: %2</source>
+        <translation>Das Journal %1 ließ sich nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>Of the journal %1 only the end was read</source>
+        <translation>Vom Journal %1 wurde nur das Ende gelesen</translation>
+    </message>
+    <message>
+        <source>The journal %1 has damaged lines</source>
+        <translation>Das Journal %1 hat beschädigte Zeilen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Diagnosis</name>
@@ -3485,6 +3497,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>see to its rights, or remove it: it is begun anew</source>
         <translation>prüfen Sie seine Rechte oder entfernen Sie ihn: Er wird neu begonnen</translation>
+    </message>
+    <message>
+        <source>The journal of %1 could not be read</source>
+        <translation>Das Journal von %1 ließ sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>try journalctl on that host</source>
+        <translation>versuchen Sie journalctl auf diesem Host</translation>
     </message>
 </context>
 <context>
@@ -12665,10 +12685,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Protokolle von %1</translation>
     </message>
     <message>
-        <source>Service</source>
-        <translation>Dienst</translation>
-    </message>
-    <message>
         <source>Find in the log</source>
         <translation>Im Protokoll suchen</translation>
     </message>
@@ -12681,16 +12697,68 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>&amp;Dienst</translation>
     </message>
     <message>
-        <source>connecting…</source>
-        <translation>verbindet…</translation>
-    </message>
-    <message>
-        <source>ended</source>
-        <translation>beendet</translation>
-    </message>
-    <message>
         <source>following</source>
         <translation>folgt</translation>
+    </message>
+    <message>
+        <source>&amp;Earlier</source>
+        <translation>&amp;Früher</translation>
+    </message>
+    <message>
+        <source>All hosts</source>
+        <translation>Alle Hosts</translation>
+    </message>
+    <message>
+        <source>All services</source>
+        <translation>Alle Dienste</translation>
+    </message>
+    <message>
+        <source>now, or 14:05, or 2026-05-01 14:05</source>
+        <translation>jetzt, 14:05 oder 1.5.2026 14:05</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>&amp;Host</translation>
+    </message>
+    <message>
+        <source>&amp;Until</source>
+        <translation>&amp;Bis</translation>
+    </message>
+    <message>
+        <source>Only &amp;warnings and errors</source>
+        <translation>Nur &amp;Warnungen und Fehler</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>jetzt</translation>
+    </message>
+    <message>
+        <source>“%1” is no moment: write %2</source>
+        <translation>„%1“ ist kein Zeitpunkt: Schreiben Sie %2</translation>
+    </message>
+    <message>
+        <source>Lines of %1 are missing. %2</source>
+        <translation>Zeilen von %1 fehlen. %2</translation>
+    </message>
+    <message>
+        <source>waiting for %1</source>
+        <translation>wartet auf %1</translation>
+    </message>
+    <message>
+        <source>until %1</source>
+        <translation>bis %1</translation>
+    </message>
+    <message>
+        <source>lines: %L1</source>
+        <translation>Zeilen: %L1</translation>
+    </message>
+    <message>
+        <source>not all before %1</source>
+        <translation>vor %1 nicht alle</translation>
+    </message>
+    <message>
+        <source>Earlier lines of this host were not read</source>
+        <translation>Frühere Zeilen dieses Hosts wurden nicht gelesen</translation>
     </message>
 </context>
 <context>
@@ -13616,6 +13684,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>C&amp;harts</source>
         <translation>Dia&amp;gramme</translation>
+    </message>
+    <message>
+        <source>&amp;Logs of all hosts</source>
+        <translation>&amp;Logs aller Hosts</translation>
     </message>
 </context>
 <context>

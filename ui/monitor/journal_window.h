@@ -1,46 +1,54 @@
 #pragma once
 
+#include "core/history/log_watch.h"
 #include "ui/document/background.h"
 #include "ui/document/workspace.h"
 
 #include <QDialog>
 #include <QTimer>
 
-#include <mutex>
-
 class QComboBox;
 class QLabel;
 class QLineEdit;
+class QPushButton;
 
 namespace howdah::ui {
 
 class LogView;
-struct LogLine;
+class TroubleLine;
 
-/// The journal of one host's services, followed line by line in a window of its own.
+/// The journals of the cluster's services as one log, followed line by line or read up to a moment, in a window of its own.
 class JournalWindow final : public QDialog {
     Q_OBJECT
 
 public:
+    /// `host`: whose lines are shown at first; "" = all hosts'.
     JournalWindow(Workspace &workspace, const QString &host, QWidget *parent = nullptr);
-    ~JournalWindow() override;
     void reject() override;
 
+    void read(); ///< anew, as the fields say
+    void showNews(LogWatch::News news);
+
 private:
-    void follow();
-    void begin();
-    void drain();
+    [[nodiscard]] QLayout *makeChoices(const QString &host);
+    [[nodiscard]] QLayout *makeSearch();
+    void readTypedMoment();
+    void showLines(std::size_t first);
 
     Workspace &workspace_;
-    QString host_;
+    const Project project_;
+    QComboBox *host_;
     QComboBox *unit_;
-    QLineEdit *search_;
+    QLineEdit *moment_;
+    QPushButton *earlier_;
     QLabel *status_;
+    TroubleLine *trouble_;
     LogView *log_;
+    QDateTime until_; ///< invalid = now, and what comes
+    MergedLog merged_;
     QTimer drain_;
-    bool again_ = false; ///< another unit was chosen while one is followed
-    std::mutex mutex_;
-    std::vector<LogLine> waiting_;
+    bool again_ = false; ///< something else was chosen while hosts are read
+    std::unique_ptr<LogWatch> watch_;
     Background work_; // last: its thread ends first
 };
 

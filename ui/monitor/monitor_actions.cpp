@@ -88,8 +88,9 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     activity = make(QStringLiteral("server-database"), tr("Activit&y"),
                     [this] { Q_EMIT activityRequested(member_, readOnly_); });
     copyFacts = make(QStringLiteral("edit-copy"), tr("Copy &facts"), [this] { Q_EMIT copyRequested(); });
+    allLogs = make(QStringLiteral("view-list-details"), tr("&Logs of all hosts"), [this] { Q_EMIT logsRequested({}); });
     charts = make(QStringLiteral("speedometer"), tr("C&harts"), [this] { Q_EMIT chartsRequested(); });
-    for (QAction *action : {logs, files, activity, copyFacts, charts})
+    for (QAction *action : {logs, files, activity, copyFacts, charts, allLogs})
         action->setProperty("changesHosts", false);
     // None for what interrupts clients: a habit of another program must move no leader.
     configure->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_E));
@@ -218,7 +219,7 @@ void MonitorActions::updateCluster()
     if (!dynamicConfigOf(workspace_.monitor))
         config.refused = Error{ErrorKind::Blocked, tr("No member tells the configuration"), {}, {}};
     judge(configure, config);
-    for (QAction *action : {recover, charts})
+    for (QAction *action : {recover, charts, allLogs})
         action->setEnabled(watching_);
     drift->setEnabled(dynamicConfigOf(workspace_.monitor).has_value());
     const QString stays = whyNoRenewal();

@@ -40,6 +40,7 @@ public:
     QAction *cancelRestart; ///< visible while one is scheduled for the member
     QAction *drift;
     QAction *charts;
+    QAction *allLogs;
     QAction *clients;  ///< how they connect; changes nothing
     QAction *renew;    ///< certificates
     QAction *terminal; ///< changes nothing by itself

@@ -380,8 +380,9 @@ void MonitorPage::refresh()
 
 void MonitorPage::showLogs(const QString &host)
 {
-    if (workspace_.monitor.project().findHost(host) != nullptr)
-        (new JournalWindow(workspace_, host, this))->show();
+    auto *window = new JournalWindow(workspace_, host, this);
+    window->show();
+    window->read();
 }
 
 void MonitorPage::showFiles(const QString &host)

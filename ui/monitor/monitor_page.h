@@ -41,7 +41,7 @@ public:
     [[nodiscard]] const ClusterPicture &picture() const { return picture_; }
     [[nodiscard]] const QString &selected() const { return selected_; }
     void select(const QString &host);
-    void showLogs(const QString &host);  ///< in a window of its own
+    void showLogs(const QString &host);  ///< in a window of its own; "" = of all hosts
     void showFiles(const QString &host); ///< likewise: configuration files
     void showActivity(const QString &member, bool readOnly);
 

@@ -146,7 +146,7 @@ void MainMenu::fillOperations(MonitorActions &actions)
     connect(update, &QAction::triggered, this, &MainMenu::updateWanted);
     cluster->addActions({actions.recover, actions.renew});
     cluster->addSeparator();
-    cluster->addActions({actions.clients, actions.charts});
+    cluster->addActions({actions.clients, actions.charts, actions.allLogs});
     connect(cluster, &QMenu::aboutToShow, &actions, &MonitorActions::update); // work may have begun or ended since
 
     QMenu *member = addProjectMenu(tr("&Member"));

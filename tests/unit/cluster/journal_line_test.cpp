@@ -7,8 +7,11 @@ namespace {
 
 TEST(JournalLine, has_its_time_and_no_host)
 {
-    EXPECT_EQ(parseJournalLine("1763867678.250000 pg1 patroni[812]: INFO: no action. I am (pg1)"),
-              (JournalLine{1763867678250, "patroni[812]: INFO: no action. I am (pg1)"}));
+    EXPECT_EQ(parseJournalLine(R"({"__CURSOR": "s=1", "__REALTIME_TIMESTAMP": "1763867678250000", "_PID": "812",
+                                   "SYSLOG_IDENTIFIER": "patroni", "MESSAGE": "INFO: no action"})"),
+              (JournalLine{1763867678250, "patroni[812]: INFO: no action", "s=1"}));
+    EXPECT_TRUE(
+        parseJournalLine(R"({"__REALTIME_TIMESTAMP": "1000", "MESSAGE": [255, 111, 107]})").text.endsWith("ok"));
 }
 
 TEST(JournalLine, of_another_form_is_text)
@@ -20,8 +23,8 @@ TEST(JournalLine, of_another_form_is_text)
 
 TEST(JournalLine, a_number_that_is_no_time_is_text)
 {
-    for (const char *line : {"17638535217638535226.12 pg1 x", "1e300 pg1 x", "inf pg1 x", "nan pg1 x", "-1 pg1 x"})
-        EXPECT_EQ(parseJournalLine(line), (JournalLine{0, line})) << line;
+    for (const char *time : {"17638535217638535226", "1e300", "nan", "-5000"})
+        EXPECT_EQ(parseJournalLine(QStringLiteral(R"({"__REALTIME_TIMESTAMP": "%1"})").arg(time)).when, 0) << time;
 }
 
 TEST(JournalLine, units_by_role)
@@ -31,7 +34,12 @@ TEST(JournalLine, units_by_role)
     Host host;
     host.roles = {Role::Postgres, Role::Etcd};
     EXPECT_EQ(clusterUnits(project, host), (QStringList{"patroni_prod.service", "etcd.service"}));
-    EXPECT_TRUE(followJournal("etcd.service", 50).display().contains("journalctl -u etcd.service -n 50"));
+}
+
+TEST(JournalLine, are_read_to_the_end_of_a_millisecond)
+{
+    EXPECT_EQ(journalUntil({"etcd.service"}, 50, QDateTime::fromMSecsSinceEpoch(1763867678025)).argv().last(),
+              "--until=@1763867678.025999");
 }
 
 } // namespace

@@ -12,6 +12,7 @@
 #include "ui/monitor/drift_dialog.h"
 #include "ui/monitor/failover_dialog.h"
 #include "ui/monitor/files_window.h"
+#include "ui/monitor/journal_window.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/monitor/pause_dialog.h"
 #include "ui/monitor/recovery_dialog.h"
@@ -339,6 +340,18 @@ std::vector<Scene> monitorDialogScenes()
                                       {}});
                    auto *made = new ui::ChartsWindow(monitor, *new ui::HistoryKeeper(monitor, &monitor));
                    static_cast<void>(waitUntil([&] { return !made->isReading(); }));
+                   return made;
+               }),
+        dialog("logs", plain,
+               [](ui::Workspace &workspace) {
+                   auto *made = new ui::JournalWindow(workspace, {});
+                   const qint64 now = QDateTime::currentMSecsSinceEpoch();
+                   made->showNews(
+                       {{{now - 31000, 1, "patroni[812]: FATAL:  could not receive data from WAL stream", true},
+                         {now - 24000, 3, "haproxy[640]: [WARNING] Server primary/pg1 is DOWN"},
+                         {now - 2000, 1, "patroni[790]: INFO: promoted self to leader"}},
+                        {{"pg1", Error{ErrorKind::Connect, "Connect to pg1: no route to host", {}, {}}}},
+                        {}});
                    return made;
                }),
         dialog("services", plain, [](ui::Workspace &workspace) { return new ui::ServiceDialog(workspace, "pg1"); }),
