@@ -2393,18 +2393,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>PostgreSQL did not tell its queries</source>
         <translation>PostgreSQL hat seine Abfragen nicht genannt</translation>
     </message>
-    <message>
-        <source>The journal %1 could not be read: %2</source>
-        <translation>Das Journal %1 ließ sich nicht lesen: %2</translation>
-    </message>
-    <message>
-        <source>Of the journal %1 only the end was read</source>
-        <translation>Vom Journal %1 wurde nur das Ende gelesen</translation>
-    </message>
-    <message>
-        <source>The journal %1 has damaged lines</source>
-        <translation>Das Journal %1 hat beschädigte Zeilen</translation>
-    </message>
 </context>
 <context>
     <name>howdah::Diagnosis</name>
@@ -11915,6 +11903,13 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::FreshSwitch</name>
+    <message>
+        <source>&amp;Keep fresh</source>
+        <translation>A&amp;ktuell halten</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::GateList</name>
     <message>
         <source>Before you deploy</source>
@@ -13192,6 +13187,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Update pac&amp;kages…</source>
         <translation>Pake&amp;te aktualisieren…</translation>
     </message>
+    <message>
+        <source>All &amp;clusters</source>
+        <translation>Alle &amp;Cluster</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MainWindow</name>
@@ -13416,6 +13415,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Read-only: off</source>
         <translation>Nur lesend: aus</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Produktion</translation>
     </message>
 </context>
 <context>
@@ -15293,6 +15296,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Locate…</source>
         <translation>Suchen…</translation>
     </message>
+    <message>
+        <source>Production</source>
+        <translation>Produktion</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ProjectDocument</name>
@@ -15392,6 +15399,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Checking…</source>
         <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Produktion</translation>
+    </message>
+    <message>
+        <source>%1 leads</source>
+        <translation>%1 führt</translation>
     </message>
 </context>
 <context>
@@ -16764,6 +16779,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>%1 was removed from this list. Its file is still there.</source>
         <translation>%1 wurde aus dieser Liste entfernt. Die Datei ist noch da.</translation>
+    </message>
+    <message>
+        <source>Clusters that were seen before are looked at every minute while this page is shown, the first %1 of them. That changes nothing on them.</source>
+        <translation>Schon einmal gesehene Cluster werden jede Minute abgefragt, solange diese Seite zu sehen ist, die ersten %1 davon. Das ändert nichts an ihnen.</translation>
+    </message>
+    <message>
+        <source>Production cluster</source>
+        <translation>Produktions-Cluster</translation>
     </message>
 </context>
 <context>

@@ -52,6 +52,15 @@ Verdict verdictOf(const ClusterStatus &status, const QDateTime &when)
     return {State::Ok, Words::tr("Healthy")};
 }
 
+/// The short words stay, unless an alert knows of worse: a disk that fills, a certificate that ends.
+Verdict withAlerts(const Verdict &verdict, const std::vector<Alert> &alerts)
+{
+    if (alerts.empty() || alerts.front().level > AlertLevel::Warning)
+        return verdict;
+    const State state = alerts.front().level == AlertLevel::Problem ? State::Problem : State::Warning;
+    return worse(state, verdict.state) == verdict.state ? verdict : Verdict{state, alerts.front().what};
+}
+
 void remember(RecentProject &entry, State state, const QDateTime &when)
 {
     const qint64 cell = when.toSecsSinceEpoch() / historyCell;
@@ -140,13 +149,14 @@ RecentProject describeProject(const Project &project, const QString &path)
     return entry;
 }
 
-void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFacts &facts, const QDateTime &when)
+void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFacts &facts, const QDateTime &when,
+             const std::vector<Alert> &alerts)
 {
     if (facts.isEmpty()) {
         observeNothing(entry, {}, when);
         return;
     }
-    const Verdict verdict = verdictOf(status, when);
+    const Verdict verdict = withAlerts(verdictOf(status, when), alerts);
     entry.state = verdict.state;
     entry.stateText = verdict.text;
     entry.when = when;
@@ -201,6 +211,7 @@ QJsonObject toJson(const RecentProject &entry)
                        {QStringLiteral("tags"), QJsonArray::fromStringList(entry.tags)},
                        {QStringLiteral("reached_through"), entry.reachedThrough},
                        {QStringLiteral("secrets"), entry.secrets},
+                       {QStringLiteral("production"), entry.isProduction},
                        {QStringLiteral("state"), static_cast<int>(entry.state)},
                        {QStringLiteral("state_text"), entry.stateText},
                        {QStringLiteral("when"), timeText(entry.when)},
@@ -227,6 +238,7 @@ std::optional<RecentProject> recentProjectFrom(const QJsonObject &object)
     entry.tags = object.value(QLatin1String("tags")).toVariant().toStringList();
     entry.reachedThrough = object.value(QLatin1String("reached_through")).toString();
     entry.secrets = object.value(QLatin1String("secrets")).toString();
+    entry.isProduction = object.value(QLatin1String("production")).toBool();
     entry.state = state(object.value(QLatin1String("state")));
     entry.stateText = object.value(QLatin1String("state_text")).toString();
     entry.when = timeFrom(object.value(QLatin1String("when")));

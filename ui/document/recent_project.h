@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/cluster_status.h"
+#include "core/cluster/alerts.h"
 #include "ui/widgets/state.h"
 
 #include <QDateTime>
@@ -43,7 +43,8 @@ struct RecentProject {
     QStringList hosts;
     QStringList tags; ///< "Local lab", "Monitor only"
     QString reachedThrough;
-    QString secrets; ///< where they are kept, in words
+    QString secrets;           ///< where they are kept, in words
+    bool isProduction = false; ///< as a person has marked it
 
     State state = State::Waiting;
     QString stateText;
@@ -61,7 +62,8 @@ inline constexpr int historyCells = 28;                 ///< seven days
 /// A project that was just opened or saved. `seen` and the history stay empty.
 [[nodiscard]] RecentProject describeProject(const Project &project, const QString &path);
 /// Takes over what a look at the cluster found.
-void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFacts &facts, const QDateTime &when);
+void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFacts &facts, const QDateTime &when,
+             const std::vector<Alert> &alerts = {});
 /// A look that reached no host.
 void observeNothing(RecentProject &entry, const QString &why, const QDateTime &when);
 

@@ -58,6 +58,7 @@ void RecentProjects::add(RecentProject entry)
                 entry.history = before->history;
             if (entry.tags.isEmpty())
                 entry.tags = before->tags;
+            entry.isProduction = before->isProduction;
             entries.erase(before);
         }
         entries.insert(entries.begin(), entry);

@@ -16,6 +16,9 @@ namespace {
 
 Access completed(Access access, const std::shared_ptr<WindowInteraction> &interaction)
 {
+    if (!access.connectUnattended)
+        access.connectUnattended =
+            access.connect ? access.connect : sshTransportFactory(std::make_shared<NoInteraction>());
     if (!access.connect)
         access.connect = sshTransportFactory(interaction);
     if (!access.secrets && !access.secretsFile.isEmpty())

@@ -17,6 +17,7 @@ struct Access {
     QString secretsFile;                    ///< "" = the keychain, or where there is none the sealed file
     TransportFactory connect;               ///< absent = SSH
     std::shared_ptr<SecretStore> secrets{}; ///< absent = by secretsFile
+    TransportFactory connectUnattended{}; ///< asks no person anything; absent = `connect`, or where that is absent SSH
 };
 
 /// Everything that the pages of one window share: the project, its secrets, what is known of its hosts, and the work under way.

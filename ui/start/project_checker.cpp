@@ -13,8 +13,10 @@ namespace {
 
 constexpr std::size_t mostAtATime = 8;
 
-/// What one look found: a change of the entry.
-using Found = std::function<void(RecentProject &)>;
+struct Found {
+    std::function<void(RecentProject &)> change{}; ///< absent = nothing was found out
+    bool isRefused = false;
+};
 
 bool needsAPerson(const Error &error)
 {
@@ -27,18 +29,19 @@ Found lookAt(const QString &path, const TransportFactory &connect, const QString
     const Result<Project> project = loadProject(path, Purpose::Tend);
     if (!project)
         return {}; // the row says it already
-    const Survey found = survey(*project, connect, {}, {false, knownHosts}, {}, stop);
+    const Survey found = survey(*project, connect, {}, {false, knownHosts, true}, {}, stop);
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    if (!found.facts.isEmpty())
-        return [now, status = clusterStatus(*project, found.facts), facts = found.facts](RecentProject &entry) {
-            observe(entry, status, facts, now);
-        };
-    if (std::any_of(found.failures.begin(), found.failures.end(), needsAPerson))
-        return [now](RecentProject &entry) {
-            observeNothing(entry, ProjectChecker::tr("Open it to log in"), now);
+    const bool isRefused = std::any_of(found.failures.begin(), found.failures.end(), needsAPerson);
+    const ClusterStatus status = clusterStatus(*project, found.facts);
+    const std::vector<Alert> alerts = alertsOf({*project, status, found.facts, found.failures, now});
+    const auto change = [now, status, alerts, isRefused, facts = found.facts](RecentProject &entry) {
+        observe(entry, status, facts, now, alerts);
+        if (facts.isEmpty() && isRefused) {
             entry.state = State::NeedsYou;
-        };
-    return [now](RecentProject &entry) { observeNothing(entry, {}, now); };
+            entry.stateText = ProjectChecker::tr("Open it to log in");
+        }
+    };
+    return {change, isRefused};
 }
 
 } // namespace
@@ -51,14 +54,31 @@ ProjectChecker::ProjectChecker(RecentProjects &recent, TransportFactory connect,
 void ProjectChecker::start(const QStringList &paths)
 {
     for (const QString &path : paths) {
-        const bool isLookedAt =
-            std::any_of(looks_.begin(), looks_.end(), [&](const Look &look) { return look.path == path; });
-        if (isLookedAt || waiting_.contains(path))
-            continue;
-        waiting_ << path;
+        enqueue(path);
         Q_EMIT checking(path, true);
     }
     next();
+}
+
+void ProjectChecker::refresh()
+{
+    const QDateTime justNow = QDateTime::currentDateTimeUtc().addSecs(-30);
+    int running = 0;
+    for (const RecentProject &entry : recent_.all()) {
+        if (!entry.seen || entry.state == State::Off || ++running > keptFresh)
+            continue;
+        if (entry.when < justNow && entry.state != State::NeedsYou && !refused_.contains(entry.path))
+            enqueue(entry.path);
+    }
+    next();
+}
+
+void ProjectChecker::enqueue(const QString &path)
+{
+    const bool isLookedAt =
+        std::any_of(looks_.begin(), looks_.end(), [&](const Look &look) { return look.path == path; });
+    if (!isLookedAt && !waiting_.contains(path))
+        waiting_ << path;
 }
 
 void ProjectChecker::stop()
@@ -90,8 +110,12 @@ void ProjectChecker::look(const QString &path)
     running->start([path, factory = connect_, knownHosts = knownHostsFile_](
                        const std::stop_token &stop) { return lookAt(path, factory, knownHosts, stop); },
                    [this, path, isStopped](const Found &found) {
-                       if (found && !*isStopped)
-                           recent_.update(path, found);
+                       if (found.isRefused)
+                           refused_.insert(path);
+                       else
+                           refused_.remove(path);
+                       if (found.change && !*isStopped)
+                           recent_.update(path, found.change);
                        // Not from within the work that is to be destroyed.
                        QMetaObject::invokeMethod(
                            this, [this, path] { ended(path); }, Qt::QueuedConnection);

@@ -4,6 +4,7 @@
 #include "ui/document/background.h"
 #include "ui/document/recent_projects.h"
 
+#include <QSet>
 #include <QStringList>
 
 #include <chrono>
@@ -22,6 +23,11 @@ public:
 
     /// Those that are being looked at already go on.
     void start(const QStringList &paths);
+    /// Looks unasked and without checking(), at those of the first `keptFresh` running clusters that nobody has looked at just now. Never at
+    /// a design, whose addresses may be anybody's, nor again where a login was refused: that gets a computer locked out.
+    void refresh();
+    static constexpr int keptFresh = 20;
+    [[nodiscard]] bool isLooking() const { return !looks_.empty(); }
     /// What is not looked at yet is left out; the others end without a result.
     void stop();
     void setLimit(std::chrono::milliseconds limit) { limit_ = limit; }
@@ -36,6 +42,7 @@ private:
         std::shared_ptr<bool> isStopped; ///< by a person, not by the clock: then nothing was found out
     };
 
+    void enqueue(const QString &path);
     void next();
     void look(const QString &path);
     void ended(const QString &path);
@@ -45,6 +52,7 @@ private:
     QString knownHostsFile_;
     std::chrono::milliseconds limit_ = std::chrono::seconds(10);
     QStringList waiting_;
+    QSet<QString> refused_;   ///< by one of their hosts, at the last look
     std::vector<Look> looks_; // last: their threads end first
 };
 

@@ -55,6 +55,24 @@ QColor colorOf(State state, const Tokens &tokens)
     }
 }
 
+/// Those that fit into the room, the most telling first.
+QList<Chip> chipsOf(const QModelIndex &index, int room)
+{
+    QList<Chip> chips;
+    const auto add = [&](const Chip &chip) {
+        room -= gap + chipSize(chip, captionFont()).width();
+        if (room >= 0)
+            chips << chip;
+    };
+    if (index.data(ProductionRole).toBool())
+        add({ProjectDelegate::tr("Production"), Tone::Production});
+    for (const QString &tag : index.data(TagsRole).toStringList())
+        add({tag});
+    if (const QString leader = index.data(LeaderRole).toString(); !leader.isEmpty())
+        add(leaderChip(leader));
+    return chips;
+}
+
 } // namespace
 
 void ProjectDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
@@ -107,9 +125,9 @@ void ProjectDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
 
     QRect first = lines.first.adjusted(0, 0, -reasonWidth - 2 * gap, 0);
     int chips = 0;
-    const QStringList tags = index.data(TagsRole).toStringList();
-    for (const QString &tag : tags)
-        chips += gap + chipSize({tag}, small).width();
+    const QList<Chip> tags = chipsOf(index, first.width() * 2 / 3);
+    for (const Chip &tag : tags)
+        chips += gap + chipSize(tag, small).width();
     const QFontMetrics boldMetrics(bold);
     const QString name =
         boldMetrics.elidedText(index.data(Qt::DisplayRole).toString(), Qt::ElideMiddle, first.width() - chips);
@@ -117,8 +135,8 @@ void ProjectDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
     painter->setPen(missing ? tokens.muted : tokens.text);
     painter->drawText(first, Qt::AlignLeft | Qt::AlignVCenter, name);
     first.setLeft(first.left() + boldMetrics.horizontalAdvance(name) + gap);
-    for (const QString &tag : tags)
-        first.setLeft(paintChip(painter, first, {tag}, small, tokens).right() + gap);
+    for (const Chip &tag : tags)
+        first.setLeft(paintChip(painter, first, tag, small, tokens).right() + gap);
 
     painter->setFont(small);
     painter->setPen(tokens.muted);

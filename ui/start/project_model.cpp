@@ -21,6 +21,27 @@ QString problemOf(const QString &path)
     return project ? QString() : project.error().what;
 }
 
+QString leaderSeen(const RecentProject &entry)
+{
+    if (!entry.seen || entry.whenWord != WhenWord::Seen)
+        return {};
+    const std::vector<SeenMember> &members = entry.seen->members;
+    const auto found = std::find_if(members.begin(), members.end(),
+                                    [](const SeenMember &member) { return member.role == QLatin1String("leader"); });
+    return found == members.end() ? QString() : found->name;
+}
+
+/// What the chips of a row say.
+QStringList marksInWords(const RecentProject &entry)
+{
+    QStringList words = entry.tags;
+    if (entry.isProduction)
+        words << ProjectModel::tr("Production");
+    if (const QString leader = leaderSeen(entry); !leader.isEmpty())
+        words << ProjectModel::tr("%1 leads").arg(leader);
+    return words;
+}
+
 } // namespace
 
 ProjectModel::ProjectModel(RecentProjects &recent, QObject *parent)
@@ -73,6 +94,8 @@ QVariant ProjectModel::data(const QModelIndex &index, int role) const
     case PathRole: return row->path;
     case WhenRole: return when;
     case TagsRole: return row->tags;
+    case ProductionRole: return row->isProduction;
+    case LeaderRole: return leaderSeen(*row);
     case HostsRole: return row->hosts;
     case MissingRole:
     case MutedRole: return missing;
@@ -81,7 +104,7 @@ QVariant ProjectModel::data(const QModelIndex &index, int role) const
         QStringList parts{data(index, Qt::DisplayRole).toString(), reason};
         if (!when.isEmpty())
             parts << when;
-        parts << row->summary << row->tags;
+        parts << row->summary << marksInWords(*row);
         return parts.join(QStringLiteral(", "));
     }
     default: return {};

@@ -13,10 +13,12 @@ namespace howdah::ui {
 /// Roles beside those of data_role.h.
 enum ProjectRole {
     PathRole = Qt::UserRole + 200,
-    WhenRole,    ///< QString: "seen 12 min ago"
-    TagsRole,    ///< QStringList
-    HostsRole,   ///< QStringList: names and addresses, for the filter
-    MissingRole, ///< bool: the file is not where it was
+    WhenRole,       ///< QString: "seen 12 min ago"
+    TagsRole,       ///< QStringList
+    HostsRole,      ///< QStringList: names and addresses, for the filter
+    MissingRole,    ///< bool: the file is not where it was
+    ProductionRole, ///< bool
+    LeaderRole,     ///< QString: who led at the last look; "" = nobody, or that look saw nothing
 };
 
 /// The recent projects as rows. Whether their files are there is looked up in the background; the rows are shown at once.

@@ -1,6 +1,8 @@
 #include "ui/start/start_page.h"
 
 #include "ui/start/command_link.h"
+#include "ui/start/fresh_switch.h"
+#include "ui/start/project_checker.h"
 #include "ui/start/project_delegate.h"
 #include "ui/start/project_preview.h"
 #include "ui/start/start_actions.h"
@@ -30,8 +32,12 @@ constexpr int previewWidth = 356;
 constexpr int narrow = 1180;
 constexpr auto undoTime = std::chrono::seconds(10);
 
-QString standingNote()
+QString standingNote(bool isKeptFresh)
 {
+    if (isKeptFresh)
+        return StartPage::tr("Clusters that were seen before are looked at every minute while this page is shown, the "
+                             "first %1 of them. That changes nothing on them.")
+            .arg(ProjectChecker::keptFresh);
     return StartPage::tr(
         "Health is what this computer saw last. Nothing is contacted until you open a project or press "
         "“Check all now”.");
@@ -70,12 +76,13 @@ StartPage::StartPage(RecentProjects &recent, QWidget *parent)
       notices_(new QVBoxLayout),
       field_(new QLineEdit),
       check_(new QPushButton),
+      fresh_(new FreshSwitch),
       list_(new QListView),
       empty_(makeEmpty()),
       nothingFound_(textLabel()),
       preview_(new ProjectPreview),
       previewColumn_(new QWidget),
-      note_(mutedLabel(standingNote())),
+      note_(mutedLabel()),
       undo_(new QPushButton(tr("Un&do")))
 {
     filter_->setSourceModel(model_);
@@ -139,6 +146,7 @@ QWidget *StartPage::makeList()
     auto *foot = new QHBoxLayout;
     foot->addWidget(note_, 1);
     foot->addWidget(undo_);
+    foot->addWidget(fresh_);
     auto *column = new QVBoxLayout;
     column->setSpacing(10);
     column->addLayout(head);
@@ -196,6 +204,8 @@ void StartPage::connectList()
         follow();
     });
     connect(check_, &QPushButton::clicked, this, &StartPage::checkAll);
+    connect(fresh_, &FreshSwitch::due, this, &StartPage::refreshRequested);
+    connect(fresh_, &FreshSwitch::toggled, this, &StartPage::follow);
     connect(undo_, &QPushButton::clicked, this, &StartPage::undoRemove);
     connect(list_, &QListView::activated, this, &StartPage::open);
     connect(list_, &QListView::customContextMenuRequested, this,
@@ -298,6 +308,11 @@ void StartPage::showMenu(const QPoint &globalPosition)
         menu->addAction(tr("Open read-only"), this, [this, path] { Q_EMIT openReadOnlyRequested(path); });
     }
     menu->addSeparator();
+    QAction *production = menu->addAction(tr("Production cluster"), this, [this, path](bool on) {
+        recent_.update(path, [on](RecentProject &entry) { entry.isProduction = on; });
+    });
+    production->setCheckable(true);
+    production->setChecked(list_->currentIndex().data(ProductionRole).toBool());
     menu->addAction(tr("Copy the path"), this, [path] { QApplication::clipboard()->setText(path); });
     menu->addAction(tr("Remove from list"), this, [this, path] { remove(path); });
     menu->popup(globalPosition);
@@ -317,7 +332,7 @@ void StartPage::follow()
     check_->setIcon(
         icon(model_->isChecking() ? QStringLiteral("media-playback-stop") : QStringLiteral("view-refresh")));
     note_->setText(removed_ ? tr("%1 was removed from this list. Its file is still there.").arg(removed_->first.name)
-                            : standingNote());
+                            : standingNote(fresh_->isChecked()));
     undo_->setVisible(removed_.has_value());
     if (found && !list_->currentIndex().isValid())
         choose(chosenPath_);

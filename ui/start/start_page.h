@@ -13,10 +13,11 @@ class QVBoxLayout;
 
 namespace howdah::ui {
 
+class FreshSwitch;
 class ProjectPreview;
 class StartActions;
 
-/// The first page: come back to a project, or begin a new one. It contacts nothing by itself.
+/// The first page: how all clusters are; come back to one, or begin a new one.
 class StartPage final : public QWidget {
     Q_OBJECT
 
@@ -40,6 +41,7 @@ Q_SIGNALS:
     void tryRequested();
     void checkRequested(const QStringList &paths);
     void stopCheckRequested();
+    void refreshRequested(); ///< by the clock, not by a person
     void locateRequested(
         const QString &path); ///< the file of this entry is to be looked for; then RecentProjects::relocate()
 
@@ -72,6 +74,7 @@ private:
     QVBoxLayout *notices_;
     QLineEdit *field_;
     QPushButton *check_;
+    FreshSwitch *fresh_;
     QListView *list_;
     QWidget *empty_;
     QLabel *nothingFound_;

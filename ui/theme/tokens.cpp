@@ -35,6 +35,7 @@ Tokens makeLight()
     t.unknown = {QColor(0x56606C), QColor(0xEBEEF1), QColor(0x7E8893)};
     t.accent = {QColor(0x1A5FB4), QColor(0xDFEBF8), QColor(0x7FA9DC)};
     t.neutral = {QColor(0x3C4651), QColor(0xE8EBEF), QColor(0xB3BBC4)};
+    t.production = {QColor(0xA3166B), QColor(0xFCE6F3), QColor(0xDB8AB9)};
     t.diffAdded = QColor(0xE1F4E7);
     t.diffRemoved = QColor(0xFCE6E4);
     t.diffHunk = QColor(0xEAF0F8);
@@ -74,6 +75,7 @@ Tokens makeDark()
     t.unknown = {QColor(0xA3ADB9), QColor(0x2B3036), QColor(0x76818C)};
     t.accent = {QColor(0x74ABF2), QColor(0x223B59), QColor(0x44719F)};
     t.neutral = {QColor(0xC6CDD5), QColor(0x2E343A), QColor(0x505963)};
+    t.production = {QColor(0xFA92CF), QColor(0x461D36), QColor(0x96436F)};
     t.diffAdded = QColor(0x17331F);
     t.diffRemoved = QColor(0x3D1E1C);
     t.diffHunk = QColor(0x202C3B);
@@ -107,6 +109,7 @@ const ToneColors &Tokens::of(Tone tone) const
     case Tone::Problem: return problem;
     case Tone::Unknown: return unknown;
     case Tone::Accent: return accent;
+    case Tone::Production: return production;
     case Tone::Neutral: break;
     }
     return neutral;

@@ -6,7 +6,7 @@
 namespace howdah::ui {
 
 /// What a coloured thing means. The colour is never the only signal: shape and word say the same.
-enum class Tone { Leader, Replica, Sync, Ok, Warn, Problem, Unknown, Accent, Neutral };
+enum class Tone { Leader, Replica, Sync, Ok, Warn, Problem, Unknown, Accent, Neutral, Production };
 
 struct ToneColors {
     QColor text; ///< on window, base and soft: at least 4.5:1
@@ -21,7 +21,7 @@ struct Tokens {
     QColor line, strongLine, fieldLine, grid;
     QColor button, buttonLine;
     QColor onAccent, onSync, onState;
-    ToneColors leader, replica, sync, ok, warn, problem, unknown, accent, neutral;
+    ToneColors leader, replica, sync, ok, warn, problem, unknown, accent, neutral, production;
     QColor diffAdded, diffRemoved, diffHunk;
     QColor syntaxKey, syntaxString, syntaxNumber, syntaxComment, syntaxSecret;
 

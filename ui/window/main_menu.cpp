@@ -103,13 +103,15 @@ void MainMenu::fillEdit(QMenu &menu, Workspace &workspace)
 
 void MainMenu::fillView(QMenu &menu)
 {
+    QAction *clusters = add(menu, "view-list-details", tr("All &clusters"), QKeySequence(Qt::CTRL | Qt::Key_0));
+    connect(clusters, &QAction::triggered, this, &MainMenu::clustersChosen);
     QAction *setUp = add(menu, "tools-wizard", tr("&Set up"), QKeySequence(Qt::CTRL | Qt::Key_1));
     connect(setUp, &QAction::triggered, this, &MainMenu::setUpChosen);
     QAction *monitor = add(menu, "speedometer", tr("&Monitor"), QKeySequence(Qt::CTRL | Qt::Key_2));
     connect(monitor, &QAction::triggered, this, &MainMenu::monitorChosen);
     QAction *backups = add(menu, "backup", tr("&Backups"), QKeySequence(Qt::CTRL | Qt::Key_3));
     connect(backups, &QAction::triggered, this, &MainMenu::backupsChosen);
-    ofProject_ << setUp << monitor << backups;
+    ofProject_ << clusters << setUp << monitor << backups;
     menu.addSeparator();
     for (const Step step : allSteps) {
         QAction *action = menu.addAction(icon(iconName(step)), title(step));

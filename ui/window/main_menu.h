@@ -48,6 +48,7 @@ public:
 Q_SIGNALS:
     void projectChosen(const QString &path);
     void setUpChosen();
+    void clustersChosen();
     void stepChosen(howdah::ui::Step step);
     void monitorChosen();
     void backupsChosen(); ///< the mode, not the step

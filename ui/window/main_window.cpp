@@ -18,6 +18,7 @@
 #include "ui/window/mode_bar.h"
 #include "ui/window/notice_area.h"
 #include "ui/window/notifier.h"
+#include "ui/window/production_mark.h"
 #include "ui/window/project_files.h"
 #include "ui/window/project_targets.h"
 #include "ui/window/read_only_memory.h"
@@ -71,7 +72,8 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
       stack_(new QStackedWidget),
       status_(std::make_unique<StatusLine>(*statusBar())),
       notifier_(new Notifier(this)),
-      keeper_(new RecentKeeper(*workspace_, recent, this))
+      keeper_(new RecentKeeper(*workspace_, recent, this)),
+      production_(new ProductionMark(this))
 {
     setMinimumSize(1024, 600); // 1920x1080 at 150 % has 1280x720
     setAcceptDrops(true);
@@ -160,6 +162,7 @@ void MainWindow::connectMenu()
     connect(menu_, &MainMenu::projectChosen, this, &MainWindow::openProject);
     connect(menu_, &MainMenu::locatorWanted, this, [this] { locator_->setFocus(Qt::ShortcutFocusReason); });
     connect(menu_, &MainMenu::setUpChosen, this, [this] { modeBar_->setMode(setUpMode); });
+    connect(menu_, &MainMenu::clustersChosen, this, &MainWindow::clustersWanted);
     connect(menu_, &MainMenu::stepChosen, this, &MainWindow::goTo);
     connect(menu_, &MainMenu::monitorChosen, this, &MainWindow::showMonitor);
     connect(menu_, &MainMenu::backupsChosen, this, [this] { modeBar_->setMode(backupsMode); });
@@ -194,6 +197,7 @@ void MainWindow::connectStart()
         else
             flow->openImport({});
     });
+    connect(&recent_, &RecentProjects::changed, this, &MainWindow::markProduction);
     connect(&recent_, &RecentProjects::changed, menu_, [this] { menu_->setRecent(recent_); });
     menu_->setRecent(recent_);
 }
@@ -333,6 +337,7 @@ void MainWindow::showStart()
     menu_->setHasProject(false);
     placeQuestions();
     setWindowTitle(tr("Howdah"));
+    markProduction();
     status_->say(State::Off, {});
 }
 
@@ -383,6 +388,14 @@ void MainWindow::showDeployed()
     modeBar_->setProject(workspace_->document.title(), deployed.state, deployed.line);
 }
 
+void MainWindow::markProduction()
+{
+    const RecentProject *entry = hasProject() ? recent_.find(workspace_->document.path()) : nullptr;
+    const bool isProduction = entry != nullptr && entry->isProduction;
+    modeBar_->setProduction(isProduction);
+    production_->setOn(isProduction);
+}
+
 void MainWindow::updateTitles()
 {
     if (!hasProject())
@@ -390,6 +403,7 @@ void MainWindow::updateTitles()
     const ProjectDocument &document = workspace_->document;
     setWindowTitle(QStringLiteral("%1[*] — Howdah").arg(document.title()));
     setWindowModified(document.isModified());
+    markProduction();
     showDeployed();
 
     const bool named = !document.path().isEmpty();

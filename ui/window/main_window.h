@@ -18,6 +18,7 @@ class MainMenu;
 class ModeBar;
 class NoticeArea;
 class Notifier;
+class ProductionMark;
 class ProjectFiles;
 class QuestionStack;
 class RecentKeeper;
@@ -47,6 +48,7 @@ public:
 
 Q_SIGNALS:
     void windowWanted(const QString &path);     ///< a second project
+    void clustersWanted();                      ///< the start page, beside this project
     void newProjectWanted(bool import = false); ///< another window for a project that is to be begun, or imported
     /// The local lab is up: its project is to be opened with the access that only this computer has.
     void labReady(const QString &project, const QString &secrets, const QString &knownHosts);
@@ -72,6 +74,7 @@ private:
     void closeProject();
     void showDeployed(); ///< in the bar of modes: how far the deployment is
     void updateTitles();
+    void markProduction();
     [[nodiscard]] QString helpPage() const;
     [[nodiscard]] std::vector<Target> targets();
 
@@ -94,6 +97,7 @@ private:
     std::unique_ptr<StatusLine> status_;
     Notifier *notifier_;
     RecentKeeper *keeper_;
+    ProductionMark *production_;
 };
 
 } // namespace howdah::ui

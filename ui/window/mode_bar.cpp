@@ -2,6 +2,7 @@
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/chip.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
@@ -23,6 +24,7 @@ ModeBar::ModeBar(QWidget *locator, QWidget *parent)
     : QToolBar(parent),
       state_(new StateIcon),
       name_(new QLabel),
+      production_(new ChipLabel({tr("Production"), Tone::Production})),
       words_(mutedLabel()),
       tabs_(new QTabBar),
       readOnly_(new QToolButton)
@@ -42,6 +44,8 @@ ModeBar::ModeBar(QWidget *locator, QWidget *parent)
     layout->setContentsMargins(12, 0, 12, 0);
     layout->addWidget(state_);
     layout->addWidget(name_);
+    layout->addWidget(production_);
+    production_->hide();
     layout->addWidget(words_);
     layout->addStretch(1);
     setContentsMargins(0, 0, 12, 0);
@@ -78,6 +82,11 @@ int ModeBar::addMode(const QString &title, const QIcon &icon)
 void ModeBar::setMode(int index)
 {
     tabs_->setCurrentIndex(index);
+}
+
+void ModeBar::setProduction(bool isProduction)
+{
+    production_->setVisible(isProduction);
 }
 
 void ModeBar::setReadOnly(bool readOnly)

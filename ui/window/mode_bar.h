@@ -23,6 +23,7 @@ public:
     int addMode(const QString &title, const QIcon &icon);
     void setMode(int index);
     void setProject(const QString &name, State state, const QString &words);
+    void setProduction(bool isProduction);
     /// While it is on, nothing is changed on any host.
     void setReadOnly(bool readOnly);
 
@@ -33,6 +34,7 @@ Q_SIGNALS:
 private:
     StateIcon *state_;
     QLabel *name_;
+    QWidget *production_;
     QLabel *words_;
     QTabBar *tabs_;
     QToolButton *readOnly_;

@@ -23,7 +23,7 @@ RecentKeeper::RecentKeeper(Workspace &workspace, RecentProjects &recent, QObject
             return seen.facts || seen.isLost();
         });
         if (isNews && isWhole)
-            keep(monitor.status(), monitor.facts());
+            keep(monitor.status(), monitor.facts(), monitor.alerts());
     });
     connect(&workspace.deployment, &Deployment::finished, this, [this] {
         const Deployment &deployment = workspace_.deployment;
@@ -42,14 +42,14 @@ void RecentKeeper::begin()
                                         [](const SeenMember &member) { return !member.role.isEmpty(); }));
 }
 
-void RecentKeeper::keep(const ClusterStatus &status, const ClusterFacts &facts)
+void RecentKeeper::keep(const ClusterStatus &status, const ClusterFacts &facts, const std::vector<Alert> &alerts)
 {
     if (workspace_.document.path().isEmpty() || facts.isEmpty())
         return;
     kept_ = QDateTime::currentDateTimeUtc();
     leader_ = status.leader;
     recent_.updateBehind(workspace_.document.path(),
-                         [&](RecentProject &entry) { observe(entry, status, facts, kept_); });
+                         [&](RecentProject &entry) { observe(entry, status, facts, kept_, alerts); });
 }
 
 } // namespace howdah::ui

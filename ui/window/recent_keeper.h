@@ -16,7 +16,7 @@ public:
     void begin();
 
 private:
-    void keep(const ClusterStatus &status, const ClusterFacts &facts);
+    void keep(const ClusterStatus &status, const ClusterFacts &facts, const std::vector<Alert> &alerts = {});
 
     Workspace &workspace_;
     RecentProjects &recent_;

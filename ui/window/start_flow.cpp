@@ -1,6 +1,5 @@
 #include "ui/window/start_flow.h"
 
-#include "core/remote/ssh/ssh_transport.h"
 #include "ui/start/connect_dialog.h"
 #include "ui/start/import_dialog.h"
 #include "ui/start/local_lab.h"
@@ -26,9 +25,10 @@ StartFlow::StartFlow(Workspace &workspace, RecentProjects &recent, ProjectFiles 
     connect(&start, &StartPage::tryRequested, this, &StartFlow::openTry);
     connect(&start, &StartPage::locateRequested, this, &StartFlow::locate);
     // Nobody is asked while many clusters are looked at: what needs an answer is opened for it.
-    auto *checker = new ProjectChecker(recent_, sshTransportFactory(std::make_shared<NoInteraction>()),
-                                       workspace_.access().knownHostsFile, this);
+    auto *checker =
+        new ProjectChecker(recent_, workspace_.access().connectUnattended, workspace_.access().knownHostsFile, this);
     connect(&start, &StartPage::checkRequested, checker, &ProjectChecker::start);
+    connect(&start, &StartPage::refreshRequested, checker, &ProjectChecker::refresh);
     connect(&start, &StartPage::stopCheckRequested, checker, &ProjectChecker::stop);
     connect(checker, &ProjectChecker::checking, &start, &StartPage::setChecking);
 }

@@ -126,5 +126,30 @@ TEST_F(ProjectCheckerTest, StoppingEndsAllOfThem)
     EXPECT_EQ(fixture_.recent.find(paths.first())->state, State::Waiting) << "nothing was found out";
 }
 
+TEST_F(ProjectCheckerTest, UnaskedItLeavesAloneDesignsWhatIsFreshAndWhoRefusedALogin)
+{
+    const auto seenAgo = [&](const QString &path, int seconds) {
+        fixture_.recent.update(path, [&](ui::RecentProject &entry) {
+            entry.seen.emplace();
+            entry.state = State::Ok;
+            entry.when = QDateTime::currentDateTimeUtc().addSecs(-seconds);
+        });
+        return path;
+    };
+    const QString design = fixture_.add("design", sampleProject()).path;
+    fixture_.recent.update(design, [](ui::RecentProject &entry) { entry.when = entry.when.addDays(-1); });
+    const QString old = seenAgo(fixture_.add("old", sampleProject()).path, 600);
+    const QString fresh = seenAgo(fixture_.add("fresh", sampleProject()).path, -600);
+    checker(refusing(ErrorKind::Auth)).refresh();
+    EXPECT_TRUE(running_.isEmpty()) << "no row flickers";
+    ASSERT_TRUE(waitUntil([&] { return !checker_->isLooking(); }));
+    EXPECT_EQ(fixture_.recent.find(design)->state, State::Waiting);
+    EXPECT_EQ(fixture_.recent.find(fresh)->state, State::Ok);
+    EXPECT_EQ(fixture_.recent.find(old)->state, State::NeedsYou);
+    seenAgo(old, 600);
+    checker_->refresh();
+    EXPECT_FALSE(checker_->isLooking());
+}
+
 } // namespace
 } // namespace howdah::test

@@ -75,6 +75,7 @@ void RecentFixture::addSamples()
             entry.stateText = text;
             entry.when = when;
             entry.whenWord = word;
+            entry.isProduction = name.endsWith("-prod");
         });
     };
     add("reports-2025", sampleProject(), true);

@@ -4,6 +4,7 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/start/scenes.h"
 #include "ui/start/command_link.h"
+#include "ui/start/fresh_switch.h"
 #include "ui/start/project_delegate.h"
 #include "ui/start/seen_text.h"
 #include "ui/widgets/data_role.h"
@@ -265,6 +266,37 @@ TEST(SeenText, SaysHowLongAgo)
     EXPECT_EQ(ui::seenAgoText(now.addDays(3), now), "2026-09-15 14:32") << "a clock that was set back";
     EXPECT_EQ(ui::seenAgoText(QDateTime(QDate(2026, 9, 11), QTime(23, 50), Qt::UTC), now.addSecs(-14 * 3600)),
               "42 min ago");
+}
+
+TEST_F(StartPageTest, KeepsItselfFreshOnlyWhileItIsShownAndWanted)
+{
+    auto *fresh = page().findChild<ui::FreshSwitch *>();
+    EXPECT_TRUE(fresh->isTicking());
+    fresh->setChecked(false);
+    EXPECT_FALSE(fresh->isTicking());
+    EXPECT_FALSE(ui::FreshSwitch().isChecked()) << "the choice is kept";
+    const QSignalSpy due(&page(), &StartPage::refreshRequested);
+    fresh->setChecked(true);
+    EXPECT_TRUE(waitUntil([&] { return !due.isEmpty(); }));
+    page().hide();
+    EXPECT_FALSE(fresh->isTicking());
+}
+
+TEST_F(StartPageTest, SaysWhoLeadsAndWhatAnAlertKnowsUntilNothingIsSeen)
+{
+    const QString path = fixture_.add("one", sampleProject()).path;
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    ClusterStatus status;
+    status.leader = "pg2";
+    status.members.push_back({"pg2", {}, "leader", "running", 1, {}});
+    const Alert full{AlertKind::DiskFilling, AlertLevel::Problem, {}, "pg2", "/data1 is full", {}, {}, now};
+    fixture_.recent.update(path, [&](RecentProject &entry) {
+        ui::observe(entry, status, {{"pg2", HostFacts()}}, now, {full});
+    });
+    const auto row = [&] { return list()->model()->index(0, 0).data(Qt::AccessibleTextRole).toString(); };
+    EXPECT_TRUE(row().contains("/data1 is full") && row().contains("pg2 leads")) << row().toStdString();
+    fixture_.recent.update(path, [&](RecentProject &entry) { ui::observeNothing(entry, {}, now); });
+    EXPECT_FALSE(row().contains("leads"));
 }
 
 } // namespace

@@ -34,7 +34,7 @@ TEST_P(EveryTheme, TonesCanBeReadAndSeen)
 {
     const Tokens &t = tokens();
     for (const Tone tone : {Tone::Leader, Tone::Replica, Tone::Ok, Tone::Warn, Tone::Problem, Tone::Unknown,
-                            Tone::Accent, Tone::Neutral}) {
+                            Tone::Accent, Tone::Neutral, Tone::Production}) {
         const ToneColors &colors = t.of(tone);
         for (const QColor &ground : {colors.soft, t.base, t.window})
             EXPECT_GE(contrast(colors.text, ground), readable) << static_cast<int>(tone) << ground.name().toStdString();
