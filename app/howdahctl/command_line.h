@@ -86,6 +86,8 @@ int runRestore(const CommonOptions &common, const RestoreOrder &order, const QSt
 int runActivity(const CommonOptions &common, const ActivityOptions &options);
 /// Says how a client connects. Asks no host.
 int runConnect(const CommonOptions &common, const ConnectOptions &options);
+/// Prints the report for audits as HTML; also where hosts do not answer, then with exit code 3.
+int runReport(const CommonOptions &common, int days);
 int runImport(const ImportOptions &options);
 int runNew(const QString &output);
 

@@ -200,6 +200,15 @@ int main(int argc, char **argv)
     activity->add_flag("-y,--yes", common.assumeYes, "Agree beforehand");
     activity->callback([&] { code = runActivity(common, activityOptions); });
 
+    int days = 90;
+    CLI::App *audit = app.add_subcommand("report", "Print a report for audits, as one page of HTML; changes nothing");
+    arguments.common(audit, common);
+    audit->add_option("--days", days, "What happened in so many days; else 90")->check(CLI::Range(1, 3660));
+    audit->footer(
+        "Members, versions, certificates, backups, restores, alerts, settings, and who did what from this computer.\n"
+        "Exit codes: 0 printed, 3 printed without what a host that did not answer would have told.");
+    audit->callback([&] { code = runReport(common, days); });
+
     CLI::App *recover =
         app.add_subcommand("recover", "Look at a cluster that is down, and bring it back in the right order");
     arguments.commonWithOutput(recover, common);

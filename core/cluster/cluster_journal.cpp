@@ -114,19 +114,30 @@ Result<> ClusterJournal::append(const JournalEntry &entry) const
     return {};
 }
 
-std::vector<JournalEntry> ClusterJournal::read(const QDateTime &since) const
+std::vector<JournalEntry> ClusterJournal::read(const QDateTime &since, QStringList *lacks) const
 {
+    const auto lack = [lacks](const QString &why) {
+        if (lacks != nullptr && !lacks->contains(why))
+            lacks->append(why);
+    };
     QFile file(file_);
-    if (file_.isEmpty() || !file.open(QIODevice::ReadOnly))
+    if (!file.exists())
         return {};
+    if (!file.open(QIODevice::ReadOnly)) {
+        lack(ClusterText::tr("The journal %1 could not be read: %2").arg(file_, file.errorString()));
+        return {};
+    }
     if (file.size() > readAtMost) {
+        lack(ClusterText::tr("Of the journal %1 only the end was read").arg(file_));
         file.seek(file.size() - readAtMost);
         file.readLine(); // the rest of a line that was cut
     }
     std::vector<JournalEntry> found;
     while (!file.atEnd()) {
         const std::optional<JournalEntry> entry = journalEntry(QJsonDocument::fromJson(file.readLine()).object());
-        if (entry && (entry->to.isValid() ? entry->to : entry->from) >= since)
+        if (!entry)
+            lack(ClusterText::tr("The journal %1 has damaged lines").arg(file_));
+        else if ((entry->to.isValid() ? entry->to : entry->from) >= since)
             found.push_back(*entry);
     }
     return found;

@@ -49,7 +49,8 @@ public:
     /// Adds a line; makes file and folder where they are missing. Error: Io.
     [[nodiscard]] Result<> append(const JournalEntry &entry) const;
     /// Those that ended after `since`, oldest first; lines that cannot be read are left out. No file is an empty journal.
-    [[nodiscard]] std::vector<JournalEntry> read(const QDateTime &since) const;
+    /// `lacks` is told why they may not be all, if that is so.
+    [[nodiscard]] std::vector<JournalEntry> read(const QDateTime &since, QStringList *lacks = nullptr) const;
 
 private:
     QString file_;

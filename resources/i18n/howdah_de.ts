@@ -3494,6 +3494,370 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>try journalctl on that host</source>
         <translation>versuchen Sie journalctl auf diesem Host</translation>
     </message>
+    <message>
+        <source>its end is not in the journal</source>
+        <translation>sein Ende steht nicht im Journal</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>erledigt</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>Deployment or update, %1 of %2 steps</source>
+        <translation>Rollout oder Update, %1 von %2 Schritten</translation>
+    </message>
+    <message>
+        <source>The journal %1 tells of no run</source>
+        <translation>Das Journal %1 berichtet von keinem Lauf</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>Wann</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>Wer</translation>
+    </message>
+    <message>
+        <source>What</source>
+        <translation>Was</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>This computer’s journal has none in this period.</source>
+        <translation>Das Journal dieses Rechners hat dazu in diesem Zeitraum keinen Eintrag.</translation>
+    </message>
+    <message>
+        <source>Entries of an earlier Howdah do not say whether they were restores: see who did what.</source>
+        <translation>Einträge eines früheren Howdah sagen nicht, ob sie Wiederherstellungen waren: siehe „Wer was getan hat“.</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Backups</translation>
+    </message>
+    <message>
+        <source>Ended</source>
+        <translation>Beendet</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Backup</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Stored</source>
+        <translation>Abgelegt</translation>
+    </message>
+    <message>
+        <source>Damaged pages</source>
+        <translation>Defekte Seiten</translation>
+    </message>
+    <message>
+        <source>The repository has none.</source>
+        <translation>Das Repository hat keine.</translation>
+    </message>
+    <message>
+        <source>The project has no backups.</source>
+        <translation>Das Projekt sieht keine Backups vor.</translation>
+    </message>
+    <message>
+        <source>By the project: in %1, encrypted; days kept: %2.</source>
+        <translation>Laut Projekt: in %1, verschlüsselt; Aufbewahrung in Tagen: %2.</translation>
+    </message>
+    <message>
+        <source>By the project: in %1, not encrypted by pgBackRest; days kept: %2.</source>
+        <translation>Laut Projekt: in %1, nicht von pgBackRest verschlüsselt; Aufbewahrung in Tagen: %2.</translation>
+    </message>
+    <message>
+        <source>The repository could not be read. %1</source>
+        <translation>Das Repository ließ sich nicht lesen. %1</translation>
+    </message>
+    <message>
+        <source>By the repository’s list a restore reaches from %1 to %2.</source>
+        <translation>Laut Liste des Repositorys reicht eine Wiederherstellung von %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>found</source>
+        <translation>gefunden</translation>
+    </message>
+    <message>
+        <source>none found</source>
+        <translation>keine gefunden</translation>
+    </message>
+    <message>
+        <source>Restores tried</source>
+        <translation>Versuchte Wiederherstellungen</translation>
+    </message>
+    <message>
+        <source>Changes of leader</source>
+        <translation>Wechsel des Leaders</translation>
+    </message>
+    <message>
+        <source>New leader</source>
+        <translation>Neuer Leader</translation>
+    </message>
+    <message>
+        <source>Timeline that ended</source>
+        <translation>Beendete Timeline</translation>
+    </message>
+    <message>
+        <source>Patroni’s history has none in this period.</source>
+        <translation>Patronis History hat in diesem Zeitraum keinen.</translation>
+    </message>
+    <message>
+        <source>No member told Patroni’s history.</source>
+        <translation>Kein Mitglied hat Patronis History genannt.</translation>
+    </message>
+    <message>
+        <source>Problems seen</source>
+        <translation>Gesehene Probleme</translation>
+    </message>
+    <message>
+        <source>Only while Monitor was open on this computer: of other times this says nothing.</source>
+        <translation>Nur solange der Monitor auf diesem Rechner offen war: Über andere Zeiten sagt dies nichts.</translation>
+    </message>
+    <message>
+        <source>These are the last %1 of %2.</source>
+        <translation>Dies sind die letzten %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Who did what</source>
+        <translation>Wer was getan hat</translation>
+    </message>
+    <message>
+        <source>From the journals of this account on this computer, which it can change. What was done from elsewhere, or on the hosts by hand, is not in them.</source>
+        <translation>Aus den Journalen dieses Kontos auf diesem Rechner, die es ändern kann. Was von anderswo oder von Hand auf den Hosts getan wurde, steht nicht darin.</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>alle</translation>
+    </message>
+    <message>
+        <source>(set, not shown)</source>
+        <translation>(gesetzt, nicht gezeigt)</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Mitglieder</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Mitglied</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Timeline</translation>
+    </message>
+    <message>
+        <source>Behind</source>
+        <translation>Rückstand</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Gestartet</translation>
+    </message>
+    <message>
+        <source>Operating system</source>
+        <translation>Betriebssystem</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versionen</translation>
+    </message>
+    <message>
+        <source>Of</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation>Hosts</translation>
+    </message>
+    <message>
+        <source>PostgreSQL, Patroni and etcd as they run; the others as they are installed.</source>
+        <translation>PostgreSQL, Patroni und etcd, wie sie laufen; die anderen, wie sie installiert sind.</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Zertifikate</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>Gültig bis</translation>
+    </message>
+    <message>
+        <source>Howdah has laid down none.</source>
+        <translation>Howdah hat keine abgelegt.</translation>
+    </message>
+    <message>
+        <source>missing, or not readable</source>
+        <translation>fehlt oder ist nicht lesbar</translation>
+    </message>
+    <message>
+        <source>Not read on %1.</source>
+        <translation>Auf %1 nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>Settings of PostgreSQL</source>
+        <translation>Einstellungen von PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Parameter</source>
+        <translation>Parameter</translation>
+    </message>
+    <message>
+        <source>In force</source>
+        <translation>In Kraft</translation>
+    </message>
+    <message>
+        <source>Those that a file or Patroni sets, and those of safety and logging. Texts that may hold a secret are not shown.</source>
+        <translation>Was eine Datei oder Patroni setzt, dazu Sicherheit und Protokollierung. Texte, die ein Geheimnis enthalten können, werden nicht gezeigt.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>synchronous, while there is a replica</source>
+        <translation>synchron, solange es eine Replika gibt</translation>
+    </message>
+    <message>
+        <source>strictly synchronous</source>
+        <translation>streng synchron</translation>
+    </message>
+    <message>
+        <source>asynchronous</source>
+        <translation>asynchron</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>healthy</source>
+        <translation>gesund</translation>
+    </message>
+    <message>
+        <source>not healthy</source>
+        <translation>nicht gesund</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>niemand</translation>
+    </message>
+    <message>
+        <source>Automatic failover</source>
+        <translation>Automatischer Failover</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <translation>an</translation>
+    </message>
+    <message>
+        <source>Replication</source>
+        <translation>Replikation</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters seen healthy</source>
+        <translation>%1 von %2 Stimmen gesund gesehen</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 bis %2</translation>
+    </message>
+    <message>
+        <source>%1 did not answer: %2</source>
+        <translation>%1 hat nicht geantwortet: %2</translation>
+    </message>
+    <message>
+        <source>problem</source>
+        <translation>Problem</translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <translation>Warnung</translation>
+    </message>
+    <message>
+        <source>notice</source>
+        <translation>Hinweis</translation>
+    </message>
+    <message>
+        <source>Alerts now</source>
+        <translation>Aktuelle Alarme</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>Stufe</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>Was zu tun ist</translation>
+    </message>
+    <message>
+        <source>There are none.</source>
+        <translation>Es gibt keine.</translation>
+    </message>
+    <message>
+        <source>Report on the cluster %1</source>
+        <translation>Bericht über den Cluster %1</translation>
+    </message>
+    <message>
+        <source>Made with Howdah at %1 by %2. All times are UTC.</source>
+        <translation>Erstellt mit Howdah am %1 von %2. Alle Zeiten sind UTC.</translation>
+    </message>
+    <message>
+        <source>On %1 settings are not in force as the cluster has them.</source>
+        <translation>Auf %1 gelten Einstellungen nicht so, wie der Cluster sie hat.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Import</name>
@@ -13692,6 +14056,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>&amp;Logs of all hosts</source>
         <translation>&amp;Logs aller Hosts</translation>
     </message>
+    <message>
+        <source>Report for a&amp;udits…</source>
+        <translation>&amp;Bericht für Audits…</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorBanner</name>
@@ -15882,6 +16250,45 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>&amp;Old data</source>
         <translation>&amp;Alte Daten</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::ReportWindow</name>
+    <message>
+        <source>Save as &amp;HTML…</source>
+        <translation>Als &amp;HTML speichern…</translation>
+    </message>
+    <message>
+        <source>Save as &amp;PDF…</source>
+        <translation>Als &amp;PDF speichern…</translation>
+    </message>
+    <message>
+        <source>Report on %1</source>
+        <translation>Bericht über %1</translation>
+    </message>
+    <message>
+        <source>The last %1 days</source>
+        <translation>Die letzten %1 Tage</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>Asking the hosts…</source>
+        <translation>Die Hosts werden gefragt…</translation>
+    </message>
+    <message>
+        <source>Save the report</source>
+        <translation>Bericht speichern</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>%1 gespeichert</translation>
+    </message>
+    <message>
+        <source>%1 could not be written: %2. Choose another place.</source>
+        <translation>%1 ließ sich nicht schreiben: %2. Wählen Sie einen anderen Ort.</translation>
     </message>
 </context>
 <context>

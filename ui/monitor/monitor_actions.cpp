@@ -9,6 +9,7 @@
 #include "ui/monitor/pause_dialog.h"
 #include "ui/monitor/recovery_dialog.h"
 #include "ui/monitor/reinitialize_dialog.h"
+#include "ui/monitor/report_window.h"
 #include "ui/monitor/restart_dialog.h"
 #include "ui/monitor/restore_dialog.h"
 #include "ui/monitor/service_dialog.h"
@@ -89,8 +90,13 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
                     [this] { Q_EMIT activityRequested(member_, readOnly_); });
     copyFacts = make(QStringLiteral("edit-copy"), tr("Copy &facts"), [this] { Q_EMIT copyRequested(); });
     allLogs = make(QStringLiteral("view-list-details"), tr("&Logs of all hosts"), [this] { Q_EMIT logsRequested({}); });
+    report = make(QStringLiteral("document-export"), tr("Report for a&udits…"), [this] {
+        auto *dialog = new ReportWindow(workspace_, window_);
+        open(dialog);
+        dialog->look();
+    });
     charts = make(QStringLiteral("speedometer"), tr("C&harts"), [this] { Q_EMIT chartsRequested(); });
-    for (QAction *action : {logs, files, activity, copyFacts, charts, allLogs})
+    for (QAction *action : {logs, files, activity, copyFacts, charts, allLogs, report})
         action->setProperty("changesHosts", false);
     // None for what interrupts clients: a habit of another program must move no leader.
     configure->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_E));
@@ -219,7 +225,7 @@ void MonitorActions::updateCluster()
     if (!dynamicConfigOf(workspace_.monitor))
         config.refused = Error{ErrorKind::Blocked, tr("No member tells the configuration"), {}, {}};
     judge(configure, config);
-    for (QAction *action : {recover, charts, allLogs})
+    for (QAction *action : {recover, charts, allLogs, report})
         action->setEnabled(watching_);
     drift->setEnabled(dynamicConfigOf(workspace_.monitor).has_value());
     const QString stays = whyNoRenewal();

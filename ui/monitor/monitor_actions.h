@@ -41,6 +41,7 @@ public:
     QAction *drift;
     QAction *charts;
     QAction *allLogs;
+    QAction *report;   ///< for audits
     QAction *clients;  ///< how they connect; changes nothing
     QAction *renew;    ///< certificates
     QAction *terminal; ///< changes nothing by itself

@@ -18,10 +18,15 @@ void askWhereToSave(QWidget *parent, const QString &title, const QString &sugges
 
 QString writeText(const QString &path, const QString &text)
 {
+    return writeBytes(path, text.toUtf8());
+}
+
+QString writeBytes(const QString &path, const QByteArray &bytes)
+{
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly))
         return file.errorString();
-    file.write(text.toUtf8());
+    file.write(bytes);
     return file.commit() ? QString() : file.errorString();
 }
 

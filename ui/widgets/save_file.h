@@ -14,5 +14,6 @@ void askWhereToSave(QWidget *parent, const QString &title, const QString &sugges
 
 /// Writes the text whole or not at all. Returns why it could not, "" = it is there.
 [[nodiscard]] QString writeText(const QString &path, const QString &text);
+[[nodiscard]] QString writeBytes(const QString &path, const QByteArray &bytes); ///< likewise
 
 } // namespace howdah::ui

@@ -148,7 +148,7 @@ void MainMenu::fillOperations(MonitorActions &actions)
     connect(update, &QAction::triggered, this, &MainMenu::updateWanted);
     cluster->addActions({actions.recover, actions.renew});
     cluster->addSeparator();
-    cluster->addActions({actions.clients, actions.charts, actions.allLogs});
+    cluster->addActions({actions.clients, actions.charts, actions.allLogs, actions.report});
     connect(cluster, &QMenu::aboutToShow, &actions, &MonitorActions::update); // work may have begun or ended since
 
     QMenu *member = addProjectMenu(tr("&Member"));

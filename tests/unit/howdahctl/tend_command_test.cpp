@@ -68,5 +68,15 @@ TEST(Tending, AFormerKeyIsToldAndCarriedOver)
     EXPECT_EQ(planned.code, ctl::ConnectError) << planned.said;
 }
 
+TEST(Tending, AReportSaysWhoDidNotAnswer)
+{
+    const QTemporaryDir folder;
+    writeProject(folder, "");
+    const Ended ended = runHowdahctl(folder.path(), {"report", file, "--no-input"});
+    EXPECT_EQ(ended.code, ctl::ConnectError) << ended.said;
+    EXPECT_TRUE(ended.out.startsWith("<!DOCTYPE html>"));
+    EXPECT_TRUE(ended.out.contains("pg2 did not answer"));
+}
+
 } // namespace
 } // namespace howdah::test::tend_command_test

@@ -17,6 +17,7 @@
 #include "ui/monitor/pause_dialog.h"
 #include "ui/monitor/recovery_dialog.h"
 #include "ui/monitor/reinitialize_dialog.h"
+#include "ui/monitor/report_window.h"
 #include "ui/monitor/restart_dialog.h"
 #include "ui/monitor/restore_dialog.h"
 #include "ui/monitor/service_dialog.h"
@@ -352,6 +353,20 @@ std::vector<Scene> monitorDialogScenes()
                          {now - 2000, 1, "patroni[790]: INFO: promoted self to leader"}},
                         {{"pg1", Error{ErrorKind::Connect, "Connect to pg1: no route to host", {}, {}}}},
                         {}});
+                   return made;
+               }),
+        dialog("report", plain,
+               [](ui::Workspace &workspace) {
+                   auto *made = new ui::ReportWindow(workspace);
+                   const QDateTime now = QDateTime::currentDateTimeUtc();
+                   made->showReport(auditReport({workspace.monitor.project(),
+                                                 workspace.monitor.facts(),
+                                                 {},
+                                                 {},
+                                                 {},
+                                                 now.addDays(-90),
+                                                 now,
+                                                 "dba@desk"}));
                    return made;
                }),
         dialog("services", plain, [](ui::Workspace &workspace) { return new ui::ServiceDialog(workspace, "pg1"); }),

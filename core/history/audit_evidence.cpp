@@ -1,0 +1,83 @@
+#include "core/history/audit_evidence.h"
+
+#include "core/history/history_text.h"
+#include "core/project/tls_names.h"
+#include "core/run/journal.h"
+#include "core/run/journal_folder.h"
+#include "core/run/report.h"
+#include "core/run/survey.h"
+#include "core/run/watch.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+FactRequest evidenceRequest(const Project &project, const Host &host)
+{
+    FactRequest request = watchRequest(project, host, Look::Repository);
+    if (host.has(Role::Postgres)) {
+        request.packages << QStringLiteral("pgbackrest");
+        request.files << tlsAuthorityFile(project.cluster);
+        request.files.removeDuplicates();
+    }
+    if (host.has(Role::Haproxy))
+        request.packages << QStringLiteral("haproxy");
+    return request;
+}
+
+JournalEntry entryOfRun(const RunSummary &run, const QString &who)
+{
+    const QString outcome = !run.outcome                           ? HistoryText::tr("its end is not in the journal")
+                            : run.outcome == RunOutcome::Succeeded ? HistoryText::tr("done")
+                            : run.outcome == RunOutcome::Failed    ? HistoryText::tr("failed")
+                                                                   : HistoryText::tr("stopped");
+    const QDateTime began = QDateTime::fromMSecsSinceEpoch(run.started, Qt::UTC);
+    return {JournalEntry::Kind::Asked,
+            began,
+            began.addMSecs(run.milliseconds),
+            {},
+            HistoryText::tr("Deployment or update, %1 of %2 steps")
+                .arg(run.count(StepState::Finished))
+                .arg(run.plannedSteps),
+            outcome,
+            who};
+}
+
+} // namespace
+
+void addRuns(AuditEvidence &evidence, const QString &folder)
+{
+    for (const QString &path : journalsOf(folder, evidence.project.cluster)) {
+        const QFileInfo file(path);
+        if (file.lastModified() < evidence.since)
+            continue;
+        const Result<Journal> journal = readJournal(path);
+        if (!journal)
+            evidence.journalLacks << journal.error().what;
+        else if (const RunSummary run = summarize(journal->events); run.started == 0)
+            evidence.journalLacks << HistoryText::tr("The journal %1 tells of no run").arg(path);
+        else
+            evidence.journal.push_back(entryOfRun(run, file.owner()));
+    }
+    std::stable_sort(evidence.journal.begin(), evidence.journal.end(),
+                     [](const JournalEntry &a, const JournalEntry &b) { return a.from < b.from; });
+}
+
+AuditEvidence gatherEvidence(const Project &project, int days, const TransportFactory &connect,
+                             const QString &knownHostsFile, const std::stop_token &stop)
+{
+    const Survey found = survey(project, connect, {}, {false, knownHostsFile, true, evidenceRequest}, {}, stop);
+    AuditEvidence evidence{project, found.facts, found.failures};
+    evidence.now = QDateTime::currentDateTimeUtc();
+    evidence.since = evidence.now.addDays(-days);
+    evidence.who = whoIsHere();
+    evidence.journal = ClusterJournal::of(project.id).read(evidence.since, &evidence.journalLacks);
+    addRuns(evidence, journalFolder());
+    return evidence;
+}
+
+} // namespace howdah

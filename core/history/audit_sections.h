@@ -1,0 +1,27 @@
+#pragma once
+
+#include "core/cluster/cluster_status.h"
+#include "core/history/audit_report.h"
+#include "core/history/history_text.h"
+
+/// The parts of auditReport().
+namespace howdah::audit {
+
+[[nodiscard]] QString unknown();
+[[nodiscard]] QString orUnknown(const QString &text);
+[[nodiscard]] QString timeText(const QDateTime &time);
+
+// As the hosts tell it now.
+[[nodiscard]] ReportSection members(const AuditEvidence &evidence, const ClusterStatus &status);
+[[nodiscard]] ReportSection versions(const AuditEvidence &evidence);
+[[nodiscard]] ReportSection certificates(const AuditEvidence &evidence);
+[[nodiscard]] ReportSection settings(const AuditEvidence &evidence);
+
+// What has happened.
+[[nodiscard]] ReportSection backups(const AuditEvidence &evidence, const ClusterStatus &status);
+[[nodiscard]] ReportSection restores(const AuditEvidence &evidence);
+[[nodiscard]] ReportSection leaders(const AuditEvidence &evidence);
+[[nodiscard]] ReportSection problems(const AuditEvidence &evidence);
+[[nodiscard]] ReportSection operations(const AuditEvidence &evidence);
+
+} // namespace howdah::audit

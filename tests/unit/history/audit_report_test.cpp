@@ -1,0 +1,92 @@
+#include "core/history/audit_report.h"
+
+#include "core/run/journal.h"
+#include "core/run/journal_folder.h"
+#include "tests/unit/cluster/live_cluster.h"
+
+#include <gmock/gmock.h>
+
+#include <QFile>
+#include <QTemporaryDir>
+
+namespace howdah::test::audit_report_test {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+class Audit : public testing::Test {
+protected:
+    [[nodiscard]] std::string rows(const QString &title) const
+    {
+        QString text;
+        for (const ReportSection &section : auditReport(evidence_).sections) {
+            for (const QStringList &row : section.title == title ? section.rows : QList<QStringList>())
+                text += row.join('|') + '\n';
+        }
+        return text.toStdString();
+    }
+    [[nodiscard]] std::string html() const { return reportHtml(auditReport(evidence_)).toStdString(); }
+
+    LiveCluster cluster_;
+    AuditEvidence evidence_{cluster_.project,          cluster_.facts, {},        {}, {},
+                            cluster_.now.addDays(-90), cluster_.now,   "dba@desk"};
+};
+
+TEST_F(Audit, TellsWhatTheHostsHaveAndWhichOneDiffers)
+{
+    evidence_.facts["pg3"].etcd->version = "3.5.21";
+    evidence_.facts["pg1"].files["/ca.pem"] = certificateUntil(cluster_.now.addDays(60));
+    evidence_.facts["pg2"].files["/ca.pem"] = FileFact();
+    EXPECT_THAT(rows("Summary"), HasSubstr("State|healthy\nLeader|pg1"));
+    EXPECT_THAT(rows("Versions"), HasSubstr("etcd|3.5.16|pg1, pg2\netcd|3.5.21|pg3"));
+    EXPECT_EQ(rows("Certificates"), "/ca.pem|2027-01-21 12:00:00|pg1\n/ca.pem|missing, or not readable|pg2\n");
+    EXPECT_THAT(rows("Backups"), HasSubstr("2026-11-22 02:00:00|20261122-020000F|full"));
+}
+
+TEST_F(Audit, NeverTellsAsNoneWhatCouldNotBeRead)
+{
+    for (const Host &host : cluster_.project.hosts)
+        cluster_.lose(host.name);
+    evidence_.facts = cluster_.facts;
+    evidence_.failures = cluster_.failures;
+    const QTemporaryDir folder;
+    evidence_.journal = ClusterJournal(folder.path()).read(evidence_.since, &evidence_.journalLacks);
+    EXPECT_THAT(rows("Summary"), HasSubstr("State|unknown\nLeader|unknown"));
+    EXPECT_THAT(html(), HasSubstr("The repository could not be read"));
+    EXPECT_THAT(html(), Not(HasSubstr("none")));
+}
+
+TEST_F(Audit, HasNoSecretAndNoMarkupOfAHost)
+{
+    ServerSettings settings;
+    for (const char *name : {"archive_command", "primary_conninfo", "anon.salt"})
+        settings.inForce[name] = {"hunter2", {"string"}, "command line", {}};
+    settings.inForce["cluster_name"] = {"<script>%1", {"string"}, "command line", {}};
+    evidence_.facts["pg1"].settings = settings;
+    evidence_.facts["pg1"].patroniConfig =
+        QJsonObject{{"postgresql", QJsonObject{{"parameters", QJsonObject{{"anon.salt", "hunter2b"}}}}}};
+    evidence_.journal = {askedHere(cluster_.now, "Reload", "refused: password=hunter2")};
+    EXPECT_THAT(html(), Not(HasSubstr("hunter2")));
+    EXPECT_THAT(html(), HasSubstr("&lt;script&gt;%1"));
+    EXPECT_THAT(html(), HasSubstr("Not read on pg2, pg3."));
+}
+
+TEST_F(Audit, HasRestoresAndRunsAmongWhatWasDone)
+{
+    const QTemporaryDir folder;
+    const QDateTime then = cluster_.now.addDays(-1);
+    JournalWriter::open(newJournalPath(folder.path(), "demo", then))
+        ->write({then.toMSecsSinceEpoch(), RunStarted{7, 3}});
+    ASSERT_TRUE(QFile(newJournalPath(folder.path(), "demo", cluster_.now)).open(QIODevice::WriteOnly));
+    evidence_.since = QDateTime::fromSecsSinceEpoch(0);
+    evidence_.journal = {{JournalEntry::Kind::Asked, cluster_.now, {}, {}, "Make a copy", "done", "dba@desk", true}};
+    addRuns(evidence_, folder.path());
+    const std::string restore = "2026-11-22 12:00:00|dba@desk|Make a copy|done\n";
+    EXPECT_EQ(rows("Restores tried"), restore);
+    EXPECT_THAT(rows("Who did what"), HasSubstr("0 of 7 steps|its end is not in the journal\n" + restore));
+    EXPECT_THAT(html(), HasSubstr("tells of no run"));
+}
+
+} // namespace
+} // namespace howdah::test::audit_report_test
