@@ -65,16 +65,16 @@ host() {
     if [ "$live" = 0 ]; then
         machine
         package_manager
-        if [ -r /etc/os-release ]; then
-            frame os-release
-            cat /etc/os-release
-        fi
         if have locale; then
             frame locales
             locale -a
         fi
         frame addresses
         if have ip; then ip -o addr show; else hostname -I; fi
+    fi
+    if [ "$only_patroni" = 0 ] && [ -r /etc/os-release ]; then
+        frame os-release
+        cat /etc/os-release
     fi
 }
 
