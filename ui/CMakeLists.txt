@@ -36,3 +36,4 @@ qt_add_lrelease(howdah_ui_window TS_FILES "${CMAKE_SOURCE_DIR}/resources/i18n/ho
 qt_add_resources(howdah_ui_window i18n PREFIX /i18n BASE "${CMAKE_CURRENT_BINARY_DIR}" FILES ${translations})
 file(GLOB help CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/help/*.md" "${CMAKE_SOURCE_DIR}/resources/help/*/*.md")
 qt_add_resources(howdah_ui_window help PREFIX /help BASE "${CMAKE_SOURCE_DIR}/resources/help" FILES ${help})
+qt_add_resources(howdah_ui_window pictures PREFIX / BASE "${CMAKE_SOURCE_DIR}/resources" FILES "${CMAKE_SOURCE_DIR}/resources/pictures/activity.png")

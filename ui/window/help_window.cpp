@@ -80,7 +80,7 @@ HelpWindow::HelpWindow(QWidget *parent)
     : QWidget(parent, Qt::Window), words_(new QLineEdit), contents_(new QListWidget), text_(new QTextBrowser)
 {
     setWindowTitle(tr("Howdah's manual"));
-    resize(980, 680);
+    resize(1200, 680); // with room for its pictures
     words_->setPlaceholderText(tr("Search the manual"));
     words_->setAccessibleName(words_->placeholderText());
     words_->setClearButtonEnabled(true);

@@ -28,6 +28,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QPlainTextEdit>
+#include <QTreeWidget>
 
 namespace howdah::test {
 
@@ -316,6 +317,9 @@ std::vector<Scene> monitorDialogScenes()
                [](ui::Workspace &workspace) {
                    auto *made = new ui::ActivityWindow(workspace, "pg1", false);
                    made->showActivity(sampleActivity());
+                   auto *sessions = made->findChild<QTreeWidget *>();
+                   sessions->setCurrentItem(sessions->topLevelItem(0));
+                   made->resize(860, 260); // as the manual shows it
                    return made;
                }),
         dialog("activity-queries", plain,
