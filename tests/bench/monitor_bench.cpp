@@ -3,7 +3,7 @@
 // thread; the first ten seconds, in which everything is made, do not count. The hosts answer at once: their time is not measured.
 // The charts are open, with half an hour in them, and so is Activity, with as many sessions as it shows at most.
 //
-//   bench_monitor [SECONDS]
+//   bench_monitor [SECONDS [--alone]]      --alone: without charts and Activity
 
 #include "core/facts/gather.h"
 #include "tests/support/ui/samples.h"
@@ -21,6 +21,7 @@
 #include <chrono>
 #include <cstdio>
 #include <ctime>
+#include <numeric>
 
 namespace {
 
@@ -167,6 +168,15 @@ public:
     void startCounting() { counting_ = true; }
     [[nodiscard]] const std::vector<double> &frames() const { return frames_; } ///< milliseconds
 
+    void printWork() const
+    {
+        for (auto kind = work_.begin(); kind != work_.end(); ++kind) {
+            if (const double all = std::accumulate(kind->begin(), kind->end(), 0.0); all >= 10)
+                std::printf("  %-28s %5zu events, processor %6.0f ms, longest %5.1f ms\n", kind.key().constData(),
+                            kind->size(), all, *std::max_element(kind->begin(), kind->end()));
+        }
+    }
+
     bool notify(QObject *receiver, QEvent *event) override
     {
         painted_ = painted_ || event->type() == QEvent::Paint;
@@ -175,8 +185,12 @@ public:
         painted_ = false;
         ++depth_;
         const auto begun = std::chrono::steady_clock::now();
+        const QByteArray kind = receiver->metaObject()->className();
+        const double before = processorSeconds(CLOCK_THREAD_CPUTIME_ID);
         const bool taken = QApplication::notify(receiver, event);
         --depth_;
+        if (counting_)
+            work_[kind].push_back(1000 * (processorSeconds(CLOCK_THREAD_CPUTIME_ID) - before));
         if (painted_ && counting_)
             frames_.push_back(
                 std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begun).count());
@@ -185,6 +199,8 @@ public:
 
 private:
     std::vector<double> frames_;
+    QMap<QByteArray, std::vector<double>>
+        work_; ///< milliseconds of the processor for each event, by its receiver's class
     int depth_ = 0;
     bool painted_ = false;
     bool counting_ = false;
@@ -219,8 +235,10 @@ int main(int argc, char **argv)
     if (!test::keepSampleHistory(project))
         return 2;
     page.start();
-    page.actions().charts->trigger();
-    page.showActivity(project.hosts.front().name, true);
+    if (!QApplication::arguments().contains("--alone")) {
+        page.actions().charts->trigger();
+        page.showActivity(project.hosts.front().name, true);
+    }
 
     double processor = 0;
     double windowThread = 0;
@@ -247,6 +265,7 @@ int main(int argc, char **argv)
                 windowThread / seconds * 100);
     std::printf("frames %6zu   median %6.2f ms  p99 %6.2f ms (limit 16)  longest %6.2f ms\n", frames.size(), at(0.5),
                 at(0.99), at(1));
+    application.printWork();
     const bool good =
         answering == static_cast<int>(project.hosts.size()) && share < 3 && at(0.99) < 16 && !frames.empty();
     std::printf("%s\n", good ? "within the limits" : "OVER A LIMIT");
