@@ -339,6 +339,8 @@ void MonitorPage::closeWindowsOfOthers()
 void MonitorPage::refresh()
 {
     closeWindowsOfOthers();
+    if (tick_.isActive())
+        tick_.start(); // the ages are right for another second
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const ClusterMonitor &monitor = workspace_.monitor;
     picture_ = pictureOf(monitor, now);
