@@ -2393,6 +2393,18 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>PostgreSQL did not tell its queries</source>
         <translation>PostgreSQL hat seine Abfragen nicht genannt</translation>
     </message>
+    <message>
+        <source>The journal %1 could not be read: %2</source>
+        <translation>Das Journal %1 ließ sich nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>Of the journal %1 only the end was read</source>
+        <translation>Vom Journal %1 wurde nur das Ende gelesen</translation>
+    </message>
+    <message>
+        <source>The journal %1 has damaged lines</source>
+        <translation>Das Journal %1 hat beschädigte Zeilen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Diagnosis</name>
