@@ -72,7 +72,8 @@ TEST_F(Usage, TheManualPageHasEveryCommand)
     const std::string page = runHowdahctl(folder_.path(), {"--man", "howdah"}).out.toStdString();
     EXPECT_THAT(page, HasSubstr(".TH HOWDAHCTL 1"));
     for (const std::string &command : offered({""}))
-        EXPECT_THAT(page, HasSubstr(".SS \\fBhowdahctl " + command + "\\fR"));
+        EXPECT_THAT(page, HasSubstr(".SS \\fBhowdahctl " + QByteArray(command.c_str()).replace("-", "\\-").toStdString()
+                                    + "\\fR"));
     EXPECT_THAT(page, HasSubstr("\\fB\\-o\\fR, \\fB\\-\\-output\\fR text|json"));
 }
 
