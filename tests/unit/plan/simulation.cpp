@@ -121,10 +121,7 @@ void Simulation::runScript(const Step &step, const Command &command)
         writeFiles(host, command);
     } else if (shown.contains(QLatin1String("apt-get install"))) {
         EXPECT_EQ(command.mode(), CommandMode::Detached);
-        for (const QString &name : args)
-            host.installed.insert(name, "1.0");
-        if (shown.contains(QRegularExpression("postgresql-\\d")))
-            host.installed.insert("postgresql-common", "1.0");
+        aptInstall(host, shown, args);
     } else if (shown.contains(QLatin1String("apt-get full-upgrade"))) {
         host.upgradable = 0;
         host.rebootRequired = true;
@@ -165,6 +162,14 @@ void Simulation::runScript(const Step &step, const Command &command)
     } else {
         ADD_FAILURE() << step.id.toStdString() << ": a script that is not simulated:\n" << shown.toStdString();
     }
+}
+
+void Simulation::aptInstall(HostFacts &host, const QString &shown, const QStringList &args)
+{
+    for (const QString &name : args)
+        host.installed.insert(name, "1.0");
+    if (shown.contains(QRegularExpression("postgresql-\\d")))
+        host.installed.insert("postgresql-common", "1.0");
 }
 
 void Simulation::runProgram(const Step &step, const Command &command)

@@ -31,6 +31,7 @@ private:
     void carryOut(const Step &step, const Command &command);
     void runScript(const Step &step, const Command &command);
     void runProgram(const Step &step, const Command &command);
+    static void aptInstall(HostFacts &host, const QString &shown, const QStringList &args);
     static void dnf(HostFacts &host, const QStringList &argv);
     void writeFiles(HostFacts &host, const Command &command);
     void makeDirectory(HostFacts &host, const Command &command);
