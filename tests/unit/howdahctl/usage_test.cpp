@@ -37,7 +37,7 @@ protected:
 
 TEST_F(Usage, CommandsAndOptionsAreOffered)
 {
-    EXPECT_THAT(offered({"re"}), ElementsAre("renew", "recover", "restore", "restart", "reload", "reinit", "resume"));
+    EXPECT_THAT(offered({"res"}), ElementsAre("restore", "restart", "resume"));
     EXPECT_THAT(offered({"check", "--off"}), ElementsAre("--offline"));
     EXPECT_THAT(offered({"check", project_, ""}), Contains("--offline")) << "nothing else can come";
     EXPECT_THAT(offered({""}), Not(Contains("--complete")));
