@@ -248,6 +248,16 @@ Map dynamicConfig(const PlanContext &context)
     return config;
 }
 
+// Needs no first start of its own: without the archive's WAL, which a backup lacks, Patroni's crash recovery ends before it writes. What a copy of the
+// leader left that was cut off goes with it. A Patroni that is stopped tells the shell alone, and then removes the directory: nobody may write there any more.
+QString restoreReplicaCommand(const QString &cluster, const QString &data)
+{
+    return QStringLiteral(
+               "sh -c 'cut() { kill -KILL $! -$!; wait; exit 1; }; trap cut TERM; "
+               "setsid /usr/bin/pgbackrest --stanza=%1 --delta --type=standby restore & wait $! && rm -rf %2.copying'")
+        .arg(cluster, data);
+}
+
 Map patroniConfig(const PlanContext &context, const Host &host)
 {
     const Project &project = context.project;
@@ -295,12 +305,7 @@ Map patroniConfig(const PlanContext &context, const Host &host)
     if (backups && project.backup.replicasFromBackup)
         postgresql.emplace_back(
             QStringLiteral("pgbackrest"),
-            Map{{QStringLiteral("command"),
-                 // Needs no first start of its own: without the archive's WAL, which a backup lacks, Patroni's crash recovery ends
-                 // before it writes. What a copy of the leader left that was cut off goes with it.
-                 QStringLiteral(
-                     "sh -c '/usr/bin/pgbackrest --stanza=%1 --delta --type=standby restore && rm -rf %2.copying'")
-                     .arg(project.cluster, context.dataDirectory(host))},
+            Map{{QStringLiteral("command"), restoreReplicaCommand(project.cluster, context.dataDirectory(host))},
                 {QStringLiteral("keep_data"), true},
                 {QStringLiteral("no_params"), true}});
     postgresql.emplace_back(

@@ -1,5 +1,6 @@
 // The script with which Patroni makes replicas, run for real on programs that play PostgreSQL's: what it leaves, and when.
 
+#include "core/plan/recipes/patroni_files.h"
 #include "core/render/text_template.h"
 #include "tests/support/local_script.h"
 
@@ -124,6 +125,17 @@ TEST_F(CopyLeader, leaves_alone_what_lies_in_a_tablespace_of_somebody)
     EXPECT_TRUE(run.err.contains("exists but is not empty")) << run.err.toStdString();
     EXPECT_EQ(test::contentOf(path("tries")), "\n\n");
     EXPECT_TRUE(QDir(host_.filePath("space/PG_17")).exists());
+}
+
+TEST_F(CopyLeader, a_restore_in_its_place_ends_with_all_its_workers_when_patroni_is_stopped)
+{
+    // Each of them holds the lock for as long as it lives.
+    test::writeProgram(host_.path(), "pgbackrest",
+                       "exec 9>" + path("lock") + " >&- 2>&-\nflock 9\nsleep 30 &\nkill $PPID\nwait\n");
+    const QString restore = restoreReplicaCommand("shop", data()).remove("/usr/bin/");
+    const ScriptRun run = test::runHere(
+        Command::script("! " + restore + " && flock -w 10 \"$1\" true", {host_.filePath("lock")}), {}, host_.path());
+    EXPECT_EQ(run.status, 0) << run.err.toStdString();
 }
 
 } // namespace howdah::test::copy_leader_test
