@@ -29,6 +29,19 @@ FactRequest evidenceRequest(const Project &project, const Host &host)
     return request;
 }
 
+QString kindOfRun(const RunSummary &run)
+{
+    for (const PhaseSummary &phase : run.phases) {
+        if (phase.name == u"update" || phase.name == u"extensions" || phase.name == u"lists")
+            return HistoryText::tr("Update");
+        if (phase.name == u"old-server" || phase.name == u"take-over")
+            return HistoryText::tr("Take-over");
+        if (phase.name == u"leave" || phase.name == u"give-back")
+            return HistoryText::tr("Undoing the take-over");
+    }
+    return HistoryText::tr("Deployment");
+}
+
 JournalEntry entryOfRun(const RunSummary &run, const QString &who)
 {
     const QString outcome = !run.outcome                           ? HistoryText::tr("its end is not in the journal")
@@ -40,7 +53,8 @@ JournalEntry entryOfRun(const RunSummary &run, const QString &who)
             began,
             began.addMSecs(run.milliseconds),
             {},
-            HistoryText::tr("Deployment or update, %1 of %2 steps")
+            HistoryText::tr("%1, %2 of %3 steps")
+                .arg(kindOfRun(run))
                 .arg(run.count(StepState::Finished))
                 .arg(run.plannedSteps),
             outcome,
