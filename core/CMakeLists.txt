@@ -22,7 +22,7 @@ howdah_core_library(platform howdah_facts howdah_project)
 howdah_core_library(plan howdah_platform howdah_resource howdah_project howdah_secrets howdah_tls)
 howdah_core_library(preflight howdah_plan)
 howdah_core_library(run howdah_plan)
-howdah_core_library(adopt howdah_plan)
+howdah_core_library(adopt howdah_plan howdah_cluster)
 howdah_core_library(cluster howdah_base howdah_project howdah_facts howdah_tls)
 howdah_core_library(recovery howdah_run howdah_cluster)
 howdah_core_library(history howdah_run howdah_cluster)
@@ -50,7 +50,8 @@ qt_add_resources(howdah_facts fact_script PREFIX /facts BASE "${CMAKE_CURRENT_SO
 qt_add_resources(howdah_plan recipe_scripts PREFIX /recipes BASE "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes"
     FILES "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/await_member.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/refuse_old_backups.sh"
           "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/start_from_backup.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/old_server.sh"
-          "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/take_over.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/read_server.sh")
+          "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/take_over.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/read_server.sh"
+          "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/old_patroni.sh")
 
 add_library(howdah_core INTERFACE)
 target_link_libraries(howdah_core INTERFACE howdah_adopt howdah_import howdah_run howdah_preflight howdah_cluster howdah_recovery howdah_history)

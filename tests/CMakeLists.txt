@@ -83,7 +83,7 @@ howdah_add_suites()
 # of its scenarios begins with hosts of its own.
 if(NOT HOWDAH_SANITIZE)
     set(scenarios debian-12 operations-12 monitor-12 deploy failures operations operations-more monitor window firewall cold-start red-hat ubuntu update
-        update-el9 take-over take-over-el9)
+        update-el9 take-over take-over-el9 take-over-patroni)
     set(scenarios_second tls break-in interruptions refusals fresh-copy older-timeline frozen-patroni settings room another-postgres set-by-hand rotation growth
         external-etcd imports questions by-hand)
     if(NOT HOWDAH_BUILD_DESKTOP)
@@ -126,6 +126,8 @@ if(NOT HOWDAH_SANITIZE)
             list(APPEND command 13-stack standbys)
         elseif(scenario STREQUAL "take-over-el9")
             set(command "${scenarios_folder}/take-over" el9 alone)
+        elseif(scenario STREQUAL "take-over-patroni")
+            set(command "${scenarios_folder}/take-over" 13-stack patroni)
         elseif(scenario STREQUAL "ubuntu")
             set(command "${scenarios_folder}/another-system" ubuntu24.04)
         elseif(scenario STREQUAL "monitor-12")
@@ -148,7 +150,8 @@ if(NOT HOWDAH_SANITIZE)
     endforeach()
     # These take long: tests/run.sh --long runs them.
     set_tests_properties(lab-operations-12 lab-operations-more lab-firewall lab-cold-start lab-external-etcd lab-imports lab-growth lab-rotation lab-room
-        lab-set-by-hand lab-another-postgres lab-red-hat lab-ubuntu lab-update lab-update-el9 lab-take-over lab-take-over-el9 PROPERTIES LABELS long)
+        lab-set-by-hand lab-another-postgres lab-red-hat lab-ubuntu lab-update lab-update-el9 lab-take-over lab-take-over-el9 lab-take-over-patroni
+        PROPERTIES LABELS long)
     set_tests_properties(lab-deploy PROPERTIES FIXTURES_SETUP lab-cluster)
     set_tests_properties(lab-failures lab-operations lab-operations-more PROPERTIES FIXTURES_REQUIRED "lab;lab-cluster")
     set_tests_properties(lab-questions PROPERTIES LABELS long)
@@ -173,9 +176,12 @@ if(NOT HOWDAH_SANITIZE)
     set(faults_update-cuts scenarios/update 13-stack cuts)
     set(faults_update-cuts-el9 scenarios/update el9 cuts)
     set(faults_take-over-cuts apart takeover scenarios/take-over 13-stack standbys cuts)
+    set(faults_take-over-cuts-alone apart alone scenarios/take-over 13-stack alone cuts)
+    set(faults_take-over-cuts-patroni apart moved scenarios/take-over 13-stack patroni cuts)
+    set(faults_take-over-cuts-el9 scenarios/take-over el9 alone cuts)
     set(cost 2000)
     foreach(faults matrix hostile states renewal-cuts earlier-release power-cuts-default power-cuts-synchronous secrets-audit restore-cuts
-            update-cuts update-cuts-el9 take-over-cuts)
+            update-cuts update-cuts-el9 take-over-cuts take-over-cuts-alone take-over-cuts-patroni take-over-cuts-el9)
         set(command ${faults_${faults}})
         list(TRANSFORM command PREPEND "${CMAKE_SOURCE_DIR}/tests/lab/" REGEX "^apart$|/")
         add_test(NAME faults-${faults}

@@ -214,9 +214,9 @@ int showLogs(const CommonOptions &common, const QString &host, const QString &so
         session->connect()(addressOf(session->project(), *wanted, common.knownHostsFile), session->stop());
     if (!transport)
         return report(transport.error());
-    const QString unit = source == QLatin1String("patroni")
-                             ? QStringLiteral("patroni_%1.service").arg(session->project().cluster)
-                             : source + QStringLiteral(".service");
+    const QString unit = source == QLatin1String("patroni") ? session->project().patroniUnit()
+                         : source == QLatin1String("etcd")  ? session->project().etcdUnit()
+                                                            : source + QStringLiteral(".service");
     QStringList argv{QStringLiteral("journalctl"), QStringLiteral("-u"),       unit,
                      QStringLiteral("-n"),         QString::number(lines),     QStringLiteral("--no-pager"),
                      QStringLiteral("-o"),         QStringLiteral("short-iso")};

@@ -89,6 +89,11 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
                AdoptText::tr("Jobs on %1 may name the old data directory or service, or expect it to lead: %2.")
                    .arg(host.address),
                adoption);
+        noteOf(host.server.pgbackrestFiles,
+               AdoptText::tr("pgBackRest on %1 archives nothing from the take-over on, until pg1-path is the new data "
+                             "directory in: %2.")
+                   .arg(host.address),
+               adoption);
         addClientNotes(host, adoption);
     }
     noteOf(strangers, AdoptText::tr("These stream its WAL and are no members, so that they follow no failover: %1."),

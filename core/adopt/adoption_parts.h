@@ -9,6 +9,9 @@ namespace howdah {
 /// Settings, rules, databases and slots of the primary, into the project.
 void takeServer(const FoundHost &primary, Adoption &adoption);
 
+/// Ports and units for Patroni and etcd beside those that the hosts have already, and what a Patroni of before was told.
+void takePatroni(const FoundHost &primary, const std::vector<FoundHost> &hosts, Adoption &adoption);
+
 /// What no project can say, and what applications have to do.
 void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &hosts, Adoption &adoption);
 

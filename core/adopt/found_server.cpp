@@ -57,6 +57,20 @@ void takeAnswer(const QJsonObject &json, FoundServer &server)
             {client[u"role"].toString(), client[u"database"].toString(), client[u"address"].toString()});
 }
 
+void takePatroniLine(const QString &word, const QString &rest, FoundPatroni &patroni)
+{
+    if (word == u"patroni-unit")
+        patroni.unit = rest;
+    else if (word == u"patroni-file")
+        patroni.file = rest;
+    else if (word == u"patroni-member")
+        patroni.member = rest;
+    else if (word == u"patroni-members")
+        patroni.members = QJsonDocument::fromJson(rest.toUtf8()).array();
+    else if (word == u"patroni-config")
+        patroni.config = QJsonDocument::fromJson(rest.toUtf8()).object();
+}
+
 } // namespace
 
 Result<FoundServer> parseFoundServer(const QByteArray &output)
@@ -88,6 +102,10 @@ Result<FoundServer> parseFoundServer(const QByteArray &output)
             server.locales << textsOf(json[u"locales"]);
         } else if (word == u"server") {
             takeAnswer(json, server);
+        } else if (word == u"pgbackrest") {
+            server.pgbackrestFiles << rest;
+        } else {
+            takePatroniLine(word, rest, server.patroni);
         }
     }
     server.locales.removeDuplicates();

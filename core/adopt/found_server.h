@@ -3,6 +3,9 @@
 #include "core/base/result.h"
 #include "core/project/project.h"
 
+#include <QJsonArray>
+#include <QJsonObject>
+
 namespace howdah {
 
 /// Who is connected at this moment.
@@ -12,17 +15,28 @@ struct FoundClient {
     QString address;
 };
 
+/// Of somebody else, which runs that server.
+struct FoundPatroni {
+    QString unit; ///< "" = there is none
+    QString file;
+    QString member;
+    QJsonArray members; ///< as patronictl lists them
+    QJsonObject config; ///< the dynamic one, without PostgreSQL's part
+};
+
 /// A PostgreSQL that runs on a host, as core/plan/recipes/read_server.sh tells of it.
 struct FoundServer {
     QString data;           ///< "" = none runs at that port
     QStringList otherPorts; ///< at which others do
     std::vector<Error> obstacles;
 
-    QString identifier;      ///< "" = it could not be asked, and an obstacle says why; then the rest is empty
-    QString programs;        ///< their directory
-    bool liesByHome = false; ///< on the mount of the home of postgres
-    QString ownerAbove;      ///< of the directory above the data
-    QStringList cronFiles;   ///< that speak of PostgreSQL
+    QString identifier;          ///< "" = it could not be asked, and an obstacle says why; then the rest is empty
+    QString programs;            ///< their directory
+    bool liesByHome = false;     ///< on the mount of the home of postgres
+    QString ownerAbove;          ///< of the directory above the data
+    QStringList cronFiles;       ///< that speak of PostgreSQL
+    QStringList pgbackrestFiles; ///< that name a data directory
+    FoundPatroni patroni;
     bool standby = false;
     bool streams = false;
     QMap<QString, QString> settings; ///< all but the hidden ones

@@ -16,8 +16,9 @@ Result<FoundHost> readHost(const HostAddress &address, int port, const Transport
     const Result<HostFacts> facts = gatherFacts(address.name, {}, **transport, stop);
     if (!facts)
         return fail(facts.error());
-    const QString script =
-        recipeScript(QStringLiteral("old_server.sh")) + recipeScript(QStringLiteral("read_server.sh"));
+    const QString script = recipeScript(QStringLiteral("old_server.sh"))
+                           + recipeScript(QStringLiteral("old_patroni.sh"))
+                           + recipeScript(QStringLiteral("read_server.sh"));
     const Result<CommandOutput> told =
         (*transport)->run(Command::script(script, {QString::number(port)}).within(std::chrono::minutes(10)), stop);
     if (!told)

@@ -79,8 +79,8 @@ void takeParameters(const FoundServer &server, Adoption &adoption)
         if (server.settings.contains(name))
             parameters.insert(name, server.settings[name]);
     }
-    // Standbys lose their slots some seconds before they get new ones.
-    if (parameters.value(QStringLiteral("wal_keep_size")) == QLatin1String("0"))
+    // Standbys lose their slots some seconds before they get new ones. These are the defaults of PostgreSQL and of Patroni.
+    if (const QString kept = parameters.value(QStringLiteral("wal_keep_size")); kept == u"0" || kept == u"128MB")
         parameters.remove(QStringLiteral("wal_keep_size"));
     parameters.remove(QStringLiteral("password_encryption"));
     parameters.remove(QStringLiteral("stats_temp_directory")); // the old service made it

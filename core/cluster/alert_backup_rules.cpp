@@ -22,6 +22,16 @@ std::optional<qint64> timeLeft(const HostFacts &facts, qint64 waits)
 }
 
 /// pgBackRest may hang for as long as it likes without failing: what counts is how long a file waits.
+QString wayToArchive(const QString &host, const HostFacts &facts)
+{
+    for (auto file = facts.files.cbegin(); file != facts.files.cend(); ++file) {
+        if (file.key().endsWith(QLatin1String(".stop")) && file->kind == FileKind::File)
+            return AlertText::tr("Somebody has run “pgbackrest stop” on %1. If that is over, remove its stop file: %2")
+                .arg(host, file.key());
+    }
+    return AlertText::tr("Look at pgBackRest’s log on %1, and at the repository.").arg(host);
+}
+
 void addArchiving(const AlertSight &sight, const QString &host, const HostFacts &facts, std::vector<Alert> &found)
 {
     const LivePostgres &live = *facts.live;
@@ -52,7 +62,7 @@ void addArchiving(const AlertSight &sight, const QString &host, const HostFacts 
         : stands ? AlertText::tr("the repository does not answer: pgBackRest waits for it, and nothing after "
                                  "the last archived WAL can be restored")
                  : AlertText::tr("more is written than the repository takes in the same time"),
-        AlertText::tr("Look at pgBackRest’s log on %1, and at the repository.").arg(host));
+        wayToArchive(host, facts));
     alert.since = QDateTime::fromSecsSinceEpoch(!fails                ? live.waitingSince
                                                 : live.archivedAt > 0 ? live.archivedAt
                                                                       : live.failedAt,

@@ -340,6 +340,8 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
 {
     ClusterStatus status;
     status.cluster = project.cluster;
+    status.patroniUnit = project.patroniUnit();
+    status.etcdUnit = project.etcdUnit();
     status.patroni = project.patroni;
     QJsonObject permanentSlots;
     for (const HostFacts &host : facts) {

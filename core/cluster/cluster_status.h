@@ -98,6 +98,8 @@ struct CertificateStatus {
 
 struct ClusterStatus {
     QString cluster;
+    QString patroniUnit;
+    QString etcdUnit;
     QString leader; ///< "" = none
     bool paused = false;
     bool failsafeMode = false; ///< a leader may go on without etcd's quorum, as long as every member confirms it

@@ -1,7 +1,5 @@
 #include "core/cluster/copy_beside.h"
 
-#include "core/cluster/operation.h"
-
 namespace howdah {
 
 namespace {
@@ -57,9 +55,8 @@ echo "the old data are kept as $kept"
 
 } // namespace
 
-Command copyBesideOldData(const QString &data, const QString &cluster, qint64 atLeast)
+Command copyBesideOldData(const QString &data, const QString &unit, qint64 atLeast)
 {
-    const QString unit = unitOf(HostService::Patroni, cluster);
     return Command::script(QString::fromLatin1(copyScript), {data, unit, QString::number(atLeast / 1024)})
         .within(30min)
         .shownAs(

@@ -8,6 +8,6 @@ namespace howdah {
 /// Changes nothing when the member has become leader; when there is no room for both (the copy is taken for as large as what is there,
 /// and for at least so many bytes); or when parts of the data lie elsewhere (tablespaces, a linked pg_wal): a copy would write over those.
 /// Patroni runs again at the end, whatever happens to the connection meanwhile.
-[[nodiscard]] Command copyBesideOldData(const QString &data, const QString &cluster, qint64 atLeast);
+[[nodiscard]] Command copyBesideOldData(const QString &data, const QString &unit, qint64 atLeast);
 
 } // namespace howdah

@@ -31,11 +31,11 @@ QStringList clusterUnits(const Project &project, const Host &host)
 {
     QStringList units;
     if (host.has(Role::Postgres))
-        units << QStringLiteral("patroni_%1.service").arg(project.cluster);
+        units << project.patroniUnit();
     if (host.has(Role::Haproxy))
         units << QStringLiteral("haproxy.service");
     if (host.has(Role::Etcd))
-        units << QStringLiteral("etcd.service");
+        units << project.etcdUnit();
     return units;
 }
 

@@ -110,8 +110,6 @@ struct OperationCall {
 
 /// The services that Howdah runs on the host, by its roles.
 [[nodiscard]] std::vector<HostService> servicesOf(const Host &host);
-/// systemd's name for it: "patroni_prod.service".
-[[nodiscard]] QString unitOf(HostService service, const QString &cluster);
 /// "patroni", "etcd", "haproxy"
 [[nodiscard]] QString name(HostService service);
 

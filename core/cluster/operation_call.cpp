@@ -19,6 +19,16 @@ QString anyMember(const ClusterStatus &status)
     return {};
 }
 
+QString unitOf(HostService service, const ClusterStatus &status)
+{
+    switch (service) {
+    case HostService::Patroni: return status.patroniUnit;
+    case HostService::Etcd: return status.etcdUnit;
+    case HostService::Haproxy: break;
+    }
+    return QStringLiteral("haproxy.service");
+}
+
 constexpr std::chrono::seconds longCall{90};
 /// A leader's shutdown writes a checkpoint first.
 constexpr std::chrono::seconds serviceCall{330};
@@ -67,8 +77,8 @@ OperationCall callFor(const Operation &operation, const ClusterStatus &status)
                 if (!one.overwrite)
                     return OperationCall{one.member,
                                          {},
-                                         copyBesideOldData(memberOf(status, one.member)->dataDirectory, status.cluster,
-                                                           lastBackupSize(status))};
+                                         copyBesideOldData(memberOf(status, one.member)->dataDirectory,
+                                                           status.patroniUnit, lastBackupSize(status))};
                 QJsonObject body{{QStringLiteral("force"), true}};
                 if (one.fromLeader)
                     body.insert(QStringLiteral("from_leader"), true);
@@ -97,7 +107,7 @@ OperationCall callFor(const Operation &operation, const ClusterStatus &status)
                                      {},
                                      Command::program({QStringLiteral("systemctl"),
                                                        one.start ? QStringLiteral("start") : QStringLiteral("stop"),
-                                                       unitOf(one.service, status.cluster)})
+                                                       unitOf(one.service, status)})
                                          .within(serviceCall)};
             },
         },
@@ -175,12 +185,6 @@ QString name(HostService service)
     case HostService::Haproxy: break;
     }
     return QStringLiteral("haproxy");
-}
-
-QString unitOf(HostService service, const QString &cluster)
-{
-    return service == HostService::Patroni ? QStringLiteral("patroni_%1.service").arg(cluster)
-                                           : name(service) + QStringLiteral(".service");
 }
 
 } // namespace howdah

@@ -25,7 +25,7 @@ QByteArray requestText(const RestAddress &address, const RestRequest &request)
     QByteArray text = request.method.toLatin1() + ' ' + request.path.toLatin1()
                       + " HTTP/1.0\r\nHost: " + address.host.toLatin1() + "\r\nConnection: close\r\n";
     if (!address.password.isEmpty())
-        text += "Authorization: Basic " + (QByteArray("patroni:") + address.password.reveal()).toBase64() + "\r\n";
+        text += "Authorization: Basic " + (address.user.toUtf8() + ':' + address.password.reveal()).toBase64() + "\r\n";
     if (request.body)
         text += "Content-Type: application/json\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\n";
     return text + "\r\n" + body;
@@ -37,7 +37,8 @@ RestAddress restAddressOf(const Project &project, const QString &member, const S
 {
     const Host *host = project.findHost(member);
     return {host == nullptr ? member : host->memberAddress(), project.patroni.restPort,
-            project.security.tls ? tlsAuthorityFile(project.cluster) : QString(), password};
+            project.security.tls ? tlsAuthorityFile(project.cluster) : QString(), password,
+            project.patroni.foreign.restUser};
 }
 
 Result<RestAnswer> ask(const RestAddress &address, const RestRequest &request, Transport &through, std::stop_token stop)

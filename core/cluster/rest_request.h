@@ -33,7 +33,8 @@ struct RestAddress {
     int port = 8008;
     QString
         authorityFile{}; ///< on the host that asks: where it is there, over TLS, and the member's certificate is of that CA
-    Secret password;     ///< of the user "patroni", for calls that change something; empty = none
+    Secret password;     ///< for calls that change something; empty = none
+    QString user = ForeignPatroni().restUser;
 };
 
 /// The REST API of a project's member.

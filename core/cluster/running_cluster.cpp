@@ -113,6 +113,16 @@ bool takeRepository(BackupSettings &backup, const QMap<QString, QString> &option
     return true;
 }
 
+void takeForeignPlaces(const HostFacts &member, Project &project)
+{
+    for (const Listener &listener : member.listeners) {
+        if (listener.port != project.postgres.port || listener.unit.isEmpty() || listener.directory.isEmpty())
+            continue;
+        project.patroni.foreign.unit = listener.unit;
+        project.patroni.foreign.dataDirectory = listener.directory;
+    }
+}
+
 } // namespace
 
 FactRequest memberRequest(int restPort, int etcdClientPort)
@@ -185,17 +195,20 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
     return running;
 }
 
-void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const FileFact &pgbackrestFile)
+void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const FileFact &pgbackrestFile,
+                     const HostFacts &member)
 {
     const auto contentOf = [](const FileFact &file) { return file.content ? file.content->reveal() : QByteArray(); };
     Project &project = running.project;
     const QString data = dataDirectoryIn(contentOf(patroniFile));
     const QString usual = QStringLiteral("/data_") + project.cluster;
-    if (data.endsWith(usual))
+    if (data.endsWith(usual)) {
         project.postgres.dataParent = data.chopped(usual.size());
-    else
+    } else {
+        takeForeignPlaces(member, project);
         running.notes << ClusterText::tr("Howdah did not make this cluster: it can be watched and steered, and not "
-                                         "deployed to.");
+                                         "deployed to. “Take over PostgreSQL…” moves it to Howdah.");
+    }
     if (!takeRepository(project.backup, repositoryOptions(contentOf(pgbackrestFile))))
         running.notes << ClusterText::tr(
             "No backups were found: if there are some, describe them on the Backups page.");

@@ -22,7 +22,8 @@ struct RunningCluster {
                                                         const SshAccess &access, int restPort);
 
 /// Completes it by a member's own files, where Howdah laid them down: where the data are, and the repository of the backups. No secret of them
-/// is taken. Pure.
-void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const FileFact &pgbackrestFile);
+/// is taken. Of a cluster that somebody else made, `member` tells unit and data of who has PostgreSQL's port. Pure.
+void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const FileFact &pgbackrestFile,
+                     const HostFacts &member);
 
 } // namespace howdah

@@ -358,9 +358,9 @@ services() {
     fi
     if [ "$live" = 1 ] && have journalctl; then
         [ "$etcd_port" -eq 0 ] || reach "$etcd_port" ||
-            with_units job last-words-etcd last_words '"level":"(fatal|panic|error)"| [CE] \| ' 'etcd.service'
+            with_units job last-words-etcd last_words '"level":"(fatal|panic|error)"| [CE] \| ' 'etcd*'
         [ "$postgres_port" -eq 0 ] || reach "$postgres_port" ||
-            with_units job last-words-patroni last_words '(FATAL|PANIC):  |(Error|Exception): ' 'patroni_*'
+            with_units job last-words-patroni last_words '(FATAL|PANIC):  |(Error|Exception): ' 'patroni*'
     fi
     [ "$postgres_port" -ne 0 ] && have runuser || return
     # Debian's psql in the path is a Perl wrapper: slower by a factor of ten.

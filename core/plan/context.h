@@ -45,6 +45,11 @@ struct ClusterPaths {
     {
         return QStringLiteral("%1/%2.etcd").arg(parent, cluster);
     }
+    /// The whole of a unit of its own, else what is added to the package's.
+    [[nodiscard]] static QString etcdUnitFile(const Project &project)
+    {
+        return unitFile(project.etcdUnit()) + QLatin1String(project.etcd.ownService ? "" : ".d/howdah.conf");
+    }
     static constexpr auto etcdLog = "/member/wal"; ///< below etcd's data; only a member has one
     static constexpr auto pgbackrestConfig = "/etc/pgbackrest.conf";
     static constexpr auto pgbackrestCa = "/etc/pgbackrest-ca.pem";
@@ -52,7 +57,6 @@ struct ClusterPaths {
     static constexpr auto leadsHere = "/usr/local/lib/howdah/leads-here";
     static constexpr auto copyLeader = "/usr/local/lib/howdah/copy-leader";
     static constexpr auto pc = "/usr/local/bin/pc";
-    static constexpr auto etcdDropIn = "/etc/systemd/system/etcd.service.d/howdah.conf";
 };
 
 /// Everything a recipe may look at: what is wanted, what is there, and what follows from both.
@@ -72,6 +76,9 @@ struct PlanContext {
     [[nodiscard]] QString dataParent(const Host &host) const;
     [[nodiscard]] QString dataDirectory(const Host &host) const { return paths.dataDirectory(dataParent(host)); }
 };
+
+/// Why nothing that counts on Howdah's own files and units is done to this cluster; nullopt = it has them.
+[[nodiscard]] std::optional<Error> refusalOfForeign(const Project &project);
 
 class PlanBuilder;
 /// What the facts say of the cluster as a whole. nullopt: a host is not known or not supported, which the builder refuses.

@@ -9,13 +9,14 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// $1: the local client URL; $2–$4: CA, certificate and key, "" without TLS.
+/// $1: the local client URL; $2–$4: CA, certificate and key, "" without TLS; $5: the service.
 constexpr auto head = R"sh(export ETCDCTL_API=3 ETCDCTL_ENDPOINTS="$1" LC_ALL=C
 if [ -n "$2" ]; then export ETCDCTL_CACERT="$2" ETCDCTL_CERT="$3" ETCDCTL_KEY="$4"; fi
-shift 4
-etcd_says_why() { journalctl -u etcd -n 5 --no-pager -o cat >&2 || :; }
+service=$5
+shift 5
+etcd_says_why() { journalctl -u "$service" -n 5 --no-pager -o cat >&2 || :; }
 # Settings for one start: a drop-in below /run, which is away again before this ends, and at the latest with the next boot.
-folder=/run/systemd/system/etcd.service.d once=/run/howdah-etcd-once
+folder=/run/systemd/system/$service.service.d once=/run/howdah-etcd-once
 forget_once() {
     rm -f "$folder/zz-howdah-once.conf" "$once"
     rmdir "$folder" 2>/dev/null || :
@@ -27,8 +28,8 @@ start_once() {
     printf '%s\n' "$@" >"$once"
     printf '[Service]\nEnvironmentFile=%s\nRestart=no\n' "$once" >"$folder/zz-howdah-once.conf"
     systemctl daemon-reload
-    systemctl reset-failed etcd 2>/dev/null || :
-    if ! systemctl start etcd; then
+    systemctl reset-failed "$service" 2>/dev/null || :
+    if ! systemctl start "$service"; then
         etcd_says_why
         exit 1
     fi
@@ -92,11 +93,11 @@ done
 )sh";
 
 /// Stopped first: one that starts again and again would begin with new data as soon as its old entry is off the list.
-constexpr auto asideScript = R"sh(systemctl stop etcd
+constexpr auto asideScript = R"sh(systemctl stop "$2"
 [ ! -d "$1/member" ] || mv "$1/member" "$1/member.left-$(date -u +%Y%m%dT%H%M%SZ)"
 )sh";
 
-constexpr auto joinScript = R"sh(systemctl stop etcd
+constexpr auto joinScript = R"sh(systemctl stop "$service"
 start_once "ETCD_INITIAL_CLUSTER=$1" ETCD_INITIAL_CLUSTER_STATE=existing
 )sh";
 
@@ -115,6 +116,7 @@ Command etcdScript(const Project &project, const char *body, const QStringList &
             << tlsKeyFile(project.cluster, QStringLiteral("etcd"));
     else
         all << QString() << QString() << QString();
+    all << project.etcdService();
     return Command::script(QString::fromLatin1(head) + QString::fromLatin1(body), all + arguments).within(120s);
 }
 
@@ -144,10 +146,11 @@ Command removeEtcdMembers(const Project &project, const QStringList &peerUrls)
         .shownAs(QStringLiteral("etcdctl member remove (%1)").arg(peerUrls.join(QLatin1String(", "))));
 }
 
-Command putOldEtcdMemberAside(const QString &data)
+Command putOldEtcdMemberAside(const Project &project, const QString &data)
 {
-    return Command::script(QString::fromLatin1(asideScript), {data})
-        .shownAs(QStringLiteral("systemctl stop etcd; if it is there, mv %1/member %1/member.left-<time>").arg(data));
+    return Command::script(QString::fromLatin1(asideScript), {data, project.etcdService()})
+        .shownAs(QStringLiteral("systemctl stop %2; if it is there, mv %1/member %1/member.left-<time>")
+                     .arg(data, project.etcdService()));
 }
 
 Command joinRunningEtcd(const Project &project, const QString &cluster)

@@ -16,7 +16,7 @@ namespace howdah {
 [[nodiscard]] Command removeEtcdMembers(const Project &project, const QStringList &peerUrls);
 
 /// On the host: stops its etcd, and puts aside what an earlier member of its name has left.
-[[nodiscard]] Command putOldEtcdMemberAside(const QString &data);
+[[nodiscard]] Command putOldEtcdMemberAside(const Project &project, const QString &data);
 /// On the host, which has no data yet: starts etcd once so that it joins. `cluster`: "pg1=https://…:2380,…", itself among them.
 [[nodiscard]] Command joinRunningEtcd(const Project &project, const QString &cluster);
 
@@ -25,7 +25,7 @@ namespace howdah {
 /// Where the other voters reach this one.
 [[nodiscard]] QString etcdPeerUrl(const Project &project, const Host &voter);
 
-/// A script on a host with etcd, whose etcdctl asks that one. It has start_once, until_so and serves of the text in the source; `arguments`
+/// A script on a host with etcd, whose etcdctl asks that one. It has $service, start_once, until_so and serves of the text in the source; `arguments`
 /// are its $1 and on.
 [[nodiscard]] Command etcdScript(const Project &project, const char *body, const QStringList &arguments);
 

@@ -55,9 +55,25 @@ bool isInitialized(const PlanContext &context)
 
 } // namespace
 
+std::optional<Error> refusalOfForeign(const Project &project)
+{
+    if (!project.isForeign())
+        return std::nullopt;
+    return Error{
+        ErrorKind::Blocked,
+        QStringLiteral("cluster %1 is run by %2, which Howdah did not set up: it is only watched and steered")
+            .arg(project.cluster, project.patroniUnit()),
+        QStringLiteral("use the tool that made it; or, while it runs, move it to Howdah: howdahctl adopt HOST…"),
+        {}};
+}
+
 std::optional<PlanContext> learnContext(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs,
                                         PlanBuilder &builder)
 {
+    if (const std::optional<Error> foreign = refusalOfForeign(project)) {
+        builder.refuse(*foreign);
+        return std::nullopt;
+    }
     PlanContext context{project, facts, inputs, {}, ClusterPaths(project.cluster), false, nullptr};
     for (const Host &host : project.hosts) {
         if (!facts.contains(host.name)) {

@@ -149,13 +149,13 @@ FactRequest factRequest(const Project &project, const Host &host)
     request.files << nftablesScript(project.cluster) << nftablesDropIn(project.cluster)
                   << firewalldPolicyFile(project.cluster);
     request.proxies = host.has(Role::Haproxy);
-    for (const QString &unit : {paths.patroniUnit(), QStringLiteral("etcd.service"), QStringLiteral("haproxy.service")})
+    for (const QString &unit : {paths.patroniUnit(), project.etcdUnit(), QStringLiteral("haproxy.service")})
         request.files << UnreadSettings::markOf(unit) << UnreadSettings::markOf(unit, UnreadSettings::Of::Program);
     if (host.has(Role::Etcd)) {
         const QString parent = QStringLiteral("/var/lib/etcd");
         const QString data = paths.etcdData(parent);
         request.directories << parent << data << data + QLatin1String(ClusterPaths::etcdLog);
-        request.files << QLatin1String(ClusterPaths::etcdDropIn);
+        request.files << ClusterPaths::etcdUnitFile(project);
         request.etcdClientPort = project.etcd.clientPort;
         request.scope = project.cluster;
     }

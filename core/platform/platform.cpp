@@ -48,6 +48,9 @@ Platform filled(const Project &project, const Family &family, const Release &rel
     platform.postgresVersion = project.postgres.version != 0 ? project.postgres.version : release.postgresVersion;
     platform.oldEtcd = release.oldEtcd;
     platform.modules = release.modules;
+    if (project.etcd.ownService)
+        platform.etcdEnvironmentFile = QStringLiteral("/etc/%1.conf").arg(project.etcdService());
+    platform.etcdUnit = project.etcdUnit();
     if (!release.timeService.isEmpty()) {
         platform.packages[Component::TimeSync] = QStringList{release.timeService};
         platform.timeUnit = release.timeService + QStringLiteral(".service");

@@ -24,7 +24,7 @@ struct Platform {
     QString etcdEnvironmentFile; ///< read by etcd's own unit
     QString oldEtcd;             ///< version of the etcd that the system offers, where Patroni cannot use it
     bool followsEtcd = false;    ///< its etcd may be newer than 3.6, which has other names for some settings
-    QString etcdUnit = QStringLiteral("etcd.service");
+    QString etcdUnit;
     QString etcdDataParent = QStringLiteral("/var/lib/etcd");
     QString haproxyConfig = QStringLiteral("/etc/haproxy/haproxy.cfg");
     QString haproxyUnit = QStringLiteral("haproxy.service");

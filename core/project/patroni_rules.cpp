@@ -1,5 +1,7 @@
 #include "core/project/rules.h"
 
+#include <QRegularExpression>
+
 namespace howdah::rules {
 
 namespace {
@@ -49,11 +51,27 @@ void checkSynchronous(SynchronousMode mode, std::size_t members, Findings &findi
                          Text::tr("Add hosts, or use off."));
 }
 
+void checkForeign(const ForeignPatroni &foreign, Findings &findings)
+{
+    static const QRegularExpression unit(QStringLiteral(R"(\A\w[\w@.:-]*\.service\z)"));
+    if (foreign == ForeignPatroni())
+        return;
+    if (!unit.match(foreign.unit).hasMatch())
+        findings.problem("foreign-patroni", QStringLiteral("patroni.foreign.unit"),
+                         Text::tr("\"%1\" is no name of a service").arg(foreign.unit),
+                         Text::tr("Write it whole, such as patroni.service."));
+    if (!isPlainPath(foreign.dataDirectory) || foreign.dataDirectory.endsWith(QLatin1Char('/')))
+        findings.problem("foreign-patroni", QStringLiteral("patroni.foreign.data_dir"),
+                         Text::tr("\"%1\" is no path of a data directory").arg(foreign.dataDirectory),
+                         Text::tr("Write it whole and without blanks, such as /var/lib/postgresql/17/main."));
+}
+
 } // namespace
 
 void checkPatroni(const Project &project, Findings &findings)
 {
     checkTiming(project.patroni, findings);
+    checkForeign(project.patroni.foreign, findings);
     if (project.patroni.maximumLagOnFailover < 0)
         findings.problem("maximum-lag", QStringLiteral("patroni.maximum_lag_on_failover"),
                          Text::tr("%1 bytes of lag cannot be").arg(project.patroni.maximumLagOnFailover),

@@ -60,6 +60,16 @@ const Host *Project::firstLeader() const
     return members.empty() ? nullptr : members.front();
 }
 
+QString Project::patroniUnit() const
+{
+    return isForeign() ? patroni.foreign.unit : QStringLiteral("patroni_%1.service").arg(cluster);
+}
+
+QString Project::etcdService() const
+{
+    return etcd.ownService ? QStringLiteral("etcd_") + cluster : QStringLiteral("etcd");
+}
+
 Project newProject()
 {
     Project project;

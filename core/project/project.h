@@ -152,6 +152,14 @@ enum class WatchdogMode {
     Required   ///< as Softdog, and who has none never leads
 };
 
+/// Where things lie of a cluster that somebody else made. It is watched and steered there, and neither deployed to nor recovered.
+struct ForeignPatroni {
+    QString unit; ///< "patroni.service"; "" = the cluster is Howdah's
+    QString dataDirectory;
+    QString restUser = QStringLiteral("patroni");
+    bool operator==(const ForeignPatroni &) const = default;
+};
+
 struct PatroniSettings {
     int restPort = 8008;
     int ttl = 30;                          ///< seconds; ≥ 20
@@ -160,12 +168,14 @@ struct PatroniSettings {
     qint64 maximumLagOnFailover = 1048576; ///< bytes
     SynchronousMode synchronousMode = SynchronousMode::Off;
     WatchdogMode watchdog = WatchdogMode::Automatic; ///< restarts the host of a leader whose Patroni hangs
+    ForeignPatroni foreign{};
     bool operator==(const PatroniSettings &) const = default;
 };
 
 struct EtcdSettings {
     int clientPort = 2379;
     int peerPort = 2380;
+    bool ownService = false; ///< beside an etcd of somebody else, which keeps the package's unit and settings
     bool operator==(const EtcdSettings &) const = default;
 };
 
@@ -244,6 +254,10 @@ struct Project {
     [[nodiscard]] std::vector<const Host *> withRole(Role role) const; ///< in the project's order
     [[nodiscard]] SshAccess sshOf(const Host &host) const;             ///< the host's own, filled up from Project::ssh
     [[nodiscard]] const Host *firstLeader() const;                     ///< null without PostgreSQL hosts
+    [[nodiscard]] bool isForeign() const { return !patroni.foreign.unit.isEmpty(); }
+    [[nodiscard]] QString patroniUnit() const; ///< "patroni_prod.service"
+    [[nodiscard]] QString etcdService() const; ///< "etcd", or "etcd_prod"
+    [[nodiscard]] QString etcdUnit() const { return etcdService() + QStringLiteral(".service"); }
 };
 
 /// An empty project with a fresh id.

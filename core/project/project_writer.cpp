@@ -226,6 +226,11 @@ MapWriter patroniMap(const PatroniSettings &patroni)
     map.add(QStringLiteral("synchronous_mode"), patroni.synchronousMode, standard.synchronousMode,
             words::synchronousMode);
     map.add(QStringLiteral("watchdog"), patroni.watchdog, standard.watchdog, words::watchdog);
+    MapWriter foreign;
+    foreign.add(QStringLiteral("unit"), patroni.foreign.unit);
+    foreign.add(QStringLiteral("data_dir"), patroni.foreign.dataDirectory);
+    foreign.add(QStringLiteral("rest_user"), patroni.foreign.restUser, standard.foreign.restUser);
+    map.add(QStringLiteral("foreign"), foreign);
     return map;
 }
 
@@ -235,6 +240,7 @@ MapWriter etcdMap(const EtcdSettings &etcd)
     MapWriter map;
     map.add(QStringLiteral("client_port"), etcd.clientPort, standard.clientPort);
     map.add(QStringLiteral("peer_port"), etcd.peerPort, standard.peerPort);
+    map.addSwitch(QStringLiteral("own_service"), etcd.ownService, standard.ownService);
     return map;
 }
 

@@ -33,7 +33,7 @@ bool isInTheWay(const Finding &finding, Purpose purpose)
         QStringLiteral("project-id"),     QStringLiteral("cluster-name"),     QStringLiteral("hosts"),
         QStringLiteral("host-name"),      QStringLiteral("host-name-unique"), QStringLiteral("address"),
         QStringLiteral("address-unique"), QStringLiteral("ssh-user"),         QStringLiteral("ssh-key"),
-        QStringLiteral("jump-host"),      QStringLiteral("host-roles")};
+        QStringLiteral("jump-host"),      QStringLiteral("host-roles"),       QStringLiteral("foreign-patroni")};
     return rules.contains(finding.rule);
 }
 

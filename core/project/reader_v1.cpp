@@ -131,6 +131,11 @@ void readPatroni(MapReader &map, PatroniSettings &patroni)
     map.integer(QStringLiteral("maximum_lag_on_failover"), patroni.maximumLagOnFailover);
     map.choice(QStringLiteral("synchronous_mode"), patroni.synchronousMode, words::synchronousMode);
     map.choice(QStringLiteral("watchdog"), patroni.watchdog, words::watchdog);
+    map.map(QStringLiteral("foreign"), [&](MapReader &foreign) {
+        foreign.text(QStringLiteral("unit"), patroni.foreign.unit);
+        foreign.text(QStringLiteral("data_dir"), patroni.foreign.dataDirectory);
+        foreign.text(QStringLiteral("rest_user"), patroni.foreign.restUser);
+    });
 }
 
 void readS3(MapReader &map, S3Settings &s3)
@@ -232,6 +237,7 @@ ProjectReading readProjectV1(const YamlValue &document, const QString &fileName)
     file.map(QStringLiteral("etcd"), [&](MapReader &map) {
         map.integer(QStringLiteral("client_port"), project.etcd.clientPort);
         map.integer(QStringLiteral("peer_port"), project.etcd.peerPort);
+        map.boolean(QStringLiteral("own_service"), project.etcd.ownService);
     });
     file.map(QStringLiteral("backup"), [&](MapReader &map) { readBackup(map, project.backup); });
     file.map(QStringLiteral("haproxy"), [&](MapReader &map) { readHaproxy(map, project.haproxy); });

@@ -28,10 +28,10 @@ sync -f "$kept.part"
 mv "$kept.part" "$kept"
 )sh";
 
-constexpr auto forceScript = R"sh(systemctl stop etcd
+constexpr auto forceScript = R"sh(systemctl stop "$service"
 start_once ETCD_FORCE_NEW_CLUSTER=true
 # Once more without it: what serves from now on is what any later start brings.
-systemctl restart etcd
+systemctl restart "$service"
 until_so 60 serves || { etcd_says_why; exit 1; }
 )sh";
 
@@ -41,7 +41,7 @@ for settings; do [ ! -e "$settings" ] || break; done
 # Repeated after a lost connection, what lies there is the new member's own: without that it could not come back under its number.
 mark=/run/howdah-joined-${kept##*/}
 if [ ! -e "$mark" ]; then
-    systemctl stop etcd
+    systemctl stop "$service"
     if [ -d "$data" ] && [ -n "$(ls -A "$data")" ]; then
         if [ -e "$kept" ]; then kept=$kept.$(date +%s); fi
         mv "$data" "$kept"
@@ -84,19 +84,21 @@ done
 
 } // namespace
 
-Command startEtcd()
+Command startEtcd(const Project &project)
 {
     return Command::script(
-               QStringLiteral("systemctl reset-failed etcd 2>/dev/null || :\nsystemctl --no-block start etcd\n"))
-        .shownAs(QStringLiteral("systemctl --no-block start etcd"));
+               QStringLiteral("systemctl reset-failed \"$1\" 2>/dev/null || :\nsystemctl --no-block start \"$1\"\n"),
+               {project.etcdService()})
+        .shownAs(QStringLiteral("systemctl --no-block start ") + project.etcdService());
 }
 
-Command stopEtcd()
+Command stopEtcd(const Project &project)
 {
     // A host that was set up anew has no etcd that could answer.
-    return Command::script(QStringLiteral("state=$(systemctl show -p LoadState --value etcd)\n"
-                                          "[ \"$state\" = not-found ] || systemctl stop etcd\n"))
-        .shownAs(QStringLiteral("systemctl stop etcd"));
+    return Command::script(QStringLiteral("state=$(systemctl show -p LoadState --value \"$1\")\n"
+                                          "[ \"$state\" = not-found ] || systemctl stop \"$1\"\n"),
+                           {project.etcdService()})
+        .shownAs(QStringLiteral("systemctl stop ") + project.etcdService());
 }
 
 QString keptEtcdData(const Project &project, const QString &stamp)

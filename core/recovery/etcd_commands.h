@@ -8,8 +8,8 @@ namespace howdah {
 // What a recovery does to etcd on one host. Each may be cut at any point and repeated; no data is removed by any.
 
 /// Asks the unit to start, and does not wait: an etcd alone does not come up before it has a quorum.
-[[nodiscard]] Command startEtcd();
-[[nodiscard]] Command stopEtcd();
+[[nodiscard]] Command startEtcd(const Project &project);
+[[nodiscard]] Command stopEtcd(const Project &project);
 
 /// Where the data of a host's etcd are kept that are replaced. `stamp`: "20261123-101500".
 [[nodiscard]] QString keptEtcdData(const Project &project, const QString &stamp);

@@ -87,7 +87,7 @@ Result<> Recovery::awaitQuorum()
         return {};
     QStringList why;
     for (const EtcdVoterStatus &voter : reach_.status().etcd.voters) {
-        const QString unit = reach_.facts().value(voter.host).unit(QStringLiteral("etcd.service")).active;
+        const QString unit = reach_.facts().value(voter.host).unit(input_.project.etcdUnit()).active;
         why << QStringLiteral("%1: %2").arg(voter.host, voter.reached ? unit : RecoveryText::tr("does not answer"));
     }
     return fail(
@@ -167,7 +167,7 @@ Result<> Recovery::rejoin(const RecoveryStep &step)
     if (std::any_of(voters.begin(), voters.end(),
                     [&](const EtcdVoterStatus &voter) { return voter.host == step.host && voter.healthy; }))
         return {};
-    if (Result<> stopped = reach_.run(step.host, stopEtcd()); !stopped)
+    if (Result<> stopped = reach_.run(step.host, stopEtcd(input_.project)); !stopped)
         return stopped;
     const Result<QString> cluster = reach_.ask(*server, addEtcdLearner(input_.project, *host));
     if (!cluster)
@@ -268,8 +268,8 @@ Result<> Recovery::carryOut(const RecoveryStep &step)
     switch (step.act) {
     case RecoveryAct::StopPatroni: return reach_.run(step.host, patroni(false));
     case RecoveryAct::StartPatroni: return reach_.run(step.host, patroni(true));
-    case RecoveryAct::StartEtcd: return reach_.run(step.host, startEtcd());
-    case RecoveryAct::StopEtcd: return reach_.run(step.host, stopEtcd());
+    case RecoveryAct::StartEtcd: return reach_.run(step.host, startEtcd(input_.project));
+    case RecoveryAct::StopEtcd: return reach_.run(step.host, stopEtcd(input_.project));
     case RecoveryAct::KeepEtcdData: {
         Result<> kept = reach_.run(step.host, keepEtcdData(input_.project, input_.stamp));
         if (kept)

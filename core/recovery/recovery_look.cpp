@@ -133,7 +133,8 @@ MemberFound memberFrom(const Project &project, const Host &host, const ClusterFa
     return member;
 }
 
-VoterFound voterFrom(const Host &host, const ClusterFacts &all, const QMap<QString, Error> &failures)
+VoterFound voterFrom(const Project &project, const Host &host, const ClusterFacts &all,
+                     const QMap<QString, Error> &failures)
 {
     VoterFound voter;
     voter.host = host.name;
@@ -142,7 +143,7 @@ VoterFound voterFrom(const Host &host, const ClusterFacts &all, const QMap<QStri
         return voter;
     }
     const HostFacts &facts = *all.constFind(host.name);
-    voter.unit = facts.unit(QStringLiteral("etcd.service")).active;
+    voter.unit = facts.unit(project.etcdUnit()).active;
     voter.answers = facts.etcd.has_value();
     voter.healthy = facts.hasQuorum();
     voter.leads = facts.etcd && !facts.etcd->member.isEmpty() && facts.etcd->leader == facts.etcd->member;
@@ -195,7 +196,7 @@ RecoveryLook recoveryLook(const Project &project, const ClusterFacts &facts, con
     for (const Host *host : project.withRole(Role::Postgres))
         look.members.push_back(memberFrom(project, *host, facts, failures));
     for (const Host *host : project.withRole(Role::Etcd))
-        look.voters.push_back(voterFrom(*host, facts, failures));
+        look.voters.push_back(voterFrom(project, *host, facts, failures));
     for (const HostFacts &host : facts) {
         if (host.patroniKeys && (!look.keys || !host.patroniKeys->initialize.isEmpty()))
             look.keys = host.patroniKeys;

@@ -2,6 +2,7 @@
 
 #include "core/cluster/held_election.h"
 #include "core/cluster/operation_parts.h"
+#include "core/plan/context.h"
 #include "core/recovery/cut_restore.h"
 #include "core/recovery/diverged.h"
 #include "core/recovery/found_text.h"
@@ -402,7 +403,7 @@ RecoveryPicture recoveryPicture(const Project &project, const RecoveryLook &foun
         picture.newest = order.front()->name;
     OperationForecast &forecast = picture.forecast;
     forecast.title = Words::tr("Recover cluster %1").arg(project.cluster);
-    forecast.refused = refusedCutRestore(found);
+    forecast.refused = project.isForeign() ? refusalOfForeign(project) : refusedCutRestore(found);
     if (!forecast.refused)
         forecast.refused = refusedFor(look, picture, identifier);
     if (!forecast.refused)

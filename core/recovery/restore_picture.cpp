@@ -6,6 +6,7 @@
 #include "core/cluster/member_detail.h"
 #include "core/cluster/operation_parts.h"
 #include "core/cluster/restorable.h"
+#include "core/plan/context.h"
 #include "core/recovery/left_branch.h"
 
 namespace howdah {
@@ -298,7 +299,9 @@ RecoveryPicture Restoring::picture()
 RecoveryPicture restorePicture(const Project &project, const ClusterFacts &facts, RestoreOrder order,
                                const QDateTime &now)
 {
-    return Restoring(project, facts, std::move(order), now).picture();
+    RecoveryPicture refused;
+    refused.forecast.refused = refusalOfForeign(project);
+    return project.isForeign() ? refused : Restoring(project, facts, std::move(order), now).picture();
 }
 
 } // namespace howdah

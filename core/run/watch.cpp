@@ -28,6 +28,10 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     request.units = whole.units;
     request.dataDirectories = whole.dataDirectories;
     request.dataDirectories.removeAll(host.adopt); // by that name they are none of the cluster's
+    if (project.isForeign() && host.has(Role::Postgres)) {
+        request.units.replaceInStrings(ClusterPaths(project.cluster).patroniUnit(), project.patroniUnit());
+        request.dataDirectories = QStringList{project.patroni.foreign.dataDirectory};
+    }
     request.binDir = whole.binDir;
     if (host.has(Role::Postgres)) // the servers come with them
         request.packages << QStringLiteral("patroni");
@@ -41,6 +45,11 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     // Howdah's own lasts for twenty years. Another's may end before the certificates that it signed, and all of them with it.
     if (!project.security.caFile.isEmpty() && (host.has(Role::Postgres) || host.has(Role::Etcd)))
         request.files << tlsAuthorityFile(project.cluster);
+    // What "pgbackrest stop" leaves among its locks.
+    for (const QString &locks : whole.directories.filter(ClusterPaths(project.cluster).backupLogs({}))) {
+        for (const QString &stanza : {project.cluster, QStringLiteral("all")})
+            request.directories << QStringLiteral("%1/%2.stop").arg(locks, stanza);
+    }
     request.postgresPort = whole.postgresPort;
     request.proxies = whole.proxies;
     if (look == Look::Repository) {

@@ -1317,6 +1317,38 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Let these clients in with passwords until they have certificates of that CA.</source>
         <translation>Lassen Sie diese Clients mit Passwörtern herein, bis sie Zertifikate dieser CA haben.</translation>
     </message>
+    <message>
+        <source>pgBackRest on %1 archives nothing from the take-over on, until pg1-path is the new data directory in: %2.</source>
+        <translation>pgBackRest auf %1 archiviert ab der Übernahme nichts, bis pg1-path das neue Datenverzeichnis ist, in: %2.</translation>
+    </message>
+    <message>
+        <source>the member %1 (%2) would stay behind, and could come to lead beside the others</source>
+        <translation>das Mitglied %1 (%2) bliebe zurück und könnte neben den anderen die Führung übernehmen</translation>
+    </message>
+    <message>
+        <source>Name its host, too, with its server running; or stop and disable its Patroni.</source>
+        <translation>Nennen Sie auch seinen Host, bei laufendem Server; oder halten Sie sein Patroni an und schalten es ab.</translation>
+    </message>
+    <message>
+        <source>The etcd that runs there is left alone. The cluster gets one beside it: %1, at ports %2 and %3.</source>
+        <translation>Das etcd, das dort läuft, bleibt unberührt. Der Cluster bekommt eines daneben: %1, an den Ports %2 und %3.</translation>
+    </message>
+    <message>
+        <source>%1 runs with %2, as a cluster called %3 would</source>
+        <translation>%1 läuft mit %2, wie es ein Cluster namens %3 täte</translation>
+    </message>
+    <message>
+        <source>If Howdah made it, open its project. Else choose another name: howdahctl adopt --cluster NAME.</source>
+        <translation>Hat Howdah ihn angelegt, öffnen Sie sein Projekt. Sonst wählen Sie einen anderen Namen: howdahctl adopt --cluster NAME.</translation>
+    </message>
+    <message>
+        <source>%1 runs it now. That cluster is paused, and must stay so; its members move one by one, the leader first. Timing, synchronous mode and tags come along. Callbacks and all else in %2 do not.</source>
+        <translation>Jetzt betreibt ihn %1. Jener Cluster wird pausiert und muss es bleiben; seine Mitglieder ziehen einzeln um, der Leader zuerst. Zeiten, synchroner Modus und Tags kommen mit, Callbacks und alles Übrige aus %2 nicht.</translation>
+    </message>
+    <message>
+        <source>Load balancers and monitors that ask Patroni have to ask port %1, with TLS. Give your HAProxy a second line for each member beforehand, and it follows by itself: server NAME-new ADDRESS:%2 check port %1 check-ssl verify none</source>
+        <translation>Load-Balancer und Überwachung, die Patroni fragen, müssen Port %1 fragen, mit TLS. Geben Sie Ihrem HAProxy vorher eine zweite Zeile je Mitglied, dann folgt es von selbst: server NAME-new ADRESSE:%2 check port %1 check-ssl verify none</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Alerts</name>
@@ -2155,6 +2187,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Bring the others up to date: howdahctl update PROJECT.</source>
         <translation>Aktualisieren Sie die übrigen: howdahctl update PROJEKT.</translation>
     </message>
+    <message>
+        <source>Somebody has run “pgbackrest stop” on %1. If that is over, remove its stop file: %2</source>
+        <translation>Jemand hat auf %1 „pgbackrest stop“ ausgeführt. Ist das erledigt, entfernen Sie die Stoppdatei: %2</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -2314,10 +2350,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni kennt keine Load-Balancer: Tragen Sie sie auf der Seite „Hosts“ ein.</translation>
     </message>
     <message>
-        <source>Howdah did not make this cluster: it can be watched and steered, and not deployed to.</source>
-        <translation>Howdah hat diesen Cluster nicht angelegt: Er lässt sich beobachten und steuern, aber nicht ausrollen.</translation>
-    </message>
-    <message>
         <source>No backups were found: if there are some, describe them on the Backups page.</source>
         <translation>Es wurden keine Backups gefunden: Gibt es welche, beschreiben Sie sie auf der Seite „Backups“.</translation>
     </message>
@@ -2404,6 +2436,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>The journal %1 has damaged lines</source>
         <translation>Das Journal %1 hat beschädigte Zeilen</translation>
+    </message>
+    <message>
+        <source>Howdah did not make this cluster: it can be watched and steered, and not deployed to. “Take over PostgreSQL…” moves it to Howdah.</source>
+        <translation>Howdah hat diesen Cluster nicht angelegt: Er lässt sich beobachten und steuern, aber nicht ausrollen. „PostgreSQL übernehmen…“ holt ihn zu Howdah.</translation>
     </message>
 </context>
 <context>
@@ -3523,10 +3559,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>angehalten</translation>
     </message>
     <message>
-        <source>Deployment or update, %1 of %2 steps</source>
-        <translation>Rollout oder Update, %1 von %2 Schritten</translation>
-    </message>
-    <message>
         <source>The journal %1 tells of no run</source>
         <translation>Das Journal %1 berichtet von keinem Lauf</translation>
     </message>
@@ -3869,6 +3901,26 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>On %1 settings are not in force as the cluster has them.</source>
         <translation>Auf %1 gelten Einstellungen nicht so, wie der Cluster sie hat.</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>Update</translation>
+    </message>
+    <message>
+        <source>Take-over</source>
+        <translation>Übernahme</translation>
+    </message>
+    <message>
+        <source>Undoing the take-over</source>
+        <translation>Rücknahme der Übernahme</translation>
+    </message>
+    <message>
+        <source>Deployment</source>
+        <translation>Rollout</translation>
+    </message>
+    <message>
+        <source>%1, %2 of %3 steps</source>
+        <translation>%1, %2 von %3 Schritten</translation>
     </message>
 </context>
 <context>
@@ -9439,6 +9491,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Write it whole and without blanks, such as /var/lib/postgresql/17/main.</source>
         <translation>Schreiben Sie ihn ganz und ohne Leerzeichen, etwa /var/lib/postgresql/17/main.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is no name of a service</source>
+        <translation>„%1“ ist kein Name eines Dienstes</translation>
+    </message>
+    <message>
+        <source>Write it whole, such as patroni.service.</source>
+        <translation>Schreiben Sie ihn ganz, etwa patroni.service.</translation>
     </message>
 </context>
 <context>

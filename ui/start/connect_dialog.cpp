@@ -48,10 +48,11 @@ Result<RunningCluster> ask(const TransportFactory &connect, const HostAddress &h
     const QString pgbackrest = QLatin1String(ClusterPaths::pgbackrestConfig);
     FactRequest request;
     request.files << patroni << pgbackrest;
+    request.postgresPort = running->project.postgres.port;
     const Result<HostFacts> files = gatherFacts(host.name, request, **transport, stop);
     if (!files)
         return fail(files.error());
-    takeMemberFiles(*running, files->file(patroni), files->file(pgbackrest));
+    takeMemberFiles(*running, files->file(patroni), files->file(pgbackrest), *files);
     return running;
 }
 

@@ -23,13 +23,13 @@ using namespace std::chrono_literals;
 
 // Ends as soon as the outcome is known: healthy, or a unit that keeps failing.
 constexpr auto awaitHealthScript = R"sh(# It may have been started again while nobody waited, for want of a quorum.
-restarts() { systemctl show -p NRestarts --value etcd; }
+restarts() { systemctl show -p NRestarts --value "$service"; }
 uptime() { cut -d . -f 1 /proc/uptime; } # the clock may be set meanwhile
 before=$(restarts) end=$(($(uptime) + 170))
 while ! serves >/dev/null 2>&1; do
     now=$(restarts) || now=$before
     [ "$now" -ge "$before" ] || before=0
-    if [ "$(systemctl is-failed etcd || true)" = failed ] || [ $((now - before)) -ge 3 ]; then
+    if [ "$(systemctl is-failed "$service" || true)" = failed ] || [ $((now - before)) -ge 3 ]; then
         echo "etcd keeps failing" >&2
         exit 1
     fi
@@ -93,6 +93,17 @@ QByteArray environmentFile(const PlanContext &context, const Host &host, const Q
         {QStringLiteral("token"), project.cluster + QLatin1Char('-') + project.id.left(8)},
     };
     return renderTemplate(QStringLiteral("etcd.default"), values);
+}
+
+Files etcdUnitFile(const Project &project, const Platform &platform, const QString &data)
+{
+    TemplateValues values;
+    values.flags = {{QStringLiteral("own"), project.etcd.ownService}};
+    values.text = {{QStringLiteral("cluster"), project.cluster},
+                   {QStringLiteral("data_dir"), data},
+                   {QStringLiteral("settings"), platform.etcdEnvironmentFile}};
+    return Files{
+        {{ClusterPaths::etcdUnitFile(project), Secret(renderTemplate(QStringLiteral("etcd.service.conf"), values))}}};
 }
 
 /// An etcd that runs on settings of somebody else is not ours to reconfigure.
@@ -223,7 +234,8 @@ void refuseUnfit(const PlanContext &context, const Host &host, const EtcdVoters 
         step.refuse(Error{ErrorKind::Blocked,
                           QStringLiteral("etcd already runs on %1 with settings that are not of cluster %2")
                               .arg(host.name, context.project.cluster),
-                          QStringLiteral("take the role etcd to other hosts, or stop that etcd and move %1 aside")
+                          QStringLiteral("take the role etcd to other hosts, or stop that etcd and move %1 aside; to "
+                                         "run beside it, set etcd.own_service and other ports")
                               .arg(platform.etcdEnvironmentFile),
                           {}});
     const QString installed = facts.installed.value(platform.packagesOf(Component::Etcd).value(0));
@@ -241,7 +253,11 @@ void refuseUnfit(const PlanContext &context, const Host &host, const EtcdVoters 
         step.refuse(Error{
             ErrorKind::Blocked,
             QStringLiteral("%1 on %2 holds the data of an etcd that Howdah did not set up there").arg(data, host.name),
-            QStringLiteral("if no cluster needs it any more, move it aside: mv %1 %1.old").arg(data),
+            context.initialized
+                ? QStringLiteral("was etcd.own_service changed? Set it back. Else, if no cluster needs it any more, "
+                                 "move it aside: mv %1 %1.old")
+                      .arg(data)
+                : QStringLiteral("if no cluster needs it any more, move it aside: mv %1 %1.old").arg(data),
             {}});
     if (!parseIpAddress(host.memberAddress()))
         step.refuse(Error{
@@ -297,7 +313,9 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
         refuseUnfit(context, *host, members, step);
         const bool joins = members.isJoining(*host);
         const QString etcd = QStringLiteral("etcd");
-        step.add(Directory{platform.etcdDataParent, etcd, etcd, 0700});
+        if (!project.etcd.ownService
+            || facts.file(platform.etcdDataParent).kind == FileKind::Absent) // else the other etcd's
+            step.add(Directory{platform.etcdDataParent, etcd, etcd, 0700});
         step.add(Directory{data, etcd, etcd, 0700, etcd});
         const Files settings{
             {{platform.etcdEnvironmentFile,
@@ -318,11 +336,7 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
         UnreadSettings unread(facts, platform.etcdUnit);
         unread.expect(step, settingsChange);
         step.add(files);
-        TemplateValues dropIn;
-        dropIn.text = {{QStringLiteral("data_dir"), data}};
-        const bool dropInChanges =
-            step.add(Files{{{QLatin1String(ClusterPaths::etcdDropIn),
-                             Secret(renderTemplate(QStringLiteral("etcd.service.conf"), dropIn))}}});
+        const bool unitChanges = step.add(etcdUnitFile(project, platform, data));
         if (joins) {
             step.needs(addingStep(members, *host));
             joinEtcd(context, members, *host, step);
@@ -330,8 +344,8 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
         const bool runs = runsEtcd(context, *host);
         if (runs && unread.any() && previous != nullptr && !members.isToBePromoted(*host))
             step.needs(stepId(*previous, "etcd-health")); // a running quorum is restarted one voter at a time
-        step.add(Service{platform.etcdUnit, unread.any() && !joins ? OnChange::Restart : OnChange::Nothing,
-                         dropInChanges, runs, 60s});
+        step.add(Service{platform.etcdUnit, unread.any() && !joins ? OnChange::Restart : OnChange::Nothing, unitChanges,
+                         runs, 60s});
         unread.settle(step);
         const Command journal = Command::program(
             {QStringLiteral("journalctl"), QStringLiteral("-u"), platform.etcdUnit, QStringLiteral("-n"),

@@ -323,7 +323,8 @@ void joinEtcd(const PlanContext &context, const EtcdVoters &voters, const Host &
     // etcd lets nobody come back with the data of a member that was taken off the list.
     step.add(Act{QStringLiteral("Join the etcd that runs"),
                  isNeverDone,
-                 {putOldEtcdMemberAside(data), joinRunningEtcd(context.project, membersWith(context, voters, host))},
+                 {putOldEtcdMemberAside(context.project, data),
+                  joinRunningEtcd(context.project, membersWith(context, voters, host))},
                  {},
                  {}});
 }

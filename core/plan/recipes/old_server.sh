@@ -37,14 +37,12 @@ can_be_asked() {
     return 1
 }
 
-# DATA: a line for each thing that speaks against it.
+# DATA: a line for each thing that speaks against it. After meet_patroni, of old_patroni.sh.
 obstacles() {
-    grep -hsxE 'repmgrd|pg_autoctl|pacemakerd|stolon-keeper|patroni' /proc/[0-9]*/comm | sort -u | while read -r manager; do
-        case $manager in
-            patroni) obstacle 'Patroni runs here already' 'Howdah watches such a cluster where it lies: howdahctl import patroni.yml' ;;
-            *) obstacle "$manager runs, and would promote a server against Patroni" 'stop and disable it on all hosts' ;;
-        esac
+    grep -hsxE 'repmgrd|pg_autoctl|pacemakerd|stolon-keeper' /proc/[0-9]*/comm | sort -u | while read -r rival; do
+        obstacle "$rival runs, and would promote a server against Patroni" 'stop and disable it on all hosts'
     done
+    patroni_obstacles
     ! mountpoint -q "$1" || obstacle "$1 is a mount point, which cannot be renamed" 'move the data into a folder below it, which takes a restart and no copy'
     [ "$(df --output=avail -m "$1" | tail -n 1)" -ge 1280 ] ||
         obstacle "less than 1280 MiB are free on the disk of $1" 'make room: a member keeps 1 GiB of WAL for the others'
@@ -62,7 +60,9 @@ obstacles() {
     [ -z "$found" ] || obstacle "pg_hba.conf has errors in the lines $found" 'correct them: pg_hba_file_rules says what they are'
     [ "$(sql 'SHOW wal_level')" != minimal ] || obstacle 'wal_level is minimal' 'set it to replica, and restart'
     [ "$(sql 'SHOW recovery_min_apply_delay')" = 0 ] || obstacle 'this standby is delayed, and a member would catch up' 'leave its host out, or reset recovery_min_apply_delay'
-    found=$(sql "SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE pg_is_in_recovery() AND NOT temporary")
+    # Under Patroni, those that nobody reads are its copies of the leader's.
+    found=$(sql "SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE pg_is_in_recovery() AND NOT temporary
+        ${manager:+AND active_pid IN (SELECT pid FROM pg_stat_replication)}")
     [ -z "$found" ] || obstacle "this standby has replication slots of its own: $found" 'let their readers follow the primary, and drop them'
     # Patroni starts every server as a standby first.
     found=$(in_each_database "SELECT current_database() || '.' || oid::regclass FROM pg_class

@@ -16,7 +16,7 @@ constexpr QLatin1String automaticSettings("/etc/dnf/automatic.conf");
 
 constexpr auto leaveCluster = R"pl(# Written by Howdah: "howdahctl update" restarts these, one host after another.
 $nrconf{override_rc}{qr(^patroni_)} = 0;
-$nrconf{override_rc}{qr(^etcd\.)} = 0;
+$nrconf{override_rc}{qr(^etcd[._])} = 0;
 $nrconf{override_rc}{qr(^haproxy\.)} = 0;
 )pl";
 

@@ -148,7 +148,8 @@ QByteArray unitFile(const PlanContext &context, const Host &host)
 {
     TemplateValues values;
     values.text = {{QStringLiteral("cluster"), context.project.cluster},
-                   {QStringLiteral("data_parent"), context.dataParent(host)}};
+                   {QStringLiteral("data_parent"), context.dataParent(host)},
+                   {QStringLiteral("etcd"), context.project.etcdUnit()}};
     const WatchdogMode watchdog = context.project.patroni.watchdog;
     values.flags = {
         {QStringLiteral("vendor"), !context.project.packages.repository.binDir.isEmpty()},

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # port and programs come from old_server.sh, which stands before this
+# shellcheck disable=SC2154 # port, programs and manager come from old_server.sh and old_patroni.sh, which stand before this
 # PORT: tells of the server that has it, a line each of a word and what follows; nothing where none runs. Changes nothing.
 wanted=$1 data=
 grep -lsxE 'postgres|postmaster' /proc/[0-9]*/comm | sed 's/comm$/cwd/' | xargs -r readlink | sort -u | {
@@ -15,7 +15,12 @@ grep -lsxE 'postgres|postmaster' /proc/[0-9]*/comm | sed 's/comm$/cwd/' | xargs 
     echo "programs $programs"
     echo "above $(stat -c %U "${data%/*}/")"
     [ "$(stat -c %m "$data")" != "$(stat -c %m "$home/")" ] || echo "home $home"
+    if meet_patroni "$data"; then
+        printf 'patroni-%s %s\n' unit "$manager" file "$manager_file" member "$(patroni_says name)" members "$(old_patronictl list -f json | tr -d '\n')"
+        sql "SELECT 'patroni-config ' || (pg_read_file('patroni.dynamic.json', 0, 1048576, true)::jsonb - 'postgresql' - 'standby_cluster')::text"
+    fi
     obstacles "$data"
+    grep -rlsE '^[[:space:]]*(pg|db)[0-9]*-path' /etc/pgbackrest.conf /etc/pgbackrest | sed 's/^/pgbackrest /'
     # Where they stand, and not what they say: that may be a password.
     grep -rlsE '^[^#]*(postgres|pg_|psql|pgbackrest|barman|wal-g)' /etc/crontab /etc/cron.* /var/spool/cron | sed 's/^/cron /'
     in_each_database "SELECT 'database ' || jsonb_build_object('name', datname, 'owner', pg_get_userbyid(datdba), 'locales', ARRAY[datcollate, datctype],

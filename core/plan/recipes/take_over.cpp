@@ -1,5 +1,6 @@
 #include "core/plan/recipes/take_over.h"
 
+#include "core/facts/patroni_file.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/start_from_backup.h"
 #include "core/resource/packages.h"
@@ -57,12 +58,32 @@ void refuseOldData(const PlanContext &context, const Host &host, const ControlDa
         decline(plan, QStringLiteral("%1 takes writes, and is not the only one that does or did").arg(where),
                 QStringLiteral("if howdahctl give-back was cut, give it again. Else decide which data are right; ")
                     + without);
-    else if (!facts.postgres)
+    else if (!facts.postgres
+             && !context.initialized) // afterwards the step sees to it: a paused Patroni starts no standby
         decline(plan,
                 QStringLiteral("no server answers for %1, at port %2").arg(where).arg(context.project.postgres.port),
                 facts.file(take_over::open).kind == FileKind::File
                     ? QStringLiteral("on %1: %2, which starts it as before").arg(host.name, take_over::giveBack)
                     : QStringLiteral("start it as before, and set postgres.port to its port"));
+}
+
+/// Until the rename, a Patroni of before keeps all that it has.
+void refuseToDisplacePatroni(const PlanContext &context, const Host &host, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const FileFact &file = facts.file(context.paths.patroniConfig());
+    if (facts.unit(context.paths.patroniUnit()).active == QLatin1String("active")
+        || (file.content && dataDirectoryIn(file.content->reveal()) == host.adopt))
+        decline(plan,
+                QStringLiteral("the Patroni that %1 has already uses the unit or the file of cluster %2")
+                    .arg(host.name, context.project.cluster),
+                QStringLiteral("give the cluster another name"));
+    else if (facts.patroni)
+        decline(plan,
+                QStringLiteral("the Patroni that %1 has already answers at port %2")
+                    .arg(host.name)
+                    .arg(context.project.patroni.restPort),
+                QStringLiteral("set patroni.rest_port to a free one"));
 }
 
 /// Standbys of before may log in as "replicator", and so may others.
@@ -162,8 +183,10 @@ void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan)
         return;
     }
     for (const Host *host : context.project.withRole(Role::Postgres)) {
-        if (const ControlData *data = oldDataOf(context, *host))
+        if (const ControlData *data = oldDataOf(context, *host)) {
             refuseOldData(context, *host, *data, plan);
+            refuseToDisplacePatroni(context, *host, plan);
+        }
     }
     if (primary == nullptr)
         return;

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # pid, port and programs come from old_server.sh, which stands before this
+# shellcheck disable=SC2154 # pid, port, programs and manager come from old_server.sh and old_patroni.sh, which stand before this
 # WHAT OLD NEW BIN UNIT CONFIG STATE ROLE STANDBYS: see take_over_recipe.cpp. WHAT is "check" or "do".
 #
 # Until the data have their new name, nothing keeps the old server from starting with its host; and Patroni does not start before that, or it would make an
@@ -17,6 +17,8 @@ further_obstacles() {
     [ "$(sql "SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END")" = "$role" ] || obstacle "it is no $role any more" 'plan again'
     [ "$(sql "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT temporary")" -le "$standbys" ] ||
         obstacle 'it has more physical replication slots than standbys come along, and Patroni drops the others' 'drop those, or add their standbys to the project'
+    [ -z "$manager" ] || [ "$(old_patronictl list -f tsv | sed 1d | wc -l)" -le $((standbys + 1)) ] ||
+        obstacle 'its Patroni has more members than come along, and one of those could come to lead' 'add them to the project, or stop and disable their Patroni'
 }
 
 check() {
@@ -51,7 +53,9 @@ remember() {
     # One that was started by hand stands in the unit of a login, or of cron.
     unit=$(sed -n 's|.*/\([^/]*\.service\)$|\1|p' "/proc/$pid/cgroup" | head -n 1)
     [ -n "$unit" ] && [ "$(systemctl show -p MainPID --value "$unit")" = "$pid" ] || unit=
+    unit=${manager:-$unit}
     echo "$unit" >"$state/unit"
+    { [ -z "$manager" ] || printf '%s\n' "$manager_ctl" "$manager_file" "$(patroni_says scope)" "$(patroni_says name)"; } >"$state/patroni"
     { [ -z "$unit" ] || systemctl is-enabled "$unit" || :; } >"$state/enabled"
     start=$(dirname "$(sql 'SHOW config_file')")/start.conf
     as_postgres grep -qs '^auto' "$start" || start=
@@ -61,14 +65,25 @@ remember() {
     sync "$state" "$state"/*
 }
 
+# In a pause the other members elect nobody, and follow this server as plain standbys. Without its data the old Patroni must never start again, whoever
+# enables it: it would make new ones.
+dismiss_patroni() {
+    install -d "/etc/systemd/system/$manager.d" &&
+        printf '# Written by Howdah, which has taken over these data.\n[Unit]\nConditionPathExists=%s/PG_VERSION\n' "$old" >"/etc/systemd/system/$manager.d/howdah-taken-over.conf" &&
+        sync "/etc/systemd/system/$manager.d" "/etc/systemd/system/$manager.d"/* && systemctl daemon-reload &&
+        old_patronictl edit-config --force --quiet --set pause=true
+}
+
 stop_old() {
     sql CHECKPOINT # what is written now, need not be while nobody is served
+    [ -z "$manager" ] || dismiss_patroni || return
     [ -z "$unit" ] || systemctl stop "$unit"
     ! meet "$old" || as_postgres "$bin/pg_ctl" -D "$old" -m fast -t 3600 stop
     if ! as_postgres env LC_ALL=C "$bin/pg_controldata" -D "$old" | grep -q '^Database cluster state: *shut down'; then
         echo "the server of $old has not shut down in order, or a second one uses the data" >&2
         return 1
     fi
+    [ "$role" = standby ] || [ ! -e "$old/standby.signal" ] || { echo "the server of $old has just ceased to be the primary" >&2 && return 1; }
 }
 
 # FILE: of the new data directory, from standard input. It may have been a link into /etc.
@@ -78,6 +93,11 @@ lay() {
 }
 
 if [ -e "$old/PG_VERSION" ]; then
+    # In its pause, the old Patroni starts no server after a boot.
+    if meet_patroni "$old" && [ "$role" = standby ] && [ -e "$old/standby.signal" ] && ! meet "$old"; then
+        [ "$what" != check ] || exit 0
+        old_patronictl restart --force "$(patroni_says scope)" "$(patroni_says name)"
+    fi
     check
     [ "$what" != check ] || exit 0
     as_postgres timeout 60 patronictl -c "$config" list >/dev/null # Patroni is there, and gets into etcd
@@ -93,6 +113,7 @@ fi
 [ "$what" != check ] && [ -e "$state/open" ] || exit 0
 [ -e "$new/PG_VERSION" ] || { echo "there are no data in $old, nor in $new" >&2 && exit 1; }
 if ! systemctl -q is-active "$patroni"; then
+    as_postgres rm -f "$new/patroni.dynamic.json" # an old Patroni's copy of its DCS, which the new one would take for its own
     lay postgresql.base.conf <"$state/settings"
     lay pg_ident.conf <"$state/ident"
     for file in postgresql.auto.conf pg_hba.conf; do lay "$file" </dev/null; done

@@ -21,7 +21,8 @@ Command takeOverScript(const PlanContext &context, const Host &host, const char 
     const auto standbys =
         std::count_if(hosts.begin(), hosts.end(), [](const Host &one) { return !one.adopt.isEmpty(); }) - 1;
     return Command::script(
-        recipeScript(QStringLiteral("old_server.sh")) + recipeScript(QStringLiteral("take_over.sh")),
+        recipeScript(QStringLiteral("old_server.sh")) + recipeScript(QStringLiteral("old_patroni.sh"))
+            + recipeScript(QStringLiteral("take_over.sh")),
         {QLatin1String(what), host.adopt, context.dataDirectory(host), context.platformOf(host).binDir,
          context.paths.patroniUnit(), context.paths.patroniConfig(), take_over::state,
          &host == context.leader ? QStringLiteral("primary") : QStringLiteral("standby"), QString::number(standbys)});
@@ -107,10 +108,12 @@ void planRename(const PlanContext &context, const Host &host, const QStringList 
     if (&host == oldPrimary(context))
         addStanza(context, host, step);
     const QString data = context.dataDirectory(host);
-    const QString shown = QStringLiteral("keep its settings in %1\nCHECKPOINT; stop it\nmv %2 %3\n"
-                                         "write its settings to postgresql.base.conf there\nsystemctl enable --now %4\n"
-                                         "keep the old service from starting with the host")
-                              .arg(take_over::state, host.adopt, data, context.paths.patroniUnit());
+    const QString shown =
+        QStringLiteral(
+            "keep its settings in %1\nif another Patroni runs it: pause that cluster\nCHECKPOINT; stop it\nmv %2 %3\n"
+            "write its settings to postgresql.base.conf there\nsystemctl enable --now %4\n"
+            "keep the old service from starting with the host")
+            .arg(take_over::state, host.adopt, data, context.paths.patroniUnit());
     step.add(Act::always(
         QStringLiteral("Stop the server of %1, rename that to %2, and start it under Patroni").arg(host.adopt, data),
         {takeOverScript(context, host, "do").detached(QStringLiteral("take-over")).within(2h).shownAs(shown)},

@@ -60,7 +60,7 @@ protected:
     }
     [[nodiscard]] ScriptRun run() const
     {
-        return runHere(copyBesideOldData(data(), "shop", atLeast_), {}, host_.path());
+        return runHere(copyBesideOldData(data(), "patroni_shop.service", atLeast_), {}, host_.path());
     }
 
     void expectUntouched(const char *why) const
@@ -143,7 +143,8 @@ TEST_F(CopyBeside, WhatAPowerCutLeftOfAServerIsNoObstacle)
 
 TEST_F(CopyBeside, PatroniIsStartedAgainThoughNobodyListens)
 {
-    const Command unheard = Command::script("\"$@\" | true", copyBesideOldData(data(), "shop", 0).argv());
+    const Command unheard =
+        Command::script("\"$@\" | true", copyBesideOldData(data(), "patroni_shop.service", 0).argv());
     EXPECT_EQ(runHere(unheard, {}, host_.path()).status, 0);
     EXPECT_EQ(done(), "stop patroni_shop.service\nstart patroni_shop.service\n");
     EXPECT_EQ(kept().size(), 1);

@@ -23,6 +23,7 @@ ClusterStatus healthy()
 {
     ClusterStatus status;
     status.cluster = "demo";
+    status.patroniUnit = "patroni_demo.service";
     status.leader = "pg1";
     status.members = {{"pg1", "pg1", "leader", "running", 3, std::nullopt, false},
                       {"pg2", "pg2", "replica", "streaming", 3, 4096, false},

@@ -158,7 +158,8 @@ TEST(ProjectFromMembers, ItsFilesTellWhereTheDataAndTheBackupsAre)
     takeMemberFiles(running, fileOf("postgresql:\n  data_dir: /data1/data_demo\n"),
                     fileOf("[global]\nrepo1-type=s3\nrepo1-s3-bucket=b\nrepo1-s3-endpoint=s3.example.net\n"
                            "repo1-s3-region=r\nrepo1-path=/p\nrepo1-retention-full=21\nrepo1-cipher-type=aes-256-cbc\n"
-                           "repo1-s3-key-secret=MARKER\n"));
+                           "repo1-s3-key-secret=MARKER\n"),
+                    {});
     const Project &project = running.project;
     EXPECT_EQ(project.postgres.dataParent, "/data1");
     EXPECT_EQ(project.backup.type, RepositoryType::S3);
@@ -171,7 +172,12 @@ TEST(ProjectFromMembers, ItsFilesTellWhereTheDataAndTheBackupsAre)
 TEST(ProjectFromMembers, AnothersClusterIsForWatching)
 {
     RunningCluster running = *projectFromMembers(four(), "192.0.2.12", deploy, 8008);
-    takeMemberFiles(running, fileOf("postgresql:\n  data_dir: '/var/lib/pgsql/17/data' # here\n"), {});
+    HostFacts member;
+    member.listeners = {
+        {"*", running.project.postgres.port, "postgres", 9, "/var/lib/pgsql/17/data", "patroni.service"}};
+    takeMemberFiles(running, fileOf("postgresql:\n  data_dir: '/var/lib/pgsql/17/data' # here\n"), {}, member);
+    EXPECT_EQ(running.project.patroniUnit(), "patroni.service");
+    EXPECT_EQ(running.project.patroni.foreign.dataDirectory, "/var/lib/pgsql/17/data");
     EXPECT_EQ(running.project.postgres.dataParent, "");
     EXPECT_EQ(running.project.backup.type, RepositoryType::None);
     EXPECT_TRUE(running.notes.join(' ').contains("not deployed to"));

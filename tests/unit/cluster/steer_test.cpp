@@ -13,6 +13,7 @@ ClusterStatus ledBy(const QString &leader, const QString &oldState = QStringLite
 {
     ClusterStatus status;
     status.cluster = "demo";
+    status.patroniUnit = "patroni_demo.service";
     status.leader = leader;
     for (const char *name : {"pg1", "pg2"}) {
         const bool leads = leader == QLatin1String(name);

@@ -28,7 +28,7 @@ void Simulation::startEtcd(HostFacts &host) const
 /// Each member tells its addresses when it comes; and whoever serves has the same list.
 void Simulation::etcdServes(HostFacts &host)
 {
-    EXPECT_EQ(host.unit("etcd.service").active, QStringLiteral("active")) << host.host.toStdString();
+    EXPECT_EQ(host.unit(project.etcdUnit()).active, QStringLiteral("active")) << host.host.toStdString();
     host.etcdHealth = QJsonObject{{"health", "true"}, {"reason", ""}};
     if (voters_.isEmpty()) {
         for (const Host *voter : project.withRole(Role::Etcd))
@@ -36,7 +36,7 @@ void Simulation::etcdServes(HostFacts &host)
     }
     for (QJsonValueRef voter : voters_) {
         QJsonObject member = voter.toObject();
-        if (facts[member["name"].toString()].unit("etcd.service").active == QLatin1String("active"))
+        if (facts[member["name"].toString()].unit(project.etcdUnit()).active == QLatin1String("active"))
             member.insert("clientURLs", QJsonArray{"https://client"});
         voter = member;
     }
@@ -56,15 +56,15 @@ void Simulation::changeVoters(const Step &step, const QString &shown, const QStr
         }
     };
     if (shown.startsWith(QLatin1String("etcdctl member remove"))) {
-        for (const QString &url : args.mid(4))
+        for (const QString &url : args.mid(5))
             takeOff(url);
     } else if (shown.startsWith(QLatin1String("etcdctl member add"))) {
-        takeOff(args[5]);
-        voters_.append(QJsonObject{{"name", ""}, {"peerURLs", QJsonArray{args[5]}}, {"isLearner", true}});
+        takeOff(args[6]);
+        voters_.append(QJsonObject{{"name", ""}, {"peerURLs", QJsonArray{args[6]}}, {"isLearner", true}});
     } else if (shown.startsWith(QLatin1String("etcdctl member promote"))) {
         for (QJsonValueRef voter : voters_) {
             QJsonObject member = voter.toObject();
-            if (member["name"].toString() == args[4])
+            if (member["name"].toString() == args[5])
                 member.remove("isLearner");
             voter = member;
         }
@@ -73,8 +73,8 @@ void Simulation::changeVoters(const Step &step, const QString &shown, const QStr
         return;
     } else {
         EXPECT_FALSE(host.files.contains("/var/lib/etcd/" + project.cluster + ".etcd/member/wal"));
-        const QStringList members = args[4].split(',');
-        EXPECT_EQ(members.size(), voters_.size()) << args[4].toStdString();
+        const QStringList members = args[5].split(',');
+        EXPECT_EQ(members.size(), voters_.size()) << args[5].toStdString();
         const QString url = members.last().section('=', 1);
         EXPECT_EQ(members.last().section('=', 0, 0), host.host);
         takeOff(url);
@@ -82,7 +82,7 @@ void Simulation::changeVoters(const Step &step, const QString &shown, const QStr
                                    {"peerURLs", QJsonArray{url}},
                                    {"clientURLs", QJsonArray{"https://client"}},
                                    {"isLearner", true}});
-        host.units["etcd.service"].active = "active";
+        host.units[project.etcdUnit()].active = "active";
         startEtcd(host);
     }
     for (HostFacts &other : facts) {

@@ -275,12 +275,12 @@ void Simulation::systemctl(HostFacts &host, const QStringList &words)
         if (words.last() == QLatin1String("systemd-timesyncd.service")
             || words.last() == QLatin1String("chronyd.service"))
             host.timeService = words.last();
-        if (words.last() == QLatin1String("etcd.service"))
+        if (words.last() == project.etcdUnit())
             startEtcd(host);
     } else if (verb == QLatin1String("disable")) {
         unit.enabled = "disabled";
         unit.active = "inactive";
-        if (words.last() == QLatin1String("etcd.service")) {
+        if (words.last() == project.etcdUnit()) {
             host.etcdHealth.reset();
             host.etcdMembers.reset();
         }

@@ -178,5 +178,63 @@ TEST_F(TakeOver, is_given_back_when_nobody_else_could_lead_and_only_with_the_new
     EXPECT_THAT(first(planGiveBack(project, facts, {}).blocked), HasSubstr("pg1 has the newest data"));
 }
 
+/// The same servers, under a Patroni with an etcd.
+class MoveOfPatroni : public TakeOver {
+protected:
+    MoveOfPatroni()
+    {
+        for (FoundHost *host : {&hosts.front(), &hosts[1]}) {
+            host->server.patroni = parseFoundServer(R"(patroni-unit patroni.service
+patroni-members [{"Member": "old-pg1", "Host": "10.1.0.11", "Tags": {"nofailover": true}}, {"Member": "old-pg2"}]
+patroni-config {"ttl": 45, "synchronous_mode": true}
+patroni-member old-)" + host->facts.hostname.toUtf8())
+                                       ->patroni;
+            host->facts.listeners.insert(host->facts.listeners.end(),
+                                         {{"*", 8008, "patroni"}, {"*", 2379, "etcd"}, {"*", 2380, "etcd"}});
+            host->facts.units["etcd.service"].active = "active";
+            facts[host->facts.hostname] = host->facts;
+        }
+        project = adoptionOf(wish, hosts).project;
+    }
+};
+
+TEST_F(MoveOfPatroni, takes_timing_and_tags_along)
+{
+    EXPECT_EQ(obstacle(), "");
+    EXPECT_EQ(project.patroni.ttl, 45);
+    EXPECT_EQ(project.patroni.synchronousMode, SynchronousMode::On);
+    EXPECT_TRUE(project.hosts[0].tags.noFailover);
+    EXPECT_EQ(project.hosts[1].tags, MemberTags());
+}
+
+TEST_F(MoveOfPatroni, touches_nothing_of_the_old_etcd)
+{
+    EXPECT_EQ(project.etcd, (EtcdSettings{2381, 2382, true}));
+    EXPECT_EQ(project.patroni.restPort, 8009);
+    const Plan plan = planned();
+    ASSERT_EQ(first(plan.blocked), "");
+    EXPECT_THAT(textOf(plan).toStdString(), AllOf(HasSubstr("etcd_prod.service"), Not(HasSubstr("etcd.service")),
+                                                  Not(HasSubstr("/etc/default/etcd"))));
+}
+
+TEST_F(MoveOfPatroni, leaves_no_member_behind_and_takes_no_name_or_port_of_the_old_one)
+{
+    hosts[0].server = {};
+    EXPECT_THAT(obstacle(), HasSubstr("the member old-pg1 (10.1.0.11) would stay behind"));
+    hosts[1].server.patroni.file = "/etc/patroni_prod.yml";
+    EXPECT_THAT(obstacle(), HasSubstr("choose another name"));
+    facts["pg2"].patroni = QJsonObject();
+    EXPECT_THAT(first(planned().blocked), HasSubstr("set patroni.rest_port"));
+    facts["pg2"].units["patroni_prod.service"].active = "active";
+    EXPECT_THAT(first(planned().blocked), HasSubstr("give the cluster another name"));
+}
+
+TEST_F(MoveOfPatroni, is_what_a_deployment_to_a_watched_cluster_points_to)
+{
+    project.patroni.foreign = {"patroni.service", oldData};
+    EXPECT_THAT(first(planned().blocked), HasSubstr("howdahctl adopt"));
+    EXPECT_TRUE(planned().steps.empty());
+}
+
 } // namespace
 } // namespace howdah::test::take_over_test

@@ -318,10 +318,12 @@ TEST(EtcdCommands, RemoveNoData)
     const Found found;
     const Host &host = found.project.hosts.front();
     for (const Command &command :
-         {startEtcd(), stopEtcd(), keepEtcdData(found.project, stamp), forceEtcd(found.project),
-          addEtcdLearner(found.project, host), joinEtcd(found.project, stamp, "pg1=https://pg1:2380"),
-          promoteEtcdLearner(found.project, host), removeEtcdMembers(found.project, {"https://pg1:2380"}),
-          putOldEtcdMemberAside("/var/lib/etcd/demo.etcd"), joinRunningEtcd(found.project, "pg1=https://pg1:2380")}) {
+         {startEtcd(found.project), stopEtcd(found.project), keepEtcdData(found.project, stamp),
+          forceEtcd(found.project), addEtcdLearner(found.project, host),
+          joinEtcd(found.project, stamp, "pg1=https://pg1:2380"), promoteEtcdLearner(found.project, host),
+          removeEtcdMembers(found.project, {"https://pg1:2380"}),
+          putOldEtcdMemberAside(found.project, "/var/lib/etcd/demo.etcd"),
+          joinRunningEtcd(found.project, "pg1=https://pg1:2380")}) {
         const QString text = command.argv().join(' ');
         EXPECT_FALSE(text.contains("rm -r")) << text.toStdString();
         // Its own two files below /run are all that it takes away.

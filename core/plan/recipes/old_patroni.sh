@@ -1,0 +1,42 @@
+# shellcheck shell=sh
+# shellcheck disable=SC2154 # as_postgres, meet and obstacle come from old_server.sh, which stands before this
+# A Patroni of somebody else that runs the server which is taken over. It is spoken to by its own patronictl alone, so that neither its kind of DCS matters, nor
+# does a password of it leave the host.
+
+# KEY: its first value in that Patroni's file, which may be a link of postgres.
+patroni_says() {
+    as_postgres sed -n "s/^$1:[[:space:]]*[\"']\{0,1\}\([^\"'#[:space:]]*\).*/\1/p" "$manager_file" 2>/dev/null | head -n 1
+}
+
+# DATA: sets manager, which is the unit, with its file and its patronictl; fails, and leaves it empty, where no Patroni of a unit has these data.
+meet_patroni() {
+    # shellcheck disable=SC2013 # numbers
+    for process in $(grep -lsxE 'patroni|python[0-9.]*' /proc/[0-9]*/comm | cut -d / -f 3); do
+        words=$(tr '\0' '\n' 2>/dev/null <"/proc/$process/cmdline" | grep -A 1 '^/.*/patroni$') || continue
+        manager_ctl=$(echo "$words" | sed -n 1p)ctl
+        manager_file=$(echo "$words" | sed -n 2p)
+        manager=$(sed -n 's|.*/system.slice/\(.*/\)\{0,1\}\([^/]*\.service\)$|\2|p' "/proc/$process/cgroup" | head -n 1)
+        [ -n "$manager" ] && [ "$(systemctl show -p MainPID --value "$manager")" = "$process" ] || continue
+        [ -n "$(patroni_says scope)" ] && [ -n "$(patroni_says name)" ] || continue
+        [ "$(readlink -f "$(patroni_says ' *data_dir')")" != "$1" ] || return 0
+    done
+    manager='' manager_file='' manager_ctl=''
+    return 1
+}
+
+old_patronictl() { as_postgres timeout 60 "$manager_ctl" -c "$manager_file" "$@" </dev/null; }
+
+# A line for each thing that would not survive it.
+patroni_obstacles() {
+    if [ -z "$manager" ]; then
+        ! grep -qsx patroni /proc/[0-9]*/comm ||
+            obstacle 'a Patroni runs here, and it cannot be told whether this is its server' 'have a unit of systemd start it, with one file that has scope, name and data_dir'
+        return 0
+    fi
+    [ -n "$(old_patronictl list -f tsv 2>/dev/null | sed 1d)" ] ||
+        obstacle "$manager_ctl -c $manager_file list shows no members" 'mend that cluster first: it is moved while it is well'
+    ! as_postgres grep -q '^citus:' "$manager_file" || obstacle 'this is a group of Citus' 'leave it with its Patroni: Howdah knows one group alone'
+    grep -hsxE 'vip-manager|confd|consul-template' /proc/[0-9]*/comm | sort -u | while read -r reader; do
+        obstacle "$reader finds the leader in the old DCS, where there will be none" 'let clients name all members or a load balancer, and stop it'
+    done
+}
