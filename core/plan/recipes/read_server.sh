@@ -45,5 +45,6 @@ grep -lsxE 'postgres|postmaster' /proc/[0-9]*/comm | sed 's/comm$/cwd/' | xargs 
             FROM pg_replication_slots LEFT JOIN pg_stat_replication ON pid = active_pid WHERE NOT temporary),
         'followers', ARRAY(SELECT DISTINCT coalesce(host(client_addr), 'localhost') FROM pg_stat_activity WHERE backend_type = 'walsender' AND datname IS NULL),
         'clients', (SELECT jsonb_agg(client) FROM (SELECT DISTINCT usename AS role, datname AS database, coalesce(host(client_addr), 'localhost') AS address
-            FROM pg_stat_activity WHERE client_port IS NOT NULL AND datname IS NOT NULL AND pid <> pg_backend_pid() ORDER BY 1, 2, 3 LIMIT 50) AS client))::text"
+            FROM pg_stat_activity WHERE client_port IS NOT NULL AND datname IS NOT NULL AND pid <> pg_backend_pid() AND application_name !~ '^Patroni'
+            ORDER BY 1, 2, 3 LIMIT 50) AS client))::text"
 }
