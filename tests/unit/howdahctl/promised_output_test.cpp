@@ -25,7 +25,7 @@ fi
 case ${3-} in
 *run.guard*) echo taken ;;
 */dev/tcp/*) cat >/dev/null && printf 'HTTP/1.0 202 Accepted\r\n\r\nreload scheduled\n' ;;
-*'start etcd'*) cat "$HOME/facts-later" >"$HOME/facts-$address" ;;
+*'--no-block start'*etcd*) cat "$HOME/facts-later" >"$HOME/facts-$address" ;;
 esac
 )sh";
 
