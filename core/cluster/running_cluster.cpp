@@ -209,7 +209,10 @@ void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const
         running.notes << ClusterText::tr("Howdah did not make this cluster: it can be watched and steered, and not "
                                          "deployed to. “Take over PostgreSQL…” moves it to Howdah.");
     }
-    if (!takeRepository(project.backup, repositoryOptions(contentOf(pgbackrestFile))))
+    // The package's own file names a repository, too, and no stanza.
+    const QByteArray backups = '\n' + contentOf(pgbackrestFile);
+    if (!backups.contains("\n[" + project.cluster.toUtf8() + ']')
+        || !takeRepository(project.backup, repositoryOptions(backups)))
         running.notes << ClusterText::tr(
             "No backups were found: if there are some, describe them on the Backups page.");
 }

@@ -158,7 +158,7 @@ TEST(ProjectFromMembers, ItsFilesTellWhereTheDataAndTheBackupsAre)
     takeMemberFiles(running, fileOf("postgresql:\n  data_dir: /data1/data_demo\n"),
                     fileOf("[global]\nrepo1-type=s3\nrepo1-s3-bucket=b\nrepo1-s3-endpoint=s3.example.net\n"
                            "repo1-s3-region=r\nrepo1-path=/p\nrepo1-retention-full=21\nrepo1-cipher-type=aes-256-cbc\n"
-                           "repo1-s3-key-secret=MARKER\n"),
+                           "repo1-s3-key-secret=MARKER\n[demo]\n"),
                     {});
     const Project &project = running.project;
     EXPECT_EQ(project.postgres.dataParent, "/data1");
@@ -175,7 +175,8 @@ TEST(ProjectFromMembers, AnothersClusterIsForWatching)
     HostFacts member;
     member.listeners = {
         {"*", running.project.postgres.port, "postgres", 9, "/var/lib/pgsql/17/data", "patroni.service"}};
-    takeMemberFiles(running, fileOf("postgresql:\n  data_dir: '/var/lib/pgsql/17/data' # here\n"), {}, member);
+    takeMemberFiles(running, fileOf("postgresql:\n  data_dir: '/var/lib/pgsql/17/data' # here\n"),
+                    fileOf("[global]\nrepo1-path=/var/lib/pgbackrest\n#[demo]\n"), member);
     EXPECT_EQ(running.project.patroniUnit(), "patroni.service");
     EXPECT_EQ(running.project.patroni.foreign.dataDirectory, "/var/lib/pgsql/17/data");
     EXPECT_EQ(running.project.postgres.dataParent, "");
