@@ -39,6 +39,8 @@ void MembersTable::fit(bool anew)
 {
     if (anew)
         std::fill(wanted_.begin(), wanted_.end(), 0);
+    if (!isVisible())
+        return; // measuring every cell is half of what a new look costs
     // A hidden column has no width to measure.
     for (const MembersModel::Column column : givingWay)
         setColumnHidden(column, false);
@@ -48,6 +50,12 @@ void MembersTable::fit(bool anew)
         wanted = std::max(wanted, std::min(now, most));
     }
     share();
+}
+
+void MembersTable::showEvent(QShowEvent *event)
+{
+    QTableView::showEvent(event);
+    fit(false);
 }
 
 void MembersTable::resizeEvent(QResizeEvent *event)

@@ -19,6 +19,7 @@ public:
     void fit(bool anew);
 
 protected:
+    void showEvent(QShowEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:

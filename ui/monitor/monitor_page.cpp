@@ -188,7 +188,7 @@ void MonitorPage::connectParts()
         return action == nullptr || actions_->isAllowed(action, alert.host);
     });
     connect(&workspace_.monitor, &ClusterMonitor::alertRaised, this, &MonitorPage::alertRaised);
-    tick_.setInterval(1000);
+    tick_.setInterval(1200); // not right before a look, which comes at whole seconds and paints everything again
     connect(&tick_, &QTimer::timeout, this, &MonitorPage::refresh);
 }
 
