@@ -101,7 +101,8 @@ ReportSection certificates(const AuditEvidence &evidence)
     Spread spread;
     for (const HostFacts &host : evidence.facts) {
         for (auto file = host.files.begin(); file != host.files.end(); ++file) {
-            if (file->kind == FileKind::Absent && !evidence.project.security.tls)
+            if (!file.key().endsWith(QLatin1String(".pem"))
+                || (file->kind == FileKind::Absent && !evidence.project.security.tls))
                 continue;
             const Result<CertificateInfo> info = readCertificate(file->content.value_or(Secret()));
             spread[file.key()][info ? timeText(info->until) : HistoryText::tr("missing, or not readable")] << host.host;
