@@ -16,8 +16,8 @@ meet_patroni() {
         manager_ctl=$(echo "$words" | sed -n 1p)ctl
         manager_file=$(echo "$words" | sed -n 2p)
         manager=$(sed -n 's|.*/system.slice/\(.*/\)\{0,1\}\([^/]*\.service\)$|\2|p' "/proc/$process/cgroup" | head -n 1)
-        [ -n "$manager" ] && [ "$(systemctl show -p MainPID --value "$manager")" = "$process" ] || continue
-        [ -n "$(patroni_says scope)" ] && [ -n "$(patroni_says name)" ] || continue
+        if [ -z "$manager" ] || [ "$(systemctl show -p MainPID --value "$manager")" != "$process" ]; then continue; fi
+        if [ -z "$(patroni_says scope)" ] || [ -z "$(patroni_says name)" ]; then continue; fi
         [ "$(readlink -f "$(patroni_says ' *data_dir')")" != "$1" ] || return 0
     done
     manager='' manager_file='' manager_ctl=''
