@@ -95,6 +95,16 @@ QByteArray environmentFile(const PlanContext &context, const Host &host, const Q
     return renderTemplate(QStringLiteral("etcd.default"), values);
 }
 
+void addEtcdDirectories(const PlanContext &context, const Host &host, StepBuilder &step)
+{
+    const QString etcd = QStringLiteral("etcd");
+    const QString &parent = context.platformOf(host).etcdDataParent;
+    // Beside another etcd, one that is there is that one's.
+    if (!context.project.etcd.ownService || context.factsOf(host).file(parent).kind == FileKind::Absent)
+        step.add(Directory{parent, etcd, etcd, 0700});
+    step.add(Directory{context.paths.etcdData(parent), etcd, etcd, 0700, etcd});
+}
+
 Files etcdUnitFile(const Project &project, const Platform &platform, const QString &data)
 {
     TemplateValues values;
@@ -312,11 +322,7 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
         step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
         refuseUnfit(context, *host, members, step);
         const bool joins = members.isJoining(*host);
-        const QString etcd = QStringLiteral("etcd");
-        if (!project.etcd.ownService
-            || facts.file(platform.etcdDataParent).kind == FileKind::Absent) // else the other etcd's
-            step.add(Directory{platform.etcdDataParent, etcd, etcd, 0700});
-        step.add(Directory{data, etcd, etcd, 0700, etcd});
+        addEtcdDirectories(context, *host, step);
         const Files settings{
             {{platform.etcdEnvironmentFile,
               Secret(environmentFile(context, *host, data, beginningOf(context, *host, data, joins)))}}};
