@@ -17,14 +17,14 @@ using namespace std::chrono_literals;
 
 FactRequest watchRequest(const Project &project, const Host &host, Look look)
 {
-    const FactRequest whole = factRequest(project, host);
     FactRequest request;
     request.live = true;
-    request.restPort = whole.restPort;
-    request.tlsDirectory = whole.tlsDirectory;
+    request.restPort = host.has(Role::Postgres) ? project.patroni.restPort : 0;
+    request.tlsDirectory = tlsDirectory(project.cluster);
     request.onlyPatroni = look == Look::Patroni;
     if (request.onlyPatroni)
         return request;
+    const FactRequest whole = factRequest(project, host);
     request.units = whole.units;
     request.dataDirectories = whole.dataDirectories;
     request.dataDirectories.removeAll(host.adopt); // by that name they are none of the cluster's

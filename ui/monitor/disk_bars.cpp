@@ -25,12 +25,14 @@ DiskBars::DiskBars(QWidget *parent) : QWidget(parent)
 
 void DiskBars::setDisks(const std::vector<DiskUse> &disks)
 {
+    const QSize before = sizeHint();
     disks_ = disks;
     QStringList parts;
     for (const DiskUse &disk : disks)
         parts << QStringLiteral("%1 %2").arg(disk.mount, words(disk));
     setAccessibleName(parts.join(QStringLiteral(", ")));
-    updateGeometry();
+    if (sizeHint() != before)
+        updateGeometry();
     update();
 }
 

@@ -70,9 +70,14 @@ ElidedLabel::ElidedLabel(const QString &text, Qt::TextElideMode mode, QWidget *p
 
 void ElidedLabel::setText(const QString &text)
 {
+    if (text == text_)
+        return;
+    const int before = fontMetrics().horizontalAdvance(text_);
     text_ = text;
     setAccessibleName(text);
-    updateGeometry();
+    // An age that counts up would have the whole page laid out each second.
+    if (fontMetrics().horizontalAdvance(text_) != before)
+        updateGeometry();
     update();
 }
 
