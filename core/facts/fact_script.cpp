@@ -134,7 +134,8 @@ QByteArray factScript(const FactRequest &request)
     head += pathList(QStringLiteral("files"), request.files);
     head += pathList(QStringLiteral("directories"), onlyMetadata);
     head += pathList(QStringLiteral("data_directories"), request.dataDirectories);
-    return head.toUtf8() + scriptBody();
+    static const QByteArray body = scriptBody(); // unpacked once, and not for each look
+    return head.toUtf8() + body;
 }
 
 } // namespace howdah
