@@ -26,7 +26,7 @@ void FactGrid::setRows(const std::vector<FactRow> &rows)
             QLabel *label = textLabel();
             label->setForegroundRole(QPalette::PlaceholderText);
             QLabel *value = textLabel();
-            value->setTextInteractionFlags(Qt::TextSelectableByMouse);
+            value->setTextInteractionFlags(interaction_);
             const int line = static_cast<int>(used);
             grid_->addWidget(label, line, 0, Qt::AlignTop);
             grid_->addWidget(value, line, 1, Qt::AlignTop);

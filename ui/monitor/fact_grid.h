@@ -23,10 +23,13 @@ class FactGrid final : public QWidget {
 public:
     explicit FactGrid(QWidget *parent = nullptr);
 
+    /// For rows that change with each look: a selection would not last, and such text takes several times as long to lay out. Before the first rows.
+    void setFleeting() { interaction_ = Qt::NoTextInteraction; }
     void setRows(const std::vector<FactRow> &rows); ///< those without a value are left out
 
 private:
     QGridLayout *grid_;
+    Qt::TextInteractionFlags interaction_ = Qt::TextSelectableByMouse;
     std::vector<std::pair<QLabel *, QLabel *>> labels_;
 };
 

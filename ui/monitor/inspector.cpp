@@ -136,6 +136,7 @@ Inspector::Inspector(QWidget *parent)
       copy_(new QPushButton(icon(QStringLiteral("edit-copy")), QString()))
 {
     setAccessibleName(tr("Inspector"));
+    candidates_->setFleeting();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
