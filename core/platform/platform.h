@@ -23,6 +23,7 @@ struct Platform {
     QString postgresHome;        ///< home of the OS user postgres
     QString etcdEnvironmentFile; ///< read by etcd's own unit
     QString oldEtcd;             ///< version of the etcd that the system offers, where Patroni cannot use it
+    bool collectsLogs = false;   ///< its initdb has PostgreSQL log to files, and not to the journal
     bool followsEtcd = false;    ///< its etcd may be newer than 3.6, which has other names for some settings
     QString etcdUnit;
     QString etcdDataParent = QStringLiteral("/var/lib/etcd");

@@ -60,6 +60,7 @@ Platform everyRelease()
     common.binDir = QStringLiteral("/usr/pgsql-%1/bin");
     common.postgresHome = QStringLiteral("/var/lib/pgsql");
     common.etcdEnvironmentFile = QStringLiteral("/etc/etcd/etcd.conf");
+    common.collectsLogs = true;
     common.followsEtcd = true;
     common.haproxySocket = QStringLiteral("/var/lib/haproxy/stats");
     common.timeUnit = QStringLiteral("chronyd.service");

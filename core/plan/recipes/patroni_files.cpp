@@ -46,6 +46,15 @@ HostSize smallestMember(const PlanContext &context)
     return smallest.value_or(HostSize());
 }
 
+bool anyMemberCollectsLogs(const PlanContext &context)
+{
+    const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
+    return std::any_of(members.begin(), members.end(), [&](const Host *member) {
+        const Result<Platform> platform = platformFor(context.project, context.factsOf(*member).os);
+        return platform && platform->collectsLogs;
+    });
+}
+
 /// Patroni takes one address, and both the load balancers and the host itself ask it.
 QString restListenOn(const Host &host)
 {
@@ -188,6 +197,9 @@ QMap<QString, QString> wantedParameters(const PlanContext &context)
     QMap<QString, QString> parameters = tunedParameters(smallestMember(context), project.postgres);
     if (backups && !parameters.contains(QStringLiteral("archive_timeout")))
         parameters.insert(QStringLiteral("archive_timeout"), QStringLiteral("60s"));
+    // Causes and logs are read from the journal.
+    if (anyMemberCollectsLogs(context) && !parameters.contains(QStringLiteral("logging_collector")))
+        parameters.insert(QStringLiteral("logging_collector"), QStringLiteral("off"));
     if (project.security.tls) {
         const QString postgres = QStringLiteral("postgres");
         parameters.insert(QStringLiteral("ssl"), QStringLiteral("on"));
