@@ -22,7 +22,7 @@ if [ "$1" = -s ]; then
     cat >/dev/null
     exec cat "$HOME/facts-$address"
 fi
-case ${3-} in
+case ${*:3} in
 *run.guard*) echo taken ;;
 */dev/tcp/*) cat >/dev/null && printf 'HTTP/1.0 202 Accepted\r\n\r\nreload scheduled\n' ;;
 *'--no-block start'*etcd*) cat "$HOME/facts-later" >"$HOME/facts-$address" ;;
