@@ -62,7 +62,7 @@ std::optional<QDateTime> readMoment(const QString &text, const QDateTime &now, W
         QStringLiteral(
             R"(\A(?:(?:(?<year>\d{4})-(?<month>\d\d?)-(?<day>\d\d?)|(?<firstDay>\d\d?)\.(?<thenMonth>\d\d?)\.)"
             R"((?<lastYear>\d{4}))(?:T|,? *))?(?:(?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>\d\d)(?:[.,](?<part>\d+))?)?)?)"
-            R"( *(?<zone>Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?\z)"),
+            R"( *(?:(?<zone>Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)|(?<own>[A-Z]{3,5}))?\z)"),
         QRegularExpression::CaseInsensitiveOption);
     const QRegularExpressionMatch match = form.match(text.simplified());
     const bool hasDay =
@@ -79,7 +79,12 @@ std::optional<QDateTime> readMoment(const QString &text, const QDateTime &now, W
     const QDateTime moment(day, time, zone);
     const bool isNext = without == WithoutDay::Next;
     const bool isMeant = hasDay || (isNext ? moment > now : moment <= now);
-    return (isMeant ? moment : moment.addDays(isNext ? 1 : -1)).toUTC();
+    const QDateTime meant = isMeant ? moment : moment.addDays(isNext ? 1 : -1);
+    // Abbreviations mean several zones. That of this computer is what Howdah shows, and people copy.
+    const QString own = match.captured(QStringLiteral("own"));
+    if (!own.isEmpty() && own.compare(meant.timeZoneAbbreviation(), Qt::CaseInsensitive) != 0)
+        return std::nullopt;
+    return meant.toUTC();
 }
 
 } // namespace howdah

@@ -44,6 +44,13 @@ TEST(Moment, WhatMayMeanAnotherOneIsNone)
         EXPECT_EQ(read(QLatin1String(text)), QStringLiteral("none")) << text;
 }
 
+TEST(Moment, TheAbbreviationOfTheOwnZoneIsRead)
+{
+    const QDateTime here = now.toTimeZone(QTimeZone("Here", 2 * 3600, "Here", "CEST"));
+    EXPECT_EQ(readMoment("2026-05-01 09:00:00 CEST", here), now);
+    EXPECT_FALSE(readMoment("2026-05-01 09:00:00 CET", here));
+}
+
 TEST(Moment, WithoutANowADayIsNeeded)
 {
     EXPECT_FALSE(readMoment(QStringLiteral("14:05"), {}));
