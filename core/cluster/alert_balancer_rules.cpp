@@ -42,13 +42,13 @@ void addBalancer(const AlertSight &sight, const BalancerStatus &balancer, std::v
             AlertText::tr("Bring a replica back. Until then, port %1 takes readers, too.").arg(balancer.primary.port));
 }
 
-/// HAProxy's own checks ask Patroni on another port.
+/// HAProxy's own checks ask Patroni on another port. A member that is silent to us, too, is not the load balancer's fault.
 void addClosed(const AlertSight &sight, const BalancerStatus &balancer, std::vector<Alert> &found)
 {
     QStringList members;
     for (const BalancedPort *port : {&balancer.primary, &balancer.replicas}) {
         for (const BalancedServer &server : port->servers) {
-            if (server.up && server.closed)
+            if (server.up && server.closed && sight.input.facts.contains(server.member))
                 members << server.member;
         }
     }
@@ -73,7 +73,8 @@ void addOutOfRotation(const AlertSight &sight, const BalancerStatus &balancer, s
 {
     for (const MemberStatus &member : sight.input.status.members) {
         const bool follows =
-            !member.role.isEmpty() && member.name != sight.input.status.leader
+            !member.role.isEmpty() && sight.input.facts.contains(member.name)
+            && member.name != sight.input.status.leader
             && (member.state == QLatin1String("streaming") || member.state == QLatin1String("running"));
         const BalancedServer *server = balancer.replicas.server(member.name);
         if (!follows || member.noLoadBalance || server == nullptr || server->up)

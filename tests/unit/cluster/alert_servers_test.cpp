@@ -171,5 +171,13 @@ TEST(AlertServers, ABalancerThatReachesPatroniAndNotPostgresIsTold)
     EXPECT_EQ(alert->what.toStdString(), "lb1 does not get through to PostgreSQL on pg1: clients hang.");
 }
 
+TEST(AlertServers, ABalancerIsNotBlamedForALeaderThatIsSilentToAll)
+{
+    LiveCluster cluster;
+    cluster.facts["lb1"].closedServers = {"pg1"};
+    cluster.facts.remove("pg1");
+    EXPECT_FALSE(cluster.alert(AlertKind::Balancer));
+}
+
 } // namespace
 } // namespace howdah::test::alert_servers_test
