@@ -6,6 +6,7 @@
 #include "core/project/tls_names.h"
 
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
@@ -76,13 +77,16 @@ void addEtcd(RunningCluster &running, const HostFacts &facts)
         project.etcd.clientPort = port;
 }
 
-/// pgBackRest's options of its first repository, without "repo1-". Sections and all else are left out.
+/// pgBackRest's options of its first repository, without "repo1-". Those of one command, "[global:check]", say nothing of where it is.
 QMap<QString, QString> repositoryOptions(const QByteArray &pgbackrestFile)
 {
     QMap<QString, QString> options;
+    bool isOfACommand = false;
     for (const QString &line : QString::fromUtf8(pgbackrestFile).split(QLatin1Char('\n'))) {
         const QString name = line.section(QLatin1Char('='), 0, 0).trimmed();
-        if (name.startsWith(QLatin1String("repo1-")))
+        if (name.startsWith(QLatin1Char('[')))
+            isOfACommand = name.contains(QLatin1Char(':'));
+        else if (!isOfACommand && name.startsWith(QLatin1String("repo1-")))
             options.insert(name.mid(6), line.section(QLatin1Char('='), 1).trimmed());
     }
     return options;
@@ -111,6 +115,39 @@ bool takeRepository(BackupSettings &backup, const QMap<QString, QString> &option
     s3.credentials = options.value(QStringLiteral("s3-key-type")) == QLatin1String("auto") ? S3Credentials::InstanceRole
                                                                                            : S3Credentials::Keys;
     return true;
+}
+
+void takeDataDisk(const HostFacts &member, Project &project)
+{
+    for (const Mount &mount : member.mounts) {
+        if (mount.target == project.postgres.dataParent) {
+            project.disks.mode = DiskMode::OwnershipOnly;
+            project.disks.mountPoints = {mount.target};
+        }
+    }
+}
+
+/// Whom Howdah's rules let in behind the members. A single address is a load balancer's or a client's: nobody logs in there on a guess.
+void takeClients(RunningCluster &running, const HostFacts &facts)
+{
+    const QJsonObject config = facts.patroniConfig.value_or(QJsonObject());
+    const QJsonArray rules = config[QLatin1String("postgresql")][QLatin1String("pg_hba")].toArray();
+    static const QRegularExpression client(QStringLiteral(R"(\Ahost(?:ssl)? all all ((\S+)/(\d+)) scram-sha-256\z)"));
+    QStringList single;
+    for (auto rule = std::find(rules.begin(), rules.end(),
+                               QJsonValue(QLatin1String("host all replicator,rewinder all reject")));
+         rule != rules.end(); ++rule) {
+        const QRegularExpressionMatch match = client.match(rule->toString());
+        if (!match.hasMatch())
+            continue;
+        running.project.postgres.clientNetworks << match.captured(1);
+        if (match.captured(3).toInt() == (match.captured(2).contains(QLatin1Char(':')) ? 128 : 32))
+            single << match.captured(2);
+    }
+    running.notes << (single.isEmpty() ? ClusterText::tr("Patroni knows no load balancers: add them on the Hosts page.")
+                                       : ClusterText::tr("The cluster lets in %1 as it does load balancers: if that is "
+                                                         "what runs there, add it on the Hosts page.")
+                                             .arg(single.join(QStringLiteral(", "))));
 }
 
 void takeForeignPlaces(const HostFacts &member, Project &project)
@@ -191,7 +228,7 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
                              "%1: reached at the addresses that the cluster uses; change them on the Hosts page if "
                              "this computer needs others.")
                              .arg(elsewhere.join(QStringLiteral(", ")));
-    running.notes << ClusterText::tr("Patroni knows no load balancers: add them on the Hosts page.");
+    takeClients(running, facts);
     return running;
 }
 
@@ -204,6 +241,7 @@ void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const
     const QString usual = QStringLiteral("/data_") + project.cluster;
     if (data.endsWith(usual)) {
         project.postgres.dataParent = data.chopped(usual.size());
+        takeDataDisk(member, project);
     } else {
         takeForeignPlaces(member, project);
         running.notes << ClusterText::tr("Howdah did not make this cluster: it can be watched and steered, and not "

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <QJsonArray>
 #include <QJsonDocument>
 
 namespace howdah::test::running_cluster_test {
@@ -155,13 +156,16 @@ FileFact fileOf(const char *content)
 TEST(ProjectFromMembers, ItsFilesTellWhereTheDataAndTheBackupsAre)
 {
     RunningCluster running = *projectFromMembers(four(), "192.0.2.12", deploy, 8008);
+    HostFacts member;
+    member.mounts.emplace_back().target = "/data1";
     takeMemberFiles(running, fileOf("postgresql:\n  data_dir: /data1/data_demo\n"),
                     fileOf("[global]\nrepo1-type=s3\nrepo1-s3-bucket=b\nrepo1-s3-endpoint=s3.example.net\n"
                            "repo1-s3-region=r\nrepo1-path=/p\nrepo1-retention-full=21\nrepo1-cipher-type=aes-256-cbc\n"
-                           "repo1-s3-key-secret=MARKER\n[demo]\n"),
-                    {});
+                           "repo1-s3-key-secret=MARKER\n[global:check]\nrepo1-host=localhost\n[demo]\n"),
+                    member);
     const Project &project = running.project;
     EXPECT_EQ(project.postgres.dataParent, "/data1");
+    EXPECT_EQ(project.disks.mode, DiskMode::OwnershipOnly);
     EXPECT_EQ(project.backup.type, RepositoryType::S3);
     EXPECT_EQ(project.backup.s3.bucket, "b");
     EXPECT_EQ(project.backup.retainDays, 21);
@@ -183,6 +187,17 @@ TEST(ProjectFromMembers, AnothersClusterIsForWatching)
     EXPECT_EQ(running.project.backup.type, RepositoryType::None);
     EXPECT_TRUE(running.notes.join(' ').contains("not deployed to"));
     EXPECT_TRUE(running.notes.join(' ').contains("No backups were found"));
+}
+
+TEST(ProjectFromMembers, WhoIsLetInStaysSoAndBalancersAreNamed)
+{
+    HostFacts facts = four();
+    const QJsonArray rules{"hostssl all all 192.0.2.12/32 scram-sha-256", "host all replicator,rewinder all reject",
+                           "hostssl all all 192.0.2.20/32 scram-sha-256", "hostssl all all 10.2.0.0/16 scram-sha-256"};
+    facts.patroniConfig = QJsonObject{{"postgresql", QJsonObject{{"pg_hba", rules}}}};
+    const RunningCluster running = *projectFromMembers(facts, "192.0.2.12", deploy, 8008);
+    EXPECT_EQ(running.project.postgres.clientNetworks, (QStringList{"192.0.2.20/32", "10.2.0.0/16"}));
+    EXPECT_TRUE(running.notes.join(' ').contains("lets in 192.0.2.20 as it does load balancers"));
 }
 
 } // namespace
