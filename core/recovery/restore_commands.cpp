@@ -122,12 +122,12 @@ QString restoredCopy(const QString &data, const RestoreOrder &order)
 
 QStringList waysIntoCopy(const Project &project, const QString &copy)
 {
-    const QString programs = project.packages.repository.binDir.isEmpty()
-                                 ? QStringLiteral("/usr/lib/postgresql/$(sudo cat %1/PG_VERSION)/bin").arg(copy)
-                                 : project.packages.repository.binDir;
-    return {QStringLiteral("sudo -u postgres %1/pg_ctl -D %2 start").arg(programs, copy),
-            QStringLiteral("sudo -u postgres psql -h %1 -p %2").arg(copy).arg(project.postgres.port),
-            QStringLiteral("sudo -u postgres %1/pg_ctl -D %2 stop").arg(programs, copy)};
+    // The server that replayed the log has noted where it lies.
+    return {QStringLiteral("bin=$(sudo sed 's,/postgres .*,,' %1/postmaster.opts)").arg(copy),
+            QStringLiteral("sudo -u postgres $bin/pg_ctl -D %1 start").arg(copy),
+            QStringLiteral("sudo -u postgres $bin/psql -h %1 -p %2").arg(copy).arg(project.postgres.port),
+            QStringLiteral("sudo -u postgres $bin/pg_ctl -D %1 stop").arg(copy),
+            QStringLiteral("# sudo rm -r %1").arg(copy)};
 }
 
 QString dataBeforeRestore(const QString &data, const QString &stamp)

@@ -10,7 +10,7 @@ namespace howdah {
 
 /// Where the copy lies, by its moment: asked for again, it is gone on with.
 [[nodiscard]] QString restoredCopy(const QString &data, const RestoreOrder &order);
-/// With which a person opens a copy that stays on its host, looks into it, and closes it again.
+/// With which a person opens a copy that stays on its host, looks into it, and closes it again. What removes it is a comment: all lines may be pasted.
 [[nodiscard]] QStringList waysIntoCopy(const Project &project, const QString &copy);
 [[nodiscard]] QString dataBeforeRestore(const QString &data, const QString &stamp);
 
