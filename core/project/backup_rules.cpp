@@ -144,7 +144,7 @@ void checkBackup(const Project &project, Findings &findings)
                              ? Text::tr("no backups: backup.s3 describes a repository, and backup.type does not use it")
                              : Text::tr("no backups: replicas copy every mistake at once"),
                          isDescribed ? Text::tr("Set backup.type to s3.")
-                                     : Text::tr("Describe a repository: backup.type s3 or posix."));
+                                     : Text::tr("Choose a bucket (s3) or a shared directory (posix) as backup.type."));
         return;
     }
     if (!isPlainPath(backup.path))

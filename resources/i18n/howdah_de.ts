@@ -2441,6 +2441,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Howdah did not make this cluster: it can be watched and steered, and not deployed to. “Take over PostgreSQL…” moves it to Howdah.</source>
         <translation>Howdah hat diesen Cluster nicht angelegt: Er lässt sich beobachten und steuern, aber nicht ausrollen. „PostgreSQL übernehmen…“ holt ihn zu Howdah.</translation>
     </message>
+    <message>
+        <source>The cluster lets in %1 as it does load balancers: if that is what runs there, add it on the Hosts page.</source>
+        <translation>Der Cluster lässt %1 herein wie einen Load-Balancer: Läuft dort einer, tragen Sie ihn auf der Seite Hosts ein.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Diagnosis</name>
@@ -8465,10 +8469,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>keine Backups: Replikas übernehmen jeden Fehler sofort</translation>
     </message>
     <message>
-        <source>Describe a repository: backup.type s3 or posix.</source>
-        <translation>Ein Repository beschreiben: backup.type s3 oder posix.</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot; is not a plain absolute path</source>
         <translation>„%1“ ist kein einfacher absoluter Pfad</translation>
     </message>
@@ -9499,6 +9499,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Write it whole, such as patroni.service.</source>
         <translation>Schreiben Sie ihn ganz, etwa patroni.service.</translation>
+    </message>
+    <message>
+        <source>Choose a bucket (s3) or a shared directory (posix) as backup.type.</source>
+        <translation>Wählen Sie einen Bucket (s3) oder ein gemeinsames Verzeichnis (posix) als backup.type.</translation>
     </message>
 </context>
 <context>
@@ -10730,6 +10734,37 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>%1 s old, disks and sessions %2 s</source>
         <translation>%1 s alt, Platten und Sitzungen %2 s</translation>
+    </message>
+    <message>
+        <source>does not answer</source>
+        <translation>antwortet nicht</translation>
+    </message>
+    <message>
+        <source>asking the hosts</source>
+        <translation>die Hosts werden gefragt</translation>
+    </message>
+    <message>
+        <source>the leader does not answer</source>
+        <translation>der Leader antwortet nicht</translation>
+    </message>
+    <message>
+        <source>needs attention</source>
+        <translation>braucht Aufmerksamkeit</translation>
+    </message>
+    <message>
+        <source>healthy</source>
+        <translation>gesund</translation>
+    </message>
+    <message numerus="yes">
+        <source>works, %n finding(s)</source>
+        <translation>
+            <numerusform>läuft, %n Befund</numerusform>
+            <numerusform>läuft, %n Befunde</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not deployed yet, as far as this computer knows.</source>
+        <translation>Noch nicht ausgerollt, soweit dieser Rechner weiß.</translation>
     </message>
 </context>
 <context>
@@ -12058,6 +12093,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Nothing differs of what the project names. What Deploy computes from the hosts’ size could not be compared: not every host was read.</source>
         <translation>Was das Projekt nennt, weicht nicht ab. Was aus der Größe der Hosts berechnet wird, ließ sich nicht vergleichen: Nicht jeder Host war zu lesen.</translation>
     </message>
+    <message>
+        <source>Settings that differ are listed here.</source>
+        <translation>Hier stehen die Einstellungen, die abweichen.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::EventLanes</name>
@@ -12328,14 +12367,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
 </context>
 <context>
-    <name>howdah::ui::FindingsLine</name>
+    <name>howdah::ui::FindField</name>
     <message>
-        <source>Accept</source>
-        <translation>Akzeptieren</translation>
+        <source>Find</source>
+        <translation>Suchen</translation>
     </message>
     <message>
-        <source>Accept: %1</source>
-        <translation>Akzeptieren: %1</translation>
+        <source>Find (%1)</source>
+        <translation>Suchen (%1)</translation>
     </message>
 </context>
 <context>
@@ -13070,8 +13109,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>SSH-Term&amp;inal</translation>
     </message>
     <message>
-        <source>Old copies</source>
-        <translation>Alte Kopien</translation>
+        <source>Old copies, which stay until you remove them: %1</source>
+        <translation>Alte Kopien, die bleiben, bis Sie sie entfernen: %1</translation>
     </message>
 </context>
 <context>
@@ -13313,6 +13352,17 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>leader up</source>
         <translation>Leader läuft</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::LeaderNews</name>
+    <message>
+        <source>%1 fell silent at %2; %3 took over about %4 later.</source>
+        <translation>%1 verstummte am %2; %3 übernahm etwa %4 später.</translation>
+    </message>
+    <message>
+        <source>%1 took over from %2 at %3.</source>
+        <translation>%1 übernahm von %2 am %3.</translation>
     </message>
 </context>
 <context>
@@ -13626,6 +13676,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>All &amp;clusters</source>
         <translation>Alle &amp;Cluster</translation>
+    </message>
+    <message>
+        <source>Undone: %1</source>
+        <translation>Zurückgenommen: %1</translation>
+    </message>
+    <message>
+        <source>Redone: %1</source>
+        <translation>Wiederhergestellt: %1</translation>
     </message>
 </context>
 <context>
@@ -14189,6 +14247,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Not deployed yet</source>
         <translation>Noch nicht ausgerollt</translation>
     </message>
+    <message>
+        <source>Go to Review</source>
+        <translation>Zu „Prüfen“</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorFindings</name>
@@ -14216,29 +14278,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 von %2 Hosts antworten</translation>
     </message>
     <message>
-        <source>asking the hosts</source>
-        <translation>fragt die Hosts</translation>
-    </message>
-    <message>
-        <source>not reached</source>
-        <translation>nicht erreicht</translation>
-    </message>
-    <message>
-        <source>no leader</source>
-        <translation>kein Leader</translation>
-    </message>
-    <message>
-        <source>healthy</source>
-        <translation>gesund</translation>
-    </message>
-    <message numerus="yes">
-        <source>works, %n finding(s)</source>
-        <translation>
-            <numerusform>läuft, %n Problem</numerusform>
-            <numerusform>läuft, %n Probleme</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Al&amp;erts and events</source>
         <translation>Al&amp;arme und Ereignisse</translation>
     </message>
@@ -14249,10 +14288,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>&amp;Table</source>
         <translation>&amp;Tabelle</translation>
-    </message>
-    <message>
-        <source>not deployed yet</source>
-        <translation>noch nicht ausgerollt</translation>
     </message>
 </context>
 <context>
@@ -14621,6 +14656,13 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>It goes on when this is closed; Events tells how it ends.</source>
         <translation>Es läuft weiter, wenn dies geschlossen wird; Ereignisse sagt, wie es endet.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::OperationProgress</name>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
     </message>
 </context>
 <context>
@@ -15829,6 +15871,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Saving here would lose this. Saved under another name, both are kept.</source>
         <translation>Wird hier gespeichert, geht das verloren. Unter einem anderen Namen gespeichert, bleibt beides erhalten.</translation>
     </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>&amp;Verwerfen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ProjectModel</name>
@@ -15971,6 +16017,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>PostgreSQL’s parameters</source>
         <translation>Parameter von PostgreSQL</translation>
+    </message>
+    <message>
+        <source>Passwords</source>
+        <translation>Passwörter</translation>
     </message>
 </context>
 <context>
@@ -16442,6 +16492,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>To which moment?</source>
         <translation>Zu welchem Zeitpunkt?</translation>
+    </message>
+    <message>
+        <source>That is %1 ago, %2 before the last backup.</source>
+        <translation>Das war vor %1, %2 vor dem letzten Backup.</translation>
+    </message>
+    <message>
+        <source>That is %1 ago, %2 after the last backup.</source>
+        <translation>Das war vor %1, %2 nach dem letzten Backup.</translation>
     </message>
 </context>
 <context>
@@ -17118,6 +17176,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>as in ~/.ssh/config</source>
         <translation>wie in ~/.ssh/config</translation>
     </message>
+    <message>
+        <source>Hosts, column SSH</source>
+        <translation>Hosts, Spalte SSH</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::StartActions</name>
@@ -17411,10 +17473,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Rückstand unbekannt</translation>
     </message>
     <message>
-        <source>Not known yet</source>
-        <translation>Noch nicht bekannt</translation>
-    </message>
-    <message>
         <source>No leader</source>
         <translation>Kein Leader</translation>
     </message>
@@ -17453,6 +17511,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>out: %1</source>
         <translation>aus: %1</translation>
+    </message>
+    <message>
+        <source>Leader not known</source>
+        <translation>Leader unbekannt</translation>
     </message>
 </context>
 <context>

@@ -299,6 +299,13 @@
             <numerusform>%n sessions</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>works, %n finding(s)</source>
+        <translation>
+            <numerusform>works, %n finding</numerusform>
+            <numerusform>works, %n findings</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::DeployGate</name>
@@ -432,16 +439,6 @@
         <translation>
             <numerusform>%n warning</numerusform>
             <numerusform>%n warnings</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>howdah::ui::MonitorPage</name>
-    <message numerus="yes">
-        <source>works, %n finding(s)</source>
-        <translation>
-            <numerusform>works, %n finding</numerusform>
-            <numerusform>works, %n findings</numerusform>
         </translation>
     </message>
 </context>

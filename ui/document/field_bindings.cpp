@@ -111,6 +111,12 @@ bool FieldBindings::sameWords(const QString &typed, const QString &value)
     return wordsOf(typed) == wordsOf(value);
 }
 
+void FieldBindings::showTick(QCheckBox *editor, bool on)
+{
+    const QSignalBlocker quiet(editor);
+    editor->setChecked(on);
+}
+
 void FieldBindings::showNumber(QSpinBox *editor, int value)
 {
     const QSignalBlocker quiet(editor);

@@ -47,8 +47,9 @@ public:
     }
     template <typename Access> void bind(QCheckBox *editor, const QString &field, const QString &step, Access access)
     {
-        follow(editor, [editor, access](const Project &project) { editor->setChecked(access(project)); });
-        connect(editor, &QCheckBox::clicked, this, [=, this](bool value) {
+        follow(editor, [editor, access](const Project &project) { showTick(editor, access(project)); });
+        // Not clicked: a screen reader toggles without a click.
+        connect(editor, &QCheckBox::toggled, this, [=, this](bool value) {
             edit(editor, step, field, [=](Project &project) { access(project) = value; });
         });
     }
@@ -112,6 +113,8 @@ public:
     [[nodiscard]] static bool sameTrimmed(const QString &typed, const QString &value);
     [[nodiscard]] static bool sameLines(const QString &typed, const QString &value);
     [[nodiscard]] static bool sameWords(const QString &typed, const QString &value);
+    /// What the project says is no edit of it.
+    static void showTick(QCheckBox *editor, bool on);
 
 private:
     static void showNumber(QSpinBox *editor, int value);

@@ -30,7 +30,6 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
     type_->addItem(tr("Full: everything"), QStringLiteral("full"));
     type_->addItem(tr("Differential: what changed since the last full one"), QStringLiteral("diff"));
     type_->setAccessibleName(tr("Type of the backup"));
-    action_->setDefault(true);
     action_->setProperty("changesHosts", true);
     auto *ask = new QWidget;
     auto *column = new QVBoxLayout(ask);
@@ -63,6 +62,7 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
     footer->addWidget(cancel_);
     footer->addWidget(action_);
     layout->addLayout(footer);
+    action_->setDefault(true);
     connect(cancel_, &QPushButton::clicked, this, &QDialog::reject);
     connect(action_, &QPushButton::clicked, this, &BackupDialog::carryOut);
 }

@@ -87,7 +87,10 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     body()->addWidget(stack_, 1);
 
     connect(backUp_, &QPushButton::clicked, this, &BackupView::backupRequested);
-    connect(restore_, &QPushButton::clicked, this, [this] { Q_EMIT restoreRequested(chosenMoment()); });
+    connect(restore_, &QPushButton::clicked, this, [this] {
+        Q_EMIT restoreRequested(chosenMoment());
+        table_->clearSelection(); // the next restore begins with the moment that this one tries
+    });
     connect(settings_, &QPushButton::clicked, this, &BackupView::settingsRequested);
     connect(setUp_, &QPushButton::clicked, this, &BackupView::settingsRequested);
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &BackupView::showChosen);
@@ -130,7 +133,7 @@ void BackupView::refresh()
     model_->setBackups(monitor.status().backups);
     if (first && any) {
         table_->resizeColumnsToContents();
-        table_->setCurrentIndex(model_->index(0, 0));
+        table_->selectionModel()->setCurrentIndex(model_->index(0, 0), QItemSelectionModel::NoUpdate);
     }
     const QDateTime end = QDateTime::fromMSecsSinceEpoch(now, Qt::UTC);
     const QDateTime begin = end.addDays(-shownDays);
@@ -148,8 +151,7 @@ QDateTime BackupView::chosenMoment() const
     // Just before what happened, or the end of a backup: the first moment that it leads back to.
     if (const ClusterEvent *event = lanes_->chosen())
         return event->lane == EventLane::Backups && event->to.isValid() ? event->to : event->from.addSecs(-1);
-    const int row = table_->currentIndex().row(); // the newest is chosen before anybody chooses
-    const BackupStatus *backup = row > 0 ? model_->at(row) : nullptr;
+    const BackupStatus *backup = model_->at(table_->selectionModel()->selectedRows().value(0).row());
     return backup == nullptr ? QDateTime() : QDateTime::fromSecsSinceEpoch(backup->stopped, Qt::UTC);
 }
 

@@ -58,6 +58,8 @@ void judgeMember(MemberView &member, const MonitoredHost &host, const QString &w
         member.reason = why;
         if (!member.listed)
             member.stateText = host.error || host.facts ? Words::tr("not reached") : Words::tr("not asked yet");
+        else if (member.leads) // the others call it running for as long as its lease lasts
+            member.stateText = Words::tr("does not answer");
         return;
     }
     if (member.takesWrites) {
@@ -177,6 +179,24 @@ State ClusterPicture::state() const
     return worst;
 }
 
+QString ClusterPicture::verdict() const
+{
+    if (waiting)
+        return Words::tr("asking the hosts");
+    if (nobodyReached)
+        return Words::tr("not reached");
+    if (undeployed)
+        return Words::tr("not deployed yet");
+    if (leader.isEmpty())
+        return Words::tr("no leader");
+    if (const MemberView *leading = member(leader); leading != nullptr && !leading->reached)
+        return Words::tr("the leader does not answer");
+    if (state() == State::Problem)
+        return Words::tr("needs attention");
+    return findings.empty() ? Words::tr("healthy")
+                            : Words::tr("works, %n finding(s)", nullptr, static_cast<int>(findings.size()));
+}
+
 const MemberView *ClusterPicture::member(const QString &name) const
 {
     const auto found =
@@ -211,6 +231,18 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
     }
     picture.findings = findingsOf(picture, monitor);
     return picture;
+}
+
+void doubtDeployment(ClusterPicture &picture)
+{
+    for (MonitorFinding &finding : picture.findings) {
+        if (finding.alert.kind != AlertKind::NobodyReached)
+            continue;
+        finding.state = State::Unknown;
+        finding.alert.kind = AlertKind::NotDeployed;
+        finding.alert.cause = finding.text;
+        finding.text = Words::tr("Not deployed yet, as far as this computer knows.");
+    }
 }
 
 QString lagText(const MemberView &member)

@@ -135,12 +135,15 @@ struct ClusterPicture {
     QString whatIf;                       ///< of the leader
     bool whatIfIsBad = false;
 
-    [[nodiscard]] State state() const; ///< of the worst finding, else Ok
+    [[nodiscard]] State state() const;     ///< of the worst finding, else Ok
+    [[nodiscard]] QString verdict() const; ///< a few words beside the name of the cluster
     [[nodiscard]] const MemberView *member(const QString &name) const;
 };
 
 /// Pure. `now` in milliseconds since the epoch.
 [[nodiscard]] ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now);
+/// Of a cluster that this computer has never seen running: hosts that do not answer need be no outage.
+void doubtDeployment(ClusterPicture &picture);
 
 /// The whole of a member in one sentence: for screen readers and tooltips.
 [[nodiscard]] QString sentenceOf(const MemberView &member);

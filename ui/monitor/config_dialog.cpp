@@ -5,6 +5,7 @@
 #include "core/cluster/dynamic_config.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
+#include "ui/widgets/find_field.h"
 #include "ui/widgets/syntax.h"
 #include "ui/widgets/text.h"
 
@@ -109,8 +110,9 @@ ConfigDialog::ConfigDialog(Workspace &workspace, QWidget *parent)
         side->addWidget(label);
         side->addWidget(text, 1);
         row->addLayout(side, 1);
+        return side;
     };
-    column(tr("Configuration"), editor_);
+    column(tr("Configuration"), editor_)->addWidget(new FindField(*editor_));
     column(tr("What would change"), changes_);
     above()->addLayout(row, 1);
     // The texts take what the dialog has to give.

@@ -6,6 +6,7 @@
 #include "ui/monitor/config_dialog.h"
 #include "ui/monitor/operation_dialog.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/empty_text.h"
 #include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
@@ -46,12 +47,12 @@ DriftDialog::DriftDialog(Workspace &workspace, bool readOnly, QWidget *parent)
     table_->verticalHeader()->hide();
     table_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents); // a cause is longer than its column
     table_->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+    new EmptyText(table_, tr("Settings that differ are listed here."));
     apply_->setProperty("changesHosts", true);
     auto *review = new QPushButton(tr("Compare &everything…"));
     auto *close = new QPushButton(tr("Close"));
     for (QPushButton *button : {adopt_, apply_, review})
         button->setAutoDefault(false);
-    close->setDefault(true);
     QLabel *note =
         mutedLabel(tr("Of Patroni’s dynamic configuration, what the next Deploy would set; and what each member’s "
                       "PostgreSQL goes by. “Compare everything” looks at files, packages and services, too."));
@@ -69,6 +70,7 @@ DriftDialog::DriftDialog(Workspace &workspace, bool readOnly, QWidget *parent)
     layout->addWidget(table_, 1);
     layout->addWidget(note);
     layout->addLayout(buttons);
+    close->setDefault(true);
     connect(adopt_, &QPushButton::clicked, this, &DriftDialog::adopt);
     connect(apply_, &QPushButton::clicked, this, &DriftDialog::apply);
     connect(review, &QPushButton::clicked, this, [this] {

@@ -86,8 +86,9 @@ std::vector<FactRow> programRows(const MemberDetail &detail)
     rows.push_back({Inspector::tr("Versions"), programs.join(QStringLiteral(", "))});
     if (detail.started.isValid())
         rows.push_back({Inspector::tr("Up since"), clockText(detail.started, QDateTime::currentDateTime())});
-    rows.push_back({Inspector::tr("Tags"),
-                    detail.tags.isEmpty() ? Inspector::tr("none") : detail.tags.join(QStringLiteral(", "))});
+    if (!detail.patroniVersion.isEmpty()) // else nobody has told
+        rows.push_back({Inspector::tr("Tags"),
+                        detail.tags.isEmpty() ? Inspector::tr("none") : detail.tags.join(QStringLiteral(", "))});
     return rows;
 }
 
@@ -129,6 +130,7 @@ Inspector::Inspector(QWidget *parent)
       candidates_(new FactGrid),
       failover_(new QPushButton),
       disks_(new DiskBars),
+      copies_(textLabel()),
       versions_(new FactGrid),
       logs_(new QPushButton(icon(QStringLiteral("view-list-details")), tr("&Logs"))),
       terminal_(new QPushButton(icon(QStringLiteral("dialog-scripts")), tr("SSH te&rminal"))),
@@ -201,7 +203,11 @@ Inspector::Inspector(QWidget *parent)
     failover_->setProperty("changesHosts", true);
     failover_->setAutoDefault(false);
     loss->addWidget(failover_, 0, Qt::AlignLeft);
-    add(tr("Disks"), &diskSection_, nullptr)->addWidget(disks_);
+    QVBoxLayout *disks = add(tr("Disks"), &diskSection_, nullptr);
+    disks->addWidget(disks_);
+    disks->addWidget(copies_);
+    copies_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    copies_->setMinimumWidth(1); // a long path must not widen all
     add({}, &versionSection_, nullptr)->addWidget(versions_);
     body->addStretch(1);
 
@@ -250,6 +256,12 @@ void Inspector::show(const ClusterPicture &picture, const ClusterMonitor &monito
     diskSection_->setVisible(member != nullptr && !member->disks.empty());
     if (member != nullptr)
         disks_->setDisks(member->disks);
+    const std::optional<HostFacts> &facts = monitor.host(host).facts;
+    const QStringList copies = facts ? facts->oldCopies : QStringList();
+    copies_->setVisible(!copies.isEmpty());
+    copies_->setText(
+        tr("Old copies, which stay until you remove them: %1").arg(QLatin1Char('\n') + copies.join(QLatin1Char('\n'))));
+    copies_->setAccessibleName(copies_->text());
 }
 
 void Inspector::showHead(const ClusterPicture &picture, const Host &host)
@@ -304,8 +316,6 @@ void Inspector::showFacts(const ClusterPicture &picture, const ClusterMonitor &m
         rows.push_back({tr("SSH"), seen.error->what});
     if (seen.facts) {
         versions.push_back({tr("System"), seen.facts->os.prettyName});
-        if (!seen.facts->oldCopies.isEmpty())
-            versions.push_back({tr("Old copies"), seen.facts->oldCopies.join(QLatin1Char('\n'))});
         versions.push_back(
             {tr("Clock"), tr("%1 s against this computer")
                               .arg(QStringLiteral("%1%2")
@@ -346,9 +356,9 @@ void Inspector::showPending(const MonitoredHost &seen, const MemberView *member)
 void Inspector::showLoss(const ClusterPicture &picture, const ClusterMonitor &monitor)
 {
     const MemberView *member = picture.member(host_);
-    const bool known = !picture.waiting && !picture.nobodyReached;
+    const bool known = !picture.waiting && !monitor.host(host_).isLost();
     const bool couldLead = member != nullptr && picture.leader.isEmpty() && member->runs && member->listed;
-    lossSection_->setVisible(known && (!picture.leader.isEmpty() || couldLead));
+    lossSection_->setVisible((known && !picture.leader.isEmpty()) || couldLead);
     failover_->setVisible(couldLead);
     if (couldLead) {
         lossTitle_->setText(tr("If %1 takes over").arg(host_));

@@ -63,6 +63,7 @@ private:
     QPushButton *failover_;
     QWidget *diskSection_ = nullptr;
     DiskBars *disks_;
+    QLabel *copies_;
     QWidget *versionSection_ = nullptr;
     FactGrid *versions_;
     QPushButton *logs_;

@@ -29,7 +29,12 @@ MomentField::MomentField(const QString &name, WithoutDay day, QWidget *parent)
 
 void MomentField::setMoment(const QDateTime &moment)
 {
-    text_->setText(moment.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")));
+    const QString form =
+        moment.time().msec() == 0 ? QStringLiteral("yyyy-MM-dd HH:mm:ss") : QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz");
+    const QString local = moment.toLocalTime().toString(form);
+    // The hour in which clocks are set back comes twice.
+    const bool isClear = readMoment(local, QDateTime::currentDateTime()) == moment;
+    text_->setText(isClear ? local : moment.toUTC().toString(form) + QLatin1String(" UTC"));
 }
 
 std::optional<QDateTime> MomentField::moment() const
@@ -42,7 +47,7 @@ void MomentField::showReading()
     const std::optional<QDateTime> read = moment();
     const Tokens &tokens = tokensOf(palette());
     QPalette own = palette();
-    own.setColor(QPalette::WindowText, read ? tokens.muted : tokens.of(Tone::Problem).text);
+    own.setColor(reading_->foregroundRole(), read ? tokens.muted : tokens.of(Tone::Problem).text);
     reading_->setPalette(own);
     if (!read) {
         reading_->setText(

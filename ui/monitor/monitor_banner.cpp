@@ -18,6 +18,13 @@ QString endOfPause(const QDateTime &promised, const QDateTime &now)
         .arg(clockText(promised, now));
 }
 
+/// What has happened matters more than what would.
+QString secondLine(const ClusterPicture &picture)
+{
+    const Alert worst = picture.findings.empty() ? Alert() : picture.findings.front().alert;
+    return worst.level == AlertLevel::Problem && !worst.cause.isEmpty() ? worst.cause.simplified() : picture.whatIf;
+}
+
 } // namespace
 
 MonitorBanner::MonitorBanner(QWidget *parent)
@@ -25,7 +32,8 @@ MonitorBanner::MonitorBanner(QWidget *parent)
       chip_(new ChipLabel),
       finding_(new ElidedLabel({}, Qt::ElideRight)),
       whatIf_(new ElidedLabel({}, Qt::ElideRight)),
-      resume_(new QPushButton(tr("Re&sume failover…")))
+      resume_(new QPushButton(tr("Re&sume failover…"))),
+      review_(new QPushButton(tr("Go to Review")))
 {
     auto *texts = new QVBoxLayout;
     texts->setSpacing(1);
@@ -41,6 +49,8 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     layout->addWidget(chip_);
     layout->addLayout(texts, 1);
     layout->addWidget(resume_);
+    layout->addWidget(review_);
+    connect(review_, &QPushButton::clicked, this, &MonitorBanner::reviewRequested);
     connect(resume_, &QPushButton::clicked, this, &MonitorBanner::resumeRequested);
 }
 
@@ -87,11 +97,12 @@ void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &r
                                         : tr("Every member runs, and every host answers."));
     finding_->setAccessibleDescription(all.join(QLatin1Char('\n')));
     chip_->setToolTip(all.join(QLatin1Char('\n')));
-    whatIf_->setText(!picture.paused       ? picture.whatIf
+    whatIf_->setText(!picture.paused       ? secondLine(picture)
                      : resumesAt.isValid() ? endOfPause(resumesAt, QDateTime::currentDateTime())
                                            : QString());
     whatIf_->setVisible(!whatIf_->text().isEmpty());
     resume_->setVisible(resumable);
+    review_->setVisible(!picture.findings.empty() && picture.findings.front().alert.kind == AlertKind::NotDeployed);
 }
 
 void MonitorBanner::setAllowed(bool resume)

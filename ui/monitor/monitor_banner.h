@@ -25,12 +25,14 @@ public:
 
 Q_SIGNALS:
     void resumeRequested();
+    void reviewRequested();
 
 private:
     ChipLabel *chip_;
     ElidedLabel *finding_;
     ElidedLabel *whatIf_;
     QPushButton *resume_;
+    QPushButton *review_;
 };
 
 } // namespace howdah::ui

@@ -165,6 +165,7 @@ void MonitorPage::connectParts()
             [this](const QPoint &place) { showMenu(table_->viewport()->mapToGlobal(place)); });
     connect(switch_, &ViewSwitch::chosen, this, [this](int view) { showView(static_cast<View>(view)); });
     connect(banner_, &MonitorBanner::resumeRequested, actions_->pause, &QAction::trigger);
+    connect(banner_, &MonitorBanner::reviewRequested, actions_, &MonitorActions::reviewRequested);
     connect(inspector_, &Inspector::restartRequested, actions_->restart, &QAction::trigger);
     connect(inspector_, &Inspector::failoverRequested, actions_, &MonitorActions::failOverTo);
     connect(inspector_, &Inspector::logsRequested, this, &MonitorPage::showLogs);
@@ -344,6 +345,8 @@ void MonitorPage::refresh()
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const ClusterMonitor &monitor = workspace_.monitor;
     picture_ = pictureOf(monitor, now);
+    if (!workspace_.hasServed())
+        doubtDeployment(picture_);
     banner_->setPicture(picture_, actions_->pauseKeeper().resumesAt());
     graph_->setPicture(picture_);
     etcd_->setEtcd(picture_.etcd);
@@ -366,13 +369,7 @@ void MonitorPage::refresh()
     makeRoom(*bar_, givingWay_, width());
 
     const State state = picture_.state();
-    const QString text = picture_.waiting            ? tr("asking the hosts")
-                         : picture_.nobodyReached    ? tr("not reached")
-                         : picture_.undeployed       ? tr("not deployed yet")
-                         : picture_.leader.isEmpty() ? tr("no leader")
-                         : picture_.findings.empty()
-                             ? tr("healthy")
-                             : tr("works, %n finding(s)", nullptr, static_cast<int>(picture_.findings.size()));
+    const QString text = picture_.verdict();
     if (state != state_ || text != stateText_) {
         state_ = state;
         stateText_ = text;

@@ -55,7 +55,6 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
     losses_->hide();
     confirm_->hide();
     confirm_->setProperty("changesHosts", true);
-    show_->setProperty("tone", QStringLiteral("flat"));
     show_->setAutoDefault(false);
     note_->setWordWrap(true);
     action_->setProperty("changesHosts", true);

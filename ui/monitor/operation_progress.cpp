@@ -6,7 +6,10 @@
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QHBoxLayout>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace howdah::ui {
@@ -82,6 +85,10 @@ void OperationProgress::showEnd()
     end_->setHeadline(end.text);
     end_->setDetail(end.hint);
     end_->setEvidence(end.evidence);
+    end_->clearButtons();
+    if (!end.evidence.isEmpty())
+        connect(end_->addButton(tr("Copy")), &QPushButton::clicked, this,
+                [text = end.evidence] { QGuiApplication::clipboard()->setText(text); });
     end_->show();
 }
 

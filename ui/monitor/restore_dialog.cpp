@@ -2,12 +2,26 @@
 
 #include "core/recovery/restore_picture.h"
 #include "ui/monitor/moment_field.h"
+#include "ui/widgets/text.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFormLayout>
 
 namespace howdah::ui {
+
+namespace {
+
+/// A slip in a date is seen sooner so.
+QString momentInWords(const QDateTime &moment, const QDateTime &now, const BackupStatus &last)
+{
+    const qint64 after = moment.toMSecsSinceEpoch() - last.stopped * 1000;
+    return (after < 0 ? RestoreDialog::tr("That is %1 ago, %2 before the last backup.")
+                      : RestoreDialog::tr("That is %1 ago, %2 after the last backup."))
+        .arg(durationText(moment.msecsTo(now)), durationText(std::abs(after)));
+}
+
+} // namespace
 
 RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTime &moment, QWidget *parent)
     : RecoveryDialog(workspace, readOnly, tr("&Restore"), tr("Restore: %1").arg(workspace.monitor.project().cluster),
@@ -46,7 +60,11 @@ void RestoreDialog::look()
     Q_EMIT looked(*to);
     const RestoreOrder order{*to, on_->currentData().toString(), {}, 0, onlyCopy_->isChecked()};
     const ClusterMonitor &monitor = workspace().monitor;
-    setPicture(restorePicture(monitor.project(), monitor.facts(), order, QDateTime::currentDateTimeUtc()));
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    RecoveryPicture picture = restorePicture(monitor.project(), monitor.facts(), order, now);
+    if (!picture.forecast.refused && !monitor.status().backups.empty())
+        picture.summary += QLatin1Char(' ') + momentInWords(*to, now, monitor.status().backups.back());
+    setPicture(picture);
 }
 
 } // namespace howdah::ui

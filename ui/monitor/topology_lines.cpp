@@ -104,7 +104,8 @@ void TopologyLines::paint(const QList<std::pair<int, int>> &rows)
         painter_.setPen(tokens_.unknown.text);
         painter_.setFont(boldFont());
         painter_.drawText(places_.leader, Qt::AlignCenter,
-                          picture_.waiting ? Words::tr("Not known yet") : Words::tr("No leader"));
+                          picture_.waiting || picture_.nobodyReached ? Words::tr("Leader not known")
+                                                                     : Words::tr("No leader"));
     }
     if (rows.isEmpty()) {
         const Look look = lookOf(EdgeKind::Clients);

@@ -3,6 +3,7 @@
 #include "ui/monitor/alert_model.h"
 #include "ui/monitor/event_lanes.h"
 #include "ui/monitor/event_model.h"
+#include "ui/monitor/leader_news.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"
@@ -82,6 +83,7 @@ WatchPanel::WatchPanel(QWidget *parent)
       alerts_(new AlertModel(this)),
       alertTable_(tableOf(alerts_, tr("Alerts"))),
       fine_(textLabel(tr("Nothing is wrong with what can be seen."))),
+      news_(new LeaderNews),
       wayOut_(new QPushButton),
       host_(new QPushButton(tr("Sho&w the host"))),
       copy_(new QPushButton(tr("Cop&y"))),
@@ -147,6 +149,7 @@ QWidget *WatchPanel::makeAlerts()
     layout->setSpacing(0);
     fine_->setContentsMargins(12, 10, 12, 10);
     fine_->setAlignment(Qt::AlignTop);
+    layout->addWidget(news_);
     layout->addWidget(fine_);
     layout->addWidget(alertTable_);
     QHeaderView *header = alertTable_->horizontalHeader();
@@ -193,6 +196,7 @@ void WatchPanel::show(const ClusterPicture &picture, const ClusterMonitor &monit
     monitor_ = &monitor;
     const bool another = now_ == 0 || now / 5000 != now_ / 5000;
     now_ = now;
+    news_->follow(monitor);
     alerts_->setFindings(picture.findings, now);
     fine_->setVisible(picture.findings.empty());
     alertTable_->setVisible(!picture.findings.empty());

@@ -17,6 +17,7 @@ namespace howdah::ui {
 class AlertModel;
 class EventLanes;
 class EventModel;
+class LeaderNews;
 class ViewSwitch;
 
 /// Below the graph: what is wrong with the cluster, each with its way out; and what happened, as lanes or as a list.
@@ -54,6 +55,7 @@ private:
     AlertModel *alerts_;
     QTableView *alertTable_;
     QLabel *fine_;
+    LeaderNews *news_;
     QPushButton *wayOut_;
     QPushButton *host_;
     QPushButton *copy_;

@@ -24,7 +24,7 @@ QToolButton *followButton(LogView *view)
     button->setChecked(view->isFollowing());
     button->setToolTip(LogView::tr("Follow the newest line (End)"));
     button->setAccessibleName(LogView::tr("Follow the newest line"));
-    QObject::connect(button, &QToolButton::clicked, view, &LogView::setFollowing);
+    QObject::connect(button, &QToolButton::toggled, view, &LogView::setFollowing);
     QObject::connect(view, &LogView::followingChanged, button, &QToolButton::setChecked);
     return button;
 }

@@ -106,7 +106,7 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
     result_->addWidget(failurePage);
     result_->addWidget(summary_);
 
-    auto *buttons = new QDialogButtonBox;
+    auto *buttons = new QDialogButtonBox(this); // a default button must know its dialog
     go_ = buttons->addButton(tr("Co&nnect"), QDialogButtonBox::ActionRole);
     go_->setDefault(true);
     auto *cancel = buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);

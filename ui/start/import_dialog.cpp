@@ -99,7 +99,7 @@ ImportDialog::ImportDialog(QWidget *parent)
     tabs->addTab(preview_, tr("File &beside project"));
     result_->addWidget(tabs);
 
-    auto *buttons = new QDialogButtonBox;
+    auto *buttons = new QDialogButtonBox(this); // a default button must know its dialog
     make_ = buttons->addButton(tr("Make the &project"), QDialogButtonBox::AcceptRole);
     make_->setDefault(true);
     make_->setEnabled(false);

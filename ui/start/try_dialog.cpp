@@ -61,7 +61,7 @@ TryDialog::TryDialog(const QString &lab, const QString &folder, QWidget *parent)
     column->addWidget(output_, 1);
     failure_->hide();
 
-    auto *buttons = new QDialogButtonBox;
+    auto *buttons = new QDialogButtonBox(this); // a default button must know its dialog
     remove_ = buttons->addButton(tr("Remove the lab"), QDialogButtonBox::ResetRole);
     remove_->setToolTip(tr("Ends its hosts and everything on them"));
     remove_->setAutoDefault(false);

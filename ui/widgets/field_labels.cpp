@@ -32,13 +32,15 @@ void labelField(const QString &field, const QString &label, const QString &page)
 
 QString withFieldLabels(const QString &text)
 {
-    static const QRegularExpression field(QStringLiteral(R"(\b[a-z]+(?:\.[a-z][a-z0-9_]*)+\b)"));
+    static const QRegularExpression field(QStringLiteral(R"(\b[a-z]+(?:\[\])?(?:[./_][a-z][a-z0-9-]*)+\b)"));
     QString shown;
     qsizetype done = 0;
     for (QRegularExpressionMatchIterator it = field.globalMatch(text); it.hasNext();) {
         const QRegularExpressionMatch match = it.next();
         shown += QStringView(text).mid(done, match.capturedStart() - done);
-        const auto label = known().constFind(match.captured());
+        auto label = known().constFind(match.captured());
+        if (label == known().cend()) // a host's key is named without its host
+            label = known().constFind(QStringLiteral("hosts[].") + match.captured());
         shown += label == known().cend() ? match.captured() : Words::tr("“%1” (%2)").arg(label->label, label->page);
         done = match.capturedEnd();
     }

@@ -35,6 +35,7 @@ Locator::Locator(std::function<std::vector<Target>()> targets, QWidget *parent)
     completer->setCaseSensitivity(Qt::CaseInsensitive);
     completer->setFilterMode(Qt::MatchContains);
     completer->setMaxVisibleItems(14);
+    completer->popup()->setMinimumWidth(400); // there is as much room to the window's edge
     setCompleter(completer);
     connect(this, &QLineEdit::textEdited, this, [this](const QString &text) {
         if (!text.isEmpty() && this->completer()->completionCount() == 0)
@@ -51,6 +52,7 @@ void Locator::focusInEvent(QFocusEvent *event)
     QStringList texts;
     for (const Target &target : current_)
         texts << shownAs(target);
+    texts.removeDuplicates(); // several fields of the file are one table
     static_cast<QStringListModel *>(completer()->model())->setStringList(texts);
     QLineEdit::focusInEvent(event);
     // What there is to find is seen before anything is typed.

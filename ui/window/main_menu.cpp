@@ -93,6 +93,11 @@ void MainMenu::fillEdit(QMenu &menu, Workspace &workspace)
     redoAction->setShortcut(QKeySequence::Redo);
     redoAction->setIcon(icon(QStringLiteral("edit-redo")));
     menu.addActions({undoAction, redoAction});
+    // What changes may be on another page.
+    connect(undoAction, &QAction::triggered, this,
+            [this, undo] { Q_EMIT told(tr("Undone: %1").arg(undo->redoText())); });
+    connect(redoAction, &QAction::triggered, this,
+            [this, undo] { Q_EMIT told(tr("Redone: %1").arg(undo->undoText())); });
     menu.addSeparator();
     connect(add(menu, "edit-find", tr("&Go to or run…"), QKeySequence(Qt::CTRL | Qt::Key_K)), &QAction::triggered, this,
             &MainMenu::locatorWanted);

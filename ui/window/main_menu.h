@@ -46,6 +46,7 @@ public:
     [[nodiscard]] std::vector<Target> targets() const;
 
 Q_SIGNALS:
+    void told(const QString &text); ///< what an entry has done
     void projectChosen(const QString &path);
     void setUpChosen();
     void clustersChosen();

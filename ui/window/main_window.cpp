@@ -167,6 +167,7 @@ void MainWindow::connectMenu()
     connect(menu_, &MainMenu::monitorChosen, this, &MainWindow::showMonitor);
     connect(menu_, &MainMenu::backupsChosen, this, [this] { modeBar_->setMode(backupsMode); });
     connect(menu_, &MainMenu::paneWanted, this, [this](PaneOrder order) { goToPane(this, order); });
+    connect(menu_, &MainMenu::told, this, [this](const QString &text) { status_->say(State::Ok, text); });
     menu_->setHelpPage([this] { return helpPage(); });
     connect(menu_, &MainMenu::settingsWanted, this, [this] {
         auto *dialog = new SettingsDialog(this);

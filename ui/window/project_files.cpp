@@ -5,6 +5,7 @@
 #include "ui/widgets/open_editor.h"
 #include "ui/window/notice_area.h"
 
+#include <QAbstractButton>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -204,6 +205,7 @@ void ProjectFiles::leave(const std::function<void()> &then)
                                      QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, window_);
     question->setAttribute(Qt::WA_DeleteOnClose);
     question->setDefaultButton(QMessageBox::Save);
+    question->button(QMessageBox::Discard)->setText(tr("&Discard")); // Enter and Esc are the others' keys
     connect(question, &QMessageBox::buttonClicked, this, [this, question, then](QAbstractButton *button) {
         const QMessageBox::StandardButton chosen = question->standardButton(button);
         if (chosen == QMessageBox::Save)

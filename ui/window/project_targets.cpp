@@ -2,6 +2,7 @@
 
 #include "core/project/parameter_table.h"
 #include "ui/widgets/field_labels.h"
+#include "ui/wizard/postgres/passwords_card.h"
 #include "ui/wizard/postgres/postgres_page.h"
 #include "ui/wizard/setup_view.h"
 
@@ -38,11 +39,17 @@ void addFields(SetupView &setup, const std::function<void(Step)> &goTo, std::vec
     }
 }
 
-void addParameters(SetupView &setup, const std::function<void(Step)> &goTo, std::vector<Target> &found)
+void addPostgresCards(SetupView &setup, const std::function<void(Step)> &goTo, std::vector<Target> &found)
 {
     auto *page = qobject_cast<PostgresPage *>(setup.page(Step::Postgres));
+    if (page == nullptr)
+        return;
+    found.push_back({Words::tr("Passwords"), title(Step::Postgres), [page, goTo] {
+                         goTo(Step::Postgres);
+                         page->reveal(page->findChild<PasswordsCard *>());
+                     }});
     for (const ParameterRow &row : parameterRows()) {
-        if (page != nullptr && row.last == newestKnownPostgres())
+        if (row.last == newestKnownPostgres())
             found.push_back({row.name, Words::tr("PostgreSQL’s parameters"), [page, goTo, name = row.name] {
                                  goTo(Step::Postgres);
                                  page->showParameter(name);
@@ -59,7 +66,7 @@ std::vector<Target> projectTargets(const Project &project, SetupView &setup, con
         found.push_back({host.name, host.address, [goTo] { goTo(Step::Hosts); }});
     addButtons(setup, found);
     addFields(setup, goTo, found);
-    addParameters(setup, goTo, found);
+    addPostgresCards(setup, goTo, found);
     return found;
 }
 

@@ -67,7 +67,7 @@ StepStatus hostsStatus(const Workspace &workspace)
     for (const Host &host : project.hosts) {
         const HostAnswer answer = workspace.knowledge.answer(host.name);
         answered += answer.facts && !answer.error ? 1 : 0;
-        lost += answer.error ? 1 : 0;
+        lost += answer.error && answer.error->kind != ErrorKind::Cancelled ? 1 : 0;
     }
     const auto hosts = static_cast<int>(project.hosts.size());
     if (lost > 0)

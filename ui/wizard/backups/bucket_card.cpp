@@ -3,6 +3,7 @@
 #include "core/base/moment.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/field_labels.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
@@ -31,7 +32,7 @@ QString sentence(QString text)
 {
     if (!text.isEmpty())
         text[0] = text[0].toUpper();
-    return text;
+    return withFieldLabels(text);
 }
 
 } // namespace

@@ -8,6 +8,7 @@
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/empty_text.h"
+#include "ui/widgets/field_labels.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/disks/choose_alike.h"
 #include "ui/wizard/disks/device_inspector.h"
@@ -125,6 +126,9 @@ DisksPage::DisksPage(Workspace &workspace, QWidget *parent)
 QWidget *DisksPage::makeMounts()
 {
     mountCard_ = new Card(tr("Mount points"));
+    for (const char *field : {"disks.mode", "disks.mount_points", "hosts[].devices"})
+        labelField(QLatin1String(field), tr("Mount points"), tr("Disks"));
+    labelField(QStringLiteral("disks.allow_wipe"), tr("Devices found"), tr("Disks"));
     mode_->addItem(tr("No extra disk"), static_cast<int>(DiskMode::None));
     mode_->addItem(tr("Use as mounted, set owner"), static_cast<int>(DiskMode::OwnershipOnly));
     mode_->addItem(tr("Format and mount"), static_cast<int>(DiskMode::FormatAndMount));

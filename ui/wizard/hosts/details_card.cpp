@@ -2,6 +2,7 @@
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/field_labels.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
@@ -132,7 +133,7 @@ QWidget *DetailsCard::content() const
             grid->addWidget(evidence, line++, 1);
         }
         if (!item.hint.isEmpty())
-            grid->addWidget(wrapped(item.hint, true), line++, 1);
+            grid->addWidget(wrapped(withFieldLabels(item.hint), true), line++, 1);
     }
     if (!details_.note.isEmpty()) {
         grid->setRowMinimumHeight(line, line > 0 ? 4 : 0);

@@ -7,7 +7,6 @@
 #include "ui/wizard/hosts/host_situation.h"
 
 #include <QHBoxLayout>
-#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace howdah::ui {
@@ -28,6 +27,7 @@ void FindingsLine::follow()
     std::vector<Finding> found;
     if (!document_.project().hosts.empty()) // an empty table speaks for itself
         found = findingsOf(document_, -1);
+    std::erase_if(found, [](const Finding &finding) { return finding.severity != Severity::Problem; });
     if (found == shown_)
         return;
     shown_ = std::move(found);
@@ -43,25 +43,14 @@ void FindingsLine::follow()
 
 QWidget *FindingsLine::lineOf(const Finding &finding)
 {
-    const bool problem = finding.severity == Severity::Problem;
     const QString text = sentence(document_.project(), finding.text);
     auto *line = new QWidget;
     auto *layout = new QHBoxLayout(line);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(new StateIcon(problem ? State::Problem : State::Warning));
+    layout->addWidget(new StateIcon(State::Problem));
     const QString whole =
         finding.hint.isEmpty() ? text : QStringLiteral("%1. %2").arg(text, withFieldLabels(finding.hint));
     layout->addWidget(new ElidedLabel(whole, Qt::ElideRight), 1);
-    if (!problem) {
-        auto *accept = new QPushButton(tr("Accept"));
-        accept->setProperty("tone", QStringLiteral("flat"));
-        accept->setAutoDefault(false);
-        accept->setFixedHeight(24);
-        accept->setAccessibleName(tr("Accept: %1").arg(text));
-        layout->addWidget(accept);
-        connect(accept, &QPushButton::clicked, this,
-                [this, rule = finding.rule] { document_.acceptWarning(rule, true); });
-    }
     return line;
 }
 

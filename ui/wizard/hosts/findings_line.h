@@ -8,7 +8,7 @@ class QVBoxLayout;
 
 namespace howdah::ui {
 
-/// What is wrong with the hosts as a whole, a line each: the sentence, what to do, and for a warning the button that accepts it.
+/// The problems of the hosts as a whole, a line each: the sentence, and what to do. Warnings are chips above, and accepted in Review.
 class FindingsLine final : public QWidget {
     Q_OBJECT
 

@@ -2,6 +2,7 @@
 
 #include "core/base/moment.h"
 #include "ui/widgets/data_role.h"
+#include "ui/widgets/field_labels.h"
 #include "ui/wizard/hosts/host_edits.h"
 #include "ui/wizard/hosts/words.h"
 
@@ -172,7 +173,8 @@ HostCell HostModel::cell(int row, HostColumn column) const
                          QDateTime::currentDateTimeUtc());
     }
     if (const std::vector<HostItem> wrong = complaints(row, column); !wrong.empty() && column <= HostColumn::Ssh) {
-        cell.state = wrong.front().state;
+        // What is still to be typed is no mistake.
+        cell.state = cell.text.isEmpty() ? State::Waiting : wrong.front().state;
         if (cell.text.isEmpty())
             cell.text = column == HostColumn::Name      ? tr("no name")
                         : column == HostColumn::Address ? tr("no address")
@@ -209,7 +211,8 @@ QString HostModel::toolTip(int row, HostColumn column) const
     if (!shown.reason.isEmpty() && shown.reason != shown.text && shown.reason != shown.sub)
         lines << shown.reason;
     for (const HostItem &item : complaints(row, column))
-        lines << (item.hint.isEmpty() ? item.text : QStringLiteral("%1. %2").arg(item.text, item.hint));
+        lines << (item.hint.isEmpty() ? item.text
+                                      : QStringLiteral("%1. %2").arg(item.text, withFieldLabels(item.hint)));
     const QDateTime seen = workspace_.knowledge.answer(hosts_.at(static_cast<std::size_t>(row)).name).seen;
     if (isFound(column) && seen.isValid())
         lines << tr("found %1").arg(clockText(seen, QDateTime::currentDateTimeUtc()));

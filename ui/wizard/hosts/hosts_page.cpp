@@ -53,6 +53,7 @@ HostsPage::HostsPage(Workspace &workspace, QWidget *parent)
       import_(new QPushButton(icon(QStringLiteral("document-import")), tr("&Import…"))),
       check_(new QPushButton)
 {
+    SshForm::labelFields();
     buildHead();
     buildBody();
     view_->cells()->setAliases(ownSshAliases());
@@ -304,6 +305,7 @@ void HostsPage::shareHeight()
 
 void HostsPage::openAccess(const QString &name)
 {
+    workspace_.check.requestStop(); // the other hosts would ask for the same password
     const std::vector<Host> &hosts = workspace_.document.project().hosts;
     const auto asked = std::find_if(hosts.begin(), hosts.end(), [&](const Host &host) { return host.name == name; });
     if (asked != hosts.end())

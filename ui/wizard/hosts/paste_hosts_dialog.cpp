@@ -49,7 +49,7 @@ PasteHostsDialog::PasteHostsDialog(Project project, QWidget *parent)
     preview_->setSelectionMode(QAbstractItemView::NoSelection);
     preview_->setTextElideMode(Qt::ElideMiddle);
 
-    auto *buttons = new QDialogButtonBox;
+    auto *buttons = new QDialogButtonBox(this); // a default button must know its dialog
     QPushButton *cancel = buttons->addButton(QDialogButtonBox::Cancel);
     cancel->setText(tr("Cancel"));
     cancel->setAutoDefault(false);

@@ -1,6 +1,7 @@
 #include "ui/wizard/hosts/ssh_form.h"
 
 #include "ui/document/finding_messages.h"
+#include "ui/widgets/field_labels.h"
 #include "ui/widgets/form.h"
 
 #include <QDir>
@@ -26,12 +27,25 @@ const auto clusterAddress = QStringLiteral("cluster_address");
 
 } // namespace
 
+void SshForm::labelFields()
+{
+    const QString place = tr("Hosts, column SSH");
+    labelField(QStringLiteral("ssh.user"), tr("&User"), place);
+    labelField(QStringLiteral("ssh.port"), tr("Po&rt"), place);
+    labelField(QStringLiteral("ssh.key"), tr("&Key file"), place);
+    labelField(QStringLiteral("ssh.jump_host"), tr("&Jump host"), place);
+    labelField(QStringLiteral("hosts[].") + clusterAddress, tr("Address in the &network"), place);
+}
+
 SshForm::SshForm(ProjectDocument &document, int row, QWidget *parent)
     : QWidget(parent), document_(document), row_(row), scope_(new QTabBar), form_(new Form)
 {
     const Host &host = document.project().hosts.at(static_cast<std::size_t>(row));
     scope_->addTab(fontMetrics().elidedText(host.name, Qt::ElideMiddle, 220));
     scope_->addTab(tr("All hosts"));
+    // The first access that somebody names is most likely that of all.
+    if (document.project().ssh == SshAccess() && host.ssh == SshAccess())
+        scope_->setCurrentIndex(1);
     scope_->setExpanding(false);
     scope_->setDrawBase(false);
     scope_->setAccessibleName(tr("For which hosts"));

@@ -19,6 +19,9 @@ class SshForm final : public QWidget {
 public:
     SshForm(ProjectDocument &document, int row, QWidget *parent = nullptr);
 
+    /// Hints name its fields before one was opened.
+    static void labelFields();
+
 private:
     QLineEdit *addLine(const QString &field, const QString &label, const std::function<QString(const Project &)> &value,
                        const std::function<void(Project &, const QString &)> &change);

@@ -6,6 +6,7 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"
+#include "ui/widgets/field_labels.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/network/connection_text.h"
 #include "ui/wizard/network/network_meaning.h"
@@ -54,6 +55,7 @@ NetworkPage::NetworkPage(Workspace &workspace, QWidget *parent)
 void NetworkPage::addPorts()
 {
     Card *card = addCard(tr("Ports"), tr("the same on every host; F2 changes a number"));
+    labelField(QStringLiteral("postgres.port"), tr("Ports"), tr("Network"));
     table_->setModel(ports_);
     table_->setItemDelegate(new CellDelegate(table_));
     table_->setAccessibleName(tr("Ports of the cluster"));

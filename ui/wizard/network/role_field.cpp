@@ -1,5 +1,6 @@
 #include "ui/wizard/network/role_field.h"
 
+#include "ui/document/field_bindings.h"
 #include "ui/widgets/text.h"
 
 #include <QCheckBox>
@@ -46,7 +47,7 @@ void RoleField::follow()
         build(hosts);
     const QList<QCheckBox *> boxes = boxes_->findChildren<QCheckBox *>();
     for (qsizetype i = 0; i < boxes.size(); ++i)
-        boxes[i]->setChecked(project.hosts[static_cast<std::size_t>(i)].has(role_));
+        FieldBindings::showTick(boxes[i], project.hosts[static_cast<std::size_t>(i)].has(role_));
     sentence_->setText(placementText(role_, project));
 }
 
@@ -66,7 +67,7 @@ void RoleField::build(const QStringList &hosts)
         box->setAccessibleName(role_ == Role::Etcd ? tr("%1 votes in etcd").arg(hosts[i])
                                                    : tr("%1 is a load balancer").arg(hosts[i]));
         grid->addWidget(box, i / columns, i % columns);
-        connect(box, &QCheckBox::clicked, this, [this, i](bool has) {
+        connect(box, &QCheckBox::toggled, this, [this, i](bool has) {
             document_.edit(role_ == Role::Etcd ? tr("Choose the etcd members") : tr("Choose the load balancers"), {},
                            [&](Project &project) {
                                std::set<Role> &roles = project.hosts[static_cast<std::size_t>(i)].roles;

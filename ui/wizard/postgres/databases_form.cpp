@@ -39,9 +39,10 @@ ExtensionsField::ExtensionsField(FieldBindings &bindings, QWidget *parent)
         box->setAccessibleDescription(tr("Install this extension’s packages"));
         row->addWidget(box);
         usual_.push_back(box);
-        connect(box, &QCheckBox::clicked, this, [this, box] { change(box); });
-        bindings.follow(
-            box, [box, name](const Project &project) { box->setChecked(project.postgres.extensions.contains(name)); });
+        connect(box, &QCheckBox::toggled, this, [this, box] { change(box); });
+        bindings.follow(box, [box, name](const Project &project) {
+            FieldBindings::showTick(box, project.postgres.extensions.contains(name));
+        });
     }
     row->addStretch(1);
     layout->addLayout(row);

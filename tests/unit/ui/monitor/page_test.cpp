@@ -1,8 +1,10 @@
 #include "tests/unit/ui/monitor/monitor_fixture.h"
 #include "ui/monitor/failover_dialog.h"
+#include "ui/monitor/leader_news.h"
 #include "ui/monitor/members_model.h"
 #include "ui/monitor/members_table.h"
 #include "ui/monitor/monitor_actions.h"
+#include "ui/monitor/monitor_banner.h"
 #include "ui/monitor/topology_view.h"
 
 #include <QAccessible>
@@ -233,6 +235,59 @@ TEST_F(Monitor, ANarrowToolBarKeepsItsButtonsAndNoNameWithoutOne)
     QTest::qWait(0);
     EXPECT_TRUE(shown("Backups"));
     EXPECT_TRUE(shown("4 of 4 hosts answer"));
+}
+
+TEST_F(Monitor, AClusterWhoseLeaderIsSilentIsNotSaidToWork)
+{
+    sample_.lose("pg1", "timed out");
+    show();
+    EXPECT_EQ(ui::pictureOf(workspace_->monitor, sample_.when).verdict(), "the leader does not answer");
+    EXPECT_EQ(card("pg1")->member().stateText, "does not answer");
+    for (const QLabel *label : page_.findChildren<QLabel *>())
+        EXPECT_FALSE(label->isVisible() && label->text().contains("If pg1 dies"));
+}
+
+TEST_F(Monitor, TheBannerSaysWhatALostBalancerMeans)
+{
+    sample_.lose("lb1", "timed out");
+    show();
+    EXPECT_EQ(ui::pictureOf(workspace_->monitor, sample_.when).verdict(), "needs attention");
+    EXPECT_TRUE(page_.findChild<ui::MonitorBanner *>()->text().contains("locked out"));
+}
+
+TEST_F(Monitor, AFailoverIsToldWhenAllIsWellAgain)
+{
+    show();
+    const auto *news = page_.findChild<ui::LeaderNews *>();
+    EXPECT_FALSE(news->isVisible());
+    std::vector<HostSample> samples = sample_.samples();
+    samples.push_back(samples.front());
+    samples.back().facts = fail(ErrorKind::Connect, "timed out");
+    sample_.when += 30'000;
+    sample_.member("pg1").insert("role", "replica");
+    sample_.member("pg2").insert("role", "leader");
+    const std::vector<HostSample> later = sample_.samples();
+    samples.insert(samples.end(), later.begin() + 1, later.end());
+    samples.push_back(later.front());
+    workspace_->monitor.replay(sample_.project, samples);
+    EXPECT_TRUE(news->isVisible());
+    EXPECT_TRUE(news->text().startsWith("pg1 fell silent") && news->text().endsWith("pg2 took over about 30 s later."))
+        << news->text().toStdString();
+}
+
+TEST_F(Monitor, SilentHostsAreAnOutageOnlyOfWhatWasSeenRunning)
+{
+    std::vector<HostSample> samples = sample_.samples();
+    for (HostSample &sample : samples)
+        sample.facts = fail(ErrorKind::Connect, "refuses connections");
+    auto *banner = page_.findChild<ui::MonitorBanner *>();
+    for (const bool hasServed : {false, true}) {
+        workspace_->setServed(hasServed);
+        workspace_->monitor.replay(sample_.project, samples);
+        EXPECT_TRUE(banner->text().contains("refuses connections"));
+        EXPECT_EQ(banner->text().contains("Not deployed yet"), !hasServed);
+        EXPECT_EQ(button(banner, "Go to Review") != nullptr, !hasServed);
+    }
 }
 
 } // namespace

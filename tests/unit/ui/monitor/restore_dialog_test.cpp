@@ -3,6 +3,7 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
 #include "ui/monitor/moment_field.h"
+#include "ui/theme/tokens.h"
 #include "ui/widgets/type_to_confirm.h"
 
 #include <gtest/gtest.h>
@@ -93,6 +94,24 @@ TEST_F(RestoreDialogs, WhatIsNoMomentRestoresNothing)
     EXPECT_FALSE(canBegin());
     text->setText(before);
     EXPECT_TRUE(canBegin());
+}
+
+TEST_F(RestoreDialogs, WhatIsNoMomentIsRed)
+{
+    const auto *field = dialog_->findChild<ui::MomentField *>();
+    field->findChild<QLineEdit *>()->setText("five past two");
+    const auto *reading = field->findChild<QLabel *>();
+    EXPECT_EQ(reading->palette().color(reading->foregroundRole()),
+              ui::tokensOf(field->palette()).of(ui::Tone::Problem).text);
+}
+
+TEST_F(RestoreDialogs, TheMomentThatWasTriedComesBackToTheMillisecond)
+{
+    auto *field = dialog_->findChild<ui::MomentField *>();
+    const QDateTime tried = field->moment().value_or(QDateTime()).addMSecs(-331);
+    field->setMoment(tried);
+    EXPECT_EQ(field->moment(), tried);
+    EXPECT_TRUE(says("after the last backup"));
 }
 
 } // namespace

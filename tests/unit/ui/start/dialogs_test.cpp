@@ -236,6 +236,12 @@ TEST_F(ConnectDialogTest, ARefusedKeyAndASilentHostAreSaid)
     EXPECT_NE(buttonOf(*dialog_, "Connect"), nullptr);
 }
 
+TEST_F(ConnectDialogTest, EnterConnects)
+{
+    QTest::keyClick(dialog("debian13-leader.out").findChild<QLineEdit *>(), Qt::Key_Return);
+    EXPECT_TRUE(waitUntil([this] { return card()->isVisible(); }));
+}
+
 TEST_F(ConnectDialogTest, EnterTrustsNobodyUnseen)
 {
     dialog("debian13-leader.out");

@@ -2,6 +2,7 @@
 
 #include "tests/unit/ui/wizard_hosts/situations.h"
 #include "ui/wizard/hosts/details_card.h"
+#include "ui/wizard/hosts/findings_line.h"
 #include "ui/wizard/hosts/group_header.h"
 #include "ui/wizard/hosts/host_cells.h"
 #include "ui/wizard/hosts/paste_hosts_dialog.h"
@@ -269,17 +270,13 @@ TEST_F(HostsPageTest, CopiesTheTableAsText)
     EXPECT_TRUE(QApplication::clipboard()->text().startsWith("pg1\t10.1.0.11\tFirst leader, etcd\t"));
 }
 
-TEST_F(HostsPageTest, FindingsOfTheWholeCanBeAccepted)
+TEST_F(HostsPageTest, AWarningOfTheWholeIsSaidOnce)
 {
-    workspace->document.edit("x", {}, [](Project &p) { p.hosts.pop_back(); });
-    QPushButton *accept = nullptr;
-    for (QPushButton *button : page->findChildren<QPushButton *>()) {
-        if (button->accessibleName().startsWith("Accept: ") && button->isVisible())
-            accept = button;
-    }
-    ASSERT_NE(accept, nullptr);
-    accept->click();
-    EXPECT_TRUE(project().acceptedWarnings.contains("no-haproxy"));
+    const auto *lines = page->findChild<ui::FindingsLine *>();
+    workspace->document.edit("x", {}, [](Project &p) { p.hosts.resize(1); });
+    EXPECT_FALSE(lines->isVisible());
+    workspace->document.edit("x", {}, [](Project &p) { p.hosts.front().roles.erase(Role::Etcd); });
+    EXPECT_TRUE(lines->isVisible());
 }
 
 } // namespace
