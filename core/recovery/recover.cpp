@@ -6,6 +6,7 @@
 #include "core/recovery/reach.h"
 #include "core/recovery/recovery_text.h"
 #include "core/recovery/restore_commands.h"
+#include "core/recovery/ways_into_copy.h"
 
 #include <algorithm>
 

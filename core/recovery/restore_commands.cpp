@@ -120,16 +120,6 @@ QString restoredCopy(const QString &data, const RestoreOrder &order)
         .arg(data, moment, order.timeline > 0 ? QStringLiteral("-on-%1").arg(order.timeline) : QString());
 }
 
-QStringList waysIntoCopy(const Project &project, const QString &copy)
-{
-    // The server that replayed the log has noted where it lies.
-    return {QStringLiteral("bin=$(sudo sed 's,/postgres .*,,' %1/postmaster.opts)").arg(copy),
-            QStringLiteral("sudo -u postgres $bin/pg_ctl -D %1 start").arg(copy),
-            QStringLiteral("sudo -u postgres $bin/psql -h %1 -p %2").arg(copy).arg(project.postgres.port),
-            QStringLiteral("sudo -u postgres $bin/pg_ctl -D %1 stop").arg(copy),
-            QStringLiteral("# sudo rm -r %1").arg(copy)};
-}
-
 QString dataBeforeRestore(const QString &data, const QString &stamp)
 {
     return QStringLiteral("%1.before-restore-%2").arg(data, stamp);

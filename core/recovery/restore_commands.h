@@ -10,8 +10,6 @@ namespace howdah {
 
 /// Where the copy lies, by its moment: asked for again, it is gone on with.
 [[nodiscard]] QString restoredCopy(const QString &data, const RestoreOrder &order);
-/// With which a person opens a copy that stays on its host, looks into it, and closes it again. What removes it is a comment: all lines may be pasted.
-[[nodiscard]] QStringList waysIntoCopy(const Project &project, const QString &copy);
 [[nodiscard]] QString dataBeforeRestore(const QString &data, const QString &stamp);
 
 /// On the leader: writes a record that is younger than every moment until now, and waits until the repository has it. Without it,

@@ -102,11 +102,13 @@ TEST(Destruction, AnOperationIsCarriedOutBySteerAlone)
 }
 
 // Scratch folders of our own, made by mktemp in the same script; and in patroni_files.cpp a copy that was cut off, once there is a whole one.
+// What ways_into_copy.cpp has is shown to a person, and not run.
 TEST(Destruction, NothingIsRemovedButScratchFolders)
 {
     expectOnlyIn(QStringLiteral(R"(\brm -(r|rf|fr|R)\b)"),
                  {QStringLiteral("core/facts/facts.sh"), QStringLiteral("core/cluster/proof.cpp"),
-                  QStringLiteral("core/plan/recipes/patroni_files.cpp")});
+                  QStringLiteral("core/plan/recipes/patroni_files.cpp"),
+                  QStringLiteral("core/recovery/ways_into_copy.cpp")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"), {QStringLiteral("core/plan/recipes/patroni_files.cpp")});
     // Of a copy that is under way or was cut off, before it had the name of a data directory.
     expectOnlyIn(words({QStringLiteral(R"(\bfind \S.* -delete\b)"), QStringLiteral(R"(\bremoveRecursively\()")}),
