@@ -50,6 +50,9 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     layout->addLayout(texts, 1);
     layout->addWidget(resume_);
     layout->addWidget(review_);
+    // Never both at once: room for them would widen the page.
+    resume_->hide();
+    review_->hide();
     connect(review_, &QPushButton::clicked, this, &MonitorBanner::reviewRequested);
     connect(resume_, &QPushButton::clicked, this, &MonitorBanner::resumeRequested);
 }

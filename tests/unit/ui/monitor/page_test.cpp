@@ -266,6 +266,7 @@ TEST_F(Monitor, AFailoverIsToldWhenAllIsWellAgain)
     sample_.when += 30'000;
     sample_.member("pg1").insert("role", "replica");
     sample_.member("pg2").insert("role", "leader");
+    std::swap(sample_.host("pg1").patroni, sample_.host("pg2").patroni);
     const std::vector<HostSample> later = sample_.samples();
     samples.insert(samples.end(), later.begin() + 1, later.end());
     samples.push_back(later.front());

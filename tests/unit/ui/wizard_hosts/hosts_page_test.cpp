@@ -175,8 +175,18 @@ TEST_F(HostsPageTest, TheFirstLeaderIsChosenAmongDatabaseHosts)
     EXPECT_FALSE(child<QCheckBox>("never")->isChecked());
 }
 
+TEST_F(HostsPageTest, TheFirstSshUserIsThatOfAllHosts)
+{
+    choose(1, HostColumn::Ssh);
+    QTest::keyClick(table, Qt::Key_Return);
+    QTest::keyClicks(child<QLineEdit>("ssh.user"), "deploy");
+    EXPECT_EQ(project().ssh.user, "deploy");
+    EXPECT_TRUE(project().hosts[1].ssh.user.isEmpty());
+}
+
 TEST_F(HostsPageTest, SshOfOneHostIsTypedAndUndoneInOneStep)
 {
+    workspace->document.edit("x", {}, [](Project &p) { p.ssh.key = "~/.ssh/of_all"; });
     choose(1, HostColumn::Ssh);
     QTest::keyClick(table, Qt::Key_Return);
     auto *user = child<QLineEdit>("ssh.user");
