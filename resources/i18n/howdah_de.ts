@@ -1137,7 +1137,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1. Ein Host wartet auf Ihre Antwort.</translation>
     </message>
     <message>
-        <source>%1. Accept them in Review, or settle them.</source>
+        <source>%1 to settle, or to accept in Review.</source>
         <translation>%1. Unter „Prüfen“ akzeptieren oder beheben.</translation>
     </message>
     <message>

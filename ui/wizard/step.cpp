@@ -268,7 +268,7 @@ StepStatus overall(const Workspace &workspace)
         return {State::NeedsYou, Text::tr("%1: enter what only you know on the page Backups.").arg(backups.line)};
     if (counts.warnings > 0)
         return {State::Warning,
-                Text::tr("%1. Accept them in Review, or settle them.").arg(parts.join(QStringLiteral(", ")))};
+                Text::tr("%1 to settle, or to accept in Review.").arg(parts.join(QStringLiteral(", ")))};
     return {State::Ok, Text::tr("The design is complete. Review shows every change before it is made.")};
 }
 

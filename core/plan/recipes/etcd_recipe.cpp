@@ -74,8 +74,7 @@ QByteArray environmentFile(const PlanContext &context, const Host &host, const Q
 {
     const Project &project = context.project;
     TemplateValues values;
-    values.flags = {{QStringLiteral("tls"), project.security.tls},
-                    {QStringLiteral("both_names"), context.platformOf(host).followsEtcd}};
+    values.flags = {{QStringLiteral("tls"), project.security.tls}};
     values.text = {
         {QStringLiteral("cluster"), project.cluster},
         {QStringLiteral("name"), host.name},
@@ -108,7 +107,8 @@ void addEtcdDirectories(const PlanContext &context, const Host &host, StepBuilde
 Files etcdUnitFile(const Project &project, const Platform &platform, const QString &data)
 {
     TemplateValues values;
-    values.flags = {{QStringLiteral("own"), project.etcd.ownService}};
+    values.flags = {{QStringLiteral("own"), project.etcd.ownService},
+                    {QStringLiteral("follows"), platform.followsEtcd}};
     values.text = {{QStringLiteral("cluster"), project.cluster},
                    {QStringLiteral("data_dir"), data},
                    {QStringLiteral("settings"), platform.etcdEnvironmentFile}};
