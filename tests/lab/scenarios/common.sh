@@ -104,8 +104,8 @@ real_systemd() {
 await() {
     local limit=$1 what=$2 start=$SECONDS asked=$SECONDS
     shift 2
-    until "$@" >/dev/null 2>&1; do
-        [[ $((SECONDS - start)) -lt $limit ]] || die "$what: not within $limit s"
+    until "$@" >"$work/awaited" 2>&1; do
+        [[ $((SECONDS - start)) -lt $limit ]] || { tail -n 40 "$work/awaited" && die "$what: not within $limit s"; }
         sleep $((SECONDS - asked + 1))
         asked=$SECONDS
     done
@@ -114,7 +114,7 @@ await() {
 
 # An unhealthy cluster has a leader too, or none: what status ends with is not the question here.
 leader() { { ctl status -o json 2>/dev/null || true; } | python3 -c 'import json,sys; print(json.load(sys.stdin)["leader"] or "")'; }
-healthy() { ctl status >/dev/null 2>&1; }
+healthy() { ctl status; }
 password_of() { python3 -c 'import json,sys; print(json.load(open(sys.argv[1]))[sys.argv[2]])' "$secrets" "$1"; }
 
 # sql_through HOST PORT STATEMENT: over the network, as an application; run on a member because psql is there
