@@ -8,6 +8,7 @@
 #include "core/cluster/await_healthy.h"
 #include "core/cluster/cluster_status.h"
 #include "core/cluster/proof.h"
+#include "core/cluster/served_mark.h"
 #include "core/run/journal.h"
 #include "core/run/journal_folder.h"
 
@@ -92,6 +93,7 @@ int prove(const Session &session, const Survey &found, const SettingsSeen &setti
                             QStringLiteral("cluster %1 has no leader").arg(project.cluster),
                             QStringLiteral("howdahctl status says more; a later deploy goes on from here"),
                             {}});
+    markAsServed(project.id);
     for (const Host *balancer : project.withRole(Role::Haproxy)) {
         Result<Proof> proof = proveService(project, *balancer, *found.transports[member->name], session.stop());
         if (!proof)

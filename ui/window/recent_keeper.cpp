@@ -1,5 +1,7 @@
 #include "ui/window/recent_keeper.h"
 
+#include "core/cluster/served_mark.h"
+
 #include <algorithm>
 
 namespace howdah::ui {
@@ -37,9 +39,10 @@ void RecentKeeper::begin()
     kept_ = {};
     leader_.clear();
     const RecentProject *entry = recent_.find(workspace_.document.path());
-    workspace_.setServed(entry != nullptr && entry->seen
-                         && std::any_of(entry->seen->members.begin(), entry->seen->members.end(),
-                                        [](const SeenMember &member) { return !member.role.isEmpty(); }));
+    const bool seen = entry != nullptr && entry->seen
+                      && std::any_of(entry->seen->members.begin(), entry->seen->members.end(),
+                                     [](const SeenMember &member) { return !member.role.isEmpty(); });
+    workspace_.setServed(seen || isMarkedAsServed(workspace_.document.project().id));
 }
 
 void RecentKeeper::keep(const ClusterStatus &status, const ClusterFacts &facts, const std::vector<Alert> &alerts)

@@ -1,5 +1,6 @@
 #include "ui/window/main_window.h"
 
+#include "core/cluster/served_mark.h"
 #include "core/project/project_file.h"
 #include "tests/support/ui/asked_questions.h"
 #include "tests/support/ui/samples.h"
@@ -99,6 +100,19 @@ TEST_F(MainWindowTest, AClusterThatWasSeenToRunOpensOnMonitor)
     entry.seen = ui::SeenCluster{};
     entry.seen->members = {{"pg1", "leader", {}}};
     recent_.add(entry);
+    window_.openProject(path);
+    EXPECT_TRUE(window_.findChild<ui::MonitorPage *>()->isVisible());
+    EXPECT_EQ(ui::statusOf(ui::Step::Deploy, window_.workspace()).line, "deployed earlier");
+}
+
+TEST_F(MainWindowTest, AClusterThatTheCommandLineDeployedOpensOnMonitor)
+{
+    Project project = sampleProject();
+    project.id = newProject().id;
+    const QString path = folder_.filePath("orders.howdah");
+    ASSERT_TRUE(saveProject(project, path));
+    EXPECT_FALSE(isMarkedAsServed(project.id));
+    markAsServed(project.id);
     window_.openProject(path);
     EXPECT_TRUE(window_.findChild<ui::MonitorPage *>()->isVisible());
     EXPECT_EQ(ui::statusOf(ui::Step::Deploy, window_.workspace()).line, "deployed earlier");
