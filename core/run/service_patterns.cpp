@@ -134,7 +134,7 @@ constexpr FailurePattern ofServices[] = {
     {u"\\[058\\]: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "PostgreSQL and the stanza do not belong together: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the data directory in pgbackrest.conf.")},
     {u"\\[062\\]: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "a stop file forbids pgBackRest to run"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "On the host: pgbackrest start.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "On the host, as postgres: pgbackrest start.")},
     {u"\\[068\\]: (.*)|\\[087\\]: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "WAL archiving is not set up: %1%2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "archive_mode and archive_command must be in effect; archive_mode needs a restart.")},

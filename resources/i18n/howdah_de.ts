@@ -3069,8 +3069,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>eine Stop-Datei verbietet pgBackRest zu laufen</translation>
     </message>
     <message>
-        <source>On the host: pgbackrest start.</source>
-        <translation>Auf dem Host: pgbackrest start.</translation>
+        <source>On the host, as postgres: pgbackrest start.</source>
+        <translation>Auf dem Host, als postgres: pgbackrest start.</translation>
     </message>
     <message>
         <source>WAL archiving is not set up: %1%2</source>
