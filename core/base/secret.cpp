@@ -1,5 +1,7 @@
 #include "core/base/secret.h"
 
+#include <cstring>
+
 namespace howdah {
 
 Secret::~Secret()
@@ -11,9 +13,7 @@ Secret::~Secret()
     {
         const QByteArray share = value_;
     }
-    volatile char *bytes = value_.data();
-    for (qsizetype i = 0; i < value_.size(); ++i)
-        bytes[i] = 0;
+    explicit_bzero(value_.data(), static_cast<std::size_t>(value_.size()));
 }
 
 } // namespace howdah
