@@ -3,6 +3,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/chip.h"
 #include "ui/widgets/data_role.h"
+#include "ui/widgets/text_line.h"
 
 #include <QApplication>
 #include <QMetaProperty>
@@ -58,7 +59,7 @@ qsizetype lineEnd(const QString &text, const QFont &font, int width)
 void wrap(Cell &cell, const QModelIndex &index, int width)
 {
     width -= cell.state ? picture + 5 : 0;
-    if (!index.data(wrapRole).toBool() || width <= 0 || QFontMetrics(cell.font).horizontalAdvance(cell.text) <= width)
+    if (!index.data(wrapRole).toBool() || width <= 0 || textWidth(cell.text, cell.font) <= width)
         return;
     const qsizetype end = lineEnd(cell.text, cell.font, width);
     cell.sub = cell.text.mid(end);
@@ -120,20 +121,14 @@ void CellDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
         cell.icon.paint(painter, QRect(left, top + (metrics.height() - 16) / 2, 16, 16));
         left += 16 + 6;
     }
-    const Qt::Alignment across = Qt::Alignment(index.data(Qt::TextAlignmentRole).toInt()) & Qt::AlignHorizontal_Mask;
-    const Qt::Alignment along = (across == 0 ? Qt::AlignLeft : across) | Qt::AlignVCenter;
-    painter->setFont(cell.font);
-    painter->setPen(colorOf(index, cell, option, tokens));
+    const Qt::Alignment across(index.data(Qt::TextAlignmentRole).toInt());
+    const QColor color = colorOf(index, cell, option, tokens);
     const QRect first(left, top, inside.right() - left + 1, metrics.height());
-    painter->drawText(first, static_cast<int>(along),
-                      metrics.elidedText(cell.text, option.textElideMode, first.width()));
+    paintText(*painter, first, cell.text, cell.font, color, option.textElideMode, across);
     if (!cell.sub.isEmpty()) {
-        painter->setFont(smallFont);
-        if (!cell.isWrapped)
-            painter->setPen(tokens.muted);
         const QRect second(inside.left(), top + metrics.height(), inside.width(), small.height());
-        painter->drawText(second, static_cast<int>(along),
-                          small.elidedText(cell.sub, option.textElideMode, second.width()));
+        paintText(*painter, second, cell.sub, smallFont, cell.isWrapped ? color : tokens.muted, option.textElideMode,
+                  across);
     }
     painter->restore();
     if ((option.state & QStyle::State_HasFocus) != 0 && (option.state & QStyle::State_KeyboardFocusChange) != 0) {

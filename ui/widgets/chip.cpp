@@ -1,5 +1,7 @@
 #include "ui/widgets/chip.h"
 
+#include "ui/widgets/text_line.h"
+
 #include <QPainter>
 
 #include <algorithm>
@@ -49,7 +51,7 @@ QSize chipSize(const Chip &chip, const QFont &font)
     QFont bold = font;
     bold.setBold(chip.tone == Tone::Leader);
     const QFontMetrics metrics(bold);
-    const int width = metrics.horizontalAdvance(chip.text) + 2 * padding + (hasPicture(chip) ? picture + gap : 0) + 2;
+    const int width = textWidth(chip.text, bold) + 2 * padding + (hasPicture(chip) ? picture + gap : 0) + 2;
     return {width, metrics.height() + 4};
 }
 
@@ -79,10 +81,7 @@ QRect paintChip(QPainter *painter, const QRect &rect, const Chip &chip, const QF
     }
     QFont bold = font;
     bold.setBold(chip.tone == Tone::Leader);
-    painter->setFont(bold);
-    painter->setPen(text);
-    painter->drawText(inside, Qt::AlignVCenter | Qt::AlignLeft,
-                      QFontMetrics(bold).elidedText(chip.text, Qt::ElideRight, inside.width() + 1));
+    paintText(*painter, inside, chip.text, bold, text);
     painter->restore();
     return frame;
 }
