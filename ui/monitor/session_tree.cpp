@@ -1,13 +1,13 @@
 #include "ui/monitor/session_tree.h"
 
-#include "ui/theme/fonts.h"
+#include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/text.h"
 
 #include <QScrollBar>
 #include <QSet>
 #include <QTextDocument>
 
-#include <algorithm>
+#include <utility>
 
 namespace howdah::ui {
 
@@ -15,28 +15,64 @@ namespace {
 
 enum Column { Who, Doing, For, WaitsFor, Query };
 
-QTreeWidgetItem *itemOf(const ServerSession &session)
-{
-    auto *item = new QTreeWidgetItem;
-    item->setText(Who, whoText(session));
-    item->setText(Doing, session.progress.isEmpty() ? session.state : session.progress);
-    item->setText(For, durationText(1000 * session.transactionSeconds.value_or(session.stateSeconds)));
-    item->setText(WaitsFor, session.waits);
-    item->setText(Query, session.query.left(300));
-    item->setFont(Query, codeFont());
-    item->setToolTip(Doing, item->text(Doing));
-    item->setData(Who, Qt::UserRole, session.pid);
-    QStringList more;
-    if (!session.client.isEmpty())
-        more << SessionTree::tr("from %1").arg(session.client);
-    if (!session.application.isEmpty())
-        more << session.application;
-    if (session.heldBack > 0)
-        more << SessionTree::tr("vacuum leaves what was deleted in the last %1 transactions").arg(session.heldBack);
-    item->setToolTip(Who, Qt::convertFromPlainText(more.join(QLatin1Char('\n'))));
-    item->setToolTip(Query, Qt::convertFromPlainText(session.query, Qt::WhiteSpaceNormal));
-    return item;
-}
+/// Makes its words when they are asked for: of hundreds of sessions a few are in sight.
+class SessionItem final : public QTreeWidgetItem {
+public:
+    explicit SessionItem(ServerSession session) : session_(std::move(session)) {}
+
+    [[nodiscard]] const ServerSession &session() const { return session_; }
+    [[nodiscard]] QVariant data(int column, int role) const override
+    {
+        switch (role) {
+        case Qt::DisplayRole: return words(column);
+        case Qt::ToolTipRole: return tip(column);
+        case CodeRole: return column == Query;
+        case StrongRole: return column == Who && parent() == nullptr && childCount() > 0; // whom others wait for
+        default: return {};
+        }
+    }
+
+private:
+    [[nodiscard]] QString words(int column) const
+    {
+        switch (column) {
+        case Who: return whoText(session_);
+        case Doing: return session_.progress.isEmpty() ? session_.state : session_.progress;
+        case For: return durationText(1000 * session_.transactionSeconds.value_or(session_.stateSeconds));
+        case WaitsFor: return session_.waits;
+        default: return session_.query.left(300);
+        }
+    }
+
+    [[nodiscard]] QString tip(int column) const
+    {
+        if (column == Query)
+            return Qt::convertFromPlainText(session_.query, Qt::WhiteSpaceNormal);
+        if (column != Who)
+            return words(column);
+        QStringList more;
+        if (!session_.client.isEmpty())
+            more << SessionTree::tr("from %1").arg(session_.client);
+        if (!session_.application.isEmpty())
+            more << session_.application;
+        if (session_.heldBack > 0)
+            more
+                << SessionTree::tr("vacuum leaves what was deleted in the last %1 transactions").arg(session_.heldBack);
+        return Qt::convertFromPlainText(more.join(QLatin1Char('\n')));
+    }
+
+    ServerSession session_;
+};
+
+/// The cells of our tables, in rows as low as their text.
+class LowCells final : public CellDelegate {
+public:
+    using CellDelegate::CellDelegate;
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        return {CellDelegate::sizeHint(option, index).width(), option.fontMetrics.height() + 4};
+    }
+};
 
 } // namespace
 
@@ -50,11 +86,12 @@ SessionTree::SessionTree(QWidget *parent) : QTreeWidget(parent)
 {
     setHeaderLabels({tr("Session"), tr("State"), tr("For"), tr("Waits for"), tr("Query")});
     setAccessibleName(tr("Sessions, those that others wait for first"));
+    setItemDelegate(new LowCells(this));
     setUniformRowHeights(true);
-    setColumnWidth(Who, 200);
-    setColumnWidth(Doing, 130);
-    setColumnWidth(For, 90);
-    setColumnWidth(WaitsFor, 130);
+    setColumnWidth(Who, 210);
+    setColumnWidth(Doing, 140);
+    setColumnWidth(For, 100);
+    setColumnWidth(WaitsFor, 140);
 }
 
 void SessionTree::setActivity(const Activity &activity)
@@ -63,44 +100,40 @@ void SessionTree::setActivity(const Activity &activity)
     const int pid = before == nullptr ? 0 : before->pid;
     const QString started = before == nullptr ? QString() : before->started;
     const int scrolled = verticalScrollBar()->value();
-    activity_ = activity;
     const QSignalBlocker blocker(this);
     clear();
     QSet<int> placed;
+    QList<QTreeWidgetItem *> first;
+    QTreeWidgetItem *current = nullptr;
     std::vector<QTreeWidgetItem *> above; // by depth
     const auto add = [&](const ServerSession &session, int depth) {
-        QTreeWidgetItem *item = itemOf(session);
-        if (depth == 0)
-            addTopLevelItem(item);
-        else
-            above[static_cast<std::size_t>(depth) - 1]->addChild(item);
+        auto *item = new SessionItem(session);
         above.resize(static_cast<std::size_t>(depth));
+        if (above.empty())
+            first << item;
+        else
+            above.back()->addChild(item);
         above.push_back(item);
         placed.insert(session.pid);
         if (session.pid == pid && session.started == started)
-            setCurrentItem(item);
+            current = item;
     };
-    for (const Waiting &line : lockTree(activity_))
+    for (const Waiting &line : lockTree(activity))
         add(*line.session, line.depth);
-    for (const ServerSession &session : activity_.sessions) {
+    for (const ServerSession &session : activity.sessions) {
         if (!placed.contains(session.pid))
             add(session, 0);
     }
-    for (int i = 0; i < topLevelItemCount(); ++i) {
-        if (topLevelItem(i)->childCount() > 0) // whom others wait for
-            topLevelItem(i)->setFont(Who, boldFont());
-    }
+    addTopLevelItems(first);
+    setCurrentItem(current);
     expandAll();
     verticalScrollBar()->setValue(scrolled);
 }
 
 const ServerSession *SessionTree::selected() const
 {
-    const QTreeWidgetItem *item = currentItem();
-    const int pid = item == nullptr ? 0 : item->data(Who, Qt::UserRole).toInt();
-    const auto found = std::find_if(activity_.sessions.begin(), activity_.sessions.end(),
-                                    [&](const ServerSession &session) { return session.pid == pid; });
-    return found == activity_.sessions.end() ? nullptr : &*found;
+    const auto *item = static_cast<const SessionItem *>(currentItem());
+    return item == nullptr ? nullptr : &item->session();
 }
 
 } // namespace howdah::ui

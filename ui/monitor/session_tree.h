@@ -19,9 +19,6 @@ public:
     /// What was selected stays so, unless its number is another session's by now.
     void setActivity(const Activity &activity);
     [[nodiscard]] const ServerSession *selected() const; ///< until the next setActivity(); null = none
-
-private:
-    Activity activity_;
 };
 
 } // namespace howdah::ui
