@@ -1,6 +1,7 @@
 #include "ui/monitor/balancer_card.h"
 
 #include "ui/theme/fonts.h"
+#include "ui/widgets/text_line.h"
 
 #include <QPainter>
 
@@ -10,6 +11,12 @@ namespace howdah::ui {
 
 void BalancerCard::setBalancer(const BalancerView &balancer, const QString &leader)
 {
+    const bool aged = balancer.age != balancer_.age;
+    balancer_.age = balancer.age;
+    if (balancer != balancer_ || leader != leader_)
+        update();
+    else if (aged)
+        update(interior().intersected(QRect(0, 0, width(), headHeight() - 2)));
     balancer_ = balancer;
     leader_ = leader;
     QStringList parts{balancer.name, tr("load balancer"), word(balancer.state)};
@@ -20,17 +27,16 @@ void BalancerCard::setBalancer(const BalancerView &balancer, const QString &lead
           << tr("sample %1").arg(balancer.age.text);
     setAccessibleName(parts.join(QStringLiteral(", ")));
     setToolTip(accessibleName());
-    update();
 }
 
-int BalancerCard::headHeight() const
+int BalancerCard::headHeight()
 {
     return 10 + std::max(QFontMetrics(nameFont()).height(), 22) + QFontMetrics(captionFont()).height() + 6;
 }
 
-int BalancerCard::heightFor(int) const
+int BalancerCard::heightOf(const QFont &font)
 {
-    return headHeight() + 2 * (QFontMetrics(font()).height() + QFontMetrics(captionFont()).height() + 12) + 8 + 12;
+    return headHeight() + 2 * (QFontMetrics(font).height() + QFontMetrics(captionFont()).height() + 12) + 8 + 12;
 }
 
 QRect BalancerCard::rowAt(int row) const
@@ -57,23 +63,25 @@ void BalancerCard::paintInside(QPainter &painter, const Tokens &tokens)
     const Chip chip = balancerChip(tr("HAProxy"));
     int chipWidth = chipSize(chip, captionFont()).width() + 8;
     // The name says more than the chip, which the ports below could only belong to, too.
-    const bool tight = QFontMetrics(nameFont()).horizontalAdvance(balancer_.name) > inside.width() - 22 - chipWidth;
+    const bool tight = textWidth(balancer_.name, nameFont()) > inside.width() - 22 - chipWidth;
     if (tight)
         chipWidth = 0;
     else
         paintChip(&painter, QRect(inside.right() - chipWidth + 9, inside.top(), chipWidth - 8, head), chip,
                   captionFont(), tokens);
-    line(painter, QRect(inside.left() + 22, inside.top(), inside.width() - 22 - chipWidth, head), balancer_.name,
-         nameFont(), tokens.text, Qt::ElideMiddle);
+    paintText(painter, QRect(inside.left() + 22, inside.top(), inside.width() - 22 - chipWidth, head), balancer_.name,
+              nameFont(), tokens.text, Qt::ElideMiddle);
     const QString sample = tr("sample %1").arg(balancer_.age.text);
     const QString foot = !balancer_.stateText.isEmpty() ? balancer_.stateText
                          : tight                        ? QStringLiteral("%1 · %2").arg(chip.text, sample)
                                                         : sample;
-    line(painter, QRect(inside.left(), inside.top() + head, inside.width(), QFontMetrics(captionFont()).height()), foot,
-         captionFont(), balancer_.state == State::Problem ? tokens.problem.text : tokens.muted);
+    paintText(painter, QRect(inside.left(), inside.top() + head, inside.width(), QFontMetrics(captionFont()).height()),
+              foot, captionFont(), balancer_.state == State::Problem ? tokens.problem.text : tokens.muted);
 
     const auto row = [&](int number, int port, const QString &title, const QString &target, State state) {
         const QRect where = rowAt(number);
+        if (!painter.clipBoundingRect().intersects(where))
+            return;
         painter.setPen(QPen(state == State::Ok        ? tokens.strongLine
                             : state == State::Problem ? tokens.problem.text
                                                       : tokens.of(toneOf(state)).line,
@@ -85,15 +93,16 @@ void BalancerCard::paintInside(QPainter &painter, const Tokens &tokens)
         text.setHeight(QFontMetrics(font()).height());
         QFont code = codeFont();
         code.setBold(true);
-        const int used = line(painter, text, QStringLiteral(":%1 ").arg(port), code, tokens.text);
-        line(painter, text.adjusted(used, 0, 0, 0), title, font(), tokens.text);
+        const int used = paintText(painter, text, QStringLiteral(":%1 ").arg(port), code, tokens.text);
+        paintText(painter, text.adjusted(used, 0, 0, 0), title, font(), tokens.text);
         QRect second(text.left(), text.bottom() + 1, text.width(), QFontMetrics(captionFont()).height());
         if (state != State::Ok) {
             paintState(&painter, QRectF(second.left(), second.top() + (second.height() - 12) / 2.0, 12, 12), state,
                        tokens);
             second.setLeft(second.left() + 16);
         }
-        line(painter, second, target, captionFont(), state == State::Ok ? tokens.muted : tokens.of(toneOf(state)).text);
+        paintText(painter, second, target, captionFont(),
+                  state == State::Ok ? tokens.muted : tokens.of(toneOf(state)).text);
     };
     const bool known = balancer_.state == State::Ok;
     const bool leads = !leader_.isEmpty() && (!balancer_.primary.known || !balancer_.primary.up().isEmpty());

@@ -13,7 +13,7 @@ public:
     explicit BalancerCard(QWidget *parent = nullptr) : NodeCard(parent) {}
 
     void setBalancer(const BalancerView &balancer, const QString &leader);
-    [[nodiscard]] int heightFor(int width) const override;
+    [[nodiscard]] static int heightOf(const QFont &font);
     /// The middle of the read/write or of the read-only row, in this widget.
     [[nodiscard]] int primaryRow() const { return rowAt(0).center().y(); }
     [[nodiscard]] int replicaRow() const { return rowAt(1).center().y(); }
@@ -25,7 +25,7 @@ protected:
 
 private:
     [[nodiscard]] QRect rowAt(int row) const;
-    [[nodiscard]] int headHeight() const;
+    [[nodiscard]] static int headHeight();
 
     BalancerView balancer_;
     QString leader_;

@@ -16,12 +16,14 @@ struct DiskUse {
     qint64 size = 0;
     double used = 0; ///< 0 to 1
     State state = State::Ok;
+    bool operator==(const DiskUse &) const = default;
 };
 
 /// How old a sample is, in words, and whether that is too old.
 struct Age {
     QString text;                 ///< "2 s old", "last seen 14:51:07", "never seen"
     State state = State::Unknown; ///< Ok, Warning (late), Unknown (lost)
+    bool operator==(const Age &) const = default;
 };
 
 struct MemberView {
@@ -53,6 +55,7 @@ struct MemberView {
     Age age;
     EdgeKind edge = EdgeKind::Unknown; ///< from the leader to here
     QString outOfRotation; ///< why a load balancer sends it no readers: "L4TOUT"; "" = it does, or that is not known
+    bool operator==(const MemberView &) const = default;
 };
 
 /// A member behind a port, as the load balancer sees it.
@@ -60,6 +63,7 @@ struct ServerView {
     QString member;
     bool up = false;
     QString check; ///< of its last health check
+    bool operator==(const ServerView &) const = default;
 };
 
 struct PortView {
@@ -68,6 +72,7 @@ struct PortView {
     int sessions = 0;   ///< of clients
     std::vector<ServerView> servers;
     [[nodiscard]] QStringList up() const;
+    bool operator==(const PortView &) const = default;
 };
 
 struct BalancerView {
@@ -80,6 +85,7 @@ struct BalancerView {
     PortView replica;
     int replicasServing = 0; ///< HAProxy's count, else by Patroni's own health, which HAProxy asks
     int replicas = 0;
+    bool operator==(const BalancerView &) const = default;
 };
 
 /// What the port leads to, in words: "goes to pg1, 84 sessions".
@@ -90,6 +96,7 @@ struct EtcdVoter {
     QString name;
     State state = State::Unknown;
     QString text;
+    bool operator==(const EtcdVoter &) const = default;
 };
 
 struct EtcdView {
@@ -99,6 +106,7 @@ struct EtcdView {
     QString verdict;  ///< "survives 1 failure"
     QString meaning;  ///< what a lost quorum means; "" = there is one
     QString size;     ///< "etcd 3.5.16 · 38 MiB"
+    bool operator==(const EtcdView &) const = default;
 };
 
 struct RepositoryView {
@@ -110,6 +118,7 @@ struct RepositoryView {
     QString lastBackupAge;
     QString lastWal;
     QString problem;
+    bool operator==(const RepositoryView &) const = default;
 };
 
 /// Something to tell the DBA.

@@ -16,6 +16,8 @@ EtcdStrip::EtcdStrip(QWidget *parent) : QWidget(parent)
 void EtcdStrip::setEtcd(const EtcdView &etcd)
 {
     const bool grows = etcd_.meaning.isEmpty() != etcd.meaning.isEmpty();
+    if (etcd != etcd_)
+        update();
     etcd_ = etcd;
     if (grows)
         updateGeometry();
@@ -29,7 +31,6 @@ void EtcdStrip::setEtcd(const EtcdView &etcd)
         parts << etcd.size;
     setAccessibleName(parts.join(QStringLiteral(", ")));
     setToolTip(parts.join(QLatin1Char('\n')));
-    update();
 }
 
 QSize EtcdStrip::sizeHint() const

@@ -5,10 +5,12 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/text_line.h"
 
 #include <QPainter>
 
 #include <algorithm>
+#include <tuple>
 
 namespace howdah::ui {
 
@@ -23,25 +25,38 @@ int lineHeight(const QFont &font)
     return QFontMetrics(font).height();
 }
 
+int headHeight()
+{
+    return std::max(lineHeight(nameFont()), 20);
+}
+
+/// All that the frame and the first line are made of.
+auto outlineOf(const MemberView &member)
+{
+    return std::tie(member.name, member.state, member.chip, member.leads, member.listed, member.reached);
+}
+
 } // namespace
 
 void MemberCard::setMember(const MemberView &member, bool compact, bool paused)
 {
+    if (outlineOf(member) != outlineOf(member_) || compact != compact_ || paused != paused_)
+        update();
+    else if (compact ? briefOf(member) != briefOf(member_) : member != member_)
+        update(interior().intersected(QRect(0, headRow().bottom() + gap, width(), height())));
     member_ = member;
     compact_ = compact;
     paused_ = paused;
     const QString sentence = sentenceOf(member);
     setAccessibleName(sentence);
     setToolTip(sentence);
-    update();
 }
 
-int MemberCard::heightFor(int) const
+int MemberCard::heightOf(bool compact, const QFont &font)
 {
-    const int head = std::max(lineHeight(nameFont()), 20);
-    if (compact_)
-        return 2 * 9 + head + lineHeight(captionFont()) + 2;
-    return 2 * above + head + 3 * (lineHeight(font()) + gap) + lineHeight(captionFont()) + gap;
+    if (compact)
+        return 2 * 9 + headHeight() + lineHeight(captionFont()) + 2;
+    return 2 * above + headHeight() + 3 * (lineHeight(font) + gap) + lineHeight(captionFont()) + gap;
 }
 
 NodeCard::Frame MemberCard::frame(const Tokens &tokens) const
@@ -59,19 +74,33 @@ NodeCard::Frame MemberCard::frame(const Tokens &tokens) const
     return {tokens.replica.line, 1};
 }
 
-QString MemberCard::stateLine() const
+QString MemberCard::stateLine(const MemberView &member)
 {
     const QString state =
-        member_.timeline > 0 ? tr("%1 · timeline %2").arg(member_.stateText).arg(member_.timeline) : member_.stateText;
-    return member_.sessions && member_.reached
-               ? QStringLiteral("%1 · %2").arg(state, tr("%n session(s)", nullptr, *member_.sessions))
+        member.timeline > 0 ? tr("%1 · timeline %2").arg(member.stateText).arg(member.timeline) : member.stateText;
+    return member.sessions && member.reached
+               ? QStringLiteral("%1 · %2").arg(state, tr("%n session(s)", nullptr, *member.sessions))
                : state;
 }
 
-int MemberCard::paintHead(QPainter &painter, const Tokens &tokens, const QRect &inside)
+MemberCard::Brief MemberCard::briefOf(const MemberView &member)
 {
-    const int height = std::max(lineHeight(nameFont()), 20);
-    const QRect row(inside.left(), inside.top(), inside.width(), height);
+    const QString text = !member.listed || !member.reached
+                             ? QStringLiteral("%1 · %2").arg(member.stateText, member.age.text)
+                         : member.leads ? stateLine(member)
+                                        : tr("%1 · lag %2").arg(member.stateText, lagText(member));
+    return {member.pendingRestart ? tr("%1 · restart pending").arg(text) : text,
+            member.lagOverLimit || member.pendingRestart};
+}
+
+QRect MemberCard::headRow() const
+{
+    return {padding, compact_ ? 9 : above, width() - 2 * padding, headHeight()};
+}
+
+void MemberCard::paintHead(QPainter &painter, const Tokens &tokens, const QRect &row) const
+{
+    const int height = row.height();
     paintState(&painter, QRectF(row.left(), row.top() + (height - 16) / 2.0, 16, 16), member_.state, tokens);
     const int chip = chipSize(member_.chip, font()).width();
     paintChip(&painter, QRect(row.right() - chip + 1, row.top(), chip, height), member_.chip, font(), tokens);
@@ -81,46 +110,41 @@ int MemberCard::paintHead(QPainter &painter, const Tokens &tokens, const QRect &
             .paint(&painter, QRect(right - 14, row.top() + (height - 14) / 2, 14, 14));
         right -= 20;
     }
-    line(painter, QRect(row.left() + 22, row.top(), right - row.left() - 22, height), member_.name, nameFont(),
-         member_.reached ? tokens.text : tokens.unknown.text, Qt::ElideMiddle);
-    return row.bottom() + 1;
+    paintText(painter, QRect(row.left() + 22, row.top(), right - row.left() - 22, height), member_.name, nameFont(),
+              member_.reached ? tokens.text : tokens.unknown.text, Qt::ElideMiddle);
 }
 
 void MemberCard::paintInside(QPainter &painter, const Tokens &tokens)
 {
-    const int edge = compact_ ? 9 : above;
-    const QRect inside = rect().adjusted(padding, edge, -padding, -edge);
-    int top = paintHead(painter, tokens, inside) + gap;
+    const QRect head = headRow();
+    if (painter.clipBoundingRect().top() < head.bottom() + gap)
+        paintHead(painter, tokens, head);
+    int top = head.bottom() + 1 + gap;
     const auto next = [&](const QFont &font) {
-        const QRect where(inside.left(), top, inside.width(), lineHeight(font));
+        const QRect where(head.left(), top, head.width(), lineHeight(font));
         top += lineHeight(font) + gap;
         return where;
     };
     const bool bad = member_.state == State::Problem;
     const QColor stateColor = bad ? tokens.problem.text : member_.reached ? tokens.text : tokens.unknown.text;
     if (compact_) {
-        const QRect where = next(captionFont());
-        const QString text = !member_.listed || !member_.reached
-                                 ? QStringLiteral("%1 · %2").arg(member_.stateText, member_.age.text)
-                             : member_.leads ? stateLine()
-                                             : tr("%1 · lag %2").arg(member_.stateText, lagText(member_));
-        line(painter, where, member_.pendingRestart ? tr("%1 · restart pending").arg(text) : text, captionFont(),
-             member_.lagOverLimit || member_.pendingRestart ? tokens.warn.text : stateColor);
+        const Brief brief = briefOf(member_);
+        paintText(painter, next(captionFont()), brief.text, captionFont(), brief.warns ? tokens.warn.text : stateColor);
         return;
     }
     QFont strong = font();
     strong.setBold(bad || !member_.listed);
-    line(painter, next(strong), stateLine(), strong, stateColor);
+    paintText(painter, next(strong), stateLine(member_), strong, stateColor);
     const QRect second = next(font());
     if (!member_.reason.isEmpty() && (bad || !member_.reached)) {
-        line(painter, second, member_.reason, font(), stateColor);
+        paintText(painter, second, member_.reason, font(), stateColor);
     } else if (member_.position) {
-        const int used = line(painter, second, tr("LSN "), font(), stateColor);
-        line(painter, second.adjusted(used, 0, 0, 0), lsnText(*member_.position), codeFont(), stateColor);
+        const int used = paintText(painter, second, tr("LSN "), font(), stateColor);
+        paintText(painter, second.adjusted(used, 0, 0, 0), lsnText(*member_.position), codeFont(), stateColor);
     }
     const QRect third = next(font());
     if (!member_.reached && member_.position)
-        line(painter, third, tr("LSN %1 then").arg(lsnText(*member_.position)), codeFont(), tokens.unknown.text);
+        paintText(painter, third, tr("LSN %1 then").arg(lsnText(*member_.position)), codeFont(), tokens.unknown.text);
     else
         paintDisks(painter, tokens, third);
     if (member_.reached || member_.age.text != member_.stateText)
@@ -133,7 +157,7 @@ void MemberCard::paintDisks(QPainter &painter, const Tokens &tokens, QRect where
         return;
     for (const DiskUse &disk : member_.disks) {
         const QString text = tr("%1 %2 %").arg(disk.mount).arg(qRound(disk.used * 100));
-        const int width = QFontMetrics(font()).horizontalAdvance(text);
+        const int width = textWidth(text, font());
         if (where.width() < 50 + width)
             return;
         const QRectF bar(where.left() + 0.5, where.center().y() - 3.5, 42, 8);
@@ -143,9 +167,7 @@ void MemberCard::paintDisks(QPainter &painter, const Tokens &tokens, QRect where
         painter.setPen(QPen(tokens.buttonLine, 1));
         painter.setBrush(Qt::NoBrush);
         painter.drawRect(bar);
-        painter.setFont(font());
-        painter.setPen(disk.state == State::Ok ? tokens.text : tokens.of(toneOf(disk.state)).text);
-        painter.drawText(where.adjusted(50, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, text);
+        paintText(painter, where.adjusted(50, 0, 0, 0), text, font(), disk.state == State::Ok ? tokens.text : fill);
         where.setLeft(where.left() + 50 + width + 12);
     }
 }
@@ -157,10 +179,8 @@ void MemberCard::paintFoot(QPainter &painter, const Tokens &tokens, const QRect 
     if (mark.isEmpty() && member_.restartsAt.isValid())
         mark = tr("restarts at %1").arg(member_.restartsAt.toLocalTime().toString(QStringLiteral("HH:mm")));
     if (!mark.isEmpty()) {
-        const int width = QFontMetrics(captionFont()).horizontalAdvance(mark);
-        painter.setFont(captionFont());
-        painter.setPen(tokens.warn.text);
-        painter.drawText(where, Qt::AlignRight | Qt::AlignVCenter, mark);
+        const int width =
+            paintText(painter, where, mark, captionFont(), tokens.warn.text, Qt::ElideRight, Qt::AlignRight);
         left.setRight(where.right() - width - 8);
     }
     QString age = member_.age.state == State::Unknown ? member_.age.text : tr("sample %1").arg(member_.age.text);
@@ -171,7 +191,7 @@ void MemberCard::paintFoot(QPainter &painter, const Tokens &tokens, const QRect 
                    tokens);
         left.setLeft(left.left() + 17);
     }
-    line(painter, left, age, captionFont(), member_.age.state == State::Warning ? tokens.warn.text : tokens.muted);
+    paintText(painter, left, age, captionFont(), member_.age.state == State::Warning ? tokens.warn.text : tokens.muted);
 }
 
 } // namespace howdah::ui

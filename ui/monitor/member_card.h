@@ -14,17 +14,25 @@ public:
 
     void setMember(const MemberView &member, bool compact, bool paused);
     [[nodiscard]] const MemberView &member() const { return member_; }
-    [[nodiscard]] int heightFor(int width) const override;
+    [[nodiscard]] static int heightOf(bool compact, const QFont &font);
 
 protected:
     [[nodiscard]] Frame frame(const Tokens &tokens) const override;
     void paintInside(QPainter &painter, const Tokens &tokens) override;
 
 private:
-    int paintHead(QPainter &painter, const Tokens &tokens, const QRect &inside);
+    /// The second line of a compact card.
+    struct Brief {
+        QString text;
+        bool warns = false;
+        bool operator==(const Brief &) const = default;
+    };
+    [[nodiscard]] static Brief briefOf(const MemberView &member);
+    [[nodiscard]] static QString stateLine(const MemberView &member);
+    [[nodiscard]] QRect headRow() const;
+    void paintHead(QPainter &painter, const Tokens &tokens, const QRect &row) const;
     void paintDisks(QPainter &painter, const Tokens &tokens, QRect where) const;
     void paintFoot(QPainter &painter, const Tokens &tokens, const QRect &where) const;
-    [[nodiscard]] QString stateLine() const;
 
     MemberView member_;
     bool compact_ = false;

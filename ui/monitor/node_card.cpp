@@ -12,21 +12,25 @@ NodeCard::NodeCard(QWidget *parent) : QAbstractButton(parent)
     setAttribute(Qt::WA_Hover);
 }
 
-void NodeCard::paintEvent(QPaintEvent *)
+void NodeCard::paintEvent(QPaintEvent *event)
 {
     const Tokens &tokens = tokensOf(palette());
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+    painter.setClipRect(event->rect());
     const Frame look = frame(tokens);
-    const QRectF inner = QRectF(rect()).adjusted(3, 3, -3, -3);
-    if (isChecked() || hasFocus()) {
-        painter.setPen(QPen(tokens.accent.text, 2));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 5, 5);
+    const QColor ground = look.dashed ? tokens.unknown.soft : look.filled ? tokens.alternate : tokens.base;
+    if (interior().contains(event->rect())) {
+        painter.fillRect(event->rect(), ground);
+    } else {
+        if (isChecked() || hasFocus()) {
+            painter.setPen(QPen(tokens.accent.text, 2));
+            painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 5, 5);
+        }
+        painter.setPen(QPen(look.line, look.width, look.dashed ? Qt::DashLine : Qt::SolidLine));
+        painter.setBrush(ground);
+        painter.drawRoundedRect(QRectF(rect()).adjusted(3.5, 3.5, -3.5, -3.5), 4, 4);
     }
-    painter.setPen(QPen(look.line, look.width, look.dashed ? Qt::DashLine : Qt::SolidLine));
-    painter.setBrush(look.dashed ? tokens.unknown.soft : look.filled ? tokens.alternate : tokens.base);
-    painter.drawRoundedRect(inner.adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
     paintInside(painter, tokens);
 }
 
@@ -57,17 +61,6 @@ void NodeCard::contextMenuEvent(QContextMenuEvent *event)
     setChecked(true);
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
     Q_EMIT menuRequested(byKey ? mapToGlobal(rect().center()) : event->globalPos());
-}
-
-int NodeCard::line(QPainter &painter, const QRect &where, const QString &text, const QFont &font, const QColor &color,
-                   Qt::TextElideMode mode) const
-{
-    painter.setFont(font);
-    painter.setPen(color);
-    const QFontMetrics metrics(font);
-    const QString shown = metrics.elidedText(text, mode, where.width());
-    painter.drawText(where, Qt::AlignLeft | Qt::AlignVCenter, shown);
-    return metrics.horizontalAdvance(shown);
 }
 
 } // namespace howdah::ui

@@ -13,9 +13,8 @@ class NodeCard : public QAbstractButton {
 public:
     explicit NodeCard(QWidget *parent = nullptr);
 
-    /// How high the card is at this width.
-    [[nodiscard]] virtual int heightFor(int width) const = 0;
-    [[nodiscard]] QSize sizeHint() const override { return {200, heightFor(200)}; }
+    /// Within the frame, where nothing of what lies below the card is seen.
+    [[nodiscard]] QRect interior() const { return rect().adjusted(8, 8, -8, -8); }
 
 Q_SIGNALS:
     void arrowPressed(Qt::Key key);
@@ -36,10 +35,6 @@ protected:
     };
     [[nodiscard]] virtual Frame frame(const Tokens &tokens) const = 0;
     virtual void paintInside(QPainter &painter, const Tokens &tokens) = 0;
-
-    /// The text, elided at the right (or in the middle), in a line at `top`; returns the width that it took.
-    int line(QPainter &painter, const QRect &where, const QString &text, const QFont &font, const QColor &color,
-             Qt::TextElideMode mode = Qt::ElideRight) const;
 };
 
 } // namespace howdah::ui

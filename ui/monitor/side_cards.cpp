@@ -2,6 +2,7 @@
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/text_line.h"
 
 #include <QPainter>
 
@@ -24,14 +25,14 @@ void ClientsCard::paintInside(QPainter &painter, const Tokens &tokens)
     const int lineHeight = QFontMetrics(boldFont()).height();
     const int top = (height() - 28 - 8 - lineHeight) / 2;
     ui::icon(QStringLiteral("computer-laptop")).paint(&painter, QRect((width() - 28) / 2, top, 28, 28));
-    painter.setFont(boldFont());
-    painter.setPen(tokens.text);
-    painter.drawText(QRect(6, top + 36, width() - 12, lineHeight), Qt::AlignCenter,
-                     QFontMetrics(boldFont()).elidedText(tr("Clients"), Qt::ElideRight, width() - 12));
+    paintText(painter, QRect(6, top + 36, width() - 12, lineHeight), tr("Clients"), boldFont(), tokens.text,
+              Qt::ElideRight, Qt::AlignHCenter);
 }
 
 void RepositoryCard::setRepository(const RepositoryView &repository)
 {
+    if (repository != repository_)
+        update();
     repository_ = repository;
     QStringList parts{tr("Backups"), repository.kind, word(repository.state)};
     for (const QString &part : {repository.problem, repository.lastBackup, repository.lastBackupAge})
@@ -39,12 +40,11 @@ void RepositoryCard::setRepository(const RepositoryView &repository)
             parts << part;
     setAccessibleName(parts.join(QStringLiteral(", ")));
     setToolTip(accessibleName());
-    update();
 }
 
-int RepositoryCard::heightFor(int) const
+int RepositoryCard::heightOf(const QFont &font)
 {
-    return 24 + std::max(QFontMetrics(nameFont()).height(), 20) + 2 * (QFontMetrics(font()).height() + 3)
+    return 24 + std::max(QFontMetrics(nameFont()).height(), 20) + 2 * (QFontMetrics(font).height() + 3)
            + 2 * (QFontMetrics(captionFont()).height() + 3);
 }
 
@@ -66,13 +66,14 @@ void RepositoryCard::paintInside(QPainter &painter, const Tokens &tokens)
     const int chipWidth = chipSize(chip, captionFont()).width();
     paintChip(&painter, QRect(inside.right() - chipWidth + 1, inside.top(), chipWidth, head), chip, captionFont(),
               tokens);
-    line(painter, QRect(inside.left() + 22, inside.top(), inside.width() - 30 - chipWidth, head), tr("Backups"),
-         nameFont(), tokens.text);
+    paintText(painter, QRect(inside.left() + 22, inside.top(), inside.width() - 30 - chipWidth, head), tr("Backups"),
+              nameFont(), tokens.text);
     int top = inside.top() + head + 3;
     const auto next = [&](const QString &text, const QFont &font, const QColor &color, Qt::TextElideMode mode) {
         if (text.isEmpty())
             return;
-        line(painter, QRect(inside.left(), top, inside.width(), QFontMetrics(font).height()), text, font, color, mode);
+        paintText(painter, QRect(inside.left(), top, inside.width(), QFontMetrics(font).height()), text, font, color,
+                  mode);
         top += QFontMetrics(font).height() + 3;
     };
     next(repository_.place, captionFont(), tokens.muted, Qt::ElideMiddle);

@@ -11,7 +11,6 @@ class ClientsCard final : public NodeCard {
 
 public:
     explicit ClientsCard(QWidget *parent = nullptr);
-    [[nodiscard]] int heightFor(int) const override { return 120; }
 
 protected:
     [[nodiscard]] Frame frame(const Tokens &tokens) const override;
@@ -25,7 +24,7 @@ class RepositoryCard final : public NodeCard {
 public:
     explicit RepositoryCard(QWidget *parent = nullptr) : NodeCard(parent) {}
     void setRepository(const RepositoryView &repository);
-    [[nodiscard]] int heightFor(int width) const override;
+    [[nodiscard]] static int heightOf(const QFont &font);
 
 protected:
     [[nodiscard]] Frame frame(const Tokens &tokens) const override;

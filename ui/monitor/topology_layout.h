@@ -30,6 +30,7 @@ struct TopologyPlaces {
     int readLine = 0;   ///< x of the line down to the readers
     int trunk = 0;      ///< x of the line from the leader to its replicas
     QSize size;
+    bool operator==(const TopologyPlaces &) const = default;
 };
 
 /// Pure. `room` is what there is; the result may be higher, and is at least 840 wide.

@@ -3,6 +3,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/glyph.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/text_line.h"
 
 #include <QCoreApplication>
 #include <QPainter>
@@ -43,6 +44,20 @@ QString lagWords(const MemberView &member)
 }
 
 } // namespace
+
+LinePicture linesOf(const ClusterPicture &picture, const TopologyPlaces &places)
+{
+    LinePicture lines{
+        !picture.waiting && !picture.nobodyReached, !picture.leader.isEmpty(), picture.repository.exists, {}};
+    for (const QString &name : places.below) {
+        const MemberView &member = *picture.member(name);
+        lines.replicas.append({member.edge, member.lagOverLimit,
+                               member.listed && member.runs && member.outOfRotation.isEmpty(), member.outOfRotation,
+                               places.compact ? QString() : lagWords(member),
+                               places.compact ? QString() : member.age.text});
+    }
+    return lines;
+}
 
 TopologyLines::Look TopologyLines::lookOf(EdgeKind kind, bool bad) const
 {
@@ -104,8 +119,7 @@ void TopologyLines::paint(const QList<std::pair<int, int>> &rows)
         painter_.setPen(tokens_.unknown.text);
         painter_.setFont(boldFont());
         painter_.drawText(places_.leader, Qt::AlignCenter,
-                          picture_.waiting || picture_.nobodyReached ? Words::tr("Leader not known")
-                                                                     : Words::tr("No leader"));
+                          picture_.known ? Words::tr("No leader") : Words::tr("Leader not known"));
     }
     if (rows.isEmpty()) {
         const Look look = lookOf(EdgeKind::Clients);
@@ -135,8 +149,8 @@ void TopologyLines::toBalancers(const QList<std::pair<int, int>> &rows)
 
 void TopologyLines::fromBalancers(const QList<std::pair<int, int>> &rows)
 {
-    const bool known = !picture_.waiting && !picture_.nobodyReached;
-    const bool led = !picture_.leader.isEmpty();
+    const bool known = picture_.known;
+    const bool led = picture_.led;
     Look write = lookOf(known ? EdgeKind::Clients : EdgeKind::Unknown);
     if (known && !led)
         write = {tokens_.problem.text, 1.8, Qt::DashLine};
@@ -171,9 +185,7 @@ void TopologyLines::fromBalancers(const QList<std::pair<int, int>> &rows)
     // Those that serve last: their lines lie over the broken ones.
     for (const bool serving : {false, true}) {
         for (int i = 0; i < places_.below.size(); ++i) {
-            const MemberView *member = picture_.member(places_.below[i]);
-            const bool serves =
-                !known || (member != nullptr && member->listed && member->runs && member->outOfRotation.isEmpty());
+            const bool serves = !known || picture_.replicas[i].serves;
             if (serves != serving)
                 continue;
             draw(replicaEnd(i), serves ? read : lookOf(EdgeKind::OutOfRotation), serves);
@@ -181,9 +193,8 @@ void TopologyLines::fromBalancers(const QList<std::pair<int, int>> &rows)
     }
     // Over the lines, which may pass there.
     for (int i = 0; known && i < places_.below.size(); ++i) {
-        const MemberView *member = picture_.member(places_.below[i]);
-        if (member != nullptr && !member->outOfRotation.isEmpty())
-            outLabel(*member, replicaEnd(i));
+        if (!picture_.replicas[i].outOfRotation.isEmpty())
+            outLabel(picture_.replicas[i], replicaEnd(i));
     }
 }
 
@@ -193,7 +204,7 @@ QPointF TopologyLines::replicaEnd(int i) const
     return {card.left() + 3.0, card.top() + card.height() * 0.4};
 }
 
-void TopologyLines::outLabel(const MemberView &member, const QPointF &end)
+void TopologyLines::outLabel(const LinePicture::Replica &member, const QPointF &end)
 {
     const QString text = Words::tr("out: %1").arg(member.outOfRotation);
     const QFontMetrics metrics(captionFont());
@@ -216,40 +227,33 @@ void TopologyLines::replication()
     double lowest = 0;
     bool anyKnown = false;
     for (int i = 0; i < places_.below.size(); ++i) {
-        const MemberView *member = picture_.member(places_.below[i]);
         lowest = std::max<double>(lowest, places_.replicas[i].center().y());
-        anyKnown = anyKnown || (member != nullptr && member->edge != EdgeKind::Unknown);
+        anyKnown = anyKnown || picture_.replicas[i].edge != EdgeKind::Unknown;
     }
     const double top = places_.leader.top() + places_.leader.height() * 0.7;
     const Look trunk = anyKnown ? Look{tokens_.neutral.text, 1.8} : lookOf(EdgeKind::Unknown);
     along({QPointF(places_.leader.right() - 2, top), QPointF(places_.trunk, top), QPointF(places_.trunk, lowest)},
           trunk);
     for (int i = 0; i < places_.below.size(); ++i) {
-        const MemberView *member = picture_.member(places_.below[i]);
-        if (member == nullptr)
-            continue;
+        const LinePicture::Replica &member = picture_.replicas[i];
         const QRect card = places_.replicas[i];
         const bool leftward = card.center().x() < places_.trunk;
-        const Look look = lookOf(member->edge, member->lagOverLimit);
+        const Look look = lookOf(member.edge, member.lagOverLimit);
         const QPointF tip(leftward ? card.right() - 2 : card.left() + 3, card.center().y());
         const QPointF direction(leftward ? -1 : 1, 0);
-        const bool flows = member->edge == EdgeKind::Synchronous || member->edge == EdgeKind::Asynchronous;
-        along({QPointF(places_.trunk, tip.y()), tip
-                                                    - direction
-                                                          * (flows                                     ? 6
-                                                             : member->edge == EdgeKind::OutOfRotation ? 14
-                                                                                                       : 0)},
-              look);
+        const bool flows = member.edge == EdgeKind::Synchronous || member.edge == EdgeKind::Asynchronous;
+        const int shortOf = flows ? 6 : member.edge == EdgeKind::OutOfRotation ? 14 : 0;
+        along({QPointF(places_.trunk, tip.y()), tip - direction * shortOf}, look);
         if (flows)
             arrow(tip, direction, look.color);
-        else if (member->edge == EdgeKind::OutOfRotation)
+        else if (member.edge == EdgeKind::OutOfRotation)
             cross(tip - direction * 10, look.color);
         if (!places_.compact)
-            label(*member, card);
+            label(member, card);
     }
 }
 
-void TopologyLines::label(const MemberView &member, const QRect &card)
+void TopologyLines::label(const LinePicture::Replica &member, const QRect &card)
 {
     const QFontMetrics metrics{QFont()};
     const QFontMetrics small(captionFont());
@@ -270,27 +274,23 @@ void TopologyLines::label(const MemberView &member, const QRect &card)
     QRect text = box.adjusted(9, 6, -9, 0);
     const auto next = [&](const QString &words, const QFont &font, const QColor &color) {
         text.setHeight(QFontMetrics(font).height());
-        painter_.setFont(font);
-        painter_.setPen(color);
-        painter_.drawText(text, Qt::AlignLeft | Qt::AlignVCenter,
-                          QFontMetrics(font).elidedText(words, Qt::ElideRight, text.width()));
+        paintText(painter_, text, words, font, color);
         text.moveTop(text.bottom() + 1);
     };
     next(kindWord(member.edge), boldFont(),
          !known                ? tokens_.unknown.text
          : member.lagOverLimit ? tokens_.warn.text
                                : tokens_.replica.text);
-    next(known ? lagWords(member) : Words::tr("no leader to compare with"), QFont(),
-         known ? tokens_.text : tokens_.muted);
-    next(member.lagOverLimit ? Words::tr("over the limit, %1").arg(member.age.text) : member.age.text, captionFont(),
+    next(known ? member.lag : Words::tr("no leader to compare with"), QFont(), known ? tokens_.text : tokens_.muted);
+    next(member.lagOverLimit ? Words::tr("over the limit, %1").arg(member.age) : member.age, captionFont(),
          member.lagOverLimit ? tokens_.warn.text : tokens_.muted);
 }
 
 void TopologyLines::archive()
 {
-    if (!picture_.repository.exists)
+    if (!picture_.archives)
         return;
-    const bool known = !picture_.leader.isEmpty();
+    const bool known = picture_.led;
     const Look look = lookOf(known ? EdgeKind::Archive : EdgeKind::Unknown);
     const double y = places_.leader.top() + 34;
     const double to = places_.repository.left() + 3;

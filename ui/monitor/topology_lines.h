@@ -8,10 +8,30 @@ namespace howdah::ui {
 
 struct Tokens;
 
+/// What the lines show of a cluster. They are painted anew when this changes.
+struct LinePicture {
+    struct Replica {
+        EdgeKind edge = EdgeKind::Unknown;
+        bool lagOverLimit = false;
+        bool serves = false;
+        QString outOfRotation;
+        QString lag; ///< this and the age are of its label, which a compact graph has not
+        QString age;
+        bool operator==(const Replica &) const = default;
+    };
+    bool known = false; ///< some host has answered
+    bool led = false;
+    bool archives = false;
+    QList<Replica> replicas; ///< of TopologyPlaces::below
+    bool operator==(const LinePicture &) const = default;
+};
+
+[[nodiscard]] LinePicture linesOf(const ClusterPicture &picture, const TopologyPlaces &places);
+
 /// Draws everything of the graph that is no card: lines by their kind, and what is known of each.
 class TopologyLines {
 public:
-    TopologyLines(QPainter &painter, const Tokens &tokens, const ClusterPicture &picture, const TopologyPlaces &places)
+    TopologyLines(QPainter &painter, const Tokens &tokens, const LinePicture &picture, const TopologyPlaces &places)
         : painter_(painter), tokens_(tokens), picture_(picture), places_(places)
     {}
 
@@ -32,15 +52,15 @@ private:
     void toBalancers(const QList<std::pair<int, int>> &rows);
     void fromBalancers(const QList<std::pair<int, int>> &rows);
     void replication();
-    void label(const MemberView &member, const QRect &card);
+    void label(const LinePicture::Replica &member, const QRect &card);
     [[nodiscard]] QPointF replicaEnd(int i) const; ///< where its readers' line ends
-    void outLabel(const MemberView &member, const QPointF &end);
+    void outLabel(const LinePicture::Replica &member, const QPointF &end);
     void archive();
     void legend();
 
     QPainter &painter_;
     const Tokens &tokens_;
-    const ClusterPicture &picture_;
+    const LinePicture &picture_;
     const TopologyPlaces &places_;
 };
 

@@ -3,7 +3,6 @@
 #include "ui/monitor/balancer_card.h"
 #include "ui/monitor/member_card.h"
 #include "ui/monitor/side_cards.h"
-#include "ui/monitor/topology_lines.h"
 
 #include <QEvent>
 #include <QPainter>
@@ -82,31 +81,28 @@ void TopologyView::setPicture(const ClusterPicture &picture)
 {
     picture_ = picture;
     drop(picture);
-    place();
     for (const BalancerView &balancer : picture_.balancers)
         cardFor(balancers_, balancer.name)->setBalancer(balancer, picture_.leader);
     for (const MemberView &member : picture_.members)
-        cardFor(members_, member.name)
-            ->setMember(member, places_.compact && member.name != places_.onTop, picture_.paused);
+        cardFor(members_, member.name);
+    place();
+    for (const MemberView &member : picture_.members)
+        members_.at(member.name)->setMember(member, places_.compact && member.name != places_.onTop, picture_.paused);
     repository_->setRepository(picture_.repository);
     repository_->setVisible(picture_.repository.exists);
-    place();
     order();
-    canvas_->update();
 }
 
 void TopologyView::place()
 {
-    CardHeights heights;
-    // Every card of a kind is as high as any other.
-    const BalancerCard balancer;
-    MemberCard member;
-    heights.balancer = balancer.heightFor(0);
-    heights.member = member.heightFor(0);
-    member.setMember({}, true, false);
-    heights.compact = member.heightFor(0);
-    heights.repository = repository_->heightFor(0);
-    places_ = placesFor(picture_, viewport()->size(), heights);
+    const TopologyPlaces places = placesFor(picture_, viewport()->size(),
+                                            {BalancerCard::heightOf(font()), MemberCard::heightOf(false, font()),
+                                             MemberCard::heightOf(true, font()), RepositoryCard::heightOf(font())});
+    const LinePicture lines = linesOf(picture_, places);
+    if (places != places_ || lines != lines_)
+        canvas_->update();
+    places_ = places;
+    lines_ = lines;
     canvas_->resize(places_.size);
     clients_->setGeometry(places_.clients);
     repository_->setGeometry(places_.repository);
@@ -207,19 +203,23 @@ void TopologyView::resizeEvent(QResizeEvent *event)
 bool TopologyView::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == canvas_ && event->type() == QEvent::Paint)
-        paintLines();
+        paintLines(static_cast<QPaintEvent *>(event)->region());
     return QScrollArea::eventFilter(watched, event);
 }
 
-void TopologyView::paintLines()
+void TopologyView::paintLines(QRegion region)
 {
+    for (const NodeCard *card : cards())
+        region -= card->interior().translated(card->pos());
+    if (region.isEmpty())
+        return;
     QPainter painter(canvas_);
     QList<std::pair<int, int>> rows;
     for (const BalancerView &balancer : picture_.balancers) {
         const BalancerCard *card = balancers_.at(balancer.name);
         rows << std::pair(card->y() + card->primaryRow(), card->y() + card->replicaRow());
     }
-    TopologyLines(painter, tokensOf(palette()), picture_, places_).paint(rows);
+    TopologyLines(painter, tokensOf(palette()), lines_, places_).paint(rows);
 }
 
 } // namespace howdah::ui

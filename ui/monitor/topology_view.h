@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/monitor/topology_layout.h"
+#include "ui/monitor/topology_lines.h"
 
 #include <QScrollArea>
 
@@ -43,11 +43,12 @@ private:
     void order();
     void choose(const QString &host);
     void go(const NodeCard *from, Qt::Key key);
-    void paintLines();
+    void paintLines(QRegion region);
     [[nodiscard]] QList<NodeCard *> cards() const; ///< in the order of Tab
 
     ClusterPicture picture_;
     TopologyPlaces places_;
+    LinePicture lines_;
     QWidget *canvas_;
     ClientsCard *clients_;
     RepositoryCard *repository_;
