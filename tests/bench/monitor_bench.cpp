@@ -18,6 +18,7 @@
 #include <QTimer>
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <cstdio>
 #include <ctime>
@@ -119,31 +120,45 @@ QByteArray answerOf(const Project &project, const QString &name, int round)
     return text;
 }
 
-QByteArray crowdedActivity()
+/// Two hundred wait for the first and grow older; the others are new at every look.
+QByteArray crowdedActivity(int round)
 {
     QJsonArray sessions;
-    for (int pid = 1; pid <= 300; ++pid)
+    for (int i = 1; i <= 300; ++i) {
+        const bool waits = i > 1 && i <= 200;
+        const int pid = i <= 200 ? i : i + 100 * round;
         sessions.append(QJsonObject{
             {"pid", pid},
             {"user", "app"},
             {"datname", "shop"},
             {"state", "active"},
-            {"transaction_seconds", 400 - pid},
+            {"transaction_seconds", i <= 200 ? 400 + 3 * round - i : 0},
             {"query", QStringLiteral("UPDATE orders SET state = 'sent', changed = now() WHERE id = %1").arg(pid)},
-            {"waits_for", pid > 1 && pid <= 200 ? QJsonArray{1} : QJsonArray()}});
+            {"waits_for", waits ? QJsonArray{1} : QJsonArray()}});
+    }
     return QJsonDocument(QJsonObject{{"states", QJsonObject{{"active", 2000}}}, {"busy", 2000}, {"sessions", sessions}})
         .toJson(QJsonDocument::Compact);
 }
+
+double processorSeconds(clockid_t clock)
+{
+    timespec time{};
+    clock_gettime(clock, &time);
+    return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_nsec) / 1e9;
+}
+
+std::atomic<double> hostsSeconds; ///< of the processor, for making up their answers
 
 class Simulated final : public Transport {
 public:
     Simulated(const Project &project, QString name) : project_(project), name_(std::move(name)) {}
     Result<CommandOutput> run(const Command &command, std::stop_token, const OutputSink &) override
     {
-        static const QByteArray activity = crowdedActivity();
-        if (command.label().contains("pg_stat_activity"))
-            return CommandOutput{0, activity, {}};
-        return CommandOutput{0, answerOf(project_, name_, round_++), {}};
+        const double before = processorSeconds(CLOCK_THREAD_CPUTIME_ID);
+        const QByteArray answer = command.label().contains("pg_stat_activity") ? crowdedActivity(round_++)
+                                                                               : answerOf(project_, name_, round_++);
+        hostsSeconds += processorSeconds(CLOCK_THREAD_CPUTIME_ID) - before;
+        return CommandOutput{0, answer, {}};
     }
     Result<> reconnect(std::chrono::seconds, std::stop_token) override { return {}; }
 
@@ -152,13 +167,6 @@ private:
     QString name_;
     int round_ = 0;
 };
-
-double processorSeconds(clockid_t clock)
-{
-    timespec time{};
-    clock_gettime(clock, &time);
-    return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_nsec) / 1e9;
-}
 
 /// How long each event of the window's thread took by the clock in which something was painted.
 class FrameClock final : public QApplication {
@@ -244,13 +252,13 @@ int main(int argc, char **argv)
     double windowThread = 0;
     QTimer::singleShot(warmUp * 1000, &page, [&] {
         application.startCounting();
-        processor = processorSeconds(CLOCK_PROCESS_CPUTIME_ID);
+        processor = processorSeconds(CLOCK_PROCESS_CPUTIME_ID) - hostsSeconds;
         windowThread = processorSeconds(CLOCK_THREAD_CPUTIME_ID);
     });
     QTimer::singleShot((warmUp + seconds) * 1000, &page, [&] { QApplication::quit(); });
     QApplication::exec();
 
-    processor = processorSeconds(CLOCK_PROCESS_CPUTIME_ID) - processor;
+    processor = processorSeconds(CLOCK_PROCESS_CPUTIME_ID) - hostsSeconds - processor;
     windowThread = processorSeconds(CLOCK_THREAD_CPUTIME_ID) - windowThread;
     std::vector<double> frames = application.frames();
     std::sort(frames.begin(), frames.end());
