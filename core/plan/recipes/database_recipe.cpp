@@ -205,12 +205,12 @@ void planDatabases(const PlanContext &context, PlanBuilder &plan)
     if (context.leader == nullptr)
         return;
     planPatroniRoles(context, plan);
+    if (isAdopted(context.project) && (nobodyLeads(context) || !context.factsOf(*context.leader).postgres))
+        return; // nothing is made there unseen; the next plan sees it
     if (!nobodyLeads(context)) {
         planDatabasesOn(context, *context.leader, plan);
         return;
     }
-    if (isAdopted(context.project)) // nothing is made there unseen; the next plan sees it
-        return;
     for (const Host *host : context.project.withRole(Role::Postgres))
         planDatabasesOn(context, *host, plan);
 }

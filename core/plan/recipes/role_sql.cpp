@@ -25,11 +25,10 @@ QString unseen()
                             "SET synchronous_commit = local;\n");
 }
 
-QString alterRole(const PlanContext &context, const QString &role, const Secret &password, const QString &attributes)
+QString passwordClause(const PlanContext &context, const QString &role, const Secret &password)
 {
     const Secret stored = passwordToStore(password, ownSalt(context, role));
-    return QStringLiteral("ALTER ROLE %1 %2PASSWORD %3;\n")
-        .arg(sqlIdentifier(role), attributes, sqlLiteral(QString::fromUtf8(stored.reveal())));
+    return QStringLiteral("PASSWORD ") + sqlLiteral(QString::fromUtf8(stored.reveal()));
 }
 
 } // namespace
@@ -47,18 +46,19 @@ std::vector<PasswordRole> passwordRoles(const Project &project)
 
 Secret createRoleSql(const PlanContext &context, const QString &role, const Secret &password, const QString &attributes)
 {
-    return Secret(unseen()
-                  + QStringLiteral("SELECT format('CREATE ROLE %I LOGIN', %1) WHERE NOT EXISTS (SELECT FROM pg_roles "
-                                   "WHERE rolname = %1) \\gexec\n"
-                                   "SELECT rolpassword IS NULL AS bare FROM pg_authid WHERE rolname = %1 \\gset\n"
-                                   "\\if :bare\n")
-                        .arg(sqlLiteral(role))
-                  + alterRole(context, role, password, attributes) + QStringLiteral("\\endif\n"));
+    // One statement, so that no cut leaves a role of ours without its password, and one without a password is known to be meant so.
+    return Secret(
+        unseen()
+        + QStringLiteral("SELECT NOT EXISTS (SELECT FROM pg_roles WHERE rolname = %1) AS missing \\gset\n"
+                         "\\if :missing\nCREATE ROLE %2 LOGIN %3%4;\n\\endif\n")
+              .arg(sqlLiteral(role), sqlIdentifier(role), attributes, passwordClause(context, role, password)));
 }
 
 Secret setPasswordSql(const PlanContext &context, const QString &role, const Secret &password)
 {
-    return Secret(unseen() + alterRole(context, role, password, {}));
+    return Secret(
+        unseen()
+        + QStringLiteral("ALTER ROLE %1 %2;\n").arg(sqlIdentifier(role), passwordClause(context, role, password)));
 }
 
 QString rewindGrants(const QString &role)

@@ -401,8 +401,8 @@ void Simulation::psql(const QStringList &argv, const QByteArray &sql)
         if (!host.postgres)
             continue;
         if (text.contains("CREATE ROLE"))
-            host.postgres->roles << between(text, "LOGIN', '", "'");
-        static const QRegularExpression password("ALTER ROLE \"(\\S+)\" .*PASSWORD '(.+)';");
+            host.postgres->roles << between(text, "rolname = '", "'");
+        static const QRegularExpression password("(?:ALTER|CREATE) ROLE \"(\\S+)\" .*PASSWORD '(.+)';");
         if (const QRegularExpressionMatch match = password.match(text); match.hasMatch())
             host.postgres->passwords.insert(match.captured(1), seenOf(Secret(match.captured(2)), match.captured(1)));
         if (text.contains("CREATE DATABASE") && !text.contains("CREATE ROLE")) {

@@ -153,6 +153,15 @@ TEST_F(TakeOver, one_that_was_cut_goes_on_and_takes_small_data_for_no_leavings)
     EXPECT_THAT(textOf(plan).toStdString(), Not(HasSubstr("interrupted initdb")));
 }
 
+TEST_F(TakeOver, makes_no_role_on_a_server_that_did_not_tell_which_it_has)
+{
+    renamed("pg2", "primary\n");
+    facts["pg2"].patroni = QJsonObject{{"state", "running"}, {"role", "primary"}};
+    const Plan plan = planned();
+    ASSERT_EQ(first(plan.blocked), "");
+    EXPECT_THAT(textOf(plan).toStdString(), Not(HasSubstr("Create role shop")));
+}
+
 TEST_F(TakeOver, ends_neither_in_an_empty_cluster_nor_in_two_that_take_writes)
 {
     facts["pg2"].postgres->passwords["replicator"] = seenOf(Secret(QByteArray("theirs")), "replicator");
