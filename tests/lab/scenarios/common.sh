@@ -164,25 +164,30 @@ no_row_lost() {
 # superuser HOST DATABASE STATEMENTS
 superuser() { as_root "$1" runuser -u postgres -- env -C / psql -XAtq -v ON_ERROR_STOP=1 -h /var/run/postgresql -d "$2" <<<"$3"; }
 
-# cut_power_behind STEPS COMMAND…: runs howdahctl, and cuts the power of all $hosts as soon as a step has ended that fits the pattern; they come back.
-# Sets $step. Fails where the run ended well without such a one.
-cut_power_behind() {
-    local pattern=$1 running
+# cut_power_behind_a_step COMMAND: runs howdahctl, and cuts the power of all $hosts as soon as a step has ended that has had no cut yet; they come back.
+# Fails where the run ended well without such a one.
+steps_cut=none steps_ended=''
+cut_power_behind_a_step() {
+    local running step
     rm -f "$work/cut.jsonl"
-    timeout 900 "$howdahctl" "$2" "$project" --secrets "$secrets" --known-hosts "$work/known_hosts" --no-input --yes --journal "$work/cut.jsonl" "${@:3}" \
-        >"$work/cut.out" 2>&1 &
+    timeout 900 "$howdahctl" "$1" "$project" --secrets "$secrets" --known-hosts "$work/known_hosts" --no-input --yes --journal "$work/cut.jsonl" >"$work/cut.out" 2>&1 &
     running=$!
-    step=$(grep -m 1 -oP "\"step-finished\".*\"step\":\"\\K$pattern(?=\")" < <(tail -F -n +1 -s 0.02 --pid="$running" "$work/cut.jsonl" 2>/dev/null)) || {
-        wait "$running" || { tail -n 40 "$work/cut.out" && die "$2 after a power cut"; }
+    step=$(grep -m 1 -oP "\"step-finished\".*\"step\":\"\\K(?!($steps_cut)\")[^\"]+" < <(tail -F -n +1 -s 0.02 --pid="$running" "$work/cut.jsonl" 2>/dev/null)) || {
+        wait "$running" || { tail -n 40 "$work/cut.out" && die "$1 after a power cut"; }
         return 1
     }
+    kill -STOP -- "-$running" 2>/dev/null || true # the lab takes longer to reach the switch than a short step lasts
     # shellcheck disable=SC2154 # the scenario's
     "$lab" kill "${hosts[@]}" >/dev/null 2>&1
     kill -KILL -- "-$running" 2>/dev/null || true
     wait "$running" 2>/dev/null || true
+    steps_cut+="|$step"
+    steps_ended+=$(grep -oP '"step-finished".*"step":"\K[^"]+' "$work/cut.jsonl")$'\n'
     "$lab" start "${hosts[@]}" >/dev/null 2>&1 || die "the hosts do not come back"
     say "the power was cut behind $step"
 }
+# Hosts work side by side: a step that ends in the same moment as another shares its cut.
+tell_steps_that_shared_a_cut() { say "steps that shared a cut: $(grep -vxE "$steps_cut|" <<<"$steps_ended" | sort -u | paste -sd' ')"; }
 
 # build_earlier COMMIT: sets $earlier to that release's howdahctl: what EARLIER names, else built from the repository's history, once
 build_earlier() {
