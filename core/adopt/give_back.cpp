@@ -1,5 +1,6 @@
 #include "core/adopt/give_back.h"
 
+#include "core/adopt/adoption.h"
 #include "core/plan/recipes/take_over.h"
 #include "core/resource/act.h"
 #include "core/resource/service.h"
@@ -41,11 +42,11 @@ bool isMember(const PlanContext &context, const Host &host)
 
 void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, PlanBuilder &plan)
 {
-    StepBuilder step(stepId(host, "leave"), context.factsOf(host), QStringLiteral("Leave the cluster"));
+    StepBuilder step(stepId(host, "leave"), context.factsOf(host), AdoptText::tr("Leave the cluster"));
     const QString unit = context.paths.patroniUnit();
     if (!isPrimary && isMember(context, host))
         step.add(Act::always(
-            QStringLiteral("Stop Patroni, so that nobody takes over from the former primary"),
+            AdoptText::tr("Stop Patroni, so that nobody takes over from the former primary"),
             {Command::script(QString::fromLatin1(leaveScript), {unit, context.dataDirectory(host)})
                  .within(300s)
                  .shownAs(
@@ -53,7 +54,7 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
             {QStringLiteral("PostgreSQL")}));
     for (const char *type : {"full", "diff"})
         step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
-                                QStringLiteral("the old server has its own backups")});
+                                AdoptText::tr("the old server has its own backups")});
     plan.add(std::move(step));
 }
 
@@ -61,21 +62,21 @@ void planReturn(const PlanContext &context, const Host &host, const QStringList 
 {
     const HostFacts &facts = context.factsOf(host);
     const QString data = context.dataDirectory(host);
-    StepBuilder step(stepId(host, "give-back"), facts, QStringLiteral("Give the data back"));
+    StepBuilder step(stepId(host, "give-back"), facts, AdoptText::tr("Give the data back"));
     step.needs(before);
     if (was("primary", facts) || was("standby", facts))
-        step.add(Act::always(QStringLiteral("Rename %1 to %2, and start the server of before with its own settings")
+        step.add(Act::always(AdoptText::tr("Rename %1 to %2, and start the server of before with its own settings")
                                  .arg(data, host.adopt),
                              {Command::program({take_over::giveBack}).detached(QStringLiteral("give-back")).within(2h)},
                              {QStringLiteral("PostgreSQL")}));
     else if (isMember(context, host))
-        step.add(Act::always(QStringLiteral("Keep %1 under another name").arg(data),
+        step.add(Act::always(AdoptText::tr("Keep %1 under another name").arg(data),
                              {Command::script(QString::fromLatin1(asideScript), {data})
                                   .shownAs(QStringLiteral("mv %1 %1.before-give-back-<time>").arg(data))}));
     if (was("primary", facts))
         step.note(
-            {{QStringLiteral("ends failover and the cluster's backups, and load balancers lead nowhere from then on"),
-              QStringLiteral("point clients at %1 again, and take a new backup as you did before").arg(host.name)}});
+            {{AdoptText::tr("ends failover and the cluster's backups, and load balancers lead nowhere from then on"),
+              AdoptText::tr("point clients at %1 again, and take a new backup as you did before").arg(host.name)}});
     plan.add(std::move(step));
 }
 
@@ -94,8 +95,8 @@ Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanI
     const Host *primary = taken != members.end() ? *taken : oldPrimary(*context);
     if (primary == nullptr) {
         builder.refuse({ErrorKind::Blocked,
-                        QStringLiteral("no host of %1 has a primary that was taken over").arg(project.cluster),
-                        QStringLiteral("its line \"adopt\" has to be in the project"),
+                        AdoptText::tr("no host of %1 has a primary that was taken over").arg(project.cluster),
+                        AdoptText::tr("its line \"adopt\" has to be in the project"),
                         {}});
         return builder.finish(redactor);
     }
@@ -104,9 +105,9 @@ Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanI
         && (oldDataOf(*context, *primary) == nullptr || saysLeader(context->factsOf(*context->leader)))) {
         builder.refuse(
             {ErrorKind::Blocked,
-             QStringLiteral("%1 has the newest data, and the primary of before is %2")
+             AdoptText::tr("%1 has the newest data, and the primary of before is %2")
                  .arg(context->leader->name, primary->name),
-             QStringLiteral("howdahctl switchover PROJECT --candidate %1, then give it back").arg(primary->name),
+             AdoptText::tr("howdahctl switchover PROJECT --candidate %1, then give it back").arg(primary->name),
              {}});
         return builder.finish(redactor);
     }

@@ -1,8 +1,14 @@
 #include "core/base/guard.h"
 
+#include <QCoreApplication>
+
 namespace howdah {
 
 namespace {
+
+struct GuardText {
+    Q_DECLARE_TR_FUNCTIONS(howdah::Guard)
+};
 
 QStringList namesOf(const std::vector<Loss> &losses)
 {
@@ -23,8 +29,8 @@ Result<Consent> Consent::typed(const Peril &peril, const QString &name)
     // A peril without a name could be agreed to by typing nothing.
     if (peril.name.isEmpty() || name != peril.name)
         return fail(ErrorKind::Blocked,
-                    QStringLiteral("not agreed to lose %1; nothing was changed").arg(lost.join(QStringLiteral("; "))),
-                    QStringLiteral("type %1 to agree").arg(peril.name));
+                    GuardText::tr("not agreed to lose %1; nothing was changed").arg(lost.join(QStringLiteral("; "))),
+                    GuardText::tr("type %1 to agree").arg(peril.name));
     consent.agreed_ = lost;
     return consent;
 }
@@ -39,8 +45,8 @@ Result<> Consent::covers(const std::vector<Loss> &losses) const
     if (open.isEmpty())
         return {};
     return fail(ErrorKind::Blocked,
-                QStringLiteral("nobody agreed to lose %1; nothing was changed").arg(open.join(QStringLiteral("; "))),
-                QStringLiteral("look again at what would be lost, and agree to it"));
+                GuardText::tr("nobody agreed to lose %1; nothing was changed").arg(open.join(QStringLiteral("; "))),
+                GuardText::tr("look again at what would be lost, and agree to it"));
 }
 
 } // namespace howdah

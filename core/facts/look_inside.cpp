@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/facts/data_directory.h"
+#include "core/facts/facts_text.h"
 
 namespace howdah {
 
@@ -103,8 +104,8 @@ Result<DiskInside> parseInside(const BlockDevice &device, const QByteArray &outp
             found.back().sizes.insert(value.toUInt(), words.at(2).toLongLong() * 1024);
     }
     if (!whole)
-        return fail(ErrorKind::Parse, QStringLiteral("Looking inside %1 ended early").arg(device.path),
-                    QStringLiteral("Look again; the host may be busy."));
+        return fail(ErrorKind::Parse, FactsText::tr("Looking inside %1 ended early").arg(device.path),
+                    FactsText::tr("Look again; the host may be busy."));
     for (const RawDataDirectory &raw : found)
         inside.dataDirectories.push_back(readDataDirectory(raw));
     return inside;
@@ -114,21 +115,21 @@ QStringList insideText(const DiskInside &inside)
 {
     QStringList lines;
     for (const DataDirectoryInside &data : inside.dataDirectories) {
-        lines << QStringLiteral("PostgreSQL %1 data in %2, system identifier %3, last checkpoint %4")
-                     .arg(data.version, data.path, data.systemId.isEmpty() ? QStringLiteral("unknown") : data.systemId,
+        lines << FactsText::tr("PostgreSQL %1 data in %2, system identifier %3, last checkpoint %4")
+                     .arg(data.version, data.path, data.systemId.isEmpty() ? FactsText::tr("unknown") : data.systemId,
                           data.lastUsed.isValid() ? data.lastUsed.toString(QStringLiteral("yyyy-MM-dd HH:mm 'UTC'"))
-                                                  : QStringLiteral("unknown"));
+                                                  : FactsText::tr("unknown"));
         QStringList databases;
         for (const DatabaseInside &database : data.databases.value_or(std::vector<DatabaseInside>()))
             databases << (database.size < 0 ? database.name
                                             : QStringLiteral("%1 (%2)").arg(database.name, bytesText(database.size)));
         if (!databases.isEmpty())
-            lines << QStringLiteral("databases ") + databases.join(QStringLiteral(", "));
+            lines << FactsText::tr("databases %1").arg(databases.join(QStringLiteral(", ")));
     }
     if (inside.dataDirectories.empty())
-        lines << (inside.names.isEmpty() ? QStringLiteral("its filesystem is empty")
-                                         : QStringLiteral("in it ") + inside.names.join(QStringLiteral(", ")));
-    return lines << QStringLiteral("%1 of %2 in use").arg(bytesText(inside.used), bytesText(inside.size));
+        lines << (inside.names.isEmpty() ? FactsText::tr("its filesystem is empty")
+                                         : FactsText::tr("in it %1").arg(inside.names.join(QStringLiteral(", "))));
+    return lines << FactsText::tr("%1 of %2 in use").arg(bytesText(inside.used), bytesText(inside.size));
 }
 
 Result<DiskInside> lookInside(const QString &host, const BlockDevice &device, Transport &transport,
@@ -138,8 +139,8 @@ Result<DiskInside> lookInside(const QString &host, const BlockDevice &device, Tr
     if (!output)
         return fail(output.error());
     if (output->status != 0)
-        return fail(ErrorKind::RemoteExit, QStringLiteral("%1 on %2 could not be looked into").arg(device.path, host),
-                    QStringLiteral("The filesystem may be damaged, or was not unmounted cleanly. Nothing was written."),
+        return fail(ErrorKind::RemoteExit, FactsText::tr("%1 on %2 could not be looked into").arg(device.path, host),
+                    FactsText::tr("The filesystem may be damaged, or was not unmounted cleanly. Nothing was written."),
                     QString::fromUtf8(output->err.trimmed().split('\n').last()));
     return parseInside(device, output->out);
 }

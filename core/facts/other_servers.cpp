@@ -1,5 +1,7 @@
 #include "core/facts/other_servers.h"
 
+#include "core/facts/facts_text.h"
+
 #include <algorithm>
 
 namespace howdah {
@@ -17,10 +19,13 @@ std::vector<PackagedCluster> rivalsFor(int port, const HostFacts &facts)
 
 QString describe(const PackagedCluster &cluster)
 {
-    const QString holdings = !cluster.hasData              ? QStringLiteral("without any data of its own")
-                             : cluster.databases.isEmpty() ? QStringLiteral("with somebody's data")
-                                                           : QStringLiteral("with the databases ") + cluster.databases;
-    return QStringLiteral("PostgreSQL %1 %2 in %3").arg(cluster.name, holdings, cluster.dataDirectory);
+    if (!cluster.hasData)
+        return FactsText::tr("PostgreSQL %1 without any data of its own in %2")
+            .arg(cluster.name, cluster.dataDirectory);
+    if (cluster.databases.isEmpty())
+        return FactsText::tr("PostgreSQL %1 with somebody's data in %2").arg(cluster.name, cluster.dataDirectory);
+    return FactsText::tr("PostgreSQL %1 with the databases %2 in %3")
+        .arg(cluster.name, cluster.databases, cluster.dataDirectory);
 }
 
 QString strangerOn(int port, const HostFacts &facts)

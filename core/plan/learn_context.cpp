@@ -1,6 +1,7 @@
 #include "core/plan/context.h"
 
 #include "core/plan/plan_builder.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/take_over.h"
 
 #include <algorithm>
@@ -59,12 +60,11 @@ std::optional<Error> refusalOfForeign(const Project &project)
 {
     if (!project.isForeign())
         return std::nullopt;
-    return Error{
-        ErrorKind::Blocked,
-        QStringLiteral("cluster %1 is run by %2, which Howdah did not set up: it is only watched and steered")
-            .arg(project.cluster, project.patroniUnit()),
-        QStringLiteral("use the tool that made it; or, while it runs, move it to Howdah: howdahctl adopt HOST…"),
-        {}};
+    return Error{ErrorKind::Blocked,
+                 PlanText::tr("cluster %1 is run by %2, which Howdah did not set up: it is only watched and steered")
+                     .arg(project.cluster, project.patroniUnit()),
+                 PlanText::tr("use the tool that made it; or, while it runs, move it to Howdah: howdahctl adopt HOST…"),
+                 {}};
 }
 
 std::optional<PlanContext> learnContext(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs,
@@ -78,8 +78,8 @@ std::optional<PlanContext> learnContext(const Project &project, const ClusterFac
     for (const Host &host : project.hosts) {
         if (!facts.contains(host.name)) {
             builder.refuse(Error{ErrorKind::Blocked,
-                                 QStringLiteral("nothing is known of %1, so nothing can be planned").arg(host.name),
-                                 QStringLiteral("make it reachable, or take it out of the project"),
+                                 PlanText::tr("nothing is known of %1, so nothing can be planned").arg(host.name),
+                                 PlanText::tr("make it reachable, or take it out of the project"),
                                  {}});
             continue;
         }

@@ -1,5 +1,7 @@
 #include "core/plan/needed_ports.h"
 
+#include "core/plan/plan_text.h"
+
 namespace howdah {
 
 namespace {
@@ -44,12 +46,12 @@ QString name(PortUser user)
 {
     switch (user) {
     case PortUser::Postgres: return QStringLiteral("PostgreSQL");
-    case PortUser::PatroniRest: return QStringLiteral("Patroni's REST API");
-    case PortUser::EtcdClients: return QStringLiteral("etcd's clients");
-    case PortUser::EtcdPeers: return QStringLiteral("etcd's members");
-    case PortUser::HaproxyPrimary: return QStringLiteral("HAProxy, leader");
-    case PortUser::HaproxyReplicas: return QStringLiteral("HAProxy, replicas");
-    case PortUser::HaproxyStats: return QStringLiteral("HAProxy's statistics");
+    case PortUser::PatroniRest: return PlanText::tr("Patroni's REST API");
+    case PortUser::EtcdClients: return PlanText::tr("etcd's clients");
+    case PortUser::EtcdPeers: return PlanText::tr("etcd's members");
+    case PortUser::HaproxyPrimary: return PlanText::tr("HAProxy, leader");
+    case PortUser::HaproxyReplicas: return PlanText::tr("HAProxy, replicas");
+    case PortUser::HaproxyStats: return PlanText::tr("HAProxy's statistics");
     }
     return {};
 }

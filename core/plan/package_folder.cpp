@@ -1,5 +1,7 @@
 #include "core/plan/package_folder.h"
 
+#include "core/plan/plan_text.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QDirIterator>
@@ -8,15 +10,6 @@
 #include <algorithm>
 
 namespace howdah {
-
-namespace {
-
-tl::unexpected<Error> unusable(const QString &folder, const QString &why, const QString &hint)
-{
-    return fail(ErrorKind::Io, QStringLiteral("%1, named by packages.folder, %2").arg(folder, why), hint);
-}
-
-} // namespace
 
 Result<std::vector<CarriedFile>> readPackageFolder(const QString &folder)
 {
@@ -28,9 +21,10 @@ Result<std::vector<CarriedFile>> readPackageFolder(const QString &folder)
     while (it.hasNext()) {
         QFile file(it.next());
         if (!file.open(QIODevice::ReadOnly))
-            return unusable(
-                folder, QStringLiteral("has a file that cannot be read, %1: %2").arg(it.fileName(), file.errorString()),
-                QStringLiteral("let your account read it"));
+            return fail(ErrorKind::Io,
+                        PlanText::tr("%1, named by packages.folder, has a file that cannot be read, %2: %3")
+                            .arg(folder, it.fileName(), file.errorString()),
+                        PlanText::tr("let your account read it"));
         CarriedFile one{QDir(folder).relativeFilePath(file.fileName()), file.readAll(), {}};
         one.sha256 = QCryptographicHash::hash(one.content, QCryptographicHash::Sha256).toHex();
         files.push_back(std::move(one));
@@ -42,14 +36,14 @@ Result<std::vector<CarriedFile>> readPackageFolder(const QString &folder)
                            [&](const CarriedFile &file) { return file.name.endsWith(QLatin1String(end)); });
     };
     if (!has(".deb") && !has(".rpm"))
-        return unusable(folder, QStringLiteral("has no packages"),
-                        QStringLiteral("put the .deb or .rpm files of all packages there, with those that they need"));
+        return fail(ErrorKind::Io, PlanText::tr("%1, named by packages.folder, has no packages").arg(folder),
+                    PlanText::tr("put the .deb or .rpm files of all packages there, with those that they need"));
     const bool hasIndex = std::any_of(files.begin(), files.end(), [](const CarriedFile &file) {
         return file.name == QLatin1String("repodata/repomd.xml");
     });
     if (has(".rpm") && !hasIndex)
-        return unusable(folder, QStringLiteral("has rpms without an index"),
-                        QStringLiteral("make it on a host with dnf: createrepo_c %1").arg(folder));
+        return fail(ErrorKind::Io, PlanText::tr("%1, named by packages.folder, has rpms without an index").arg(folder),
+                    PlanText::tr("make it on a host with dnf: createrepo_c %1").arg(folder));
     return files;
 }
 

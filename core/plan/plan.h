@@ -20,12 +20,13 @@ struct StepQuorum {
 struct Step {
     QString id;                      ///< unique and stable: "pg1/patroni"
     QString host;                    ///< the project's name
-    QString title;                   ///< "Start Patroni as leader"
+    QString title;                   ///< "Start Patroni as leader"; for people, in their language
     QStringList needs;               ///< ids of steps (of any host) that must have ended well before
     std::vector<StepQuorum> quorums; ///< and so many of these
     std::vector<Change> changes;     ///< never empty in a plan
     /// Run when a command of the step fails, to find the cause in the host's own logs: read-only, short. Absent = the output says it.
     std::optional<Command> diagnose;
+    bool startsFirstLeader = false; ///< of a cluster that is made by this plan
 
     [[nodiscard]] QStringList restarts() const;
     [[nodiscard]] std::vector<Loss> losses() const;

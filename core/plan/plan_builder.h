@@ -23,6 +23,7 @@ public:
     void needs(const QStringList &stepIds) { step_.needs += stepIds; }
     void needsOf(const QStringList &stepIds, int atLeast) { step_.quorums.push_back({stepIds, atLeast}); }
     void diagnoseWith(Command command) { step_.diagnose = std::move(command); }
+    void startsFirstLeader() { step_.startsFirstLeader = true; }
     void refuse(Error error) { blocked_.push_back(std::move(error)); }
 
     [[nodiscard]] const QString &id() const { return step_.id; }

@@ -3,6 +3,7 @@
 #include "core/plan/context.h"
 #include "core/plan/package_folder.h"
 #include "core/plan/plan_builder.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/await_member.h"
 #include "core/plan/recipes/locale.h"
 #include "core/plan/recipes/other_updaters.h"
@@ -31,10 +32,10 @@ Result<QByteArray> readNamed(const QString &fileName, const char *field)
 {
     QFile file(expanded(fileName));
     if (!file.open(QIODevice::ReadOnly))
-        return fail(ErrorKind::Io,
-                    QStringLiteral("%1, named by %2, cannot be read: %3")
-                        .arg(fileName, QLatin1String(field), file.errorString()),
-                    QStringLiteral("correct %1, or put the file there").arg(QLatin1String(field)));
+        return fail(
+            ErrorKind::Io,
+            PlanText::tr("%1, named by %2, cannot be read: %3").arg(fileName, QLatin1String(field), file.errorString()),
+            PlanText::tr("correct %1, or put the file there").arg(QLatin1String(field)));
     return file.readAll();
 }
 
@@ -48,12 +49,12 @@ void refuseMixedVersions(const PlanContext &context, PlanBuilder &builder)
         if (own != first)
             builder.refuse(Error{
                 ErrorKind::Blocked,
-                QStringLiteral("%1 would run PostgreSQL %2 and %3 PostgreSQL %4; members of a cluster run one version")
+                PlanText::tr("%1 would run PostgreSQL %2 and %3 PostgreSQL %4; members of a cluster run one version")
                     .arg(members.front()->name)
                     .arg(first)
                     .arg(member->name)
                     .arg(own),
-                QStringLiteral("take hosts of one release, or set packages.source to pgdg and postgres.version"),
+                PlanText::tr("take hosts of one release, or set packages.source to pgdg and postgres.version"),
                 {}});
     }
 }
@@ -80,13 +81,13 @@ void refuseMixedSorting(const PlanContext &context, PlanBuilder &builder)
         const QString &expected = context.factsOf(*model).libc;
         if (libc.isEmpty() || expected.isEmpty() || libc == expected || !isNewMember(context, *member))
             continue;
-        builder.refuse(Error{
-            ErrorKind::Blocked,
-            QStringLiteral("%1 has %2 and %3 has %4, which sort texts of %5 differently: after a switchover, indexes "
-                           "would miss rows that are there")
-                .arg(model->name, expected, member->name, libc, context.project.postgres.locale),
-            QStringLiteral("take hosts of one release; a new cluster can also have postgres.locale: C.UTF-8"),
-            {}});
+        builder.refuse(
+            Error{ErrorKind::Blocked,
+                  PlanText::tr("%1 has %2 and %3 has %4, which sort texts of %5 differently: after a switchover, "
+                               "indexes would miss rows that are there")
+                      .arg(model->name, expected, member->name, libc, context.project.postgres.locale),
+                  PlanText::tr("take hosts of one release; a new cluster can also have postgres.locale: C.UTF-8"),
+                  {}});
     }
 }
 

@@ -1,5 +1,6 @@
 #include "core/plan/rotation.h"
 
+#include "core/plan/plan_text.h"
 #include "core/project/near_words.h"
 #include "core/project/required_secrets.h"
 
@@ -15,16 +16,15 @@ Result<QStringList> secretsToRotate(const Project &project, const QStringList &n
         known << secret.name;
     for (const QString &name : names) {
         if (name == QLatin1String(secret_name::repositoryCipher))
-            return fail(ErrorKind::Usage, QStringLiteral("the passphrase of the backups cannot be changed"),
-                        QStringLiteral("what is in the repository can only be read with it. Set another backup.path, "
-                                       "where new backups begin, and write a new passphrase into the secrets"));
+            return fail(ErrorKind::Usage, PlanText::tr("the passphrase of the backups cannot be changed"),
+                        PlanText::tr("what is in the repository can only be read with it. Set another backup.path, "
+                                     "where new backups begin, and write a new passphrase into the secrets"));
         if (known.contains(name))
             continue;
         const QString near = nearestWord(name, known);
-        return fail(ErrorKind::Usage,
-                    QStringLiteral("cluster %1 has no secret called \"%2\"").arg(project.cluster, name),
-                    near.isEmpty() ? QStringLiteral("it has %1").arg(known.join(QStringLiteral(", ")))
-                                   : QStringLiteral("did you mean \"%1\"?").arg(near));
+        return fail(ErrorKind::Usage, PlanText::tr("cluster %1 has no secret called \"%2\"").arg(project.cluster, name),
+                    near.isEmpty() ? PlanText::tr("it has %1").arg(known.join(QStringLiteral(", ")))
+                                   : PlanText::tr("did you mean \"%1\"?").arg(near));
     }
     return names;
 }

@@ -1,6 +1,7 @@
 #include "core/platform/platform.h"
 
 #include "core/platform/family.h"
+#include "core/platform/platform_text.h"
 
 #include <algorithm>
 #include <array>
@@ -96,29 +97,29 @@ Result<Platform> platformFor(const Project &project, const OsFacts &os)
         if (!platform.oldEtcd.isEmpty() && platform.source == PackageSource::Pgdg)
             return fail(
                 ErrorKind::Blocked,
-                QStringLiteral("%1 does not have the key of the PostgreSQL project's packages").arg(os.prettyName),
-                QStringLiteral(
+                PlatformText::tr("%1 does not have the key of the PostgreSQL project's packages").arg(os.prettyName),
+                PlatformText::tr(
                     "set packages.source to custom, with that repository and its key; or take a newer release"));
         if (platform.source != PackageSource::Distribution || !project.packages.folder.isEmpty())
             return platform;
         if (platform.postgresVersion != release->postgresVersion)
             return fail(ErrorKind::Blocked,
-                        QStringLiteral("%1 has no PostgreSQL %2 in its own packages; it has %3")
+                        PlatformText::tr("%1 has no PostgreSQL %2 in its own packages; it has %3")
                             .arg(os.prettyName)
                             .arg(platform.postgresVersion)
                             .arg(release->postgresVersion),
-                        QStringLiteral("leave postgres.version out, or set packages.source to pgdg"));
+                        PlatformText::tr("leave postgres.version out, or set packages.source to pgdg"));
         if (!release->hasTimescale && project.postgres.extensions.contains(QStringLiteral("timescaledb")))
             return fail(
-                ErrorKind::Blocked, QStringLiteral("%1 has no TimescaleDB in its own packages").arg(os.prettyName),
-                QStringLiteral("use Debian 13, or packages.source: custom with a repository that carries it, or take "
-                               "timescaledb out of postgres.extensions"));
+                ErrorKind::Blocked, PlatformText::tr("%1 has no TimescaleDB in its own packages").arg(os.prettyName),
+                PlatformText::tr("use Debian 13, or packages.source: custom with a repository that carries it, or take "
+                                 "timescaledb out of postgres.extensions"));
         return platform;
     }
     return fail(ErrorKind::Blocked,
-                QStringLiteral("%1 is not supported")
-                    .arg(os.prettyName.isEmpty() ? QStringLiteral("this operating system") : os.prettyName),
-                QStringLiteral("supported are %1").arg(supportedSystems()));
+                os.prettyName.isEmpty() ? PlatformText::tr("this operating system is not supported")
+                                        : PlatformText::tr("%1 is not supported").arg(os.prettyName),
+                PlatformText::tr("supported are %1").arg(supportedSystems()));
 }
 
 QString supportedSystems()

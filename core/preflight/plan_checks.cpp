@@ -106,7 +106,7 @@ void fact_check::planned(const PreflightInput &input, PreflightItems &items)
     tellOwnPasswords(input, wanted, items);
     for (const Step &step : wanted.steps) {
         for (const Note &note : step.notes())
-            items.warning(step.host, "plan", QStringLiteral("a deployment %1").arg(note.what), note.hint);
+            items.warning(step.host, "plan", PreflightText::tr("a deployment %1").arg(note.what), note.hint);
     }
     addOtherServers(project, input.facts, items);
     for (const Host &host : project.hosts) {

@@ -1,5 +1,7 @@
 #include "core/resource/carried_packages.h"
 
+#include "core/resource/resource_text.h"
+
 #include <QLocale>
 
 namespace howdah {
@@ -38,7 +40,7 @@ Check CarriedPackages::check(const HostFacts &facts) const
     }
     if (change.commands.empty())
         return Unchanged{QStringLiteral("the packages of the folder are there")};
-    change.summary = QStringLiteral("Copy %1 files with packages (%2) from this computer")
+    change.summary = ResourceText::tr("Copy %1 files with packages (%2) from this computer")
                          .arg(change.commands.size())
                          .arg(QLocale::c().formattedDataSize(bytes, 1));
     return change;

@@ -40,6 +40,7 @@ struct Change {
     QStringList restarts;          ///< services interrupted: "patroni_prod"
     std::vector<Loss> losses;      ///< data lost: "everything on /dev/sdb of pg1"; empty in nearly every change
     std::vector<Note> notes{};
+    bool onlyWritesFiles = false; ///< the summary says no more than the diffs
 };
 
 /// Refused: nothing of the plan may run before this is settled.

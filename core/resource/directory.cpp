@@ -1,5 +1,7 @@
 #include "core/resource/directory.h"
 
+#include "core/resource/resource_text.h"
+
 namespace howdah {
 
 namespace {
@@ -32,25 +34,25 @@ Check Directory::check(const HostFacts &facts) const
     if (found.kind == FileKind::Link)
         return Blocked{
             Error{ErrorKind::Blocked,
-                  QStringLiteral("%1 on %2 is a symbolic link to %3").arg(path, facts.host, found.linkTarget),
-                  QStringLiteral("name that directory itself in the project, or make %1 a directory").arg(path),
+                  ResourceText::tr("%1 on %2 is a symbolic link to %3").arg(path, facts.host, found.linkTarget),
+                  ResourceText::tr("name that directory itself in the project, or make %1 a directory").arg(path),
                   {}}};
     if (!found.problem.isEmpty())
         return Blocked{Error{ErrorKind::Blocked,
-                             QStringLiteral("%1 on %2 cannot be looked at: %3").arg(path, facts.host, found.problem),
-                             QStringLiteral("make it accessible to root and plan again"),
+                             ResourceText::tr("%1 on %2 cannot be looked at: %3").arg(path, facts.host, found.problem),
+                             ResourceText::tr("make it accessible to root and plan again"),
                              {}}};
     if (found.kind != FileKind::Absent && found.kind != FileKind::Directory)
         return Blocked{Error{ErrorKind::Blocked,
-                             QStringLiteral("%1 on %2 is a file, not a directory").arg(path, facts.host),
-                             QStringLiteral("move it away and plan again"),
+                             ResourceText::tr("%1 on %2 is a file, not a directory").arg(path, facts.host),
+                             ResourceText::tr("move it away and plan again"),
                              {}}};
 
     const QString octal = QStringLiteral("%1").arg(mode, 4, 8, QLatin1Char('0'));
     Change change;
     change.summary = found.kind == FileKind::Absent
-                         ? QStringLiteral("Create %1 (%2, %3)").arg(path, owner, octal)
-                         : QStringLiteral("Give %1 to %2:%3, mode %4").arg(path, owner, group, octal);
+                         ? ResourceText::tr("Create %1 (%2, %3)").arg(path, owner, octal)
+                         : ResourceText::tr("Give %1 to %2:%3, mode %4").arg(path, owner, group, octal);
     if (maker != QLatin1String("root"))
         change.commands = madeByOwner(*this, found, octal);
     else

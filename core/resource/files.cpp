@@ -1,6 +1,7 @@
 #include "core/resource/files.h"
 
 #include "core/base/text_diff.h"
+#include "core/resource/resource_text.h"
 
 namespace howdah {
 
@@ -47,7 +48,7 @@ bool isAsWanted(const ManagedFile &wanted, const FileFact &found)
 QString shownText(const Secret &content)
 {
     const QByteArray &bytes = content.reveal();
-    return bytes.contains('\0') ? QStringLiteral("(%1 bytes that are no text)\n").arg(bytes.size())
+    return bytes.contains('\0') ? ResourceText::tr("(%1 bytes that are no text)\n").arg(bytes.size())
                                 : QString::fromUtf8(bytes);
 }
 
@@ -76,16 +77,17 @@ Check Files::check(const HostFacts &facts) const
         if (found.kind == FileKind::Directory || found.kind == FileKind::Other)
             return Blocked{Error{
                 ErrorKind::Blocked,
-                QStringLiteral("%1 on %2 is no regular file, so it cannot be written").arg(wanted.path, facts.host),
-                QStringLiteral("move it away and plan again"),
+                ResourceText::tr("%1 on %2 is no regular file, so it cannot be written").arg(wanted.path, facts.host),
+                ResourceText::tr("move it away and plan again"),
                 {}}};
         differing.push_back(wanted);
         change.diffs.push_back(diffOf(wanted, found));
-        verbs.append((found.kind == FileKind::Absent ? QStringLiteral("Create ") : QStringLiteral("Change "))
-                     + wanted.path);
+        verbs.append((found.kind == FileKind::Absent ? ResourceText::tr("Create %1") : ResourceText::tr("Change %1"))
+                         .arg(wanted.path));
     }
     if (differing.empty())
         return Unchanged{QStringLiteral("files are as wanted")};
+    change.onlyWritesFiles = true;
     change.summary = verbs.join(QStringLiteral(", "));
     change.commands.push_back(writeFilesCommand(differing).as(writer));
     return change;

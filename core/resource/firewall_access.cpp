@@ -1,6 +1,7 @@
 #include "core/resource/firewall_access.h"
 
 #include "core/facts/firewall_parser.h"
+#include "core/resource/resource_text.h"
 
 #include <QRegularExpression>
 
@@ -134,7 +135,7 @@ QString describe(const std::vector<FirewallRule> &rules)
     }
     QStringList parts;
     for (const auto &[ports, sources] : byPorts)
-        parts << QStringLiteral("%1 on %2").arg(sources.join(QStringLiteral(", ")), joined(ports, ", "));
+        parts << ResourceText::tr("%1 on %2").arg(sources.join(QStringLiteral(", ")), joined(ports, ", "));
     return parts.join(QStringLiteral("; "));
 }
 
@@ -174,9 +175,9 @@ Check UfwAccess::check(const HostFacts &facts) const
         return Unchanged{QStringLiteral("ufw lets in who must come in")};
     QStringList parts;
     if (!added.empty())
-        parts << QStringLiteral("let in %1").arg(describe(added));
+        parts << ResourceText::tr("let in %1").arg(describe(added));
     if (!removed.empty())
-        parts << QStringLiteral("remove the rules of %1").arg(describe(removed));
+        parts << ResourceText::tr("remove the rules of %1").arg(describe(removed));
     change.summary = QStringLiteral("ufw: %1").arg(parts.join(QStringLiteral("; ")));
     return change;
 }

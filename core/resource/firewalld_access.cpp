@@ -3,6 +3,7 @@
 #include "core/facts/firewall_parser.h"
 #include "core/render/text_template.h"
 #include "core/resource/files.h"
+#include "core/resource/resource_text.h"
 
 #include <algorithm>
 
@@ -70,17 +71,18 @@ Check FirewalldAccess::check(const HostFacts &facts) const
         return Unchanged{QStringLiteral("firewalld lets in who must come in")};
     if (found->passing)
         return Blocked{Error{ErrorKind::Blocked,
-                             QStringLiteral("firewalld on %1 holds rules that are not permanent, and the reload that "
-                                            "its new policy needs would lose them")
+                             ResourceText::tr("firewalld on %1 holds rules that are not permanent, and the reload that "
+                                              "its new policy needs would lose them")
                                  .arg(facts.host),
-                             QStringLiteral("keep them with firewall-cmd --runtime-to-permanent or drop them with "
-                                            "firewall-cmd --reload; or set security.firewall to leave and let in %1")
+                             ResourceText::tr("keep them with firewall-cmd --runtime-to-permanent or drop them with "
+                                              "firewall-cmd --reload; or set security.firewall to leave and let in %1")
                                  .arg(describe(rules)),
                              {}}};
     Change change;
     if (auto *written = std::get_if<Change>(&files))
         change = std::move(*written);
-    change.summary = QStringLiteral("firewalld: let in %1").arg(describe(rules));
+    change.onlyWritesFiles = false;
+    change.summary = ResourceText::tr("firewalld: let in %1").arg(describe(rules));
     const QString policy = firewalldPolicyName(firewallMark(cluster));
     change.commands.push_back(
         Command::script(QString::fromLatin1(reloadScript), {policy})

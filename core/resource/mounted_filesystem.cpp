@@ -2,6 +2,7 @@
 
 #include "core/resource/directory.h"
 #include "core/resource/files.h"
+#include "core/resource/resource_text.h"
 
 #include <QLocale>
 
@@ -91,11 +92,13 @@ QString contentOf(const BlockDevice &device)
 {
     QStringList parts;
     if (!device.signature.isEmpty())
-        parts << device.signature + (device.label.isEmpty() ? QString() : QStringLiteral(" “%1”").arg(device.label));
+        parts << device.signature
+                     + (device.label.isEmpty() ? QString()
+                                               : QLatin1Char(' ') + ResourceText::tr("“%1”").arg(device.label));
     if (!device.children.isEmpty())
-        parts << QStringLiteral("%1 on it").arg(device.children.join(QStringLiteral(", ")));
+        parts << ResourceText::tr("%1 on it").arg(device.children.join(QStringLiteral(", ")));
     if (!device.mountPoints.isEmpty())
-        parts << QStringLiteral("mounted at %1").arg(device.mountPoints.join(QStringLiteral(", ")));
+        parts << ResourceText::tr("mounted at %1").arg(device.mountPoints.join(QStringLiteral(", ")));
     return parts.join(QStringLiteral("; "));
 }
 
@@ -150,8 +153,8 @@ QString blankDevicesOf(const HostFacts &facts)
         if (other.isBlank() && !other.readOnly)
             known << QStringLiteral("%1 (%2)").arg(other.path, sizeOf(other));
     }
-    return known.isEmpty() ? QStringLiteral("there is no blank device on this host")
-                           : QStringLiteral("blank devices there: %1").arg(known.join(QStringLiteral(", ")));
+    return known.isEmpty() ? ResourceText::tr("there is no blank device on this host")
+                           : ResourceText::tr("blank devices there: %1").arg(known.join(QStringLiteral(", ")));
 }
 
 /// Why nothing of ours can be mounted at the place, whatever the device is.
@@ -160,25 +163,25 @@ std::optional<Blocked> refusedPlace(const MountedFilesystem &wanted, const HostF
     if (const Mount *mounted = facts.mountAt(wanted.mountPoint); mounted != nullptr) {
         const BlockDevice *other = facts.device(mounted->source);
         if (other == nullptr || other->path != device.path)
-            return refuse(QStringLiteral("%1 on %2 is in use: %3 is mounted there, not %4")
+            return refuse(ResourceText::tr("%1 on %2 is in use: %3 is mounted there, not %4")
                               .arg(wanted.mountPoint, facts.host, mounted->source, device.path),
-                          QStringLiteral("choose another mount point, or set disks.mode to ownership"));
+                          ResourceText::tr("choose another mount point, or set disks.mode to ownership"));
         if (!isOurs(wanted, device))
             return refuse(
-                QStringLiteral("%1 on %2 is already mounted at %3 with a filesystem that Howdah did not make (%4)")
+                ResourceText::tr("%1 on %2 is already mounted at %3 with a filesystem that Howdah did not make (%4)")
                     .arg(device.path, facts.host, wanted.mountPoint, contentOf(device)),
-                QStringLiteral("to use it as it is, set disks.mode to ownership"));
+                ResourceText::tr("to use it as it is, set disks.mode to ownership"));
         return std::nullopt;
     }
     const FileFact &below = facts.file(wanted.mountPoint);
     if (below.kind == FileKind::Directory && !below.empty)
-        return refuse(QStringLiteral("%1 on %2 is not empty: mounting there would hide what is in it")
+        return refuse(ResourceText::tr("%1 on %2 is not empty: mounting there would hide what is in it")
                           .arg(wanted.mountPoint, facts.host),
-                      QStringLiteral("move its content away, or choose another mount point"));
+                      ResourceText::tr("move its content away, or choose another mount point"));
     if (below.kind != FileKind::Absent && below.kind != FileKind::Directory)
-        return refuse(QStringLiteral("%1 on %2 is no directory, so nothing can be mounted there")
+        return refuse(ResourceText::tr("%1 on %2 is no directory, so nothing can be mounted there")
                           .arg(wanted.mountPoint, facts.host),
-                      QStringLiteral("move it away, or choose another mount point"));
+                      ResourceText::tr("move it away, or choose another mount point"));
     return std::nullopt;
 }
 
@@ -186,21 +189,21 @@ std::optional<Blocked> refusedPlace(const MountedFilesystem &wanted, const HostF
 std::optional<Blocked> refusedDevice(const MountedFilesystem &wanted, const HostFacts &facts, const BlockDevice &device)
 {
     if (device.readOnly)
-        return refuse(QStringLiteral("%1 on %2 is read-only").arg(device.path, facts.host),
-                      QStringLiteral("choose another device"));
+        return refuse(ResourceText::tr("%1 on %2 is read-only").arg(device.path, facts.host),
+                      ResourceText::tr("choose another device"));
     if (device.signature == QLatin1String("unreadable"))
-        return refuse(
-            QStringLiteral("%1 on %2 could not be read, so nobody knows what it carries").arg(device.path, facts.host),
-            QStringLiteral("look at the kernel's log of that host (dmesg), or choose another device"));
+        return refuse(ResourceText::tr("%1 on %2 could not be read, so nobody knows what it carries")
+                          .arg(device.path, facts.host),
+                      ResourceText::tr("look at the kernel's log of that host (dmesg), or choose another device"));
     if (const QStringList inUse = mountedOn(facts, device); !inUse.isEmpty())
-        return refuse(QStringLiteral("%1 on %2 is in use (mounted at %3), so it is not formatted")
+        return refuse(ResourceText::tr("%1 on %2 is in use (mounted at %3), so it is not formatted")
                           .arg(device.path, facts.host, inUse.join(QStringLiteral(", "))),
-                      QStringLiteral("choose another device, or unmount it first"));
+                      ResourceText::tr("choose another device, or unmount it first"));
     if (!device.isBlank() && !wanted.mayWipe)
-        return refuse(QStringLiteral("%1 on %2 is not blank (%3, %4), so it is not formatted")
+        return refuse(ResourceText::tr("%1 on %2 is not blank (%3, %4), so it is not formatted")
                           .arg(device.path, facts.host, contentOf(device), sizeOf(device)),
-                      QStringLiteral("choose another device; if its data may be lost, permit it in the project: "
-                                     "disks: {allow_wipe: [{host: %1, device: %2}]}")
+                      ResourceText::tr("choose another device; if its data may be lost, permit it in the project: "
+                                       "disks: {allow_wipe: [{host: %1, device: %2}]}")
                           .arg(facts.host, device.stableId));
     return std::nullopt;
 }
@@ -209,16 +212,16 @@ Loss lossOf(const BlockDevice &device, const HostFacts &facts)
 {
     // With its UUID in the words, an agreement is to this device, whatever bears its name after a reboot.
     const QString identity = device.uuid.isEmpty() ? QString() : QStringLiteral("UUID %1, ").arg(device.uuid);
-    Loss loss{QStringLiteral("everything on %1 of %2 (%3, %4%5)")
+    Loss loss{ResourceText::tr("everything on %1 of %2 (%3, %4%5)")
                   .arg(device.path, facts.host, contentOf(device), identity, sizeOf(device)),
               {}};
     const auto add = [&](const QString &name, const QString &value) {
         if (!value.isEmpty())
             loss.facts << name + QLatin1Char(' ') + value;
     };
-    add(QStringLiteral("model"), device.model);
-    add(QStringLiteral("serial number"), device.serial);
-    add(QStringLiteral("permitted as"), device.stableId);
+    add(ResourceText::tr("model"), device.model);
+    add(ResourceText::tr("serial number"), device.serial);
+    add(ResourceText::tr("permitted as"), device.stableId);
     loss.facts << device.inside;
     return loss;
 }
@@ -277,16 +280,16 @@ Check MountedFilesystem::check(const HostFacts &facts) const
 {
     const BlockDevice *found = facts.device(device);
     if (found == nullptr)
-        return refuse(QStringLiteral("%1 has no block device %2 for %3").arg(facts.host, device, mountPoint),
+        return refuse(ResourceText::tr("%1 has no block device %2 for %3").arg(facts.host, device, mountPoint),
                       blankDevicesOf(facts));
     if (const std::optional<Blocked> refused = refusedPlace(*this, facts, *found))
         return *refused;
     const FileFact &fstab = facts.file(QStringLiteral("/etc/fstab"));
     if (fstab.kind != FileKind::Absent && !fstab.content)
         return refuse(
-            QStringLiteral("/etc/fstab on %1 is no regular file that can be read, so no line can be added to it")
+            ResourceText::tr("/etc/fstab on %1 is no regular file that can be read, so no line can be added to it")
                 .arg(facts.host),
-            QStringLiteral("make it a regular file, or mount %1 yourself and set disks.mode to ownership")
+            ResourceText::tr("make it a regular file, or mount %1 yourself and set disks.mode to ownership")
                 .arg(mountPoint));
 
     Change change;
@@ -310,9 +313,9 @@ Check MountedFilesystem::check(const HostFacts &facts) const
         return directory;
     if (const auto *ownership = std::get_if<Change>(&directory); ownership != nullptr && mounted)
         change.commands.insert(change.commands.end(), ownership->commands.begin(), ownership->commands.end());
-    change.summary = mounted     ? QStringLiteral("Mount %1 at %2 at every boot").arg(found->path, mountPoint)
-                     : formatted ? QStringLiteral("Mount %1 at %2").arg(found->path, mountPoint)
-                                 : QStringLiteral("Format %1 (%2) as %3 and mount it at %4")
+    change.summary = mounted     ? ResourceText::tr("Mount %1 at %2 at every boot").arg(found->path, mountPoint)
+                     : formatted ? ResourceText::tr("Mount %1 at %2").arg(found->path, mountPoint)
+                                 : ResourceText::tr("Format %1 (%2) as %3 and mount it at %4")
                                        .arg(found->path, sizeOf(*found), type, mountPoint);
     return change;
 }

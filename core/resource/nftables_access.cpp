@@ -3,6 +3,7 @@
 #include "core/facts/firewall_parser.h"
 #include "core/render/text_template.h"
 #include "core/resource/files.h"
+#include "core/resource/resource_text.h"
 
 namespace howdah {
 
@@ -90,7 +91,8 @@ Check NftablesAccess::check(const HostFacts &facts) const
     Change change;
     if (auto *laidDown = std::get_if<Change>(&written))
         change = std::move(*laidDown);
-    change.summary = QStringLiteral("nftables: let in %1").arg(describe(rules));
+    change.onlyWritesFiles = false;
+    change.summary = ResourceText::tr("nftables: let in %1").arg(describe(rules));
     if (!std::holds_alternative<Unchanged>(dropIn.check(facts)))
         change.commands.push_back(
             Command::program({QStringLiteral("systemctl"), QStringLiteral("daemon-reload")}).within(60s));

@@ -1,6 +1,7 @@
 #include "core/resource/packages.h"
 
 #include "core/resource/package_commands.h"
+#include "core/resource/resource_text.h"
 
 namespace howdah {
 
@@ -9,8 +10,8 @@ namespace {
 Blocked unknownManager(const HostFacts &facts)
 {
     return Blocked{Error{ErrorKind::Blocked,
-                         QStringLiteral("%1 has no package manager that Howdah knows").arg(facts.host),
-                         QStringLiteral("known are apt-get and dnf"),
+                         ResourceText::tr("%1 has no package manager that Howdah knows").arg(facts.host),
+                         ResourceText::tr("known are apt-get and dnf"),
                          {}}};
 }
 
@@ -44,7 +45,7 @@ Check Packages::check(const HostFacts &facts) const
     if (!manager)
         return unknownManager(facts);
     Change change;
-    change.summary = QStringLiteral("Install %1").arg(absent.join(QStringLiteral(", ")));
+    change.summary = ResourceText::tr("Install %1").arg(absent.join(QStringLiteral(", ")));
     change.commands.push_back(manager->install(absent, directory));
     return change;
 }
@@ -57,7 +58,7 @@ Check UpToDateSystem::check(const HostFacts &facts) const
     if (!manager)
         return unknownManager(facts);
     Change change;
-    change.summary = QStringLiteral("Upgrade the operating system (%1 packages)").arg(facts.upgradable);
+    change.summary = ResourceText::tr("Upgrade the operating system (%1 packages)").arg(facts.upgradable);
     change.commands.push_back(manager->upgrade());
     return change;
 }

@@ -1,5 +1,7 @@
 #include "core/resource/service.h"
 
+#include "core/resource/resource_text.h"
+
 namespace howdah {
 
 namespace {
@@ -34,12 +36,12 @@ Check Service::check(const HostFacts &facts) const
     if (found.enabled.startsWith(QLatin1String("masked")))
         return Blocked{
             Error{ErrorKind::Blocked,
-                  QStringLiteral("%1 on %2 is masked: somebody decided that it must not run").arg(unit, facts.host),
-                  QStringLiteral("systemctl unmask %1, if that is no longer so").arg(unit),
+                  ResourceText::tr("%1 on %2 is masked: somebody decided that it must not run").arg(unit, facts.host),
+                  ResourceText::tr("systemctl unmask %1, if that is no longer so").arg(unit),
                   {}}};
     if (!enabled) {
         systemctl({QStringLiteral("enable"), unit});
-        done << QStringLiteral("enable");
+        done << ResourceText::tr("enable");
     }
     if (!runs || onChange == OnChange::Restart) {
         // One that is still starting, or that its package has started meanwhile, has read the settings of before: a start would do nothing.
@@ -47,17 +49,17 @@ Check Service::check(const HostFacts &facts) const
         if (found.active == QLatin1String("failed") || starting) // also sets the count of its restarts back
             systemctl({QStringLiteral("reset-failed"), unit});
         systemctl(startWords(*this, again));
-        done << (again && (runs || starting) ? QStringLiteral("restart") : QStringLiteral("start"));
+        done << (again && (runs || starting) ? ResourceText::tr("restart") : ResourceText::tr("start"));
         if (runs)
             change.restarts << unit;
     } else if (onChange == OnChange::Reload) {
         systemctl({QStringLiteral("reload"), unit});
-        done << QStringLiteral("reload");
+        done << ResourceText::tr("reload");
     }
     if (change.commands.empty())
         return Unchanged{QStringLiteral("%1 is enabled and runs").arg(unit)};
     if (done.isEmpty())
-        done << QStringLiteral("read again");
+        done << ResourceText::tr("read again");
     change.summary = QStringLiteral("%1: %2").arg(unit, done.join(QStringLiteral(", ")));
     return change;
 }
@@ -69,7 +71,7 @@ Check StoppedService::check(const HostFacts &facts) const
     if (!runs && found.enabled != QLatin1String("enabled"))
         return Unchanged{QStringLiteral("%1 does not run").arg(unit)};
     Change change;
-    change.summary = QStringLiteral("Stop and disable %1: %2").arg(unit, because);
+    change.summary = ResourceText::tr("Stop and disable %1: %2").arg(unit, because);
     change.commands.push_back(
         Command::program({QStringLiteral("systemctl"), QStringLiteral("disable"), QStringLiteral("--now"), unit}));
     if (runs)

@@ -86,7 +86,7 @@ public:
                 return {};
             }
             if (answer) {
-                last_ = QStringLiteral("system state: %1").arg(state.isEmpty() ? QStringLiteral("unknown") : state);
+                last_ = RunText::tr("system state: %1").arg(state.isEmpty() ? RunText::tr("unknown") : state);
             } else {
                 last_ = answer.error().what;
                 if (!mayPass(answer.error()))

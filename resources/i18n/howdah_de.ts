@@ -1349,6 +1349,54 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Load balancers and monitors that ask Patroni have to ask port %1, with TLS. Give your HAProxy a second line for each member beforehand, and it follows by itself: server NAME-new ADDRESS:%2 check port %1 check-ssl verify none</source>
         <translation>Load-Balancer und Überwachung, die Patroni fragen, müssen Port %1 fragen, mit TLS. Geben Sie Ihrem HAProxy vorher eine zweite Zeile je Mitglied, dann folgt es von selbst: server NAME-new ADRESSE:%2 check port %1 check-ssl verify none</translation>
     </message>
+    <message>
+        <source>Leave the cluster</source>
+        <translation>Den Cluster verlassen</translation>
+    </message>
+    <message>
+        <source>Stop Patroni, so that nobody takes over from the former primary</source>
+        <translation>Patroni anhalten, damit niemand vom früheren Primary übernimmt</translation>
+    </message>
+    <message>
+        <source>the old server has its own backups</source>
+        <translation>der alte Server hat seine eigenen Backups</translation>
+    </message>
+    <message>
+        <source>Give the data back</source>
+        <translation>Die Daten zurückgeben</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2, and start the server of before with its own settings</source>
+        <translation>%1 in %2 umbenennen und den früheren Server mit seinen eigenen Einstellungen starten</translation>
+    </message>
+    <message>
+        <source>Keep %1 under another name</source>
+        <translation>%1 unter anderem Namen aufbewahren</translation>
+    </message>
+    <message>
+        <source>ends failover and the cluster&apos;s backups, and load balancers lead nowhere from then on</source>
+        <translation>beendet das Failover und die Backups des Clusters; Load-Balancer führen von da an ins Leere</translation>
+    </message>
+    <message>
+        <source>point clients at %1 again, and take a new backup as you did before</source>
+        <translation>richten Sie die Clients wieder auf %1, und legen Sie wie früher ein neues Backup an</translation>
+    </message>
+    <message>
+        <source>no host of %1 has a primary that was taken over</source>
+        <translation>kein Host von %1 hat einen übernommenen Primary</translation>
+    </message>
+    <message>
+        <source>its line &quot;adopt&quot; has to be in the project</source>
+        <translation>seine Zeile „adopt“ muss im Projekt stehen</translation>
+    </message>
+    <message>
+        <source>%1 has the newest data, and the primary of before is %2</source>
+        <translation>%1 hat die neuesten Daten, der frühere Primary ist aber %2</translation>
+    </message>
+    <message>
+        <source>howdahctl switchover PROJECT --candidate %1, then give it back</source>
+        <translation>howdahctl switchover PROJEKT --candidate %1, dann zurückgeben</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Alerts</name>
@@ -3518,6 +3566,80 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>%1; asked for by %2</source>
         <translation>%1; verlangt von %2</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::Facts</name>
+    <message>
+        <source>Looking inside %1 ended early</source>
+        <translation>Der Blick in %1 endete vorzeitig</translation>
+    </message>
+    <message>
+        <source>Look again; the host may be busy.</source>
+        <translation>Sehen Sie noch einmal nach; vielleicht ist der Host ausgelastet.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL %1 data in %2, system identifier %3, last checkpoint %4</source>
+        <translation>Daten von PostgreSQL %1 in %2, System-Identifier %3, letzter Checkpoint %4</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>databases %1</source>
+        <translation>Datenbanken: %1</translation>
+    </message>
+    <message>
+        <source>its filesystem is empty</source>
+        <translation>das Dateisystem ist leer</translation>
+    </message>
+    <message>
+        <source>in it %1</source>
+        <translation>darin: %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 in use</source>
+        <translation>%1 von %2 belegt</translation>
+    </message>
+    <message>
+        <source>%1 on %2 could not be looked into</source>
+        <translation>In %1 auf %2 ließ sich nicht hineinsehen</translation>
+    </message>
+    <message>
+        <source>The filesystem may be damaged, or was not unmounted cleanly. Nothing was written.</source>
+        <translation>Das Dateisystem ist vielleicht beschädigt oder wurde nicht sauber ausgehängt. Es wurde nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL %1 without any data of its own in %2</source>
+        <translation>PostgreSQL %1 ohne eigene Daten in %2</translation>
+    </message>
+    <message>
+        <source>PostgreSQL %1 with somebody&apos;s data in %2</source>
+        <translation>PostgreSQL %1 mit fremden Daten in %2</translation>
+    </message>
+    <message>
+        <source>PostgreSQL %1 with the databases %2 in %3</source>
+        <translation>PostgreSQL %1 mit den Datenbanken %2 in %3</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::Guard</name>
+    <message>
+        <source>not agreed to lose %1; nothing was changed</source>
+        <translation>dem Verlust wurde nicht zugestimmt: %1; nichts wurde geändert</translation>
+    </message>
+    <message>
+        <source>type %1 to agree</source>
+        <translation>tippen Sie %1, um zuzustimmen</translation>
+    </message>
+    <message>
+        <source>nobody agreed to lose %1; nothing was changed</source>
+        <translation>niemand hat diesem Verlust zugestimmt: %1; nichts wurde geändert</translation>
+    </message>
+    <message>
+        <source>look again at what would be lost, and agree to it</source>
+        <translation>sehen Sie sich noch einmal an, was verloren ginge, und stimmen Sie zu</translation>
     </message>
 </context>
 <context>
@@ -5818,6 +5940,1176 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::Plan</name>
+    <message>
+        <source>cluster %1 is run by %2, which Howdah did not set up: it is only watched and steered</source>
+        <translation>der Cluster %1 wird von %2 betrieben, das Howdah nicht eingerichtet hat: Er wird nur beobachtet und gesteuert</translation>
+    </message>
+    <message>
+        <source>use the tool that made it; or, while it runs, move it to Howdah: howdahctl adopt HOST…</source>
+        <translation>nehmen Sie das Werkzeug, das ihn angelegt hat; oder holen Sie ihn im laufenden Betrieb zu Howdah: howdahctl adopt HOST…</translation>
+    </message>
+    <message>
+        <source>nothing is known of %1, so nothing can be planned</source>
+        <translation>über %1 ist nichts bekannt, daher lässt sich nichts planen</translation>
+    </message>
+    <message>
+        <source>make it reachable, or take it out of the project</source>
+        <translation>machen Sie den Host erreichbar, oder nehmen Sie ihn aus dem Projekt</translation>
+    </message>
+    <message>
+        <source>Patroni&apos;s REST API</source>
+        <translation>REST-API von Patroni</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s clients</source>
+        <translation>Clients von etcd</translation>
+    </message>
+    <message>
+        <source>etcd&apos;s members</source>
+        <translation>Mitglieder von etcd</translation>
+    </message>
+    <message>
+        <source>HAProxy, leader</source>
+        <translation>HAProxy, Leader</translation>
+    </message>
+    <message>
+        <source>HAProxy, replicas</source>
+        <translation>HAProxy, Replikas</translation>
+    </message>
+    <message>
+        <source>HAProxy&apos;s statistics</source>
+        <translation>Statistik von HAProxy</translation>
+    </message>
+    <message>
+        <source>%1, named by packages.folder, has a file that cannot be read, %2: %3</source>
+        <translation>%1, genannt in packages.folder, enthält eine Datei, die nicht lesbar ist, %2: %3</translation>
+    </message>
+    <message>
+        <source>let your account read it</source>
+        <translation>geben Sie Ihrem Konto das Recht, sie zu lesen</translation>
+    </message>
+    <message>
+        <source>%1, named by packages.folder, has no packages</source>
+        <translation>%1, genannt in packages.folder, enthält keine Pakete</translation>
+    </message>
+    <message>
+        <source>put the .deb or .rpm files of all packages there, with those that they need</source>
+        <translation>legen Sie die .deb- oder .rpm-Dateien aller Pakete dort ab, samt ihren Abhängigkeiten</translation>
+    </message>
+    <message>
+        <source>%1, named by packages.folder, has rpms without an index</source>
+        <translation>%1, genannt in packages.folder, enthält RPM-Pakete ohne Index</translation>
+    </message>
+    <message>
+        <source>make it on a host with dnf: createrepo_c %1</source>
+        <translation>erzeugen Sie ihn auf einem Host mit dnf: createrepo_c %1</translation>
+    </message>
+    <message>
+        <source>%1, named by %2, cannot be read: %3</source>
+        <translation>%1, genannt in %2, ist nicht lesbar: %3</translation>
+    </message>
+    <message>
+        <source>correct %1, or put the file there</source>
+        <translation>berichtigen Sie %1, oder legen Sie die Datei dort ab</translation>
+    </message>
+    <message>
+        <source>%1 would run PostgreSQL %2 and %3 PostgreSQL %4; members of a cluster run one version</source>
+        <translation>auf %1 liefe PostgreSQL %2, auf %3 aber PostgreSQL %4; die Mitglieder eines Clusters brauchen dieselbe Version</translation>
+    </message>
+    <message>
+        <source>take hosts of one release, or set packages.source to pgdg and postgres.version</source>
+        <translation>nehmen Sie Hosts mit demselben Release, oder setzen Sie packages.source auf pgdg und geben Sie postgres.version an</translation>
+    </message>
+    <message>
+        <source>%1 has %2 and %3 has %4, which sort texts of %5 differently: after a switchover, indexes would miss rows that are there</source>
+        <translation>%1 hat %2 und %3 hat %4, die Texte in %5 verschieden sortieren: Nach einem Switchover fänden Indizes vorhandene Zeilen nicht</translation>
+    </message>
+    <message>
+        <source>take hosts of one release; a new cluster can also have postgres.locale: C.UTF-8</source>
+        <translation>nehmen Sie Hosts mit demselben Release; für einen neuen Cluster geht auch postgres.locale: C.UTF-8</translation>
+    </message>
+    <message>
+        <source>lets the superuser postgres log in from the members alone, no longer from client networks and through load balancers</source>
+        <translation>erlaubt dem Superuser postgres die Anmeldung nur noch von den Mitgliedern aus, nicht mehr aus Client-Netzen und über Load-Balancer</translation>
+    </message>
+    <message>
+        <source>for an exception, add a line to postgres.hba in the project: hostssl all postgres ADDRESS/32 scram-sha-256</source>
+        <translation>für eine Ausnahme ergänzen Sie postgres.hba im Projekt um eine Zeile: hostssl all postgres ADRESSE/32 scram-sha-256</translation>
+    </message>
+    <message>
+        <source>takes a line out of pg_hba.conf: %1</source>
+        <translation>entfernt eine Zeile aus pg_hba.conf: %1</translation>
+    </message>
+    <message>
+        <source>to keep it, add it to postgres.hba in the project</source>
+        <translation>soll sie bleiben, nehmen Sie sie im Projekt in postgres.hba auf</translation>
+    </message>
+    <message>
+        <source>Make sure that Patroni&apos;s roles are there</source>
+        <translation>Dafür sorgen, dass es Patronis Rollen gibt</translation>
+    </message>
+    <message>
+        <source>Finish the interrupted bootstrap</source>
+        <translation>Unterbrochenes Anlegen beenden</translation>
+    </message>
+    <message>
+        <source>Create role %1, which Patroni could not</source>
+        <translation>Rolle %1 anlegen, was Patroni nicht konnte</translation>
+    </message>
+    <message>
+        <source>Create role %1, if Patroni could not</source>
+        <translation>Rolle %1 anlegen, falls Patroni es nicht konnte</translation>
+    </message>
+    <message>
+        <source>Create databases and extensions if this member leads</source>
+        <translation>Datenbanken und Erweiterungen anlegen, wenn dieses Mitglied führt</translation>
+    </message>
+    <message>
+        <source>Create databases and extensions</source>
+        <translation>Datenbanken und Erweiterungen anlegen</translation>
+    </message>
+    <message>
+        <source>Create role %1</source>
+        <translation>Rolle %1 anlegen</translation>
+    </message>
+    <message>
+        <source>Create database %1</source>
+        <translation>Datenbank %1 anlegen</translation>
+    </message>
+    <message>
+        <source>Create database %1 with %2</source>
+        <translation>Datenbank %1 mit %2 anlegen</translation>
+    </message>
+    <message>
+        <source>nothing is mounted at %1 on %2</source>
+        <translation>unter %1 ist auf %2 nichts eingehängt</translation>
+    </message>
+    <message>
+        <source>mount it, or set disks.mode to format and name a blank device, or to none</source>
+        <translation>hängen Sie dort etwas ein; oder setzen Sie disks.mode auf format und nennen Sie ein leeres Gerät; oder setzen Sie es auf none</translation>
+    </message>
+    <message>
+        <source>Prepare disks</source>
+        <translation>Platten vorbereiten</translation>
+    </message>
+    <message>
+        <source>%1 and %2 on %3 are to be on the same device %4</source>
+        <translation>%1 und %2 sollen auf %3 auf demselben Gerät %4 liegen</translation>
+    </message>
+    <message>
+        <source>name another device for one of them</source>
+        <translation>nennen Sie für eines von beiden ein anderes Gerät</translation>
+    </message>
+    <message>
+        <source>Set the dynamic configuration in the DCS</source>
+        <translation>Dynamische Konfiguration im DCS setzen</translation>
+    </message>
+    <message>
+        <source>dynamic configuration of %1</source>
+        <translation>dynamische Konfiguration von %1</translation>
+    </message>
+    <message>
+        <source>Set PostgreSQL&apos;s parameters and access rules</source>
+        <translation>Parameter und Zugriffsregeln von PostgreSQL setzen</translation>
+    </message>
+    <message>
+        <source>Set the dynamic configuration</source>
+        <translation>Dynamische Konfiguration setzen</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters of etcd have lost their data, and the members of cluster %3 have theirs</source>
+        <translation>%1 von %2 Stimmen in etcd haben ihre Daten verloren, die Mitglieder des Clusters %3 haben ihre noch</translation>
+    </message>
+    <message>
+        <source>recover the cluster instead (howdahctl recover; in the window Cluster, Recover): it makes etcd anew and starts the newest member first</source>
+        <translation>lassen Sie den Cluster stattdessen wieder anlaufen (howdahctl recover; im Fenster Wiederanlauf im Menü Cluster): Das legt etcd neu an und startet das Mitglied mit den neuesten Daten zuerst</translation>
+    </message>
+    <message>
+        <source>etcd is out of space (alarm NOSPACE), and takes no writes</source>
+        <translation>etcd hat keinen Platz mehr (Alarm NOSPACE) und nimmt keine Schreibzugriffe an</translation>
+    </message>
+    <message>
+        <source>make room in it first (howdahctl recover; in the window Cluster, Recover)</source>
+        <translation>schaffen Sie dort zuerst Platz (howdahctl recover; im Fenster Wiederanlauf im Menü Cluster)</translation>
+    </message>
+    <message>
+        <source>the other voters of etcd reach %1 at %2, and the project wants %3</source>
+        <translation>die übrigen Stimmen in etcd erreichen %1 unter %2, das Projekt verlangt aber %3</translation>
+    </message>
+    <message>
+        <source>set etcd.peer_port and the cluster_address of %1 back: a running etcd keeps the addresses of its voters</source>
+        <translation>setzen Sie etcd.peer_port und die cluster_address von %1 zurück: Ein laufendes etcd behält die Adressen seiner Stimmen</translation>
+    </message>
+    <message>
+        <source>etcd on %1 runs with TLS, and the project wants it without</source>
+        <translation>etcd auf %1 läuft mit TLS, das Projekt verlangt es aber ohne</translation>
+    </message>
+    <message>
+        <source>etcd on %1 runs without TLS, and the project wants it with</source>
+        <translation>etcd auf %1 läuft ohne TLS, das Projekt verlangt es aber mit</translation>
+    </message>
+    <message>
+        <source>take &quot;tls: false&quot; out of the project&apos;s section security: a cluster keeps TLS once it has it</source>
+        <translation>entfernen Sie „tls: false“ aus dem Abschnitt security des Projekts: Ein Cluster, der TLS einmal hat, behält es</translation>
+    </message>
+    <message>
+        <source>write &quot;security: {tls: false}&quot; into the project: a cluster that was deployed without TLS stays without</source>
+        <translation>schreiben Sie „security: {tls: false}“ ins Projekt: Ein Cluster, der ohne TLS ausgerollt wurde, bleibt ohne</translation>
+    </message>
+    <message>
+        <source>%1 trusts another CA than the one among this project&apos;s secrets</source>
+        <translation>%1 vertraut einer anderen CA als der in den Geheimnissen dieses Projekts</translation>
+    </message>
+    <message>
+        <source>deploy with the secrets that the cluster was made with (%1 and %2): with a new CA its members would no longer trust each other</source>
+        <translation>rollen Sie mit den Geheimnissen aus, mit denen der Cluster angelegt wurde (%1 und %2): Mit einer neuen CA würden seine Mitglieder einander nicht mehr vertrauen</translation>
+    </message>
+    <message>
+        <source>etcd already runs on %1 with settings that are not of cluster %2</source>
+        <translation>auf %1 läuft schon ein etcd, dessen Einstellungen nicht zum Cluster %2 gehören</translation>
+    </message>
+    <message>
+        <source>take the role etcd to other hosts, or stop that etcd and move %1 aside; to run beside it, set etcd.own_service and other ports</source>
+        <translation>geben Sie die Rolle etcd anderen Hosts, oder halten Sie dieses etcd an und legen Sie %1 beiseite; sollen beide nebeneinander laufen, setzen Sie etcd.own_service und andere Ports</translation>
+    </message>
+    <message>
+        <source>%1 on %2 has etcd %3, which Patroni cannot use</source>
+        <translation>%1 auf %2 hat etcd %3, mit dem Patroni nicht arbeiten kann</translation>
+    </message>
+    <message>
+        <source>give the role etcd to hosts of a newer release, or set packages.source to custom with a repository that has etcd 3.4 or newer</source>
+        <translation>geben Sie die Rolle etcd Hosts mit einem neueren Release, oder setzen Sie packages.source auf custom, mit einem Repository, das etcd 3.4 oder neuer hat</translation>
+    </message>
+    <message>
+        <source>%1 on %2 holds the data of an etcd that Howdah did not set up there</source>
+        <translation>%1 auf %2 enthält die Daten eines etcd, das Howdah dort nicht eingerichtet hat</translation>
+    </message>
+    <message>
+        <source>was etcd.own_service changed? Set it back. Else, if no cluster needs it any more, move it aside: mv %1 %1.old</source>
+        <translation>wurde etcd.own_service geändert? Dann setzen Sie es zurück. Sonst legen Sie das Verzeichnis beiseite, wenn kein Cluster es mehr braucht: mv %1 %1.old</translation>
+    </message>
+    <message>
+        <source>if no cluster needs it any more, move it aside: mv %1 %1.old</source>
+        <translation>legen Sie das Verzeichnis beiseite, wenn kein Cluster es mehr braucht: mv %1 %1.old</translation>
+    </message>
+    <message>
+        <source>etcd on %1 cannot listen on %2: it takes addresses, no names</source>
+        <translation>etcd auf %1 kann nicht an %2 lauschen: Es nimmt Adressen, keine Namen</translation>
+    </message>
+    <message>
+        <source>set cluster_address of %1 to its address</source>
+        <translation>setzen Sie cluster_address von %1 auf die Adresse des Hosts</translation>
+    </message>
+    <message>
+        <source>set cluster_address of %1 to its address (it has %2)</source>
+        <translation>setzen Sie cluster_address von %1 auf die Adresse des Hosts (er hat %2)</translation>
+    </message>
+    <message>
+        <source>Configure and start etcd</source>
+        <translation>etcd einrichten und starten</translation>
+    </message>
+    <message>
+        <source>Wait for etcd&apos;s quorum</source>
+        <translation>Auf das Quorum von etcd warten</translation>
+    </message>
+    <message>
+        <source>Wait until etcd on %1 serves with its quorum</source>
+        <translation>Warten, bis etcd auf %1 mit Quorum arbeitet</translation>
+    </message>
+    <message>
+        <source>Take voters off etcd&apos;s list</source>
+        <translation>Voter aus der Liste von etcd nehmen</translation>
+    </message>
+    <message>
+        <source>Take %1 off the list of etcd&apos;s members</source>
+        <translation>%1 aus der Mitgliederliste von etcd nehmen</translation>
+    </message>
+    <message>
+        <source>Give the new voter its vote</source>
+        <translation>Dem neuen Voter seine Stimme geben</translation>
+    </message>
+    <message>
+        <source>Give %1 its vote in etcd, as soon as it has caught up</source>
+        <translation>%1 seine Stimme in etcd geben, sobald es aufgeholt hat</translation>
+    </message>
+    <message>
+        <source>Add a voter to etcd</source>
+        <translation>Einen Voter in etcd aufnehmen</translation>
+    </message>
+    <message>
+        <source>List %1 among etcd&apos;s members, without a vote</source>
+        <translation>%1 ohne Stimme in die Mitgliederliste von etcd aufnehmen</translation>
+    </message>
+    <message>
+        <source>Stop etcd</source>
+        <translation>etcd anhalten</translation>
+    </message>
+    <message>
+        <source>the project has no voter here</source>
+        <translation>das Projekt hat hier keine Stimme in etcd</translation>
+    </message>
+    <message>
+        <source>%1 would join etcd anew, and %2, where its data belong, is not mounted there</source>
+        <translation>%1 würde etcd neu beitreten, und %2, wohin seine Daten gehören, ist dort nicht eingehängt</translation>
+    </message>
+    <message>
+        <source>mount it: its data may be on it; or take it out of /etc/fstab</source>
+        <translation>hängen Sie es ein, denn die Daten liegen vielleicht darauf; oder nehmen Sie es aus /etc/fstab</translation>
+    </message>
+    <message>
+        <source>etcd on %1 serves, and is no member of the one on %2</source>
+        <translation>etcd auf %1 arbeitet, ist aber kein Mitglied des etcd auf %2</translation>
+    </message>
+    <message>
+        <source>find out which of them the cluster uses, and stop the other one</source>
+        <translation>finden Sie heraus, welches von beiden der Cluster nutzt, und halten Sie das andere an</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters of etcd would be replaced at once, and it can spare %3</source>
+        <translation>%1 von %2 Stimmen in etcd würden auf einmal ersetzt, entbehren kann es aber nur %3</translation>
+    </message>
+    <message>
+        <source>replace fewer (%1 would come anew): give some their role back, deploy, and go on with the next</source>
+        <translation>ersetzen Sie weniger auf einmal (neu kämen: %1): Geben Sie einigen ihre Rolle zurück, rollen Sie aus, und fahren Sie mit den nächsten fort</translation>
+    </message>
+    <message>
+        <source>Join the etcd that runs</source>
+        <translation>Dem laufenden etcd beitreten</translation>
+    </message>
+    <message>
+        <source>Open the firewall for the cluster</source>
+        <translation>Firewall für den Cluster öffnen</translation>
+    </message>
+    <message>
+        <source>Configure and start HAProxy</source>
+        <translation>HAProxy einrichten und starten</translation>
+    </message>
+    <message>
+        <source>%1 on %2 serves something that Howdah did not set up</source>
+        <translation>%1 auf %2 dient etwas, das Howdah nicht eingerichtet hat</translation>
+    </message>
+    <message>
+        <source>give the role haproxy to another host, or move that file aside</source>
+        <translation>geben Sie die Rolle haproxy einem anderen Host, oder legen Sie diese Datei beiseite</translation>
+    </message>
+    <message>
+        <source>Let HAProxy use the cluster&apos;s ports (SELinux stays on)</source>
+        <translation>HAProxy die Ports des Clusters erlauben (SELinux bleibt an)</translation>
+    </message>
+    <message>
+        <source>Switch off the module postgresql, which hides the packages of other sources</source>
+        <translation>Das Modul postgresql abschalten, das die Pakete anderer Quellen verdeckt</translation>
+    </message>
+    <message>
+        <source>Switch on the repository with libraries for developers, which extensions need</source>
+        <translation>Das Repository mit den Entwicklerbibliotheken einschalten, die Erweiterungen brauchen</translation>
+    </message>
+    <message>
+        <source>Restart PostgreSQL for new libraries</source>
+        <translation>PostgreSQL für neue Bibliotheken neu starten</translation>
+    </message>
+    <message>
+        <source>Load %1</source>
+        <translation>%1 laden</translation>
+    </message>
+    <message>
+        <source>Generate the locale %1</source>
+        <translation>Locale %1 erzeugen</translation>
+    </message>
+    <message>
+        <source>cluster %1 runs on %2, and its data are not in %3</source>
+        <translation>der Cluster %1 läuft auf %2, seine Daten liegen aber nicht in %3</translation>
+    </message>
+    <message>
+        <source>set postgres.data_parent to %1</source>
+        <translation>setzen Sie postgres.data_parent auf %1</translation>
+    </message>
+    <message>
+        <source>set postgres.data_parent to the directory above them; Patroni&apos;s file on %1 names it</source>
+        <translation>setzen Sie postgres.data_parent auf das Verzeichnis über den Daten; Patronis Datei auf %1 nennt es</translation>
+    </message>
+    <message>
+        <source>they are in %1, which Howdah did not make: it can watch and steer this cluster, and not deploy to it</source>
+        <translation>sie liegen in %1, das Howdah nicht angelegt hat: Es kann diesen Cluster beobachten und steuern, aber nicht darauf ausrollen</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1, und %2</translation>
+    </message>
+    <message>
+        <source>make Patroni forget the old one: pc remove %1 on %2</source>
+        <translation>lassen Sie Patroni den alten Cluster vergessen: pc remove %1 auf %2</translation>
+    </message>
+    <message>
+        <source>remove the keys below /service/%1/ on %2 (etcdctl&apos;s del --prefix)</source>
+        <translation>entfernen Sie auf %2 die Schlüssel unter /service/%1/ (del --prefix von etcdctl)</translation>
+    </message>
+    <message>
+        <source>etcd remembers it (system identifier %1, seen from %2)</source>
+        <translation>etcd kennt ihn noch (System-Identifier %1, gesehen von %2 aus)</translation>
+    </message>
+    <message>
+        <source>the repository has its backups (seen from %1)</source>
+        <translation>das Repository hat seine Backups (gesehen von %1 aus)</translation>
+    </message>
+    <message>
+        <source>set another backup.path, so that the old backups stay</source>
+        <translation>setzen Sie einen anderen backup.path, damit die alten Backups bleiben</translation>
+    </message>
+    <message>
+        <source>bring the data back to %1 if they can be had: is a disk not mounted, or was the directory moved aside? Else set backup.start_from_backup: then the newest backup is brought back. To begin with an empty cluster instead, %2</source>
+        <translation>bringen Sie die Daten nach %1 zurück, wenn es sie noch gibt: Ist eine Platte nicht eingehängt, oder wurde das Verzeichnis beiseitegelegt? Sonst setzen Sie backup.start_from_backup: Dann wird das neueste Backup zurückgeholt. Um stattdessen mit einem leeren Cluster zu beginnen, %2</translation>
+    </message>
+    <message>
+        <source>bring the data back to %1 if they can be had: is a disk not mounted, or was the directory moved aside? To begin with an empty cluster instead, %2</source>
+        <translation>bringen Sie die Daten nach %1 zurück, wenn es sie noch gibt: Ist eine Platte nicht eingehängt, oder wurde das Verzeichnis beiseitegelegt? Um stattdessen mit einem leeren Cluster zu beginnen, %2</translation>
+    </message>
+    <message>
+        <source>no member has data of cluster %1, but %2</source>
+        <translation>kein Mitglied hat Daten des Clusters %1, aber %2</translation>
+    </message>
+    <message>
+        <source>before the newest backup can be brought back, %1</source>
+        <translation>bevor das neueste Backup zurückgeholt werden kann, %1</translation>
+    </message>
+    <message>
+        <source>takes the tag %1 (%2) away from %3</source>
+        <translation>nimmt %3 das Tag %1 (%2)</translation>
+    </message>
+    <message>
+        <source>to keep it, write it below %1 in the project: tags: {%2: %3}</source>
+        <translation>soll es bleiben, schreiben Sie es im Projekt unter %1: tags: {%2: %3}</translation>
+    </message>
+    <message>
+        <source>Wait until its etcd serves again</source>
+        <translation>Warten, bis etcd dort wieder arbeitet</translation>
+    </message>
+    <message>
+        <source>Wait until its PostgreSQL runs again</source>
+        <translation>Warten, bis PostgreSQL dort wieder läuft</translation>
+    </message>
+    <message>
+        <source>Upgrade the operating system</source>
+        <translation>Betriebssystem aktualisieren</translation>
+    </message>
+    <message>
+        <source>Reboot if the upgrade asks for it</source>
+        <translation>Neu starten, falls die Aktualisierung es verlangt</translation>
+    </message>
+    <message>
+        <source>Reboot, only if that is needed then</source>
+        <translation>Neu starten, aber nur, wenn es dann nötig ist</translation>
+    </message>
+    <message>
+        <source>the whole host</source>
+        <translation>der ganze Host</translation>
+    </message>
+    <message>
+        <source>Synchronize the clock</source>
+        <translation>Uhr synchronisieren</translation>
+    </message>
+    <message>
+        <source>etcd does not serve on %1, and the upgrade would take away one more of its %2 voters: the cluster would stand still</source>
+        <translation>etcd arbeitet auf %1 nicht, und die Aktualisierung nähme ihm eine weitere seiner %2 Stimmen: Der Cluster stünde still</translation>
+    </message>
+    <message>
+        <source>deploy with os.upgrade: false first, which starts it, then upgrade</source>
+        <translation>rollen Sie zuerst mit os.upgrade: false aus, was etcd startet, und aktualisieren Sie dann</translation>
+    </message>
+    <message>
+        <source>%1 runs on port %2 of %3, and starts with the host</source>
+        <translation>%1 läuft auf %3 an Port %2 und startet mit dem Host</translation>
+    </message>
+    <message>
+        <source>%1 runs on port %2 of %3</source>
+        <translation>%1 läuft auf %3 an Port %2</translation>
+    </message>
+    <message>
+        <source>if nobody needs it there any more, let the deployment stop it and keep it from starting again, which leaves its data: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}</source>
+        <translation>wenn ihn dort niemand mehr braucht, lassen Sie den Rollout diesen Server anhalten und seinen Start abschalten; seine Daten bleiben: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}</translation>
+    </message>
+    <message>
+        <source>if nobody needs it there any more, let the deployment stop it and keep it from starting again, which leaves its data: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}; or set postgres.port to another one</source>
+        <translation>wenn ihn dort niemand mehr braucht, lassen Sie den Rollout diesen Server anhalten und seinen Start abschalten; seine Daten bleiben: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}; oder setzen Sie postgres.port auf einen anderen Port</translation>
+    </message>
+    <message>
+        <source>Have systemd forget to start it</source>
+        <translation>systemd mitteilen, dass es ihn nicht mehr starten soll</translation>
+    </message>
+    <message>
+        <source>Stop %1; its data stay there</source>
+        <translation>%1 anhalten; die Daten bleiben dort</translation>
+    </message>
+    <message>
+        <source>something already listens on port %1 of %2</source>
+        <translation>auf %2 lauscht schon etwas an Port %1</translation>
+    </message>
+    <message>
+        <source>%1 already listens on port %2 of %3</source>
+        <translation>auf %3 lauscht schon %1 an Port %2</translation>
+    </message>
+    <message>
+        <source>stop that server and keep it from starting again (systemctl disable --now, if it is a service)</source>
+        <translation>halten Sie diesen Server an und schalten Sie seinen Start ab (systemctl disable --now, wenn er ein Dienst ist)</translation>
+    </message>
+    <message>
+        <source>stop that server and keep it from starting again (systemctl disable --now, if it is a service), or set postgres.port to another one</source>
+        <translation>halten Sie diesen Server an und schalten Sie seinen Start ab (systemctl disable --now, wenn er ein Dienst ist), oder setzen Sie postgres.port auf einen anderen Port</translation>
+    </message>
+    <message>
+        <source>Keep other servers off PostgreSQL&apos;s port</source>
+        <translation>Andere Server vom Port von PostgreSQL fernhalten</translation>
+    </message>
+    <message>
+        <source>howdahctl update does that, one host after another: run it every month</source>
+        <translation>das übernimmt howdahctl update, Host für Host: Führen Sie es jeden Monat aus</translation>
+    </message>
+    <message>
+        <source>keeps needrestart from restarting the cluster&apos;s services</source>
+        <translation>hindert needrestart daran, die Dienste des Clusters neu zu starten</translation>
+    </message>
+    <message>
+        <source>keeps unattended-upgrades from updating the cluster&apos;s packages</source>
+        <translation>hindert unattended-upgrades daran, die Pakete des Clusters zu aktualisieren</translation>
+    </message>
+    <message>
+        <source>keeps dnf-automatic from updating the cluster&apos;s packages</source>
+        <translation>hindert dnf-automatic daran, die Pakete des Clusters zu aktualisieren</translation>
+    </message>
+    <message>
+        <source>Take back what ALTER SYSTEM has set</source>
+        <translation>Zurücknehmen, was ALTER SYSTEM gesetzt hat</translation>
+    </message>
+    <message>
+        <source>Reset %1, which is %2 on %3 alone; the cluster has %4</source>
+        <translation>%1 zurücksetzen, das nur auf %3 den Wert %2 hat; im Cluster gilt %4</translation>
+    </message>
+    <message>
+        <source>Let the vendor&apos;s %1 be found in /usr/bin</source>
+        <translation>%1 des Anbieters in /usr/bin auffindbar machen</translation>
+    </message>
+    <message>
+        <source>Install packages</source>
+        <translation>Pakete installieren</translation>
+    </message>
+    <message>
+        <source>the password of the role %1 has letters beyond ASCII, which Patroni cannot set</source>
+        <translation>das Passwort der Rolle %1 enthält Zeichen außerhalb von ASCII, die Patroni nicht setzen kann</translation>
+    </message>
+    <message>
+        <source>write another one for &quot;%1&quot; into the secrets, or take it out, and one is made</source>
+        <translation>schreiben Sie für „%1“ ein anderes in die Geheimnisse, oder entfernen Sie es, dann wird eines erzeugt</translation>
+    </message>
+    <message>
+        <source>Set the passwords of roles</source>
+        <translation>Passwörter der Rollen setzen</translation>
+    </message>
+    <message>
+        <source>Store the password of role %1 anew; it stays the same</source>
+        <translation>Passwort der Rolle %1 neu speichern; es bleibt dasselbe</translation>
+    </message>
+    <message>
+        <source>Give role %1 the password that the secrets have for it</source>
+        <translation>Der Rolle %1 das Passwort geben, das in den Geheimnissen steht</translation>
+    </message>
+    <message>
+        <source>%1 on %2 already holds a PostgreSQL %3 cluster (system identifier %4, last checkpoint %5) that Howdah did not make</source>
+        <translation>%1 auf %2 enthält schon einen Cluster von PostgreSQL %3 (System-Identifier %4, letzter Checkpoint %5), den Howdah nicht angelegt hat</translation>
+    </message>
+    <message>
+        <source>move it aside (mv %1 %1.old), or choose another postgres.data_parent or cluster name</source>
+        <translation>legen Sie das Verzeichnis beiseite (mv %1 %1.old), oder wählen Sie ein anderes postgres.data_parent oder einen anderen Clusternamen</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is not empty and holds no complete PostgreSQL cluster</source>
+        <translation>%1 auf %2 ist nicht leer und enthält keinen vollständigen PostgreSQL-Cluster</translation>
+    </message>
+    <message>
+        <source>look at it and move it aside: mv %1 %1.old</source>
+        <translation>sehen Sie sich das Verzeichnis an und legen Sie es beiseite: mv %1 %1.old</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is of PostgreSQL %3, and the project wants %4</source>
+        <translation>%1 auf %2 gehört zu PostgreSQL %3, das Projekt verlangt aber %4</translation>
+    </message>
+    <message>
+        <source>set postgres.version to %1; an upgrade is a task of its own</source>
+        <translation>setzen Sie postgres.version auf %1; ein Upgrade ist eine eigene Aufgabe</translation>
+    </message>
+    <message>
+        <source>%1 and %2 hold different clusters: system identifiers %3 and %4</source>
+        <translation>%1 und %2 enthalten verschiedene Cluster: System-Identifier %3 und %4</translation>
+    </message>
+    <message>
+        <source>decide which one is right, and move the other&apos;s %1 aside</source>
+        <translation>entscheiden Sie, welcher der richtige ist, und legen Sie beim anderen %1 beiseite</translation>
+    </message>
+    <message>
+        <source>lets PostgreSQL on %1 listen at %2, from its next restart on</source>
+        <translation>lässt PostgreSQL auf %1 ab dem nächsten Neustart an %2 lauschen</translation>
+    </message>
+    <message>
+        <source>then restart the members, one after the other: howdahctl restart --role any PROJECT</source>
+        <translation>starten Sie danach die Mitglieder nacheinander neu: howdahctl restart --role any PROJEKT</translation>
+    </message>
+    <message>
+        <source>lets the members alone change the cluster through Patroni&apos;s REST API of %1; everybody may read there as before</source>
+        <translation>erlaubt nur noch den Mitgliedern, den Cluster über Patronis REST-API auf %1 zu ändern; lesen darf dort weiterhin jeder</translation>
+    </message>
+    <message>
+        <source>what switches over or restarts from elsewhere has to do so on a member, or with howdahctl</source>
+        <translation>was von anderswo Switchover oder Neustarts auslöst, muss das auf einem Mitglied oder mit howdahctl tun</translation>
+    </message>
+    <message>
+        <source>sets failover_priority of %1, which Patroni %2 does not know</source>
+        <translation>setzt für %1 failover_priority, das Patroni %2 nicht kennt</translation>
+    </message>
+    <message>
+        <source>it takes Patroni 3.2; until then only nofailover decides who may lead</source>
+        <translation>dafür braucht es Patroni 3.2; bis dahin entscheidet allein nofailover, wer führen darf</translation>
+    </message>
+    <message>
+        <source>Configure Patroni</source>
+        <translation>Patroni einrichten</translation>
+    </message>
+    <message>
+        <source>Start Patroni</source>
+        <translation>Patroni starten</translation>
+    </message>
+    <message>
+        <source>Start Patroni as leader</source>
+        <translation>Patroni als Leader starten</translation>
+    </message>
+    <message>
+        <source>Start Patroni as replica</source>
+        <translation>Patroni als Replika starten</translation>
+    </message>
+    <message>
+        <source>Wait until PostgreSQL is initialized and leads</source>
+        <translation>Warten, bis PostgreSQL initialisiert ist und führt</translation>
+    </message>
+    <message>
+        <source>Wait until PostgreSQL runs and somebody leads</source>
+        <translation>Warten, bis PostgreSQL läuft und jemand führt</translation>
+    </message>
+    <message>
+        <source>Wait until PostgreSQL runs</source>
+        <translation>Warten, bis PostgreSQL läuft</translation>
+    </message>
+    <message>
+        <source>Lay down Patroni&apos;s configuration</source>
+        <translation>Konfiguration von Patroni ablegen</translation>
+    </message>
+    <message>
+        <source>Create %1, which Patroni fills</source>
+        <translation>%1 anlegen, das Patroni füllt</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is of another server&apos;s backups: %3</source>
+        <translation>%1 auf %2 gehört zu den Backups eines anderen Servers: %3</translation>
+    </message>
+    <message>
+        <source>take another host, or, if no server needs it any more, move it aside: it may hold the only copy of their passphrase</source>
+        <translation>nehmen Sie einen anderen Host, oder legen Sie die Datei beiseite, wenn kein Server sie mehr braucht: Sie enthält vielleicht die einzige Kopie der Passphrase dieser Backups</translation>
+    </message>
+    <message>
+        <source>Create the backup stanza</source>
+        <translation>Die Stanza für Backups anlegen</translation>
+    </message>
+    <message>
+        <source>Create the backup stanza and check archiving</source>
+        <translation>Backup-Stanza anlegen und Archivierung prüfen</translation>
+    </message>
+    <message>
+        <source>%1 leads, and does not see the backups that other members have in %2</source>
+        <translation>%1 führt, sieht aber die Backups nicht, die andere Mitglieder in %2 haben</translation>
+    </message>
+    <message>
+        <source>mount the shared directory there on %1: a second repository would split the cluster&apos;s backups</source>
+        <translation>hängen Sie das gemeinsame Verzeichnis auf %1 dort ein: Ein zweites Repository würde die Backups des Clusters aufspalten</translation>
+    </message>
+    <message>
+        <source>Create stanza %1 in the repository</source>
+        <translation>Stanza %1 im Repository anlegen</translation>
+    </message>
+    <message>
+        <source>Archive one WAL segment to prove it</source>
+        <translation>Zur Probe ein WAL-Segment archivieren</translation>
+    </message>
+    <message>
+        <source>Create stanza %1 in the repository, and archive one WAL segment to prove it</source>
+        <translation>Stanza %1 im Repository anlegen und zur Probe ein WAL-Segment archivieren</translation>
+    </message>
+    <message>
+        <source>Make the first full backup</source>
+        <translation>Erstes volles Backup anlegen</translation>
+    </message>
+    <message>
+        <source>Schedule backups</source>
+        <translation>Backups planen</translation>
+    </message>
+    <message>
+        <source>the project has no such schedule</source>
+        <translation>das Projekt hat keinen solchen Zeitplan</translation>
+    </message>
+    <message>
+        <source>Schedule no backups</source>
+        <translation>Keine Backups planen</translation>
+    </message>
+    <message>
+        <source>the project has no backups</source>
+        <translation>das Projekt hat keine Backups</translation>
+    </message>
+    <message>
+        <source>Let nobody in with a certificate that was replaced</source>
+        <translation>Niemanden mehr mit ersetztem Zertifikat einlassen</translation>
+    </message>
+    <message>
+        <source>%1 has another secret &quot;%2&quot; than this project&apos;s secrets</source>
+        <translation>auf %1 lautet das Geheimnis „%2“ anders als in den Geheimnissen dieses Projekts</translation>
+    </message>
+    <message>
+        <source>put the passphrase of before back among the secrets: what is in the repository can be read with it alone. For another one, set another backup.path, too</source>
+        <translation>tragen Sie die frühere Passphrase wieder in die Geheimnisse ein: Nur mit ihr ist lesbar, was im Repository liegt. Für eine andere setzen Sie auch einen anderen backup.path</translation>
+    </message>
+    <message>
+        <source>none of this project&apos;s secrets is one of the running cluster %1</source>
+        <translation>keines der Geheimnisse dieses Projekts gehört zum laufenden Cluster %1</translation>
+    </message>
+    <message>
+        <source>deploy with the secrets that it was made with (--secrets FILE, or the keychain of that desktop). To change them all, leave the password of Patroni&apos;s REST API (%1) for a second deployment</source>
+        <translation>rollen Sie mit den Geheimnissen aus, mit denen er angelegt wurde (--secrets DATEI, oder der Schlüsselbund jenes Desktops). Wollen Sie alle ändern, heben Sie das Passwort von Patronis REST-API (%1) für einen zweiten Rollout auf</translation>
+    </message>
+    <message>
+        <source>%1 is a running member of cluster %2, and the project does not have it as one</source>
+        <translation>%1 ist ein laufendes Mitglied des Clusters %2, im Projekt aber nicht</translation>
+    </message>
+    <message>
+        <source>put it back into the project; or end it first: switch over if it leads, then on %1 `systemctl disable --now %2`, and deploy again half a minute later</source>
+        <translation>nehmen Sie es wieder ins Projekt auf; oder beenden Sie es zuerst: Switchover, falls es führt, dann auf %1 `systemctl disable --now %2`, und eine halbe Minute später erneut ausrollen</translation>
+    </message>
+    <message>
+        <source>PostgreSQL on %1 listens on port %2, and the project wants %3</source>
+        <translation>PostgreSQL auf %1 lauscht an Port %2, das Projekt verlangt aber %3</translation>
+    </message>
+    <message>
+        <source>set postgres.port to %1: a running cluster keeps its port</source>
+        <translation>setzen Sie postgres.port auf %1: Ein laufender Cluster behält seinen Port</translation>
+    </message>
+    <message>
+        <source>cluster %1 uses the etcd on %2, and the project has none of these voters</source>
+        <translation>der Cluster %1 nutzt das etcd auf %2, und das Projekt hat keine dieser Stimmen</translation>
+    </message>
+    <message>
+        <source>keep one of them at first, and deploy: the voters that come learn from it what etcd knows. Then replace that one, too</source>
+        <translation>behalten Sie zunächst eine davon und rollen Sie aus: Von ihr lernen die neuen Stimmen, was etcd weiß. Ersetzen Sie danach auch diese</translation>
+    </message>
+    <message>
+        <source>the repository holds the backups of another cluster %1 (system identifier %2; this one has %3)</source>
+        <translation>das Repository enthält die Backups eines anderen Clusters %1 (System-Identifier %2; dieser hat %3)</translation>
+    </message>
+    <message>
+        <source>set another backup.path, or another bucket: each cluster needs a place of its own</source>
+        <translation>setzen Sie einen anderen backup.path oder ein anderes Bucket: Jeder Cluster braucht seinen eigenen Platz</translation>
+    </message>
+    <message>
+        <source>the repository of %1 is not encrypted, and the project wants it to be</source>
+        <translation>das Repository von %1 ist nicht verschlüsselt, das Projekt verlangt es aber verschlüsselt</translation>
+    </message>
+    <message>
+        <source>the repository of %1 is encrypted, and the project wants it not to be</source>
+        <translation>das Repository von %1 ist verschlüsselt, das Projekt verlangt es aber unverschlüsselt</translation>
+    </message>
+    <message>
+        <source>set backup.encrypt back, or another backup.path, where new backups begin</source>
+        <translation>setzen Sie backup.encrypt zurück, oder setzen Sie einen anderen backup.path, in dem neue Backups beginnen</translation>
+    </message>
+    <message>
+        <source>Patroni runs on %1, or starts with it, and would make an empty cluster before the data are back</source>
+        <translation>Patroni läuft auf %1 oder startet mit dem Host, und würde einen leeren Cluster anlegen, bevor die Daten zurück sind</translation>
+    </message>
+    <message>
+        <source>on %1: systemctl disable --now %2</source>
+        <translation>auf %1: systemctl disable --now %2</translation>
+    </message>
+    <message>
+        <source>Make sure that the repository has no backups of an earlier cluster %1</source>
+        <translation>Sicherstellen, dass das Repository keine Backups eines früheren Clusters %1 enthält</translation>
+    </message>
+    <message>
+        <source>Bring back the newest backup</source>
+        <translation>Das neueste Backup zurückholen</translation>
+    </message>
+    <message>
+        <source>Restore the newest backup of %1, and the log after it</source>
+        <translation>Das neueste Backup von %1 und das WAL danach wiederherstellen</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>if %1 shall do without these data, stop their server and move them aside</source>
+        <translation>soll %1 ohne diese Daten auskommen, halten Sie deren Server an und legen Sie sie beiseite</translation>
+    </message>
+    <message>
+        <source>%1 holds data, and so does %2</source>
+        <translation>%1 enthält Daten, und %2 ebenfalls</translation>
+    </message>
+    <message>
+        <source>%1 is of PostgreSQL %2, and the project wants %3</source>
+        <translation>%1 gehört zu PostgreSQL %2, das Projekt verlangt aber %3</translation>
+    </message>
+    <message>
+        <source>set postgres.version to %1</source>
+        <translation>setzen Sie postgres.version auf %1</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2, whose installation may update and restart the server</source>
+        <translation>auf %1 fehlt %2; die Installation könnte den Server aktualisieren und neu starten</translation>
+    </message>
+    <message>
+        <source>install that yourself, in the version of the server that runs</source>
+        <translation>installieren Sie das selbst, in der Version des laufenden Servers</translation>
+    </message>
+    <message>
+        <source>%1 is no copy of the data of %2: system identifiers %3 and %4</source>
+        <translation>%1 ist keine Kopie der Daten von %2: System-Identifier %3 und %4</translation>
+    </message>
+    <message>
+        <source>%1 takes writes, and is not the only one that does or did</source>
+        <translation>%1 nimmt Schreibzugriffe an und ist nicht der einzige Server, der das tut oder tat</translation>
+    </message>
+    <message>
+        <source>if howdahctl give-back was cut, give it again. Else decide which data are right; %1</source>
+        <translation>wurde howdahctl give-back unterbrochen, führen Sie es erneut aus. Sonst entscheiden Sie, welche Daten die richtigen sind; %1</translation>
+    </message>
+    <message>
+        <source>no server answers for %1, at port %2</source>
+        <translation>für %1 antwortet an Port %2 kein Server</translation>
+    </message>
+    <message>
+        <source>on %1: %2, which starts it as before</source>
+        <translation>auf %1: %2; das startet ihn wie früher</translation>
+    </message>
+    <message>
+        <source>start it as before, and set postgres.port to its port</source>
+        <translation>starten Sie ihn wie früher, und setzen Sie postgres.port auf seinen Port</translation>
+    </message>
+    <message>
+        <source>the Patroni that %1 has already uses the unit or the file of cluster %2</source>
+        <translation>das vorhandene Patroni auf %1 nutzt die Unit oder die Datei des Clusters %2</translation>
+    </message>
+    <message>
+        <source>give the cluster another name</source>
+        <translation>geben Sie dem Cluster einen anderen Namen</translation>
+    </message>
+    <message>
+        <source>the Patroni that %1 has already answers at port %2</source>
+        <translation>das vorhandene Patroni auf %1 antwortet an Port %2</translation>
+    </message>
+    <message>
+        <source>set patroni.rest_port to a free one</source>
+        <translation>setzen Sie patroni.rest_port auf einen freien Port</translation>
+    </message>
+    <message>
+        <source>the role %1, which Patroni logs in as, is there with a password that the secrets do not have</source>
+        <translation>die Rolle %1, mit der sich Patroni anmeldet, gibt es schon, mit einem Passwort, das nicht in den Geheimnissen steht</translation>
+    </message>
+    <message>
+        <source>deploy with &quot;howdahctl rotate PROJECT --typed %1&quot; and type it; or rename that role</source>
+        <translation>rollen Sie mit „howdahctl rotate PROJEKT --typed %1“ aus und tippen Sie es ein; oder benennen Sie diese Rolle um</translation>
+    </message>
+    <message>
+        <source>the cluster cannot begin both with a backup and with the data of %1</source>
+        <translation>der Cluster kann nicht zugleich mit einem Backup und mit den Daten von %1 beginnen</translation>
+    </message>
+    <message>
+        <source>take backup.start_from_backup out</source>
+        <translation>entfernen Sie backup.start_from_backup</translation>
+    </message>
+    <message>
+        <source>os.upgrade would restart the server of %1 before anybody could take its place</source>
+        <translation>os.upgrade würde den Server auf %1 neu starten, bevor jemand seinen Platz einnehmen könnte</translation>
+    </message>
+    <message>
+        <source>leave it out, and afterwards: howdahctl update --system</source>
+        <translation>lassen Sie es weg, und danach: howdahctl update --system</translation>
+    </message>
+    <message>
+        <source>%1 is the primary, and with nofailover it would not lead</source>
+        <translation>%1 ist der Primary, würde mit nofailover aber nicht führen</translation>
+    </message>
+    <message>
+        <source>set that tag after the take-over</source>
+        <translation>setzen Sie dieses Tag nach der Übernahme</translation>
+    </message>
+    <message>
+        <source>%1 archives with a library, beside which pgBackRest cannot</source>
+        <translation>%1 archiviert mit einer Bibliothek, neben der pgBackRest nicht archivieren kann</translation>
+    </message>
+    <message>
+        <source>reset archive_library, or leave the section backup out</source>
+        <translation>setzen Sie archive_library zurück, oder lassen Sie den Abschnitt backup weg</translation>
+    </message>
+    <message>
+        <source>etcd on %1 knows another cluster %2</source>
+        <translation>etcd auf %1 kennt einen anderen Cluster %2</translation>
+    </message>
+    <message>
+        <source>give this one another name</source>
+        <translation>geben Sie diesem einen anderen Namen</translation>
+    </message>
+    <message>
+        <source>no host has the data of a primary where its line &quot;adopt&quot; says, and the cluster would be an empty one</source>
+        <translation>kein Host hat dort, wohin seine Zeile „adopt“ zeigt, die Daten eines Primary; der Cluster wäre leer</translation>
+    </message>
+    <message>
+        <source>is a disk not mounted, or the primary&apos;s host missing? howdahctl adopt --check HOST… says what is there</source>
+        <translation>ist eine Platte nicht eingehängt, oder fehlt der Host des Primary? howdahctl adopt --check HOST… sagt, was vorhanden ist</translation>
+    </message>
+    <message>
+        <source>Create role %1, unless it is there</source>
+        <translation>Rolle %1 anlegen, falls es sie nicht gibt</translation>
+    </message>
+    <message>
+        <source>ends the archive that %1 writes now: backups of before cannot be rolled forward past the take-over</source>
+        <translation>beendet das Archiv, das %1 jetzt schreibt: Frühere Backups lassen sich nicht über die Übernahme hinaus nachfahren</translation>
+    </message>
+    <message>
+        <source>to keep that archive, leave the section backup out of the project</source>
+        <translation>soll dieses Archiv bleiben, lassen Sie den Abschnitt backup im Projekt weg</translation>
+    </message>
+    <message>
+        <source>Take over PostgreSQL</source>
+        <translation>PostgreSQL übernehmen</translation>
+    </message>
+    <message>
+        <source>Stop the server of %1, rename that to %2, and start it under Patroni</source>
+        <translation>Den Server von %1 anhalten, das Verzeichnis in %2 umbenennen und ihn unter Patroni starten</translation>
+    </message>
+    <message>
+        <source>ends every session on %1, for some seconds</source>
+        <translation>beendet alle Sitzungen auf %1, für einige Sekunden</translation>
+    </message>
+    <message>
+        <source>the way back, at any step: howdahctl give-back PROJECT</source>
+        <translation>der Weg zurück, nach jedem Schritt: howdahctl give-back PROJEKT</translation>
+    </message>
+    <message>
+        <source>Look at the server that is there</source>
+        <translation>Den vorhandenen Server prüfen</translation>
+    </message>
+    <message>
+        <source>Make sure that %1 can be taken over</source>
+        <translation>Sicherstellen, dass %1 übernommen werden kann</translation>
+    </message>
+    <message>
+        <source>Note that %1 has yet to read its settings</source>
+        <translation>Vermerken, dass %1 seine Einstellungen noch lesen muss</translation>
+    </message>
+    <message>
+        <source>Note that %1 has yet to start with its new program</source>
+        <translation>Vermerken, dass %1 noch mit seinem neuen Programm starten muss</translation>
+    </message>
+    <message>
+        <source>Note that %1 has read its settings</source>
+        <translation>Vermerken, dass %1 seine Einstellungen gelesen hat</translation>
+    </message>
+    <message>
+        <source>Note that %1 runs its new program</source>
+        <translation>Vermerken, dass %1 mit seinem neuen Programm läuft</translation>
+    </message>
+    <message>
+        <source>the passphrase of the backups cannot be changed</source>
+        <translation>die Passphrase der Backups lässt sich nicht ändern</translation>
+    </message>
+    <message>
+        <source>what is in the repository can only be read with it. Set another backup.path, where new backups begin, and write a new passphrase into the secrets</source>
+        <translation>nur mit ihr ist lesbar, was im Repository liegt. Setzen Sie einen anderen backup.path, in dem neue Backups beginnen, und schreiben Sie eine neue Passphrase in die Geheimnisse</translation>
+    </message>
+    <message>
+        <source>cluster %1 has no secret called &quot;%2&quot;</source>
+        <translation>der Cluster %1 hat kein Geheimnis namens „%2“</translation>
+    </message>
+    <message>
+        <source>it has %1</source>
+        <translation>er hat: %1</translation>
+    </message>
+    <message>
+        <source>did you mean &quot;%1&quot;?</source>
+        <translation>meinten Sie „%1“?</translation>
+    </message>
+    <message>
+        <source>Make sure that etcd can spare this voter</source>
+        <translation>Sicherstellen, dass etcd diese Stimme entbehren kann</translation>
+    </message>
+    <message>
+        <source>Make sure that the cluster can spare this member</source>
+        <translation>Sicherstellen, dass der Cluster dieses Mitglied entbehren kann</translation>
+    </message>
+    <message>
+        <source>Hand over leadership: writers are interrupted for some seconds</source>
+        <translation>Die Führung abgeben: Schreibzugriffe sind für einige Sekunden unterbrochen</translation>
+    </message>
+    <message>
+        <source>Hand over leadership, should it have come here by then</source>
+        <translation>Die Führung abgeben, falls sie bis dahin hier liegt</translation>
+    </message>
+    <message>
+        <source>(cut off)</source>
+        <translation>(abgebrochen)</translation>
+    </message>
+    <message>
+        <source>all packages of the system (%1)</source>
+        <translation>alle Pakete des Systems (%1)</translation>
+    </message>
+    <message>
+        <source>Update %1</source>
+        <translation>Aktualisieren: %1</translation>
+    </message>
+    <message>
+        <source>choose an hour at which that can be borne</source>
+        <translation>wählen Sie eine Uhrzeit, zu der das tragbar ist</translation>
+    </message>
+    <message>
+        <source>leaves clients without a load balancer while %1 boots</source>
+        <translation>lässt die Clients ohne Load-Balancer, während %1 hochfährt</translation>
+    </message>
+    <message>
+        <source>Restart etcd, and wait until it serves again</source>
+        <translation>etcd neu starten und warten, bis es wieder arbeitet</translation>
+    </message>
+    <message>
+        <source>Restart Patroni and PostgreSQL, and wait until it has caught up</source>
+        <translation>Patroni und PostgreSQL neu starten und warten, bis das Mitglied aufgeholt hat</translation>
+    </message>
+    <message>
+        <source>leaves clients without a server while %1 restarts</source>
+        <translation>lässt die Clients ohne Server, während %1 neu startet</translation>
+    </message>
+    <message>
+        <source>Have HAProxy begin anew</source>
+        <translation>HAProxy neu beginnen lassen</translation>
+    </message>
+    <message>
+        <source>Update the databases&apos; extensions</source>
+        <translation>Die Erweiterungen der Datenbanken aktualisieren</translation>
+    </message>
+    <message>
+        <source>Bring each extension of each database to the version of its package</source>
+        <translation>Jede Erweiterung jeder Datenbank auf die Version ihres Pakets bringen</translation>
+    </message>
+    <message>
+        <source>Ask the package sources</source>
+        <translation>Die Paketquellen fragen</translation>
+    </message>
+    <message>
+        <source>Refresh the lists of packages</source>
+        <translation>Paketlisten auffrischen</translation>
+    </message>
+    <message>
+        <source>Update the host</source>
+        <translation>Den Host aktualisieren</translation>
+    </message>
+    <message>
+        <source>nobody leads cluster %1</source>
+        <translation>niemand führt den Cluster %1</translation>
+    </message>
+    <message>
+        <source>howdahctl status says why; an update begins with a cluster that serves</source>
+        <translation>howdahctl status nennt den Grund; eine Aktualisierung setzt einen Cluster voraus, der arbeitet</translation>
+    </message>
+    <message>
+        <source>%1 is paused, so that nobody would take over</source>
+        <translation>%1 ist pausiert, daher würde niemand übernehmen</translation>
+    </message>
+    <message>
+        <source>howdahctl resume, then update</source>
+        <translation>howdahctl resume, dann aktualisieren</translation>
+    </message>
+    <message>
+        <source>%1 does not carry its part, and the update would take away one more host</source>
+        <translation>%1 trägt seinen Teil nicht, und die Aktualisierung nähme einen weiteren Host weg</translation>
+    </message>
+    <message>
+        <source>see howdahctl status; update when it is back</source>
+        <translation>siehe howdahctl status; aktualisieren Sie, wenn der Host zurück ist</translation>
+    </message>
+    <message>
+        <source>etcd on %1 would go from %2 to %3, and it takes one minor version at a time</source>
+        <translation>etcd auf %1 ginge von %2 auf %3, es verträgt aber nur eine Nebenversion auf einmal</translation>
+    </message>
+    <message>
+        <source>offer it the version between them first</source>
+        <translation>bieten Sie ihm zuerst die Version dazwischen an</translation>
+    </message>
+    <message>
+        <source>etcd on %1 cannot go from %2 to %3: it may have kept members that 3.6 would bring back</source>
+        <translation>etcd auf %1 kann nicht von %2 auf %3 gehen: Es hat vielleicht Mitglieder behalten, die 3.6 zurückbrächte</translation>
+    </message>
+    <message>
+        <source>update to 3.5.32 or a later 3.5 first, from your package source</source>
+        <translation>aktualisieren Sie zuerst aus Ihrer Paketquelle auf 3.5.32 oder eine spätere 3.5</translation>
+    </message>
+    <message>
+        <source>Patroni on %1 cannot go from %2 to %3 one member after another: beside each other, nobody may take over</source>
+        <translation>Patroni auf %1 kann nicht Mitglied für Mitglied von %2 auf %3 gehen: Laufen beide nebeneinander, übernimmt womöglich niemand</translation>
+    </message>
+    <message>
+        <source>offer it a version from 3.1 to 3.3 first</source>
+        <translation>bieten Sie ihm zuerst eine Version von 3.1 bis 3.3 an</translation>
+    </message>
+    <message>
+        <source>%1 would be %2 on %3 and %4 on %5, and members need the same</source>
+        <translation>%1 hätte auf %3 die Version %2 und auf %5 die Version %4; die Mitglieder brauchen aber dieselbe</translation>
+    </message>
+    <message>
+        <source>give both the same package source, or wait for the mirror that is behind; a package that is on hold has to be so on all members</source>
+        <translation>geben Sie beiden dieselbe Paketquelle, oder warten Sie auf den Spiegel, der zurückliegt; ein zurückgehaltenes Paket muss auf allen Mitgliedern zurückgehalten sein</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::Platform</name>
+    <message>
+        <source>%1 does not have the key of the PostgreSQL project&apos;s packages</source>
+        <translation>%1 hat den Schlüssel für die Pakete des PostgreSQL-Projekts nicht</translation>
+    </message>
+    <message>
+        <source>set packages.source to custom, with that repository and its key; or take a newer release</source>
+        <translation>setzen Sie packages.source auf custom, mit diesem Repository und seinem Schlüssel; oder nehmen Sie ein neueres Release</translation>
+    </message>
+    <message>
+        <source>%1 has no PostgreSQL %2 in its own packages; it has %3</source>
+        <translation>%1 hat in seinen eigenen Paketen kein PostgreSQL %2, sondern %3</translation>
+    </message>
+    <message>
+        <source>leave postgres.version out, or set packages.source to pgdg</source>
+        <translation>lassen Sie postgres.version weg, oder setzen Sie packages.source auf pgdg</translation>
+    </message>
+    <message>
+        <source>%1 has no TimescaleDB in its own packages</source>
+        <translation>%1 hat in seinen eigenen Paketen kein TimescaleDB</translation>
+    </message>
+    <message>
+        <source>use Debian 13, or packages.source: custom with a repository that carries it, or take timescaledb out of postgres.extensions</source>
+        <translation>nehmen Sie Debian 13, oder packages.source: custom mit einem Repository, das es führt, oder entfernen Sie timescaledb aus postgres.extensions</translation>
+    </message>
+    <message>
+        <source>this operating system is not supported</source>
+        <translation>dieses Betriebssystem wird nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>%1 is not supported</source>
+        <translation>%1 wird nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>supported are %1</source>
+        <translation>unterstützt werden %1</translation>
+    </message>
+</context>
+<context>
     <name>howdah::Preflight</name>
     <message>
         <source>the host does not tell on which filesystem %1 lies</source>
@@ -6671,6 +7963,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>put it into %1, with what it needs</source>
         <translation>es nach %1 legen, mit allem, was es braucht</translation>
     </message>
+    <message>
+        <source>a deployment %1</source>
+        <translation>ein Rollout %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ProjectReader</name>
@@ -7465,6 +8761,263 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::Resource</name>
+    <message>
+        <source>Copy %1 files with packages (%2) from this computer</source>
+        <translation>%1 Dateien mit Paketen (%2) von diesem Rechner kopieren</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is a symbolic link to %3</source>
+        <translation>%1 auf %2 ist ein symbolischer Link auf %3</translation>
+    </message>
+    <message>
+        <source>name that directory itself in the project, or make %1 a directory</source>
+        <translation>nennen Sie im Projekt dieses Verzeichnis selbst, oder machen Sie %1 zu einem Verzeichnis</translation>
+    </message>
+    <message>
+        <source>%1 on %2 cannot be looked at: %3</source>
+        <translation>%1 auf %2 lässt sich nicht einsehen: %3</translation>
+    </message>
+    <message>
+        <source>make it accessible to root and plan again</source>
+        <translation>machen Sie es für root zugänglich, und planen Sie erneut</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is a file, not a directory</source>
+        <translation>%1 auf %2 ist eine Datei, kein Verzeichnis</translation>
+    </message>
+    <message>
+        <source>move it away and plan again</source>
+        <translation>legen Sie es beiseite, und planen Sie erneut</translation>
+    </message>
+    <message>
+        <source>Create %1 (%2, %3)</source>
+        <translation>%1 anlegen (%2, %3)</translation>
+    </message>
+    <message>
+        <source>Give %1 to %2:%3, mode %4</source>
+        <translation>%1 an %2:%3 übergeben, Modus %4</translation>
+    </message>
+    <message>
+        <source>(%1 bytes that are no text)
+</source>
+        <translation>(%1 Bytes, die kein Text sind)
+</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is no regular file, so it cannot be written</source>
+        <translation>%1 auf %2 ist keine reguläre Datei und lässt sich daher nicht schreiben</translation>
+    </message>
+    <message>
+        <source>Create %1</source>
+        <translation>%1 anlegen</translation>
+    </message>
+    <message>
+        <source>Change %1</source>
+        <translation>%1 ändern</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 an %2</translation>
+    </message>
+    <message>
+        <source>let in %1</source>
+        <translation>%1 hereinlassen</translation>
+    </message>
+    <message>
+        <source>remove the rules of %1</source>
+        <translation>die Regeln für %1 entfernen</translation>
+    </message>
+    <message>
+        <source>firewalld on %1 holds rules that are not permanent, and the reload that its new policy needs would lose them</source>
+        <translation>firewalld auf %1 hat Regeln, die nicht permanent sind; beim Neuladen, das die neue Policy braucht, gingen sie verloren</translation>
+    </message>
+    <message>
+        <source>keep them with firewall-cmd --runtime-to-permanent or drop them with firewall-cmd --reload; or set security.firewall to leave and let in %1</source>
+        <translation>behalten Sie sie mit firewall-cmd --runtime-to-permanent, oder verwerfen Sie sie mit firewall-cmd --reload; oder setzen Sie security.firewall auf leave und lassen Sie selbst herein: %1</translation>
+    </message>
+    <message>
+        <source>firewalld: let in %1</source>
+        <translation>firewalld: %1 hereinlassen</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>„%1“</translation>
+    </message>
+    <message>
+        <source>%1 on it</source>
+        <translation>darauf %1</translation>
+    </message>
+    <message>
+        <source>mounted at %1</source>
+        <translation>eingehängt unter %1</translation>
+    </message>
+    <message>
+        <source>there is no blank device on this host</source>
+        <translation>auf diesem Host gibt es kein leeres Gerät</translation>
+    </message>
+    <message>
+        <source>blank devices there: %1</source>
+        <translation>leere Geräte dort: %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is in use: %3 is mounted there, not %4</source>
+        <translation>%1 auf %2 ist belegt: Dort ist %3 eingehängt, nicht %4</translation>
+    </message>
+    <message>
+        <source>choose another mount point, or set disks.mode to ownership</source>
+        <translation>wählen Sie einen anderen Einhängepunkt, oder setzen Sie disks.mode auf ownership</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is already mounted at %3 with a filesystem that Howdah did not make (%4)</source>
+        <translation>%1 auf %2 ist schon unter %3 eingehängt, mit einem Dateisystem, das Howdah nicht angelegt hat (%4)</translation>
+    </message>
+    <message>
+        <source>to use it as it is, set disks.mode to ownership</source>
+        <translation>um es so zu nutzen, wie es ist, setzen Sie disks.mode auf ownership</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is not empty: mounting there would hide what is in it</source>
+        <translation>%1 auf %2 ist nicht leer: Dort etwas einzuhängen würde den Inhalt verdecken</translation>
+    </message>
+    <message>
+        <source>move its content away, or choose another mount point</source>
+        <translation>schaffen Sie den Inhalt weg, oder wählen Sie einen anderen Einhängepunkt</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is no directory, so nothing can be mounted there</source>
+        <translation>%1 auf %2 ist kein Verzeichnis, daher lässt sich dort nichts einhängen</translation>
+    </message>
+    <message>
+        <source>move it away, or choose another mount point</source>
+        <translation>legen Sie es beiseite, oder wählen Sie einen anderen Einhängepunkt</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is read-only</source>
+        <translation>%1 auf %2 ist schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>choose another device</source>
+        <translation>wählen Sie ein anderes Gerät</translation>
+    </message>
+    <message>
+        <source>%1 on %2 could not be read, so nobody knows what it carries</source>
+        <translation>%1 auf %2 ließ sich nicht lesen, daher weiß niemand, was darauf liegt</translation>
+    </message>
+    <message>
+        <source>look at the kernel&apos;s log of that host (dmesg), or choose another device</source>
+        <translation>sehen Sie in das Kernel-Log dieses Hosts (dmesg), oder wählen Sie ein anderes Gerät</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is in use (mounted at %3), so it is not formatted</source>
+        <translation>%1 auf %2 ist in Gebrauch (eingehängt unter %3) und wird daher nicht formatiert</translation>
+    </message>
+    <message>
+        <source>choose another device, or unmount it first</source>
+        <translation>wählen Sie ein anderes Gerät, oder hängen Sie dieses zuerst aus</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is not blank (%3, %4), so it is not formatted</source>
+        <translation>%1 auf %2 ist nicht leer (%3, %4) und wird daher nicht formatiert</translation>
+    </message>
+    <message>
+        <source>choose another device; if its data may be lost, permit it in the project: disks: {allow_wipe: [{host: %1, device: %2}]}</source>
+        <translation>wählen Sie ein anderes Gerät; dürfen seine Daten verloren gehen, erlauben Sie es im Projekt: disks: {allow_wipe: [{host: %1, device: %2}]}</translation>
+    </message>
+    <message>
+        <source>everything on %1 of %2 (%3, %4%5)</source>
+        <translation>alles auf %1 von %2 (%3, %4%5)</translation>
+    </message>
+    <message>
+        <source>model</source>
+        <translation>Modell</translation>
+    </message>
+    <message>
+        <source>serial number</source>
+        <translation>Seriennummer</translation>
+    </message>
+    <message>
+        <source>permitted as</source>
+        <translation>erlaubt als</translation>
+    </message>
+    <message>
+        <source>%1 has no block device %2 for %3</source>
+        <translation>%1 hat kein Blockgerät %2 für %3</translation>
+    </message>
+    <message>
+        <source>/etc/fstab on %1 is no regular file that can be read, so no line can be added to it</source>
+        <translation>/etc/fstab auf %1 ist keine lesbare reguläre Datei, daher lässt sich keine Zeile hinzufügen</translation>
+    </message>
+    <message>
+        <source>make it a regular file, or mount %1 yourself and set disks.mode to ownership</source>
+        <translation>machen Sie eine reguläre Datei daraus, oder hängen Sie %1 selbst ein und setzen Sie disks.mode auf ownership</translation>
+    </message>
+    <message>
+        <source>Mount %1 at %2 at every boot</source>
+        <translation>%1 bei jedem Start unter %2 einhängen</translation>
+    </message>
+    <message>
+        <source>Mount %1 at %2</source>
+        <translation>%1 unter %2 einhängen</translation>
+    </message>
+    <message>
+        <source>Format %1 (%2) as %3 and mount it at %4</source>
+        <translation>%1 (%2) als %3 formatieren und unter %4 einhängen</translation>
+    </message>
+    <message>
+        <source>nftables: let in %1</source>
+        <translation>nftables: %1 hereinlassen</translation>
+    </message>
+    <message>
+        <source>%1 has no package manager that Howdah knows</source>
+        <translation>%1 hat keine Paketverwaltung, die Howdah kennt</translation>
+    </message>
+    <message>
+        <source>known are apt-get and dnf</source>
+        <translation>bekannt sind apt-get und dnf</translation>
+    </message>
+    <message>
+        <source>Install %1</source>
+        <translation>%1 installieren</translation>
+    </message>
+    <message>
+        <source>Upgrade the operating system (%1 packages)</source>
+        <translation>Betriebssystem aktualisieren (Pakete: %1)</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is masked: somebody decided that it must not run</source>
+        <translation>%1 auf %2 ist maskiert: Jemand hat entschieden, dass es nicht laufen darf</translation>
+    </message>
+    <message>
+        <source>systemctl unmask %1, if that is no longer so</source>
+        <translation>systemctl unmask %1, wenn das nicht mehr gilt</translation>
+    </message>
+    <message>
+        <source>enable</source>
+        <translation>aktivieren</translation>
+    </message>
+    <message>
+        <source>restart</source>
+        <translation>neu starten</translation>
+    </message>
+    <message>
+        <source>start</source>
+        <translation>starten</translation>
+    </message>
+    <message>
+        <source>reload</source>
+        <translation>neu laden</translation>
+    </message>
+    <message>
+        <source>read again</source>
+        <translation>neu einlesen</translation>
+    </message>
+    <message>
+        <source>Stop and disable %1: %2</source>
+        <translation>%1 anhalten und deaktivieren: %2</translation>
+    </message>
+</context>
+<context>
     <name>howdah::Run</name>
     <message>
         <source>stopped while the hosts were looked at again</source>
@@ -7709,6 +9262,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Look at the new plan, then update.</source>
         <translation>Sehen Sie sich den neuen Plan an, und aktualisieren Sie dann.</translation>
+    </message>
+    <message>
+        <source>system state: %1</source>
+        <translation>Zustand des Systems: %1</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
     </message>
 </context>
 <context>
@@ -11226,7 +12787,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>%1: Deploy %2</source>
-        <translation>%1: Deploy %2</translation>
+        <translation>%1: „Ausrollen“ %2</translation>
     </message>
     <message>
         <source>%1 waits for a restart: %2</source>

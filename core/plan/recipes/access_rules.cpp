@@ -1,6 +1,7 @@
 #include "core/plan/recipes/access_rules.h"
 
 #include "core/plan/firewall_rules.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/patroni_files.h"
 #include "core/plan/recipes/take_over.h"
 #include "core/project/hba_line.h"
@@ -54,10 +55,10 @@ std::vector<Note> lostSuperuser(const PlanContext &context, const QJsonArray &pr
     if (present.isEmpty() || present.contains(noSuperuser) || clientsNeedSuperuser(project) || !hasClients
         || isAdopted(project))
         return {};
-    return {{QStringLiteral("lets the superuser postgres log in from the members alone, no longer from client networks "
-                            "and through load balancers"),
-             QStringLiteral("for an exception, add a line to postgres.hba in the project: hostssl all postgres "
-                            "ADDRESS/32 scram-sha-256")}};
+    return {{PlanText::tr("lets the superuser postgres log in from the members alone, no longer from client networks "
+                          "and through load balancers"),
+             PlanText::tr("for an exception, add a line to postgres.hba in the project: hostssl all postgres "
+                          "ADDRESS/32 scram-sha-256")}};
 }
 
 /// Of a server that was taken over. Its own rules decide as they did: before them stands only what Patroni needs, behind them what is new. "md5" takes
@@ -157,8 +158,8 @@ std::vector<Note> lostRules(const PlanContext &context)
                     return isSameAccess(*line, other);
                 }));
         if (!stays && !rule.toString().trimmed().isEmpty())
-            notes.push_back({QStringLiteral("takes a line out of pg_hba.conf: %1").arg(rule.toString()),
-                             QStringLiteral("to keep it, add it to postgres.hba in the project")});
+            notes.push_back({PlanText::tr("takes a line out of pg_hba.conf: %1").arg(rule.toString()),
+                             PlanText::tr("to keep it, add it to postgres.hba in the project")});
     }
     return notes;
 }

@@ -1,3 +1,4 @@
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/await_member.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
@@ -107,8 +108,8 @@ void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
     if (!serverAnswers && !mayBeUnfinished && !isRestored)
         return;
     StepBuilder step(stepId(*context.leader, "roles"), facts,
-                     isRestored ? QStringLiteral("Make sure that Patroni's roles are there")
-                                : QStringLiteral("Finish the interrupted bootstrap"));
+                     isRestored ? PlanText::tr("Make sure that Patroni's roles are there")
+                                : PlanText::tr("Finish the interrupted bootstrap"));
     if (!serverAnswers)
         step.needs(stepId(*context.leader, "patroni"));
     const auto add = [&](const QString &role, const char *secret, const QString &attributes, const QString &more) {
@@ -117,8 +118,8 @@ void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
         const Secret create =
             createRoleSql(context, role, context.inputs.secrets.value(QLatin1String(secret)), attributes);
         step.add(Act{
-            (serverAnswers ? QStringLiteral("Create role %1, which Patroni could not")
-                           : QStringLiteral("Create role %1, if Patroni could not"))
+            (serverAnswers ? PlanText::tr("Create role %1, which Patroni could not")
+                           : PlanText::tr("Create role %1, if Patroni could not"))
                 .arg(role),
             [](const HostFacts &) { return false; },
             {psqlOn(context, *context.leader, QStringLiteral("postgres"))
@@ -145,8 +146,8 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
     const HostFacts &facts = context.factsOf(host);
     const bool unlessFollowing = nobodyLeads(context);
     StepBuilder step(stepId(host, "databases"), facts,
-                     unlessFollowing ? QStringLiteral("Create databases and extensions if this member leads")
-                                     : QStringLiteral("Create databases and extensions"));
+                     unlessFollowing ? PlanText::tr("Create databases and extensions if this member leads")
+                                     : PlanText::tr("Create databases and extensions"));
     step.needs({stepId(host, "patroni"), stepId(*context.leader, "settings"), stepId(*context.leader, "libraries"),
                 stepId(*context.leader, "stanza")});
 
@@ -161,7 +162,7 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
             continue;
         const Secret create =
             createRoleSql(context, owner, context.inputs.secrets.value(secret_name::databaseOwner(owner)));
-        step.add(Act{QStringLiteral("Create role %1").arg(owner),
+        step.add(Act{PlanText::tr("Create role %1").arg(owner),
                      [](const HostFacts &) { return false; },
                      {ask(postgres,
                           [&](const Command &psql) {
@@ -184,13 +185,14 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
                                    [&](const Command &psql) { return psql.withInput(sql.toUtf8()); }));
         }
         const QStringList extensions = extensionSet(database.extensions);
-        step.add(Act{extensions.isEmpty() ? QStringLiteral("Create database %1").arg(database.name)
-                                          : QStringLiteral("Create database %1 with %2")
-                                                .arg(database.name, extensions.join(QStringLiteral(", "))),
-                     [database](const HostFacts &found) { return hasEverything(found, database); },
-                     commands,
-                     {},
-                     {}});
+        step.add(Act{
+            extensions.isEmpty()
+                ? PlanText::tr("Create database %1").arg(database.name)
+                : PlanText::tr("Create database %1 with %2").arg(database.name, extensions.join(QStringLiteral(", "))),
+            [database](const HostFacts &found) { return hasEverything(found, database); },
+            commands,
+            {},
+            {}});
     }
     step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), context.paths.patroniUnit(),
                                         QStringLiteral("-n"), QStringLiteral("40"), QStringLiteral("--no-pager"),

@@ -1,6 +1,7 @@
 #include "core/plan/recipes/recipes.h"
 
 #include "core/plan/filesystem_id.h"
+#include "core/plan/plan_text.h"
 #include "core/resource/directory.h"
 #include "core/resource/mounted_filesystem.h"
 
@@ -20,8 +21,8 @@ void addOwnership(StepBuilder &step, const HostFacts &facts, const QString &moun
 {
     if (facts.mountAt(mountPoint) == nullptr) {
         step.refuse(Error{ErrorKind::Blocked,
-                          QStringLiteral("nothing is mounted at %1 on %2").arg(mountPoint, facts.host),
-                          QStringLiteral("mount it, or set disks.mode to format and name a blank device, or to none"),
+                          PlanText::tr("nothing is mounted at %1 on %2").arg(mountPoint, facts.host),
+                          PlanText::tr("mount it, or set disks.mode to format and name a blank device, or to none"),
                           {}});
         return;
     }
@@ -37,7 +38,7 @@ void planDisks(const PlanContext &context, PlanBuilder &plan)
         return;
     for (const Host *host : project.withRole(Role::Postgres)) {
         HostFacts facts = context.factsOf(*host); // each line of fstab comes to those that were added before
-        StepBuilder step(stepId(*host, "disks"), facts, QStringLiteral("Prepare disks"));
+        StepBuilder step(stepId(*host, "disks"), facts, PlanText::tr("Prepare disks"));
         step.needs(stepId(*host, "packages"));
         QMap<QString, QString> used; // two names may be of one device, which only the facts know
         for (const QString &mountPoint : project.disks.mountPoints) {
@@ -49,9 +50,9 @@ void planDisks(const PlanContext &context, PlanBuilder &plan)
             if (const BlockDevice *found = facts.device(device); found != nullptr) {
                 if (used.contains(found->path))
                     step.refuse(Error{ErrorKind::Blocked,
-                                      QStringLiteral("%1 and %2 on %3 are to be on the same device %4")
+                                      PlanText::tr("%1 and %2 on %3 are to be on the same device %4")
                                           .arg(used.value(found->path), mountPoint, host->name, found->path),
-                                      QStringLiteral("name another device for one of them"),
+                                      PlanText::tr("name another device for one of them"),
                                       {}});
                 used.insert(found->path, mountPoint);
             }

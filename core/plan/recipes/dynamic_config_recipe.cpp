@@ -1,3 +1,4 @@
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/access_rules.h"
 #include "core/plan/recipes/recipes.h"
 
@@ -137,7 +138,7 @@ Act setConfig(const PlanContext &context, const Difference &config)
 {
     const QString before = QString::fromUtf8(config.before);
     const QString after = QString::fromUtf8(config.after);
-    return Act{QStringLiteral("Set the dynamic configuration in the DCS"),
+    return Act{PlanText::tr("Set the dynamic configuration in the DCS"),
                [same = before == after](const HostFacts &) { return same; },
                {Command::program({QStringLiteral("timeout"), QStringLiteral("30"), QStringLiteral("patronictl"),
                                   QStringLiteral("-c"), context.paths.patroniConfig(), QStringLiteral("edit-config"),
@@ -145,7 +146,7 @@ Act setConfig(const PlanContext &context, const Difference &config)
                                   context.project.cluster})
                     .as(QStringLiteral("postgres"))
                     .withInput(config.after)},
-               {FileDiff{QStringLiteral("dynamic configuration of %1").arg(context.project.cluster), before, after,
+               {FileDiff{PlanText::tr("dynamic configuration of %1").arg(context.project.cluster), before, after,
                          unifiedDiff(before, after)}},
                {}};
 }
@@ -156,7 +157,7 @@ void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &p
         part = with(std::move(part), archiveCommandKey, beginningArchiveCommand(context.project));
     const HostFacts &facts = context.factsOf(*context.leader);
     StepBuilder step(stepId(*context.leader, "settings"), facts,
-                     QStringLiteral("Set PostgreSQL's parameters and access rules"));
+                     PlanText::tr("Set PostgreSQL's parameters and access rules"));
     step.needs({stepId(*context.leader, "patroni"), stepId(*context.leader, "repository")});
     // A member that is restarted must find the libraries that are named in them.
     for (const Host *host : context.project.withRole(Role::Postgres))
@@ -193,7 +194,7 @@ void planDynamicConfig(const PlanContext &context, PlanBuilder &plan)
     if (isArchivingUnknown(context)) // what stands there stays, and the next plan sees it
         wanted = without(wanted, {QStringLiteral("archive_mode"), archiveCommandKey, QStringLiteral("recovery_conf")});
     const HostFacts &facts = context.factsOf(*context.leader);
-    StepBuilder step(stepId(*context.leader, "dynamic-config"), facts, QStringLiteral("Set the dynamic configuration"));
+    StepBuilder step(stepId(*context.leader, "dynamic-config"), facts, PlanText::tr("Set the dynamic configuration"));
     for (const Host *host : context.project.withRole(Role::Postgres))
         step.needs(stepId(*host, "patroni"));
     step.needs(stepId(*context.leader, "first-backup"));

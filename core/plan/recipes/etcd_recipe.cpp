@@ -1,6 +1,7 @@
 #include "core/plan/recipes/recipes.h"
 
 #include "core/plan/etcd_member_commands.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/etcd_voters.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
@@ -154,12 +155,12 @@ void refuseToForgetCluster(const PlanContext &context, PlanBuilder &plan)
         return;
     plan.refuse(
         Error{ErrorKind::Blocked,
-              QStringLiteral("%1 of %2 voters of etcd have lost their data, and the members of cluster %3 have theirs")
+              PlanText::tr("%1 of %2 voters of etcd have lost their data, and the members of cluster %3 have theirs")
                   .arg(lost)
                   .arg(voters.size())
                   .arg(context.project.cluster),
-              QStringLiteral("recover the cluster instead (howdahctl recover; in the window Cluster, Recover): it "
-                             "makes etcd anew and starts the newest member first"),
+              PlanText::tr("recover the cluster instead (howdahctl recover; in the window Cluster, Recover): it makes "
+                           "etcd anew and starts the newest member first"),
               {}});
 }
 
@@ -172,8 +173,8 @@ void refuseFullEtcd(const PlanContext &context, PlanBuilder &plan)
     });
     if (isFull)
         plan.refuse(Error{ErrorKind::Blocked,
-                          QStringLiteral("etcd is out of space (alarm NOSPACE), and takes no writes"),
-                          QStringLiteral("make room in it first (howdahctl recover; in the window Cluster, Recover)"),
+                          PlanText::tr("etcd is out of space (alarm NOSPACE), and takes no writes"),
+                          PlanText::tr("make room in it first (howdahctl recover; in the window Cluster, Recover)"),
                           {}});
 }
 
@@ -186,10 +187,10 @@ void refuseOtherPeerAddress(const PlanContext &context, const Host &host, const 
         const QString known = address(voter[QLatin1String("peerURLs")][0].toString());
         if (voter[QLatin1String("name")].toString() == host.name && !known.isEmpty() && known != wanted)
             step.refuse(Error{ErrorKind::Blocked,
-                              QStringLiteral("the other voters of etcd reach %1 at %2, and the project wants %3")
+                              PlanText::tr("the other voters of etcd reach %1 at %2, and the project wants %3")
                                   .arg(host.name, known, wanted),
-                              QStringLiteral("set etcd.peer_port and the cluster_address of %1 back: a running etcd "
-                                             "keeps the addresses of its voters")
+                              PlanText::tr("set etcd.peer_port and the cluster_address of %1 back: a running etcd "
+                                           "keeps the addresses of its voters")
                                   .arg(host.name),
                               {}});
     }
@@ -207,15 +208,15 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
         return;
     const bool speaksTls = file.content->reveal().contains("\nETCD_LISTEN_CLIENT_URLS=https://");
     if (speaksTls != project.security.tls)
-        step.refuse(Error{
-            ErrorKind::Blocked,
-            speaksTls ? QStringLiteral("etcd on %1 runs with TLS, and the project wants it without").arg(host.name)
-                      : QStringLiteral("etcd on %1 runs without TLS, and the project wants it with").arg(host.name),
-            speaksTls ? QStringLiteral(
-                "take \"tls: false\" out of the project's section security: a cluster keeps TLS once it has it")
-                      : QStringLiteral("write \"security: {tls: false}\" into the project: a cluster that was deployed "
-                                       "without TLS stays without"),
-            {}});
+        step.refuse(
+            Error{ErrorKind::Blocked,
+                  speaksTls ? PlanText::tr("etcd on %1 runs with TLS, and the project wants it without").arg(host.name)
+                            : PlanText::tr("etcd on %1 runs without TLS, and the project wants it with").arg(host.name),
+                  speaksTls ? PlanText::tr(
+                      "take \"tls: false\" out of the project's section security: a cluster keeps TLS once it has it")
+                            : PlanText::tr("write \"security: {tls: false}\" into the project: a cluster that was "
+                                           "deployed without TLS stays without"),
+                  {}});
     const FileFact &authority = facts.file(tlsAuthorityFile(project.cluster));
     const FileFact &own = facts.file(tlsCertificateFile(project.cluster, QStringLiteral("etcd")));
     const QByteArray ours = context.inputs.secrets.value(QLatin1String(secret_name::authority)).reveal();
@@ -226,13 +227,12 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
                            });
     if (project.security.tls && speaksTls && authority.content && !ours.isEmpty() && authority.content->reveal() != ours
         && !isRenewed)
-        step.refuse(Error{
-            ErrorKind::Blocked,
-            QStringLiteral("%1 trusts another CA than the one among this project's secrets").arg(host.name),
-            QStringLiteral("deploy with the secrets that the cluster was made with (%1 and %2): with a new CA its "
-                           "members would no longer trust each other")
-                .arg(QLatin1String(secret_name::authority), QLatin1String(secret_name::authorityKey)),
-            {}});
+        step.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("%1 trusts another CA than the one among this project's secrets").arg(host.name),
+                          PlanText::tr("deploy with the secrets that the cluster was made with (%1 and %2): with a new "
+                                       "CA its members would no longer trust each other")
+                              .arg(QLatin1String(secret_name::authority), QLatin1String(secret_name::authorityKey)),
+                          {}});
 }
 
 void refuseUnfit(const PlanContext &context, const Host &host, const EtcdVoters &members, StepBuilder &step)
@@ -242,43 +242,41 @@ void refuseUnfit(const PlanContext &context, const Host &host, const EtcdVoters 
     const QString data = context.paths.etcdData(platform.etcdDataParent);
     if (isForeign(context, host))
         step.refuse(Error{ErrorKind::Blocked,
-                          QStringLiteral("etcd already runs on %1 with settings that are not of cluster %2")
+                          PlanText::tr("etcd already runs on %1 with settings that are not of cluster %2")
                               .arg(host.name, context.project.cluster),
-                          QStringLiteral("take the role etcd to other hosts, or stop that etcd and move %1 aside; to "
-                                         "run beside it, set etcd.own_service and other ports")
+                          PlanText::tr("take the role etcd to other hosts, or stop that etcd and move %1 aside; to run "
+                                       "beside it, set etcd.own_service and other ports")
                               .arg(platform.etcdEnvironmentFile),
                           {}});
     const QString installed = facts.installed.value(platform.packagesOf(Component::Etcd).value(0));
     if (!platform.oldEtcd.isEmpty() && platform.source != PackageSource::Custom
         && ((installed.isEmpty() && context.project.packages.folder.isEmpty())
             || installed.startsWith(platform.oldEtcd)))
-        step.refuse(Error{
-            ErrorKind::Blocked,
-            QStringLiteral("%1 on %2 has etcd %3, which Patroni cannot use")
-                .arg(facts.os.prettyName, host.name, platform.oldEtcd),
-            QStringLiteral("give the role etcd to hosts of a newer release, or set packages.source to custom with a "
-                           "repository that has etcd 3.4 or newer"),
-            {}});
+        step.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("%1 on %2 has etcd %3, which Patroni cannot use")
+                              .arg(facts.os.prettyName, host.name, platform.oldEtcd),
+                          PlanText::tr("give the role etcd to hosts of a newer release, or set packages.source to "
+                                       "custom with a repository that has etcd 3.4 or newer"),
+                          {}});
     if (hasForeignData(context, host, data))
         step.refuse(Error{
             ErrorKind::Blocked,
-            QStringLiteral("%1 on %2 holds the data of an etcd that Howdah did not set up there").arg(data, host.name),
+            PlanText::tr("%1 on %2 holds the data of an etcd that Howdah did not set up there").arg(data, host.name),
             context.initialized
-                ? QStringLiteral("was etcd.own_service changed? Set it back. Else, if no cluster needs it any more, "
-                                 "move it aside: mv %1 %1.old")
+                ? PlanText::tr("was etcd.own_service changed? Set it back. Else, if no cluster needs it any more, move "
+                               "it aside: mv %1 %1.old")
                       .arg(data)
-                : QStringLiteral("if no cluster needs it any more, move it aside: mv %1 %1.old").arg(data),
+                : PlanText::tr("if no cluster needs it any more, move it aside: mv %1 %1.old").arg(data),
             {}});
     if (!parseIpAddress(host.memberAddress()))
-        step.refuse(Error{
-            ErrorKind::Blocked,
-            QStringLiteral("etcd on %1 cannot listen on %2: it takes addresses, no names")
-                .arg(host.name, host.memberAddress()),
-            QStringLiteral("set cluster_address of %1 to its address%2")
-                .arg(host.name, facts.addresses.isEmpty()
-                                    ? QString()
-                                    : QStringLiteral(" (it has %1)").arg(facts.addresses.join(QStringLiteral(", ")))),
-            {}});
+        step.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("etcd on %1 cannot listen on %2: it takes addresses, no names")
+                              .arg(host.name, host.memberAddress()),
+                          facts.addresses.isEmpty()
+                              ? PlanText::tr("set cluster_address of %1 to its address").arg(host.name)
+                              : PlanText::tr("set cluster_address of %1 to its address (it has %2)")
+                                    .arg(host.name, facts.addresses.join(QStringLiteral(", "))),
+                          {}});
     refuseOtherTransport(context, host, step);
     if (!members.isJoining(host))
         refuseOtherPeerAddress(context, host, members.running, step);
@@ -318,7 +316,7 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
         const Platform &platform = context.platformOf(*host);
         const QString data = context.paths.etcdData(platform.etcdDataParent);
 
-        StepBuilder step(stepId(*host, "etcd"), facts, QStringLiteral("Configure and start etcd"));
+        StepBuilder step(stepId(*host, "etcd"), facts, PlanText::tr("Configure and start etcd"));
         step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
         refuseUnfit(context, *host, members, step);
         const bool joins = members.isJoining(*host);
@@ -360,12 +358,12 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
         const bool startsNow = step.changes();
         plan.add(std::move(step));
 
-        StepBuilder health(stepId(*host, "etcd-health"), facts, QStringLiteral("Wait for etcd's quorum"));
+        StepBuilder health(stepId(*host, "etcd-health"), facts, PlanText::tr("Wait for etcd's quorum"));
         health.needs(members.isToBePromoted(*host) ? promotingStep(members, *host) : stepId(*host, "etcd"));
         if (toStart > 0)
             health.needsOf(starts, toStart);
         health.diagnoseWith(journal);
-        health.add(Act{QStringLiteral("Wait until etcd on %1 serves with its quorum").arg(host->name),
+        health.add(Act{PlanText::tr("Wait until etcd on %1 serves with its quorum").arg(host->name),
                        [&](const HostFacts &) { return facts.hasQuorum() && !startsNow; },
                        {awaitEtcd(project)},
                        {},

@@ -1,6 +1,7 @@
 #include "core/plan/recipes/etcd_voters.h"
 
 #include "core/plan/etcd_member_commands.h"
+#include "core/plan/plan_text.h"
 #include "core/resource/act.h"
 #include "core/resource/mounted_filesystem.h"
 #include "core/resource/service.h"
@@ -123,7 +124,7 @@ bool isNeverDone(const HostFacts &)
 void planList(const PlanContext &context, const EtcdVoters &voters, PlanBuilder &plan)
 {
     StepBuilder step(stepId(*voters.server, "etcd-members"), context.factsOf(*voters.server),
-                     QStringLiteral("Take voters off etcd's list"));
+                     PlanText::tr("Take voters off etcd's list"));
     // Whoever comes can come at once then, and is let in: fewer voters than before are there for seconds only.
     if (!voters.joining.empty()) {
         for (const Host *host : context.project.withRole(Role::Etcd))
@@ -131,7 +132,7 @@ void planList(const PlanContext &context, const EtcdVoters &voters, PlanBuilder 
     }
     if (!voters.leaving.isEmpty())
         step.add(
-            Act{QStringLiteral("Take %1 off the list of etcd's members").arg(voters.leaving.join(QStringLiteral(", "))),
+            Act{PlanText::tr("Take %1 off the list of etcd's members").arg(voters.leaving.join(QStringLiteral(", "))),
                 isNeverDone,
                 {removeEtcdMembers(context.project, voters.leaving)},
                 {},
@@ -142,9 +143,9 @@ void planList(const PlanContext &context, const EtcdVoters &voters, PlanBuilder 
 void planPromotion(const PlanContext &context, const EtcdVoters &voters, const Host &host, PlanBuilder &plan)
 {
     StepBuilder step(promotingStep(voters, host), context.factsOf(*voters.server),
-                     QStringLiteral("Give the new voter its vote"));
+                     PlanText::tr("Give the new voter its vote"));
     step.needs(stepId(host, "etcd"));
-    step.add(Act{QStringLiteral("Give %1 its vote in etcd, as soon as it has caught up").arg(host.name),
+    step.add(Act{PlanText::tr("Give %1 its vote in etcd, as soon as it has caught up").arg(host.name),
                  isNeverDone,
                  {promoteEtcdLearner(context.project, host)},
                  {},
@@ -162,9 +163,9 @@ void planComing(const PlanContext &context, const EtcdVoters &voters, PlanBuilde
     }
     for (const Host *host : voters.joining) {
         StepBuilder add(addingStep(voters, *host), context.factsOf(*voters.server),
-                        QStringLiteral("Add a voter to etcd"));
+                        PlanText::tr("Add a voter to etcd"));
         add.needs(before);
-        add.add(Act{QStringLiteral("List %1 among etcd's members, without a vote").arg(host->name),
+        add.add(Act{PlanText::tr("List %1 among etcd's members, without a vote").arg(host->name),
                     isNeverDone,
                     {addEtcdLearner(context.project, *host)},
                     {},
@@ -180,9 +181,9 @@ void planRetired(const PlanContext &context, const EtcdVoters &voters, PlanBuild
     for (const Host &host : context.project.hosts) {
         if (host.has(Role::Etcd) || !isOurEtcd(context, host))
             continue;
-        StepBuilder step(stepId(host, "etcd-stop"), context.factsOf(host), QStringLiteral("Stop etcd"));
+        StepBuilder step(stepId(host, "etcd-stop"), context.factsOf(host), PlanText::tr("Stop etcd"));
         step.needs(stepId(*voters.server, "etcd-members"));
-        step.add(StoppedService{context.platformOf(host).etcdUnit, QStringLiteral("the project has no voter here")});
+        step.add(StoppedService{context.platformOf(host).etcdUnit, PlanText::tr("the project has no voter here")});
         plan.add(std::move(step));
     }
 }
@@ -268,17 +269,17 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
         if (const QString target = missingMount(context, *host); !target.isEmpty())
             plan.refuse(
                 Error{ErrorKind::Blocked,
-                      QStringLiteral("%1 would join etcd anew, and %2, where its data belong, is not mounted there")
+                      PlanText::tr("%1 would join etcd anew, and %2, where its data belong, is not mounted there")
                           .arg(host->name, target),
-                      QStringLiteral("mount it: its data may be on it; or take it out of /etc/fstab"),
+                      PlanText::tr("mount it: its data may be on it; or take it out of /etc/fstab"),
                       {}});
     }
     for (const Host *host : voters.joining) {
         if (context.factsOf(*host).hasQuorum())
             plan.refuse(Error{ErrorKind::Blocked,
-                              QStringLiteral("etcd on %1 serves, and is no member of the one on %2")
+                              PlanText::tr("etcd on %1 serves, and is no member of the one on %2")
                                   .arg(host->name, voters.server->name),
-                              QStringLiteral("find out which of them the cluster uses, and stop the other one"),
+                              PlanText::tr("find out which of them the cluster uses, and stop the other one"),
                               {}});
     }
     const qsizetype votes = votesOf(voters.running, [](const QJsonValue &) { return true; });
@@ -288,12 +289,12 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
     if (!voters.joining.empty() && leaving > spare)
         plan.refuse(
             Error{ErrorKind::Blocked,
-                  QStringLiteral("%1 of %2 voters of etcd would be replaced at once, and it can spare %3")
+                  PlanText::tr("%1 of %2 voters of etcd would be replaced at once, and it can spare %3")
                       .arg(leaving)
                       .arg(votes)
                       .arg(spare),
-                  QStringLiteral("replace fewer (%1 would come anew): give some their role back, deploy, and go on "
-                                 "with the next")
+                  PlanText::tr(
+                      "replace fewer (%1 would come anew): give some their role back, deploy, and go on with the next")
                       .arg(namesOf(voters.joining)),
                   {}});
 }
@@ -321,7 +322,7 @@ void joinEtcd(const PlanContext &context, const EtcdVoters &voters, const Host &
 {
     const QString data = context.paths.etcdData(context.platformOf(host).etcdDataParent);
     // etcd lets nobody come back with the data of a member that was taken off the list.
-    step.add(Act{QStringLiteral("Join the etcd that runs"),
+    step.add(Act{PlanText::tr("Join the etcd that runs"),
                  isNeverDone,
                  {putOldEtcdMemberAside(context.project, data),
                   joinRunningEtcd(context.project, membersWith(context, voters, host))},

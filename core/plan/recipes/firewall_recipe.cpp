@@ -1,6 +1,7 @@
 #include "core/plan/recipes/recipes.h"
 
 #include "core/plan/firewall_rules.h"
+#include "core/plan/plan_text.h"
 #include "core/resource/firewall_access.h"
 
 namespace howdah {
@@ -14,7 +15,7 @@ void planFirewall(const PlanContext &context, PlanBuilder &plan)
         const HostFacts &facts = context.factsOf(host);
         if (facts.firewalls.empty())
             continue;
-        StepBuilder step(stepId(host, "firewall"), facts, QStringLiteral("Open the firewall for the cluster"));
+        StepBuilder step(stepId(host, "firewall"), facts, PlanText::tr("Open the firewall for the cluster"));
         step.needs({stepId(host, "os"), stepId(host, "reboot")});
         const std::vector<FirewallRule> rules = neededAccess(context.project, host, context.facts);
         step.add(UfwAccess{cluster, rules});

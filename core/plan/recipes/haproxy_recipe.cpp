@@ -1,6 +1,7 @@
 #include "core/plan/recipes/recipes.h"
 
 #include "core/plan/firewall_rules.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/required_secrets.h"
@@ -101,13 +102,13 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
     for (const Host *host : context.project.withRole(Role::Haproxy)) {
         const HostFacts &facts = context.factsOf(*host);
         const Platform &platform = context.platformOf(*host);
-        StepBuilder step(stepId(*host, "haproxy"), facts, QStringLiteral("Configure and start HAProxy"));
+        StepBuilder step(stepId(*host, "haproxy"), facts, PlanText::tr("Configure and start HAProxy"));
         step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
         if (isForeign(facts, platform.haproxyConfig, context.project.cluster))
             step.refuse(Error{ErrorKind::Blocked,
-                              QStringLiteral("%1 on %2 serves something that Howdah did not set up")
+                              PlanText::tr("%1 on %2 serves something that Howdah did not set up")
                                   .arg(platform.haproxyConfig, host->name),
-                              QStringLiteral("give the role haproxy to another host, or move that file aside"),
+                              PlanText::tr("give the role haproxy to another host, or move that file aside"),
                               {}});
         std::vector<ManagedFile> files{{platform.haproxyConfig, Secret(configText(context, *host)),
                                         QStringLiteral("root"), QStringLiteral("root"), 0600,
@@ -118,7 +119,7 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
         settings.expect(step, std::holds_alternative<Change>(Files{files}.check(facts)));
         step.add(Files{files});
         // Its ports are none that the policy knows for HAProxy, and neither is PostgreSQL's: it would not even start.
-        step.add(Act{QStringLiteral("Let HAProxy use the cluster's ports (SELinux stays on)"),
+        step.add(Act{PlanText::tr("Let HAProxy use the cluster's ports (SELinux stays on)"),
                      [](const HostFacts &found) { return !found.selinux || !found.haproxyIsConfined; },
                      {Command::program({QStringLiteral("setsebool"), QStringLiteral("-P"),
                                         QStringLiteral("haproxy_connect_any"), QStringLiteral("on")})

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/hidden_packages.h"
 
+#include "core/plan/plan_text.h"
 #include "core/resource/act.h"
 
 #include <algorithm>
@@ -45,7 +46,7 @@ void showHiddenPackages(const PlanContext &context, const Host &host, StepBuilde
     if (!host.has(Role::Postgres))
         return;
     const Platform &platform = context.platformOf(host);
-    step.add(Act{QStringLiteral("Switch off the module postgresql, which hides the packages of other sources"),
+    step.add(Act{PlanText::tr("Switch off the module postgresql, which hides the packages of other sources"),
                  [&](const HostFacts &facts) { return !hidesServer(platform, facts); },
                  {Command::program({QStringLiteral("dnf"), QStringLiteral("-y"), QStringLiteral("module"),
                                     QStringLiteral("disable"), QStringLiteral("postgresql")})
@@ -57,7 +58,7 @@ void showHiddenPackages(const PlanContext &context, const Host &host, StepBuilde
         return platform.needDeveloperLibraries.contains(extension)
                && !context.factsOf(host).installed.contains(platform.packageOfExtension(extension));
     };
-    step.add(Act{QStringLiteral("Switch on the repository with libraries for developers, which extensions need"),
+    step.add(Act{PlanText::tr("Switch on the repository with libraries for developers, which extensions need"),
                  [&](const HostFacts &) { return std::none_of(extensions.begin(), extensions.end(), lacks); },
                  {Command::script(QString::fromLatin1(developerLibrariesScript))
                       .within(300s)

@@ -1,3 +1,4 @@
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/take_over.h"
 #include "core/resource/act.h"
@@ -78,10 +79,10 @@ void planLibraries(const PlanContext &context, PlanBuilder &plan)
         const QStringList missing = missingOn(facts, wanted);
         if (missing.isEmpty() || awaitsTakeOver(context, *host))
             continue;
-        StepBuilder step(stepId(*host, "libraries"), facts, QStringLiteral("Restart PostgreSQL for new libraries"));
+        StepBuilder step(stepId(*host, "libraries"), facts, PlanText::tr("Restart PostgreSQL for new libraries"));
         step.needs(before);
         step.needs({stepId(*host, "patroni"), stepId(*host, "own-settings")});
-        step.add(Act{QStringLiteral("Load %1").arg(missing.join(QStringLiteral(", "))),
+        step.add(Act{PlanText::tr("Load %1").arg(missing.join(QStringLiteral(", "))),
                      [](const HostFacts &) { return false; },
                      {restartMember(context, *host, wanted)},
                      {},

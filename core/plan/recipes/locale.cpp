@@ -1,5 +1,7 @@
 #include "core/plan/recipes/locale.h"
 
+#include "core/plan/plan_text.h"
+
 #include <algorithm>
 
 namespace howdah {
@@ -44,7 +46,7 @@ bool hasLocale(const HostFacts &facts, const QString &locale)
 
 Act generatedLocale(const QString &locale)
 {
-    return Act{QStringLiteral("Generate the locale %1").arg(locale),
+    return Act{PlanText::tr("Generate the locale %1").arg(locale),
                [locale](const HostFacts &facts) { return hasLocale(facts, locale); },
                {Command::script(QString::fromLatin1(localeScript), {locale})
                     .within(300s)

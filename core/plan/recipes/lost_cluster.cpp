@@ -1,4 +1,5 @@
 #include "core/facts/patroni_file.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/configured_repository.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/start_from_backup.h"
@@ -34,14 +35,14 @@ bool refuseToDoubleRunningCluster(const PlanContext &context, PlanBuilder &plan)
         const QString usual = QStringLiteral("/data_") + context.project.cluster;
         plan.refuse(Error{
             ErrorKind::Blocked,
-            QStringLiteral("cluster %1 runs on %2, and its data are not in %3")
+            PlanText::tr("cluster %1 runs on %2, and its data are not in %3")
                 .arg(context.project.cluster, member->name, context.dataDirectory(*member)),
-            there.endsWith(usual) ? QStringLiteral("set postgres.data_parent to %1").arg(there.chopped(usual.size()))
+            there.endsWith(usual) ? PlanText::tr("set postgres.data_parent to %1").arg(there.chopped(usual.size()))
             : there.isEmpty()
-                ? QStringLiteral("set postgres.data_parent to the directory above them; Patroni's file on %1 names it")
+                ? PlanText::tr("set postgres.data_parent to the directory above them; Patroni's file on %1 names it")
                       .arg(member->name)
-                : QStringLiteral("they are in %1, which Howdah did not make: it can watch and steer this cluster, and "
-                                 "not deploy to it")
+                : PlanText::tr("they are in %1, which Howdah did not make: it can watch and steer this cluster, and "
+                               "not deploy to it")
                       .arg(there),
             {}});
         return true;
@@ -49,14 +50,20 @@ bool refuseToDoubleRunningCluster(const PlanContext &context, PlanBuilder &plan)
     return false;
 }
 
+/// Of at most two clauses, each of which could stand alone.
+QString oneOrBoth(const QStringList &clauses)
+{
+    return clauses.size() < 2 ? clauses.value(0) : PlanText::tr("%1, and %2").arg(clauses.at(0), clauses.at(1));
+}
+
 QString howToForget(const PlanContext &context, const Host &voter)
 {
     const QString &cluster = context.project.cluster;
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         if (context.factsOf(*member).file(QLatin1String(ClusterPaths::pc)).kind == FileKind::File)
-            return QStringLiteral("make Patroni forget the old one: pc remove %1 on %2").arg(cluster, member->name);
+            return PlanText::tr("make Patroni forget the old one: pc remove %1 on %2").arg(cluster, member->name);
     }
-    return QStringLiteral("remove the keys below /service/%1/ on %2 (etcdctl's del --prefix)").arg(cluster, voter.name);
+    return PlanText::tr("remove the keys below /service/%1/ on %2 (etcdctl's del --prefix)").arg(cluster, voter.name);
 }
 
 } // namespace
@@ -77,33 +84,31 @@ void refuseToReplaceLostCluster(const PlanContext &context, PlanBuilder &plan)
     QStringList remains;
     QStringList toBeginAnew;
     if (voter != voters.end()) {
-        remains << QStringLiteral("etcd remembers it (system identifier %1, seen from %2)")
+        remains << PlanText::tr("etcd remembers it (system identifier %1, seen from %2)")
                        .arg(context.factsOf(**voter).patroniKeys->initialize, (*voter)->name);
         toBeginAnew << howToForget(context, **voter);
     }
     if (witness != members.end())
-        remains << QStringLiteral("the repository has its backups (seen from %1)").arg((*witness)->name);
+        remains << PlanText::tr("the repository has its backups (seen from %1)").arg((*witness)->name);
     if (remains.isEmpty())
         return;
     if (context.project.backup.type != RepositoryType::None)
-        toBeginAnew << QStringLiteral("set another backup.path, so that the old backups stay");
+        toBeginAnew << PlanText::tr("set another backup.path, so that the old backups stay");
     const QString ways =
-        QStringLiteral(
-            "bring the data back to %1 if they can be had: is a disk not mounted, or was the directory moved "
-            "aside?%2 To begin with an empty cluster instead, %3")
-            .arg(context.dataDirectory(*members.front()),
-                 witness != members.end()
-                     ? QStringLiteral(" Else set backup.start_from_backup: then the newest backup is brought back.")
-                     : QString(),
-                 toBeginAnew.join(QLatin1String(", and ")));
-    plan.refuse(Error{
-        ErrorKind::Blocked,
-        QStringLiteral("no member has data of cluster %1, but %2")
-            .arg(context.project.cluster, remains.join(QLatin1String(", and "))),
-        startsFromBackup(context)
-            ? QStringLiteral("before the newest backup can be brought back, %1").arg(howToForget(context, **voter))
-            : ways,
-        {}});
+        (witness != members.end()
+             ? PlanText::tr("bring the data back to %1 if they can be had: is a disk not mounted, or was the directory "
+                            "moved aside? Else set backup.start_from_backup: then the newest backup is brought back. "
+                            "To begin with an empty cluster instead, %2")
+             : PlanText::tr("bring the data back to %1 if they can be had: is a disk not mounted, or was the directory "
+                            "moved aside? To begin with an empty cluster instead, %2"))
+            .arg(context.dataDirectory(*members.front()), oneOrBoth(toBeginAnew));
+    plan.refuse(
+        Error{ErrorKind::Blocked,
+              PlanText::tr("no member has data of cluster %1, but %2").arg(context.project.cluster, oneOrBoth(remains)),
+              startsFromBackup(context)
+                  ? PlanText::tr("before the newest backup can be brought back, %1").arg(howToForget(context, **voter))
+                  : ways,
+              {}});
 }
 
 } // namespace howdah

@@ -1,4 +1,5 @@
 #include "core/facts/fact_script.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/await_member.h"
 #include "core/plan/recipes/kept_libraries.h"
 #include "core/plan/recipes/recipes.h"
@@ -24,9 +25,9 @@ systemctl reboot
 void awaitItsPart(const PlanContext &context, const Host &host, StepBuilder &step)
 {
     if (host.has(Role::Etcd) && context.factsOf(host).hasQuorum())
-        step.follow(QStringLiteral("Wait until its etcd serves again"), awaitEtcd(context.project));
+        step.follow(PlanText::tr("Wait until its etcd serves again"), awaitEtcd(context.project));
     if (saysRunning(context.factsOf(host)))
-        step.follow(QStringLiteral("Wait until its PostgreSQL runs again"),
+        step.follow(PlanText::tr("Wait until its PostgreSQL runs again"),
                     awaitMember(context, host, MemberStart::Rejoin, false));
 }
 
@@ -56,7 +57,7 @@ Act upgradeOfMember(const PlanContext &context, const Host &host, const Change &
 void planUpgrade(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
-    StepBuilder upgrade(stepId(host, "os"), facts, QStringLiteral("Upgrade the operating system"));
+    StepBuilder upgrade(stepId(host, "os"), facts, PlanText::tr("Upgrade the operating system"));
     const Check wanted = UpToDateSystem{}.check(facts);
     const Change *change = std::get_if<Change>(&wanted);
     const bool upgrades = change != nullptr && !facts.control.isEmpty()
@@ -68,15 +69,15 @@ void planUpgrade(const PlanContext &context, const Host &host, PlanBuilder &plan
     awaitItsPart(context, host, upgrade);
     plan.add(std::move(upgrade));
 
-    StepBuilder reboot(stepId(host, "reboot"), facts, QStringLiteral("Reboot if the upgrade asks for it"));
+    StepBuilder reboot(stepId(host, "reboot"), facts, PlanText::tr("Reboot if the upgrade asks for it"));
     reboot.needs(stepId(host, "os"));
     if (context.project.os.allowReboot && (upgrades || facts.rebootRequired)) {
         reboot.needs(before); // the host may need a reboot alone
-        reboot.add(Act{QStringLiteral("Reboot, only if that is needed then"),
+        reboot.add(Act{PlanText::tr("Reboot, only if that is needed then"),
                        [](const HostFacts &) { return false; },
                        {rebootIfNeeded()},
                        {},
-                       {QStringLiteral("the whole host")}});
+                       {PlanText::tr("the whole host")}});
         awaitItsPart(context, host, reboot);
     }
     plan.add(std::move(reboot));
@@ -86,7 +87,7 @@ void planTime(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
     const Platform &platform = context.platformOf(host);
-    StepBuilder step(stepId(host, "time"), facts, QStringLiteral("Synchronize the clock"));
+    StepBuilder step(stepId(host, "time"), facts, PlanText::tr("Synchronize the clock"));
     step.needs(stepId(host, "packages"));
     // A container has its machine's clock and cannot set it.
     if (context.project.os.timeSync && !facts.container && facts.timeService.isEmpty())
@@ -111,11 +112,11 @@ void refuseToLoseQuorum(const PlanContext &context, PlanBuilder &plan)
     if (!context.initialized || !touches || down.isEmpty() || all - down.size() != all / 2 + 1)
         return;
     plan.refuse(Error{ErrorKind::Blocked,
-                      QStringLiteral("etcd does not serve on %1, and the upgrade would take away one more of its %2 "
-                                     "voters: the cluster would stand still")
+                      PlanText::tr("etcd does not serve on %1, and the upgrade would take away one more of its %2 "
+                                   "voters: the cluster would stand still")
                           .arg(down.join(QStringLiteral(", ")))
                           .arg(all),
-                      QStringLiteral("deploy with os.upgrade: false first, which starts it, then upgrade"),
+                      PlanText::tr("deploy with os.upgrade: false first, which starts it, then upgrade"),
                       {}});
 }
 

@@ -1,4 +1,5 @@
 #include "core/facts/other_servers.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/take_over.h"
 #include "core/resource/act.h"
@@ -33,29 +34,32 @@ Files startingByHand(const PackagedCluster &cluster, const FileFact &found)
 void makeWay(const PlanContext &context, const Host &host, const PackagedCluster &cluster, StepBuilder &step)
 {
     if (cluster.runs && cluster.hasData && !context.project.postgres.mayStop(host.name, cluster.name)) {
-        step.refuse(Error{
-            ErrorKind::Blocked,
-            QStringLiteral("%1 runs on port %2 of %3%4")
-                .arg(describe(cluster))
-                .arg(cluster.port)
-                .arg(host.name, cluster.startsAtBoot() ? QStringLiteral(", and starts with the host") : QString()),
-            QStringLiteral("if nobody needs it there any more, let the deployment stop it and keep it from starting "
-                           "again, which leaves its data: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}%3")
-                .arg(host.name, cluster.name,
-                     context.initialized ? QString() : QStringLiteral("; or set postgres.port to another one")),
-            {}});
+        step.refuse(
+            Error{ErrorKind::Blocked,
+                  (cluster.startsAtBoot() ? PlanText::tr("%1 runs on port %2 of %3, and starts with the host")
+                                          : PlanText::tr("%1 runs on port %2 of %3"))
+                      .arg(describe(cluster), QString::number(cluster.port), host.name),
+                  (context.initialized
+                       ? PlanText::tr(
+                           "if nobody needs it there any more, let the deployment stop it and keep it from starting "
+                           "again, which leaves its data: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}")
+                       : PlanText::tr("if nobody needs it there any more, let the deployment stop it and keep it from "
+                                      "starting again, which leaves its data: postgres: {stop_other_servers: [{host: "
+                                      "%1, cluster: %2}]}; or set postgres.port to another one"))
+                      .arg(host.name, cluster.name),
+                  {}});
         return;
     }
     // In this order a cut in between heals at the next boot.
     if (step.add(startingByHand(cluster, context.factsOf(host).file(cluster.startFile()))))
-        step.follow(QStringLiteral("Have systemd forget to start it"),
+        step.follow(PlanText::tr("Have systemd forget to start it"),
                     Command::program({QStringLiteral("systemctl"), QStringLiteral("daemon-reload")}).within(60s));
     if (!cluster.runs)
         return;
     // Status 2: it does not run any more.
     const QString version = cluster.name.section(QLatin1Char('/'), 0, 0);
     const QString name = cluster.name.section(QLatin1Char('/'), 1);
-    step.add(Act{QStringLiteral("Stop %1; its data stay there").arg(describe(cluster)),
+    step.add(Act{PlanText::tr("Stop %1; its data stay there").arg(describe(cluster)),
                  [](const HostFacts &) { return false; },
                  {Command::script(QStringLiteral("pg_ctlcluster \"$1\" \"$2\" stop || [ $? -eq 2 ]\n"), {version, name})
                       .within(300s)
@@ -76,15 +80,15 @@ void refuseStranger(const PlanContext &context, const Host &host, StepBuilder &s
     const QString stranger = strangerOn(port, facts);
     if (isOurs ? stranger.isEmpty() || saysRunning(facts) : !facts.isListening(port))
         return;
-    step.refuse(Error{ErrorKind::Blocked,
-                      QStringLiteral("%1 already listens on port %2 of %3")
-                          .arg(stranger.isEmpty() ? QStringLiteral("something") : stranger)
-                          .arg(port)
-                          .arg(host.name),
-                      QStringLiteral("stop that server and keep it from starting again (systemctl disable --now, if it "
-                                     "is a service)%1")
-                          .arg(isOurs ? QString() : QStringLiteral(", or set postgres.port to another one")),
-                      {}});
+    step.refuse(Error{
+        ErrorKind::Blocked,
+        stranger.isEmpty() ? PlanText::tr("something already listens on port %1 of %2").arg(port).arg(host.name)
+                           : PlanText::tr("%1 already listens on port %2 of %3").arg(stranger).arg(port).arg(host.name),
+        isOurs ? PlanText::tr(
+            "stop that server and keep it from starting again (systemctl disable --now, if it is a service)")
+               : PlanText::tr("stop that server and keep it from starting again (systemctl disable --now, if it is a "
+                              "service), or set postgres.port to another one"),
+        {}});
 }
 
 } // namespace
@@ -98,7 +102,7 @@ void planOtherServers(const PlanContext &context, PlanBuilder &plan)
         const HostFacts &facts = context.factsOf(*host);
         const std::vector<PackagedCluster> rivals = rivalsFor(port, facts);
         StepBuilder step(stepId(*host, "other-servers"), facts,
-                         QStringLiteral("Keep other servers off PostgreSQL's port"));
+                         PlanText::tr("Keep other servers off PostgreSQL's port"));
         // As late as can be: until then it serves whoever uses it.
         step.needs({stepId(*host, "packages"), stepId(*host, "disks")});
         for (const PackagedCluster &rival : rivals)

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/other_updaters.h"
 
+#include "core/plan/plan_text.h"
 #include "core/resource/files.h"
 
 #include <QRegularExpression>
@@ -86,23 +87,22 @@ QString automaticText(const QString &found, QStringList packages)
 void keepOtherUpdatersAway(const PlanContext &context, const Host &host, StepBuilder &step)
 {
     const HostFacts &facts = context.factsOf(host);
-    const auto tell = [&](const ManagedFile &file, const char *what) {
+    const auto tell = [&](const ManagedFile &file, const QString &what) {
         if (step.add(Files{{file}}))
-            step.note({{QLatin1String(what),
-                        QStringLiteral("howdahctl update does that, one host after another: run it every month")}});
+            step.note({{what, PlanText::tr("howdahctl update does that, one host after another: run it every month")}});
     };
     if (facts.file(needrestartFolder).kind == FileKind::Directory)
         tell({needrestartRules, Secret(QByteArray(leaveCluster))},
-             "keeps needrestart from restarting the cluster's services");
+             PlanText::tr("keeps needrestart from restarting the cluster's services"));
     if (facts.file(unattendedProgram).kind != FileKind::Absent)
         tell({unattendedRules, Secret(unattendedText(packagesOfCluster(context, host)).toUtf8())},
-             "keeps unattended-upgrades from updating the cluster's packages");
+             PlanText::tr("keeps unattended-upgrades from updating the cluster's packages"));
     if (const FileFact &found = facts.file(automaticSettings); found.content) {
         // Latin-1 gives every byte back as it was.
         const QString text =
             automaticText(QString::fromLatin1(found.content->reveal()), packagesOfCluster(context, host));
         tell({automaticSettings, Secret(text.toLatin1()), found.owner, found.group, found.mode},
-             "keeps dnf-automatic from updating the cluster's packages");
+             PlanText::tr("keeps dnf-automatic from updating the cluster's packages"));
     }
 }
 

@@ -1,3 +1,4 @@
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/hidden_packages.h"
 #include "core/plan/recipes/locale.h"
 #include "core/plan/recipes/other_updaters.h"
@@ -47,7 +48,7 @@ Act vendorsPrograms(const Project &project)
     const auto isThere = [](const HostFacts &facts, const QString &program) {
         return facts.file(QStringLiteral("/usr/bin/") + program).kind != FileKind::Absent;
     };
-    return Act{QStringLiteral("Let the vendor's %1 be found in /usr/bin").arg(programs.join(QStringLiteral(", "))),
+    return Act{PlanText::tr("Let the vendor's %1 be found in /usr/bin").arg(programs.join(QStringLiteral(", "))),
                [=](const HostFacts &facts) {
                    return binDir.isEmpty()
                           || std::all_of(programs.begin(), programs.end(),
@@ -101,7 +102,7 @@ void planPackages(const PlanContext &context, PlanBuilder &plan)
     for (const Host &host : context.project.hosts) {
         const HostFacts &facts = context.factsOf(host);
         const Platform &platform = context.platformOf(host);
-        StepBuilder step(stepId(host, "packages"), facts, QStringLiteral("Install packages"));
+        StepBuilder step(stepId(host, "packages"), facts, PlanText::tr("Install packages"));
         step.needs({stepId(host, "os"), stepId(host, "reboot")});
 
         keepOtherUpdatersAway(context, host, step);

@@ -1,3 +1,4 @@
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/take_over.h"
@@ -28,9 +29,9 @@ bool isSettled(const PlanContext &context, const PasswordRole &account, const Se
 void refuseUnfitPassword(const PasswordRole &account, PlanBuilder &plan)
 {
     plan.refuse(Error{ErrorKind::Blocked,
-                      QStringLiteral("the password of the role %1 has letters beyond ASCII, which Patroni cannot set")
+                      PlanText::tr("the password of the role %1 has letters beyond ASCII, which Patroni cannot set")
                           .arg(account.role),
-                      QStringLiteral("write another one for \"%1\" into the secrets, or take it out, and one is made")
+                      PlanText::tr("write another one for \"%1\" into the secrets, or take it out, and one is made")
                           .arg(account.secret),
                       {}});
 }
@@ -51,7 +52,7 @@ void planPasswords(const PlanContext &context, PlanBuilder &plan)
     const HostFacts &facts = context.factsOf(*context.leader);
     if (!facts.postgres || facts.postgres->inRecovery)
         return;
-    StepBuilder step(stepId(*context.leader, "passwords"), facts, QStringLiteral("Set the passwords of roles"));
+    StepBuilder step(stepId(*context.leader, "passwords"), facts, PlanText::tr("Set the passwords of roles"));
     for (const PasswordRole &account : passwordRoles(context.project)) {
         const Secret password = context.inputs.secrets.value(account.secret);
         if (password.isEmpty() || !facts.postgres->roles.contains(account.role))
@@ -62,8 +63,8 @@ void planPasswords(const PlanContext &context, PlanBuilder &plan)
             continue;
         if (!account.isOwner && !isAscii(password))
             refuseUnfitPassword(account, plan);
-        step.add(Act{(fits ? QStringLiteral("Store the password of role %1 anew; it stays the same")
-                           : QStringLiteral("Give role %1 the password that the secrets have for it"))
+        step.add(Act{(fits ? PlanText::tr("Store the password of role %1 anew; it stays the same")
+                           : PlanText::tr("Give role %1 the password that the secrets have for it"))
                          .arg(account.role),
                      [](const HostFacts &) { return false; },
                      {psqlOn(context, *context.leader, QStringLiteral("postgres"))

@@ -1,4 +1,5 @@
 #include "core/facts/other_servers.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/access_rules.h"
 #include "core/plan/recipes/await_member.h"
 #include "core/plan/recipes/configured_patroni.h"
@@ -39,28 +40,28 @@ void refuseForeign(const PlanContext &context, const Host &host, StepBuilder &st
     if (holdsCluster && !isOurs)
         step.refuse(
             Error{ErrorKind::Blocked,
-                  QStringLiteral("%1 on %2 already holds a PostgreSQL %3 cluster (system identifier %4, last "
-                                 "checkpoint %5) that Howdah did not make")
+                  PlanText::tr("%1 on %2 already holds a PostgreSQL %3 cluster (system identifier %4, last checkpoint "
+                               "%5) that Howdah did not make")
                       .arg(data, host.name)
                       .arg(control->majorVersion)
                       .arg(control->systemIdentifier, control->checkpointTime),
-                  QStringLiteral("move it aside (mv %1 %1.old), or choose another postgres.data_parent or cluster name")
+                  PlanText::tr("move it aside (mv %1 %1.old), or choose another postgres.data_parent or cluster name")
                       .arg(data),
                   {}});
     else if (!holdsCluster && !isBeingMade && facts.file(data).kind == FileKind::Directory && !facts.file(data).empty)
         step.refuse(
             Error{ErrorKind::Blocked,
-                  QStringLiteral("%1 on %2 is not empty and holds no complete PostgreSQL cluster").arg(data, host.name),
-                  QStringLiteral("look at it and move it aside: mv %1 %1.old").arg(data),
+                  PlanText::tr("%1 on %2 is not empty and holds no complete PostgreSQL cluster").arg(data, host.name),
+                  PlanText::tr("look at it and move it aside: mv %1 %1.old").arg(data),
                   {}});
     if (holdsCluster && control->majorVersion != context.platformOf(host).postgresVersion)
         step.refuse(Error{
             ErrorKind::Blocked,
-            QStringLiteral("%1 on %2 is of PostgreSQL %3, and the project wants %4")
+            PlanText::tr("%1 on %2 is of PostgreSQL %3, and the project wants %4")
                 .arg(data, host.name)
                 .arg(control->majorVersion)
                 .arg(context.platformOf(host).postgresVersion),
-            QStringLiteral("set postgres.version to %1; an upgrade is a task of its own").arg(control->majorVersion),
+            PlanText::tr("set postgres.version to %1; an upgrade is a task of its own").arg(control->majorVersion),
             {}});
 
     for (const Host *other : context.project.withRole(Role::Postgres)) {
@@ -72,9 +73,9 @@ void refuseForeign(const PlanContext &context, const Host &host, StepBuilder &st
         const bool bothKnown = !theirs->systemIdentifier.isEmpty() && !control->systemIdentifier.isEmpty();
         if (bothKnown && theirs->systemIdentifier != control->systemIdentifier && other->name < host.name)
             step.refuse(Error{ErrorKind::Blocked,
-                              QStringLiteral("%1 and %2 hold different clusters: system identifiers %3 and %4")
+                              PlanText::tr("%1 and %2 hold different clusters: system identifiers %3 and %4")
                                   .arg(other->name, host.name, theirs->systemIdentifier, control->systemIdentifier),
-                              QStringLiteral("decide which one is right, and move the other's %1 aside").arg(data),
+                              PlanText::tr("decide which one is right, and move the other's %1 aside").arg(data),
                               {}});
     }
 }
@@ -110,21 +111,22 @@ std::vector<Note> consequences(const PlanContext &context, const Host &host)
     const QString listen = postgresListen(context.project, host, facts);
     if (found != nullptr && saysRunning(facts) && found->text != listen)
         notes.push_back(
-            {QStringLiteral("lets PostgreSQL on %1 listen at %2, from its next restart on").arg(host.name, listen),
-             QStringLiteral("then restart the members, one after the other: howdahctl restart --role any PROJECT")});
+            {PlanText::tr("lets PostgreSQL on %1 listen at %2, from its next restart on").arg(host.name, listen),
+             PlanText::tr("then restart the members, one after the other: howdahctl restart --role any PROJECT")});
     const YamlValue *restApi = config.find(QStringLiteral("restapi"));
     if (restApi != nullptr && restApi->find(QStringLiteral("allowlist")) == nullptr)
-        notes.push_back({QStringLiteral("lets the members alone change the cluster through Patroni's REST API of %1; "
-                                        "everybody may read there as before")
-                             .arg(host.name),
-                         QStringLiteral("what switches over or restarts from elsewhere has to do so on a member, or "
-                                        "with howdahctl")});
+        notes.push_back(
+            {PlanText::tr("lets the members alone change the cluster through Patroni's REST API of %1; everybody may "
+                          "read there as before")
+                 .arg(host.name),
+             PlanText::tr(
+                 "what switches over or restarts from elsewhere has to do so on a member, or with howdahctl")});
     const QString patroni = facts.installed.value(QStringLiteral("patroni"));
     if (host.tags.failoverPriority != MemberTags().failoverPriority && !patroni.isEmpty()
         && QVersionNumber::fromString(patroni) < QVersionNumber(3, 2))
         notes.push_back(
-            {QStringLiteral("sets failover_priority of %1, which Patroni %2 does not know").arg(host.name, patroni),
-             QStringLiteral("it takes Patroni 3.2; until then only nofailover decides who may lead")});
+            {PlanText::tr("sets failover_priority of %1, which Patroni %2 does not know").arg(host.name, patroni),
+             PlanText::tr("it takes Patroni 3.2; until then only nofailover decides who may lead")});
     return notes;
 }
 
@@ -174,10 +176,10 @@ void addDirectories(const PlanContext &context, const Host &host, StepBuilder &s
 QString titleOf(const PlanContext &context, bool runs, bool leads)
 {
     if (runs)
-        return QStringLiteral("Configure Patroni");
+        return PlanText::tr("Configure Patroni");
     if (context.initialized)
-        return QStringLiteral("Start Patroni");
-    return leads ? QStringLiteral("Start Patroni as leader") : QStringLiteral("Start Patroni as replica");
+        return PlanText::tr("Start Patroni");
+    return leads ? PlanText::tr("Start Patroni as leader") : PlanText::tr("Start Patroni as replica");
 }
 
 void needEtcd(const PlanContext &context, StepBuilder &step)
@@ -222,9 +224,9 @@ Act waitUntilItRuns(const PlanContext &context, const Host &host)
                               : context.initialized ? MemberStart::Rejoin
                               : leads               ? MemberStart::Bootstrap
                                                     : MemberStart::Replica;
-    return Act{start == MemberStart::Bootstrap  ? QStringLiteral("Wait until PostgreSQL is initialized and leads")
-               : start == MemberStart::Election ? QStringLiteral("Wait until PostgreSQL runs and somebody leads")
-                                                : QStringLiteral("Wait until PostgreSQL runs"),
+    return Act{start == MemberStart::Bootstrap  ? PlanText::tr("Wait until PostgreSQL is initialized and leads")
+               : start == MemberStart::Election ? PlanText::tr("Wait until PostgreSQL runs and somebody leads")
+                                                : PlanText::tr("Wait until PostgreSQL runs"),
                [](const HostFacts &) { return false; },
                {awaitMember(context, host, start, mayBeginAnew(context, host, start))},
                {},
@@ -243,7 +245,9 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     // Files that a running Patroni must read again belong to the step that says so. Those of one that is yet to start need no
     // etcd and no leader, so a host lays them down while it would wait for these.
     StepBuilder step(stepId(host, "patroni"), facts, titleOf(context, runs, leads));
-    StepBuilder before(stepId(host, "patroni-files"), facts, QStringLiteral("Lay down Patroni's configuration"));
+    if (!runs && !context.initialized && leads)
+        step.startsFirstLeader();
+    StepBuilder before(stepId(host, "patroni-files"), facts, PlanText::tr("Lay down Patroni's configuration"));
     StepBuilder &files = runs ? step : before;
     files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time")});
     if (!runs)
@@ -282,7 +286,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
         files.add(Files{backup});
     const QString pgpass = context.paths.pgpass(platform.postgresHome);
     files.add(Act{
-        QStringLiteral("Create %1, which Patroni fills").arg(pgpass),
+        PlanText::tr("Create %1, which Patroni fills").arg(pgpass),
         [pgpass](const HostFacts &found) { return found.file(pgpass).kind == FileKind::File; },
         {Command::program({QStringLiteral("install"), QStringLiteral("-o"), postgres, QStringLiteral("-g"), postgres,
                            QStringLiteral("-m"), QStringLiteral("0600"), QStringLiteral("/dev/null"), pgpass})

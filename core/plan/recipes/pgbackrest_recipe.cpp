@@ -1,3 +1,4 @@
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/configured_repository.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/take_over.h"
@@ -84,10 +85,10 @@ void refuseForeignStanzas(const PlanContext &context, const Host &host, PlanBuil
     const QStringList names = foreignStanzas(context.factsOf(host).file(path), context.project.cluster);
     if (!names.isEmpty())
         plan.refuse(Error{ErrorKind::Blocked,
-                          QStringLiteral("%1 on %2 is of another server's backups: %3")
+                          PlanText::tr("%1 on %2 is of another server's backups: %3")
                               .arg(path, host.name, names.join(QStringLiteral(", "))),
-                          QStringLiteral("take another host, or, if no server needs it any more, move it aside: it may "
-                                         "hold the only copy of their passphrase"),
+                          PlanText::tr("take another host, or, if no server needs it any more, move it aside: it may "
+                                       "hold the only copy of their passphrase"),
                           {}});
 }
 
@@ -192,31 +193,31 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     const Command create = whenUnlocked(pgbackrest(context, {QStringLiteral("stanza-create")})).within(120s);
     const Command check = pgbackrest(context, {QStringLiteral("check")}).within(120s);
 
-    StepBuilder repository(stepId(leader, "repository"), facts, QStringLiteral("Create the backup stanza"));
-    StepBuilder step(stepId(leader, "stanza"), facts, QStringLiteral("Create the backup stanza and check archiving"));
+    StepBuilder repository(stepId(leader, "repository"), facts, PlanText::tr("Create the backup stanza"));
+    StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Create the backup stanza and check archiving"));
     repository.needs(stepId(leader, "patroni"));
     step.needs({stepId(leader, "patroni"), stepId(leader, "repository"), stepId(leader, "settings")});
     const FileFact &settings = facts.file(QLatin1String(ClusterPaths::pgbackrestConfig));
     if (backup.type == RepositoryType::Posix && configuredRepository(settings, cluster).isPlaceOf(backup)
         && facts.backupInfo && !isUsable(stanzaOf(context.project, facts)) && anotherSees(context, leader, isUsable))
-        step.refuse(Error{ErrorKind::Blocked,
-                          QStringLiteral("%1 leads, and does not see the backups that other members have in %2")
-                              .arg(leader.name, backup.path),
-                          QStringLiteral("mount the shared directory there on %1: a second repository would split the "
-                                         "cluster's backups")
-                              .arg(leader.name),
-                          {}});
+        step.refuse(
+            Error{ErrorKind::Blocked,
+                  PlanText::tr("%1 leads, and does not see the backups that other members have in %2")
+                      .arg(leader.name, backup.path),
+                  PlanText::tr(
+                      "mount the shared directory there on %1: a second repository would split the cluster's backups")
+                      .arg(leader.name),
+                  {}});
     if (settingsComeFirst(context)) {
-        repository.add(
-            Act{QStringLiteral("Create stanza %1 in the repository").arg(cluster), isDone, {create}, {}, {}});
-        step.add(Act{QStringLiteral("Archive one WAL segment to prove it"),
+        repository.add(Act{PlanText::tr("Create stanza %1 in the repository").arg(cluster), isDone, {create}, {}, {}});
+        step.add(Act{PlanText::tr("Archive one WAL segment to prove it"),
                      isDone,
                      {awaitArchiving(context, leader), check},
                      {},
                      {}});
     } else {
         step.add(Act{
-            QStringLiteral("Create stanza %1 in the repository, and archive one WAL segment to prove it").arg(cluster),
+            PlanText::tr("Create stanza %1 in the repository, and archive one WAL segment to prove it").arg(cluster),
             isDone,
             {create, check},
             {},
@@ -243,9 +244,9 @@ void planFirstBackup(const PlanContext &context, const Host &leader, PlanBuilder
 {
     const bool isThere = repositoryHas(context, leader, hasFullBackup);
     StepBuilder step(stepId(leader, "first-backup"), context.factsOf(leader),
-                     QStringLiteral("Make the first full backup"));
+                     PlanText::tr("Make the first full backup"));
     step.needs({stepId(leader, "stanza"), stepId(leader, "databases")});
-    step.add(Act{QStringLiteral("Make the first full backup"),
+    step.add(Act{PlanText::tr("Make the first full backup"),
                  [isThere](const HostFacts &) { return isThere; },
                  {pgbackrest(context, firstBackupWords(context.project.backup))
                       .detached(QStringLiteral("first-backup"))
@@ -264,7 +265,7 @@ void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &pla
                    {QStringLiteral("data_parent"), context.dataParent(host)},
                    {QStringLiteral("pg_port"), QString::number(context.project.postgres.port)}};
 
-    StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), QStringLiteral("Schedule backups"));
+    StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), PlanText::tr("Schedule backups"));
     // A timer of a member that does not lead, or does not run yet, backs up nothing: the unit's ExecCondition sees to it. So replicas
     // have theirs while they wait for the leader, and the leader when there is a stanza.
     step.needs({stepId(host, "packages"), stepId(host, "patroni-files")});
@@ -295,17 +296,17 @@ void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &pla
         step.add(Service{timer, filesChange ? OnChange::Restart : OnChange::Nothing,
                          filesChange && timer == timers.first()});
     for (const QString &timer : without)
-        step.add(StoppedService{timer, QStringLiteral("the project has no such schedule")});
+        step.add(StoppedService{timer, PlanText::tr("the project has no such schedule")});
     plan.add(std::move(step));
 }
 
 /// Whatever was scheduled before the project gave up its backups would fail from now on.
 void planNoSchedule(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
-    StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), QStringLiteral("Schedule no backups"));
+    StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), PlanText::tr("Schedule no backups"));
     for (const char *type : {"full", "diff"})
-        step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
-                                QStringLiteral("the project has no backups")});
+        step.add(
+            StoppedService{context.paths.backupTimer(QLatin1String(type)), PlanText::tr("the project has no backups")});
     plan.add(std::move(step));
 }
 

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/recipes.h"
 
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/tls_names.h"
@@ -21,7 +22,7 @@ void planRevocation(const PlanContext &context, PlanBuilder &plan)
         if (!isThere || !std::holds_alternative<Change>(list.check(facts)))
             continue;
         StepBuilder step(stepId(*host, "etcd-revoked"), facts,
-                         QStringLiteral("Let nobody in with a certificate that was replaced"));
+                         PlanText::tr("Let nobody in with a certificate that was replaced"));
         for (const Host *voter : voters)
             step.needs(stepId(*voter, "etcd-health"));
         for (const Host *member : context.project.withRole(Role::Postgres))
@@ -35,7 +36,7 @@ void planRevocation(const PlanContext &context, PlanBuilder &plan)
         // It reads the list with each connection, and a connection outlives its certificate.
         step.add(Service{unit, OnChange::Restart, false, true, 60s});
         unread.settle(step);
-        step.add(Act{QStringLiteral("Wait until etcd on %1 serves with its quorum").arg(host->name),
+        step.add(Act{PlanText::tr("Wait until etcd on %1 serves with its quorum").arg(host->name),
                      [](const HostFacts &) { return false; },
                      {awaitEtcd(context.project)},
                      {},

@@ -1,3 +1,4 @@
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/configured_repository.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
@@ -40,13 +41,12 @@ void refuseOtherPassphrase(const PlanContext &context, PlanBuilder &plan)
         if (!context.project.backup.encrypt || wanted.isEmpty() || repository.passphrase.isEmpty()
             || repository.passphrase == wanted || !repository.isPlaceOf(context.project.backup))
             continue;
-        plan.refuse(
-            Error{ErrorKind::Blocked,
-                  QStringLiteral("%1 has another secret \"%2\" than this project's secrets")
-                      .arg(member->name, QLatin1String(secret_name::repositoryCipher)),
-                  QStringLiteral("put the passphrase of before back among the secrets: what is in the repository can "
-                                 "be read with it alone. For another one, set another backup.path, too"),
-                  {}});
+        plan.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("%1 has another secret \"%2\" than this project's secrets")
+                              .arg(member->name, QLatin1String(secret_name::repositoryCipher)),
+                          PlanText::tr("put the passphrase of before back among the secrets: what is in the repository "
+                                       "can be read with it alone. For another one, set another backup.path, too"),
+                          {}});
         return; // the others will say the same
     }
 }
@@ -84,10 +84,9 @@ void refuseForeignSecrets(const PlanContext &context, PlanBuilder &plan)
         return;
     plan.refuse(Error{
         ErrorKind::Blocked,
-        QStringLiteral("none of this project's secrets is one of the running cluster %1").arg(context.project.cluster),
-        QStringLiteral("deploy with the secrets that it was made with (--secrets FILE, or the keychain of "
-                       "that desktop). To change them all, leave the password of Patroni's REST API "
-                       "(%1) for a second deployment")
+        PlanText::tr("none of this project's secrets is one of the running cluster %1").arg(context.project.cluster),
+        PlanText::tr("deploy with the secrets that it was made with (--secrets FILE, or the keychain of that desktop). "
+                     "To change them all, leave the password of Patroni's REST API (%1) for a second deployment")
             .arg(QLatin1String(secret_name::restApi)),
         {}});
 }
@@ -110,14 +109,13 @@ void refuseForgottenMembers(const PlanContext &context, PlanBuilder &plan)
         const Host *known = context.project.findHost(name);
         if (name.isEmpty() || (known != nullptr && known->has(Role::Postgres)))
             continue;
-        plan.refuse(
-            Error{ErrorKind::Blocked,
-                  QStringLiteral("%1 is a running member of cluster %2, and the project does not have it as one")
-                      .arg(name, context.project.cluster),
-                  QStringLiteral("put it back into the project; or end it first: switch over if it leads, then on %1 "
-                                 "`systemctl disable --now %2`, and deploy again half a minute later")
-                      .arg(name, context.paths.patroniUnit()),
-                  {}});
+        plan.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("%1 is a running member of cluster %2, and the project does not have it as one")
+                              .arg(name, context.project.cluster),
+                          PlanText::tr("put it back into the project; or end it first: switch over if it leads, then "
+                                       "on %1 `systemctl disable --now %2`, and deploy again half a minute later")
+                              .arg(name, context.paths.patroniUnit()),
+                          {}});
     }
 }
 
@@ -130,11 +128,11 @@ void refuseOtherPort(const PlanContext &context, PlanBuilder &plan)
         if (port == wanted)
             continue;
         plan.refuse(Error{ErrorKind::Blocked,
-                          QStringLiteral("PostgreSQL on %1 listens on port %2, and the project wants %3")
+                          PlanText::tr("PostgreSQL on %1 listens on port %2, and the project wants %3")
                               .arg(member[QLatin1String("name")].toString())
                               .arg(port)
                               .arg(wanted),
-                          QStringLiteral("set postgres.port to %1: a running cluster keeps its port").arg(port),
+                          PlanText::tr("set postgres.port to %1: a running cluster keeps its port").arg(port),
                           {}});
         return; // the others will say the same
     }
@@ -170,13 +168,12 @@ void refuseAnotherEtcd(const PlanContext &context, PlanBuilder &plan)
     known.removeDuplicates();
     if (known.isEmpty() || std::any_of(known.begin(), known.end(), isVoter))
         return;
-    plan.refuse(
-        Error{ErrorKind::Blocked,
-              QStringLiteral("cluster %1 uses the etcd on %2, and the project has none of these voters")
-                  .arg(context.project.cluster, known.join(QStringLiteral(", "))),
-              QStringLiteral("keep one of them at first, and deploy: the voters that come learn from it what etcd "
-                             "knows. Then replace that one, too"),
-              {}});
+    plan.refuse(Error{ErrorKind::Blocked,
+                      PlanText::tr("cluster %1 uses the etcd on %2, and the project has none of these voters")
+                          .arg(context.project.cluster, known.join(QStringLiteral(", "))),
+                      PlanText::tr("keep one of them at first, and deploy: the voters that come learn from it what "
+                                   "etcd knows. Then replace that one, too"),
+                      {}});
 }
 
 /// Of the database that the stanza archives now: after an upgrade it knows several. 0 = not told.
@@ -201,15 +198,14 @@ void refuseForeignStanza(const PlanContext &context, PlanBuilder &plan)
     const qint64 theirs = identifierOf(stanzaOf(context.project, facts));
     if (own.isEmpty() || theirs == 0 || QString::number(theirs) == own)
         return;
-    plan.refuse(
-        Error{ErrorKind::Blocked,
-              QStringLiteral("the repository holds the backups of another cluster %1 (system identifier %2; this one "
-                             "has %3)")
-                  .arg(context.project.cluster)
-                  .arg(theirs)
-                  .arg(own),
-              QStringLiteral("set another backup.path, or another bucket: each cluster needs a place of its own"),
-              {}});
+    plan.refuse(Error{
+        ErrorKind::Blocked,
+        PlanText::tr("the repository holds the backups of another cluster %1 (system identifier %2; this one has %3)")
+            .arg(context.project.cluster)
+            .arg(theirs)
+            .arg(own),
+        PlanText::tr("set another backup.path, or another bucket: each cluster needs a place of its own"),
+        {}});
 }
 
 /// Each file in the repository is as it was written: with the other setting, none of them could be read.
@@ -226,11 +222,11 @@ void refuseOtherEncryption(const PlanContext &context, PlanBuilder &plan)
         return;
     plan.refuse(Error{ErrorKind::Blocked,
                       backup.encrypt
-                          ? QStringLiteral("the repository of %1 is not encrypted, and the project wants it to be")
+                          ? PlanText::tr("the repository of %1 is not encrypted, and the project wants it to be")
                                 .arg(context.project.cluster)
-                          : QStringLiteral("the repository of %1 is encrypted, and the project wants it not to be")
+                          : PlanText::tr("the repository of %1 is encrypted, and the project wants it not to be")
                                 .arg(context.project.cluster),
-                      QStringLiteral("set backup.encrypt back, or another backup.path, where new backups begin"),
+                      PlanText::tr("set backup.encrypt back, or another backup.path, where new backups begin"),
                       {}});
 }
 

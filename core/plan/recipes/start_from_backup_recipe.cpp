@@ -1,6 +1,7 @@
 #include "core/plan/recipes/start_from_backup.h"
 
 #include "core/plan/lone_server.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/take_over.h"
@@ -21,12 +22,13 @@ void refuseRunningPatroni(const PlanContext &context, StepBuilder &step)
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         const UnitFact found = context.factsOf(*member).unit(unit);
         if (found.active == QLatin1String("active") || found.enabled == QLatin1String("enabled"))
-            step.refuse(Error{ErrorKind::Blocked,
-                              QStringLiteral("Patroni runs on %1, or starts with it, and would make an empty cluster "
-                                             "before the data are back")
-                                  .arg(member->name),
-                              QStringLiteral("on %1: systemctl disable --now %2").arg(member->name, unit),
-                              {}});
+            step.refuse(Error{
+                ErrorKind::Blocked,
+                PlanText::tr(
+                    "Patroni runs on %1, or starts with it, and would make an empty cluster before the data are back")
+                    .arg(member->name),
+                PlanText::tr("on %1: systemctl disable --now %2").arg(member->name, unit),
+                {}});
     }
 }
 
@@ -54,7 +56,7 @@ void refuseOldBackups(const PlanContext &context, StepBuilder &step)
         || startsFromBackup(context))
         return;
     step.add(
-        Act{QStringLiteral("Make sure that the repository has no backups of an earlier cluster %1")
+        Act{PlanText::tr("Make sure that the repository has no backups of an earlier cluster %1")
                 .arg(context.project.cluster),
             [](const HostFacts &) { return false; },
             {Command::script(recipeScript(QStringLiteral("refuse_old_backups.sh")), {context.project.cluster})
@@ -72,8 +74,7 @@ void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
         return;
     const Host &leader = *context.leader;
     const QString data = context.dataDirectory(leader);
-    StepBuilder step(stepId(leader, "restore"), context.factsOf(leader),
-                     QStringLiteral("Bring back the newest backup"));
+    StepBuilder step(stepId(leader, "restore"), context.factsOf(leader), PlanText::tr("Bring back the newest backup"));
     step.needs({stepId(leader, "packages"), stepId(leader, "disks"), stepId(leader, "patroni-files")});
     refuseRunningPatroni(context, step);
     const Command restore =
@@ -86,7 +87,7 @@ void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
             .shownAs(QStringLiteral("pgbackrest --pg1-path=%1.from-backup restore, replay the log to its end, give "
                                     "Patroni's roles their passwords, and mv %1.from-backup %1")
                          .arg(data));
-    step.add(Act{QStringLiteral("Restore the newest backup of %1, and the log after it").arg(context.project.cluster),
+    step.add(Act{PlanText::tr("Restore the newest backup of %1, and the log after it").arg(context.project.cluster),
                  [](const HostFacts &) { return false; },
                  {restore},
                  {},

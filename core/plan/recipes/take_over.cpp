@@ -1,6 +1,7 @@
 #include "core/plan/recipes/take_over.h"
 
 #include "core/facts/patroni_file.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/start_from_backup.h"
 #include "core/resource/packages.h"
@@ -31,40 +32,40 @@ void refuseOldData(const PlanContext &context, const Host &host, const ControlDa
     const QString cluster = leaders != nullptr
                                 ? leaders->systemIdentifier
                                 : context.factsOf(leader).control.value(context.dataDirectory(leader)).systemIdentifier;
-    const QString where = QStringLiteral("%1 on %2").arg(host.adopt, host.name);
+    const QString where = PlanText::tr("%1 on %2").arg(host.adopt, host.name);
     const QString without =
-        QStringLiteral("if %1 shall do without these data, stop their server and move them aside").arg(host.name);
+        PlanText::tr("if %1 shall do without these data, stop their server and move them aside").arg(host.name);
     const QStringList lacking = Packages{platform.packagesOf(Component::Postgresql)}.missing(facts);
     if (facts.control.contains(context.dataDirectory(host)))
-        decline(plan, QStringLiteral("%1 holds data, and so does %2").arg(where, context.dataDirectory(host)), without);
+        decline(plan, PlanText::tr("%1 holds data, and so does %2").arg(where, context.dataDirectory(host)), without);
     else if (data.majorVersion != platform.postgresVersion)
         decline(plan,
-                QStringLiteral("%1 is of PostgreSQL %2, and the project wants %3")
+                PlanText::tr("%1 is of PostgreSQL %2, and the project wants %3")
                     .arg(where)
                     .arg(data.majorVersion)
                     .arg(platform.postgresVersion),
-                QStringLiteral("set postgres.version to %1").arg(data.majorVersion));
+                PlanText::tr("set postgres.version to %1").arg(data.majorVersion));
     else if (!lacking.isEmpty())
         decline(plan,
-                QStringLiteral("%1 lacks %2, whose installation may update and restart the server")
+                PlanText::tr("%1 lacks %2, whose installation may update and restart the server")
                     .arg(host.name, lacking.join(QStringLiteral(", "))),
-                QStringLiteral("install that yourself, in the version of the server that runs"));
+                PlanText::tr("install that yourself, in the version of the server that runs"));
     else if (data.systemIdentifier.isEmpty() || data.systemIdentifier != cluster)
         decline(plan,
-                QStringLiteral("%1 is no copy of the data of %2: system identifiers %3 and %4")
+                PlanText::tr("%1 is no copy of the data of %2: system identifiers %3 and %4")
                     .arg(where, leader.name, data.systemIdentifier, cluster),
                 without);
     else if (!isOfStandby(data) && (&host != &leader || context.initialized))
-        decline(plan, QStringLiteral("%1 takes writes, and is not the only one that does or did").arg(where),
-                QStringLiteral("if howdahctl give-back was cut, give it again. Else decide which data are right; ")
-                    + without);
+        decline(plan, PlanText::tr("%1 takes writes, and is not the only one that does or did").arg(where),
+                PlanText::tr("if howdahctl give-back was cut, give it again. Else decide which data are right; %1")
+                    .arg(without));
     else if (!facts.postgres
              && !context.initialized) // afterwards the step sees to it: a paused Patroni starts no standby
         decline(plan,
-                QStringLiteral("no server answers for %1, at port %2").arg(where).arg(context.project.postgres.port),
+                PlanText::tr("no server answers for %1, at port %2").arg(where).arg(context.project.postgres.port),
                 facts.file(take_over::open).kind == FileKind::File
-                    ? QStringLiteral("on %1: %2, which starts it as before").arg(host.name, take_over::giveBack)
-                    : QStringLiteral("start it as before, and set postgres.port to its port"));
+                    ? PlanText::tr("on %1: %2, which starts it as before").arg(host.name, take_over::giveBack)
+                    : PlanText::tr("start it as before, and set postgres.port to its port"));
 }
 
 /// Until the rename, a Patroni of before keeps all that it has.
@@ -75,15 +76,15 @@ void refuseToDisplacePatroni(const PlanContext &context, const Host &host, PlanB
     if (facts.unit(context.paths.patroniUnit()).active == QLatin1String("active")
         || (file.content && dataDirectoryIn(file.content->reveal()) == host.adopt))
         decline(plan,
-                QStringLiteral("the Patroni that %1 has already uses the unit or the file of cluster %2")
+                PlanText::tr("the Patroni that %1 has already uses the unit or the file of cluster %2")
                     .arg(host.name, context.project.cluster),
-                QStringLiteral("give the cluster another name"));
+                PlanText::tr("give the cluster another name"));
     else if (facts.patroni)
         decline(plan,
-                QStringLiteral("the Patroni that %1 has already answers at port %2")
+                PlanText::tr("the Patroni that %1 has already answers at port %2")
                     .arg(host.name)
                     .arg(context.project.patroni.restPort),
-                QStringLiteral("set patroni.rest_port to a free one"));
+                PlanText::tr("set patroni.rest_port to a free one"));
 }
 
 /// Standbys of before may log in as "replicator", and so may others.
@@ -93,13 +94,12 @@ void refuseOtherPasswords(const PlanContext &context, const PostgresFacts &serve
         const Secret password = context.inputs.secrets.value(account.secret); // a check goes without
         const Secret stored = server.passwords.value(account.role);
         if (!account.isOwner && !password.isEmpty() && !stored.isEmpty() && !opensRole(password, account.role, stored))
-            decline(
-                plan,
-                QStringLiteral(
-                    "the role %1, which Patroni logs in as, is there with a password that the secrets do not have")
-                    .arg(account.role),
-                QStringLiteral("deploy with \"howdahctl rotate PROJECT --typed %1\" and type it; or rename that role")
-                    .arg(account.secret));
+            decline(plan,
+                    PlanText::tr(
+                        "the role %1, which Patroni logs in as, is there with a password that the secrets do not have")
+                        .arg(account.role),
+                    PlanText::tr("deploy with \"howdahctl rotate PROJECT --typed %1\" and type it; or rename that role")
+                        .arg(account.secret));
     }
 }
 
@@ -109,26 +109,25 @@ void refuseOtherBeginnings(const PlanContext &context, const Host &primary, Plan
     const BackupSettings &backup = context.project.backup;
     if (backup.startFromBackup)
         decline(plan,
-                QStringLiteral("the cluster cannot begin both with a backup and with the data of %1").arg(primary.name),
-                QStringLiteral("take backup.start_from_backup out"));
+                PlanText::tr("the cluster cannot begin both with a backup and with the data of %1").arg(primary.name),
+                PlanText::tr("take backup.start_from_backup out"));
     if (context.project.os.upgrade)
         decline(plan,
-                QStringLiteral("os.upgrade would restart the server of %1 before anybody could take its place")
+                PlanText::tr("os.upgrade would restart the server of %1 before anybody could take its place")
                     .arg(primary.name),
-                QStringLiteral("leave it out, and afterwards: howdahctl update --system"));
+                PlanText::tr("leave it out, and afterwards: howdahctl update --system"));
     if (primary.tags.noFailover)
-        decline(plan, QStringLiteral("%1 is the primary, and with nofailover it would not lead").arg(primary.name),
-                QStringLiteral("set that tag after the take-over"));
+        decline(plan, PlanText::tr("%1 is the primary, and with nofailover it would not lead").arg(primary.name),
+                PlanText::tr("set that tag after the take-over"));
     if (backup.type != RepositoryType::None && facts.settings
         && !facts.settings->inForce.value(QStringLiteral("archive_library")).value.isEmpty())
-        decline(plan, QStringLiteral("%1 archives with a library, beside which pgBackRest cannot").arg(primary.name),
-                QStringLiteral("reset archive_library, or leave the section backup out"));
+        decline(plan, PlanText::tr("%1 archives with a library, beside which pgBackRest cannot").arg(primary.name),
+                PlanText::tr("reset archive_library, or leave the section backup out"));
     for (const HostFacts &voter : context.facts) {
         const QString known = voter.patroniKeys ? voter.patroniKeys->initialize : QString();
         if (!known.isEmpty() && known != oldDataOf(context, primary)->systemIdentifier)
-            decline(plan,
-                    QStringLiteral("etcd on %1 knows another cluster %2").arg(voter.host, context.project.cluster),
-                    QStringLiteral("give this one another name"));
+            decline(plan, PlanText::tr("etcd on %1 knows another cluster %2").arg(voter.host, context.project.cluster),
+                    PlanText::tr("give this one another name"));
     }
 }
 
@@ -176,10 +175,10 @@ void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan)
     const Host *primary = oldPrimary(context);
     if (primary == nullptr && !context.initialized && !startsFromBackup(context)) {
         decline(plan,
-                QStringLiteral("no host has the data of a primary where its line \"adopt\" says, and the cluster would "
-                               "be an empty one"),
-                QStringLiteral("is a disk not mounted, or the primary's host missing? howdahctl adopt --check HOST… "
-                               "says what is there"));
+                PlanText::tr("no host has the data of a primary where its line \"adopt\" says, and the cluster would "
+                             "be an empty one"),
+                PlanText::tr("is a disk not mounted, or the primary's host missing? howdahctl adopt --check HOST… says "
+                             "what is there"));
         return;
     }
     for (const Host *host : context.project.withRole(Role::Postgres)) {

@@ -1,3 +1,4 @@
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/take_over.h"
@@ -49,11 +50,11 @@ Files wayBack(const PlanContext &context, const Host &host)
 void planRolesOfPatroni(const PlanContext &context, const Host &primary, const QStringList &checks, PlanBuilder &plan)
 {
     StepBuilder step(stepId(primary, "roles"), context.factsOf(primary),
-                     QStringLiteral("Make sure that Patroni's roles are there"));
+                     PlanText::tr("Make sure that Patroni's roles are there"));
     step.needs(checks);
     const auto add = [&](const QString &role, const char *secret, const QString &rights) {
         const Secret password = context.inputs.secrets.value(QLatin1String(secret));
-        step.add(Act::always(QStringLiteral("Create role %1, unless it is there").arg(role),
+        step.add(Act::always(PlanText::tr("Create role %1, unless it is there").arg(role),
                              {psqlOn(context, primary, QStringLiteral("postgres"))
                                   .withSecretInput(createRoleSql(context, role, password))
                                   .withSecretInput(setPasswordSql(context, role, password))
@@ -72,7 +73,7 @@ void addStanza(const PlanContext &context, const Host &primary, StepBuilder &ste
     if (context.project.backup.type == RepositoryType::None)
         return;
     step.add(Act::always(
-        QStringLiteral("Create stanza %1 in the repository").arg(context.project.cluster),
+        PlanText::tr("Create stanza %1 in the repository").arg(context.project.cluster),
         {Command::program({QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + context.project.cluster,
                            QStringLiteral("--pg1-path=") + primary.adopt, QStringLiteral("stanza-create")})
              .as(QStringLiteral("postgres"))
@@ -80,10 +81,10 @@ void addStanza(const PlanContext &context, const Host &primary, StepBuilder &ste
     const std::optional<ServerSettings> &settings = context.factsOf(primary).settings;
     if (settings && settings->inForce.value(QStringLiteral("archive_mode")).value != QLatin1String("off"))
         step.note(
-            {{QStringLiteral(
+            {{PlanText::tr(
                   "ends the archive that %1 writes now: backups of before cannot be rolled forward past the take-over")
                   .arg(primary.name),
-              QStringLiteral("to keep that archive, leave the section backup out of the project")}});
+              PlanText::tr("to keep that archive, leave the section backup out of the project")}});
 }
 
 /// All that could fail or take long comes before the first client is interrupted.
@@ -102,7 +103,7 @@ QStringList beforeInterruption(const PlanContext &context)
 
 void planRename(const PlanContext &context, const Host &host, const QStringList &before, PlanBuilder &plan)
 {
-    StepBuilder step(stepId(host, "take-over"), context.factsOf(host), QStringLiteral("Take over PostgreSQL"));
+    StepBuilder step(stepId(host, "take-over"), context.factsOf(host), PlanText::tr("Take over PostgreSQL"));
     step.needs(before);
     step.add(wayBack(context, host));
     if (&host == oldPrimary(context))
@@ -115,11 +116,11 @@ void planRename(const PlanContext &context, const Host &host, const QStringList 
             "keep the old service from starting with the host")
             .arg(take_over::state, host.adopt, data, context.paths.patroniUnit());
     step.add(Act::always(
-        QStringLiteral("Stop the server of %1, rename that to %2, and start it under Patroni").arg(host.adopt, data),
+        PlanText::tr("Stop the server of %1, rename that to %2, and start it under Patroni").arg(host.adopt, data),
         {takeOverScript(context, host, "do").detached(QStringLiteral("take-over")).within(2h).shownAs(shown)},
         {QStringLiteral("PostgreSQL")}));
-    step.note({{QStringLiteral("ends every session on %1, for some seconds").arg(host.name),
-                QStringLiteral("the way back, at any step: howdahctl give-back PROJECT")}});
+    step.note({{PlanText::tr("ends every session on %1, for some seconds").arg(host.name),
+                PlanText::tr("the way back, at any step: howdahctl give-back PROJECT")}});
     plan.add(std::move(step));
 }
 
@@ -135,8 +136,8 @@ void planTakeOver(const PlanContext &context, PlanBuilder &plan)
         if (oldDataOf(context, *host) == nullptr)
             continue;
         StepBuilder step(stepId(*host, "old-server"), context.factsOf(*host),
-                         QStringLiteral("Look at the server that is there"));
-        step.add(Act::always(QStringLiteral("Make sure that %1 can be taken over").arg(host->adopt),
+                         PlanText::tr("Look at the server that is there"));
+        step.add(Act::always(PlanText::tr("Make sure that %1 can be taken over").arg(host->adopt),
                              {takeOverScript(context, *host, "check")
                                   .within(600s)
                                   .shownAs(QStringLiteral("ask as howdahctl adopt --check does; changes nothing"))}));

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/unread_settings.h"
 
+#include "core/plan/plan_text.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
 
@@ -22,8 +23,8 @@ UnreadSettings::UnreadSettings(const HostFacts &facts, QString unit, Of what)
 void UnreadSettings::expect(StepBuilder &step, bool changes)
 {
     if (runs_ && changes && !any_)
-        step.add(Act{(what_ == Of::Settings ? QStringLiteral("Note that %1 has yet to read its settings")
-                                            : QStringLiteral("Note that %1 has yet to start with its new program"))
+        step.add(Act{(what_ == Of::Settings ? PlanText::tr("Note that %1 has yet to read its settings")
+                                            : PlanText::tr("Note that %1 has yet to start with its new program"))
                          .arg(unit_),
                      [](const HostFacts &) { return false; },
                      {writeFilesCommand({{markOf(unit_, what_), Secret(QByteArray("its settings were changed\n"))}})},
@@ -35,8 +36,8 @@ void UnreadSettings::expect(StepBuilder &step, bool changes)
 void UnreadSettings::settle(StepBuilder &step) const
 {
     if ((runs_ && any_) || marked_)
-        step.follow((what_ == Of::Settings ? QStringLiteral("Note that %1 has read its settings")
-                                           : QStringLiteral("Note that %1 runs its new program"))
+        step.follow((what_ == Of::Settings ? PlanText::tr("Note that %1 has read its settings")
+                                           : PlanText::tr("Note that %1 runs its new program"))
                         .arg(unit_),
                     Command::program({QStringLiteral("rm"), QStringLiteral("-f"), markOf(unit_, what_)}));
 }

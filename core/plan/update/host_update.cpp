@@ -2,6 +2,7 @@
 
 #include "core/facts/running_versions.h"
 #include "core/facts/upstream_version.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/await_member.h"
 #include "core/plan/recipes/kept_libraries.h"
 #include "core/plan/recipes/other_updaters.h"
@@ -112,15 +113,15 @@ void HostUpdate::addTo(StepBuilder &step)
 void HostUpdate::addLeaving(StepBuilder &step) const
 {
     if (restartsEtcd() && facts_.hasQuorum())
-        step.add(Act::always(QStringLiteral("Make sure that etcd can spare this voter"),
-                             {awaitAllVoters(context_.project)}));
+        step.add(
+            Act::always(PlanText::tr("Make sure that etcd can spare this voter"), {awaitAllVoters(context_.project)}));
     if (!restartsPostgres() || !saysRunning(facts_) || isOnlyOneWith(Role::Postgres))
         return;
-    step.add(Act::always(QStringLiteral("Make sure that the cluster can spare this member"),
+    step.add(Act::always(PlanText::tr("Make sure that the cluster can spare this member"),
                          {awaitOtherMembers(context_, host_)}));
     step.add(Act::always(&host_ == context_.leader
-                             ? QStringLiteral("Hand over leadership: writers are interrupted for some seconds")
-                             : QStringLiteral("Hand over leadership, should it have come here by then"),
+                             ? PlanText::tr("Hand over leadership: writers are interrupted for some seconds")
+                             : PlanText::tr("Hand over leadership, should it have come here by then"),
                          {handOverLead(context_, host_), awaitMember(context_, host_, MemberStart::Election, false)}));
 }
 
@@ -133,47 +134,47 @@ void HostUpdate::addPackages(StepBuilder &step) const
     QStringList exact;
     for (auto it = newer_.begin(); it != newer_.end(); ++it) {
         shown << QStringLiteral("%1 %2 → %3")
-                     .arg(it.key(), facts_.installed.value(it.key(), QStringLiteral("(cut off)")), it.value());
+                     .arg(it.key(), facts_.installed.value(it.key(), PlanText::tr("(cut off)")), it.value());
         exact << it.key() + manager->beforeVersion + it.value();
     }
     std::vector<Command> commands;
     if (!exact.isEmpty())
         commands.push_back(manager->install(exact, {}));
     if (upgradesAll()) {
-        shown << QStringLiteral("all packages of the system (%1)").arg(facts_.upgradable);
+        shown << PlanText::tr("all packages of the system (%1)").arg(facts_.upgradable);
         commands.push_back(manager->upgrade());
     }
     if (!commands.empty())
-        step.add(Act::always(QStringLiteral("Update ") + shown.join(QStringLiteral(", ")),
+        step.add(Act::always(PlanText::tr("Update %1").arg(shown.join(QStringLiteral(", "))),
                              host_.has(Role::Postgres) ? keepingLibraries(platform_.binDir, commands) : commands));
 }
 
 void HostUpdate::addRestarts(StepBuilder &step) const
 {
     const QString restart = QStringLiteral("restart");
-    const QString choose = QStringLiteral("choose an hour at which that can be borne");
+    const QString choose = PlanText::tr("choose an hour at which that can be borne");
     if (mayReboot()) {
-        step.add(Act::always(QStringLiteral("Reboot, only if that is needed then"), {rebootIfNeeded()},
-                             {QStringLiteral("the whole host")}));
+        step.add(Act::always(PlanText::tr("Reboot, only if that is needed then"), {rebootIfNeeded()},
+                             {PlanText::tr("the whole host")}));
         if (isOnlyOneWith(Role::Haproxy))
             step.note(
-                {{QStringLiteral("leaves clients without a load balancer while %1 boots").arg(host_.name), choose}});
+                {{PlanText::tr("leaves clients without a load balancer while %1 boots").arg(host_.name), choose}});
     }
     if (restartsEtcd())
-        step.add(Act::always(QStringLiteral("Restart etcd, and wait until it serves again"),
+        step.add(Act::always(PlanText::tr("Restart etcd, and wait until it serves again"),
                              {startAnew(restart, platform_.etcdUnit), awaitEtcd(context_.project)},
                              {QStringLiteral("etcd")}));
     if (restartsPostgres()) {
         step.add(
-            Act::always(QStringLiteral("Restart Patroni and PostgreSQL, and wait until it has caught up"),
+            Act::always(PlanText::tr("Restart Patroni and PostgreSQL, and wait until it has caught up"),
                         {startAnew(restart, context_.paths.patroniUnit()),
                          awaitMember(context_, host_, MemberStart::Election, false), awaitCaughtUp(context_, host_)},
                         {QStringLiteral("PostgreSQL")}));
         if (isOnlyOneWith(Role::Postgres))
-            step.note({{QStringLiteral("leaves clients without a server while %1 restarts").arg(host_.name), choose}});
+            step.note({{PlanText::tr("leaves clients without a server while %1 restarts").arg(host_.name), choose}});
     }
     if (restartsHaproxy())
-        step.add(Act::always(QStringLiteral("Have HAProxy begin anew"),
+        step.add(Act::always(PlanText::tr("Have HAProxy begin anew"),
                              {startAnew(QStringLiteral("reload-or-restart"), platform_.haproxyUnit)}));
 }
 

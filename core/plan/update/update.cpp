@@ -1,5 +1,6 @@
 #include "core/plan/update/update.h"
 
+#include "core/plan/plan_text.h"
 #include "core/plan/update/host_update.h"
 #include "core/plan/update/newer_packages.h"
 #include "core/plan/update/update_commands.h"
@@ -27,9 +28,9 @@ void planExtensions(const PlanContext &context, const QStringList &before, PlanB
 {
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         StepBuilder step(stepId(*member, "extensions"), context.factsOf(*member),
-                         QStringLiteral("Update the databases' extensions"));
+                         PlanText::tr("Update the databases' extensions"));
         step.needs(before);
-        step.add(Act::always(QStringLiteral("Bring each extension of each database to the version of its package"),
+        step.add(Act::always(PlanText::tr("Bring each extension of each database to the version of its package"),
                              {updateExtensions(context, *member)}));
         plan.add(std::move(step));
     }
@@ -58,9 +59,9 @@ Plan planRefresh(const Project &project, const ClusterFacts &facts, const PlanIn
     PlanBuilder builder;
     for (const Host &host : project.hosts) {
         const HostFacts known = facts.value(host.name);
-        StepBuilder step(stepId(host, "lists"), known, QStringLiteral("Ask the package sources"));
+        StepBuilder step(stepId(host, "lists"), known, PlanText::tr("Ask the package sources"));
         if (const std::optional<PackageManager> manager = packageManagerOf(known))
-            step.add(Act::always(QStringLiteral("Refresh the lists of packages"), {manager->refresh()}));
+            step.add(Act::always(PlanText::tr("Refresh the lists of packages"), {manager->refresh()}));
         builder.add(std::move(step));
     }
     return builder.finish(Redactor(inputs.secrets));
@@ -82,7 +83,7 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
     for (const Host *host : inOrderOfUpdate(*context)) {
         HostUpdate update(*context, *host, system);
         anyPostgres = anyPostgres || update.restartsPostgres();
-        StepBuilder step(stepId(*host, "update"), context->factsOf(*host), QStringLiteral("Update the host"));
+        StepBuilder step(stepId(*host, "update"), context->factsOf(*host), PlanText::tr("Update the host"));
         step.needs(before);
         update.addTo(step);
         before = QStringList{step.id()};

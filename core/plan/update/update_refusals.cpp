@@ -1,6 +1,7 @@
 #include "core/plan/update/update_refusals.h"
 
 #include "core/facts/upstream_version.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/update/host_update.h"
 #include "core/plan/update/newer_packages.h"
 
@@ -19,20 +20,19 @@ Error blocked(const QString &what, const QString &hint)
 void refuseUnreadyCluster(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr || !context.initialized || nobodyLeads(context)) {
-        plan.refuse(blocked(QStringLiteral("nobody leads cluster %1").arg(context.project.cluster),
-                            QStringLiteral("howdahctl status says why; an update begins with a cluster that serves")));
+        plan.refuse(blocked(PlanText::tr("nobody leads cluster %1").arg(context.project.cluster),
+                            PlanText::tr("howdahctl status says why; an update begins with a cluster that serves")));
         return;
     }
     const HostFacts &leader = context.factsOf(*context.leader);
     if (leader.patroniConfig && leader.patroniConfig->value(QLatin1String("pause")).toBool())
-        plan.refuse(blocked(QStringLiteral("%1 is paused, so that nobody would take over").arg(context.project.cluster),
-                            QStringLiteral("howdahctl resume, then update")));
+        plan.refuse(blocked(PlanText::tr("%1 is paused, so that nobody would take over").arg(context.project.cluster),
+                            PlanText::tr("howdahctl resume, then update")));
     for (const Host &host : context.project.hosts) {
         if (const HostUpdate update(context, host, false); update.isAway() && !update.wasCut())
-            plan.refuse(
-                blocked(QStringLiteral("%1 does not carry its part, and the update would take away one more host")
-                            .arg(host.name),
-                        QStringLiteral("see howdahctl status; update when it is back")));
+            plan.refuse(blocked(
+                PlanText::tr("%1 does not carry its part, and the update would take away one more host").arg(host.name),
+                PlanText::tr("see howdahctl status; update when it is back")));
     }
 }
 
@@ -48,14 +48,14 @@ void refuseEtcdsLeap(const PlanContext &context, PlanBuilder &plan)
             continue;
         if (to.majorVersion() != from.majorVersion() || to.minorVersion() > from.minorVersion() + 1)
             plan.refuse(
-                blocked(QStringLiteral("etcd on %1 would go from %2 to %3, and it takes one minor version at a time")
+                blocked(PlanText::tr("etcd on %1 would go from %2 to %3, and it takes one minor version at a time")
                             .arg(voter->name, from.toString(), to.toString()),
-                        QStringLiteral("offer it the version between them first")));
+                        PlanText::tr("offer it the version between them first")));
         else if (to >= QVersionNumber(3, 6) && from < QVersionNumber(3, 5, 32))
             plan.refuse(blocked(
-                QStringLiteral("etcd on %1 cannot go from %2 to %3: it may have kept members that 3.6 would bring back")
+                PlanText::tr("etcd on %1 cannot go from %2 to %3: it may have kept members that 3.6 would bring back")
                     .arg(voter->name, from.toString(), to.toString()),
-                QStringLiteral("update to 3.5.32 or a later 3.5 first, from your package source")));
+                PlanText::tr("update to 3.5.32 or a later 3.5 first, from your package source")));
         else
             continue;
         return; // the others will say the same
@@ -72,11 +72,10 @@ void refusePatronisLeap(const PlanContext &context, PlanBuilder &plan)
         const QVersionNumber to = upstreamVersion(newerPackages(context, *member).value(package));
         if (from.isNull() || to.isNull() || to.majorVersion() < 4 || from >= QVersionNumber(3, 1))
             continue;
-        plan.refuse(
-            blocked(QStringLiteral("Patroni on %1 cannot go from %2 to %3 one member after another: beside each other, "
-                                   "nobody may take over")
-                        .arg(member->name, from.toString(), to.toString()),
-                    QStringLiteral("offer it a version from 3.1 to 3.3 first")));
+        plan.refuse(blocked(PlanText::tr("Patroni on %1 cannot go from %2 to %3 one member after another: beside each "
+                                         "other, nobody may take over")
+                                .arg(member->name, from.toString(), to.toString()),
+                            PlanText::tr("offer it a version from 3.1 to 3.3 first")));
         return; // the others will say the same
     }
 }
@@ -102,11 +101,10 @@ void refuseUnequalMembers(const PlanContext &context, PlanBuilder &plan)
             first.insert(it.key(), {other, version});
             if (version == own)
                 continue;
-            plan.refuse(
-                blocked(QStringLiteral("%1 would be %2 on %3 and %4 on %5, and members need the same")
-                            .arg(it.key(), version.toString(), other, own.toString(), member->name),
-                        QStringLiteral("give both the same package source, or wait for the mirror that is behind; "
-                                       "a package that is on hold has to be so on all members")));
+            plan.refuse(blocked(PlanText::tr("%1 would be %2 on %3 and %4 on %5, and members need the same")
+                                    .arg(it.key(), version.toString(), other, own.toString(), member->name),
+                                PlanText::tr("give both the same package source, or wait for the mirror that is "
+                                             "behind; a package that is on hold has to be so on all members")));
             return;
         }
     }

@@ -1,0 +1,12 @@
+#pragma once
+
+#include <QCoreApplication>
+
+namespace howdah {
+
+/// Texts for people, in the language of the program: one that installs no translator reads English.
+struct ResourceText {
+    Q_DECLARE_TR_FUNCTIONS(howdah::Resource)
+};
+
+} // namespace howdah
