@@ -142,6 +142,11 @@ bool ClusterMonitor::hasAnswers() const
                        [](const MonitoredHost &host) { return host.facts.has_value() || host.isLost(); });
 }
 
+bool ClusterMonitor::hasHeardAll() const
+{
+    return hosts_.size() == static_cast<qsizetype>(project_.hosts.size());
+}
+
 std::vector<std::pair<qint64, std::optional<qint64>>> ClusterMonitor::lagHistory(const QString &member) const
 {
     return lags_.value(member);
@@ -202,7 +207,7 @@ void ClusterMonitor::judge(qint64 when)
     std::swap(now, alerts_);
     // Before every host has answered or failed, the rest may only not have come yet.
     if (!judged_) {
-        judged_ = hosts_.size() == static_cast<qsizetype>(project_.hosts.size());
+        judged_ = hasHeardAll();
         return;
     }
     for (const Alert &alert : alerts_) {

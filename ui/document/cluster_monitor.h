@@ -48,6 +48,7 @@ public:
     [[nodiscard]] const std::vector<Alert> &alerts() const { return alerts_; } ///< worst first
     [[nodiscard]] int answering() const;                                       ///< hosts
     [[nodiscard]] bool hasAnswers() const;
+    [[nodiscard]] bool hasHeardAll() const; ///< every host has answered or failed
     [[nodiscard]] const Project &project() const { return project_; }
     /// Who led when somebody was last seen leading, and when that was, UTC; "" = nobody since the start. Others may name a leader that died for
     /// as long as its lease lasts (ttl): the time is that of its own last answer.

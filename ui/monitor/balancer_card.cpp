@@ -105,7 +105,7 @@ void BalancerCard::paintInside(QPainter &painter, const Tokens &tokens)
                   state == State::Ok ? tokens.muted : tokens.of(toneOf(state)).text);
     };
     const bool known = balancer_.state == State::Ok;
-    const bool leads = !leader_.isEmpty() && (!balancer_.primary.known || !balancer_.primary.up().isEmpty());
+    const bool leads = balancer_.primary.known ? !balancer_.primary.up().isEmpty() : !leader_.isEmpty();
     row(0, balancer_.primary.port, tr("read/write"), known ? primaryWords(balancer_, leader_) : tr("unknown"),
         !known  ? State::Unknown
         : leads ? State::Ok

@@ -145,6 +145,13 @@ MemberView memberOf(const ClusterMonitor &monitor, const MemberStatus &status, q
     return view;
 }
 
+/// The first host to answer can tell of a fault. That there is none takes all of them.
+bool isTooEarly(const ClusterMonitor &monitor)
+{
+    const auto isFault = [](const Alert &alert) { return alert.level != AlertLevel::Notice; };
+    return !monitor.hasAnswers() || (!monitor.hasHeardAll() && std::ranges::none_of(monitor.alerts(), isFault));
+}
+
 /// Where nothing was made, nothing has failed.
 void showUndeployed(ClusterPicture &picture)
 {
@@ -210,7 +217,7 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
     ClusterPicture picture;
     picture.leader = status.leader;
     picture.paused = status.paused;
-    picture.waiting = !monitor.hasAnswers();
+    picture.waiting = isTooEarly(monitor);
     picture.nobodyReached = !picture.waiting && monitor.answering() == 0;
     picture.undeployed = std::any_of(monitor.alerts().begin(), monitor.alerts().end(),
                                      [](const Alert &alert) { return alert.kind == AlertKind::NotDeployed; });

@@ -47,8 +47,8 @@ QString lagWords(const MemberView &member)
 
 LinePicture linesOf(const ClusterPicture &picture, const TopologyPlaces &places)
 {
-    LinePicture lines{
-        !picture.waiting && !picture.nobodyReached, !picture.leader.isEmpty(), picture.repository.exists, {}};
+    const bool led = !picture.leader.isEmpty();
+    LinePicture lines{led || (!picture.waiting && !picture.nobodyReached), led, picture.repository.exists, {}};
     for (const QString &name : places.below) {
         const MemberView &member = *picture.member(name);
         lines.replicas.append({member.edge, member.lagOverLimit,
@@ -281,7 +281,8 @@ void TopologyLines::label(const LinePicture::Replica &member, const QRect &card)
          !known                ? tokens_.unknown.text
          : member.lagOverLimit ? tokens_.warn.text
                                : tokens_.replica.text);
-    next(known ? member.lag : Words::tr("no leader to compare with"), QFont(), known ? tokens_.text : tokens_.muted);
+    const QString why = picture_.led ? Words::tr("Patroni does not list it") : Words::tr("no leader to compare with");
+    next(known ? member.lag : why, QFont(), known ? tokens_.text : tokens_.muted);
     next(member.lagOverLimit ? Words::tr("over the limit, %1").arg(member.age) : member.age, captionFont(),
          member.lagOverLimit ? tokens_.warn.text : tokens_.muted);
 }

@@ -19,7 +19,7 @@ struct LinePicture {
         QString age;
         bool operator==(const Replica &) const = default;
     };
-    bool known = false; ///< some host has answered
+    bool known = false; ///< who leads, or that nobody does
     bool led = false;
     bool archives = false;
     QList<Replica> replicas; ///< of TopologyPlaces::below

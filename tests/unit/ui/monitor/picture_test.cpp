@@ -84,6 +84,27 @@ TEST_F(Picture, BeforeTheFirstAnswerNothingIsGreen)
     EXPECT_TRUE(picture.findings.empty());
 }
 
+TEST_F(Picture, WhileAnyHostIsStillAskedNothingIsCalledHealthyOrWithoutALeader)
+{
+    for (const QStringList &first : {QStringList{"lb1"}, {"pg1"}, {"pg1", "pg2", "pg3"}}) {
+        auto samples = sample_.samples();
+        std::erase_if(samples, [&](const HostSample &sample) { return !first.contains(sample.host); });
+        workspace_->monitor.replay(project_, samples);
+        const ClusterPicture picture = pictureOf(workspace_->monitor, sample_.when);
+        EXPECT_EQ(picture.verdict(), "asking the hosts") << first.join(' ').toStdString();
+        EXPECT_EQ(picture.state(), State::Running);
+    }
+}
+
+TEST_F(Picture, AFaultIsToldBeforeTheLastHostHasAnswered)
+{
+    sample_.lose("pg3", "no answer");
+    auto samples = sample_.samples();
+    std::erase_if(samples, [](const HostSample &sample) { return sample.host == "lb1"; });
+    workspace_->monitor.replay(project_, samples);
+    EXPECT_FALSE(pictureOf(workspace_->monitor, sample_.when).findings.empty());
+}
+
 TEST_F(Picture, AMemberThatIsNotListedStays)
 {
     sample_.noLeader();
