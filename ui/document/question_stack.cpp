@@ -42,9 +42,9 @@ void QuestionStack::offerOtherAccess()
 {
     secret_->offerOtherAccess();
     connect(secret_, &SecretCard::otherAccessWanted, this, [this] {
-        const QString host = host_;
-        interaction_->answer(shown_, std::optional<Secret>());
-        Q_EMIT otherAccessWanted(host);
+        const quint64 question = shown_;
+        Q_EMIT otherAccessWanted(QString(host_)); // first: work that is stopped for it takes the no for no failed login
+        interaction_->answer(question, std::optional<Secret>());
     });
 }
 

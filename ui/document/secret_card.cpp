@@ -26,6 +26,7 @@ SecretCard::SecretCard(QWidget *parent)
     refuse->setProperty("tone", QStringLiteral("flat"));
     other_ = card_->addButton(tr("Another user or key…"));
     other_->setProperty("tone", QStringLiteral("flat"));
+    other_->setObjectName(QStringLiteral("otherAccess"));
     other_->hide();
     connect(other_, &QPushButton::clicked, this, &SecretCard::otherAccessWanted);
     refuse->setObjectName(QStringLiteral("refuse"));

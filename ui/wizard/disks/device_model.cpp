@@ -107,7 +107,7 @@ void DeviceModel::addHost(const Host &host)
     if (workspace_.knowledge.isAsking(host.name)) {
         top->setData(QVariant::fromValue(State::Running), StateRole);
         note = tr("reading devices…");
-    } else if (answer.error) {
+    } else if (answer.error && answer.error->kind != ErrorKind::Cancelled) {
         top->setData(QVariant::fromValue(State::Problem), StateRole);
         note = answer.error->what;
     } else if (!answer.facts) {

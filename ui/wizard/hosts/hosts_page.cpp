@@ -305,7 +305,14 @@ void HostsPage::shareHeight()
 
 void HostsPage::openAccess(const QString &name)
 {
-    workspace_.check.requestStop(); // the other hosts would ask for the same password
+    if (workspace_.check.isRunning()) {
+        // The other hosts would ask for the same password, and until it has ended their questions take the focus from a form.
+        connect(
+            &workspace_.check, &HostCheck::finished, this, [this, name] { openAccess(name); },
+            Qt::SingleShotConnection);
+        workspace_.check.requestStop();
+        return;
+    }
     const std::vector<Host> &hosts = workspace_.document.project().hosts;
     const auto asked = std::find_if(hosts.begin(), hosts.end(), [&](const Host &host) { return host.name == name; });
     if (asked != hosts.end())

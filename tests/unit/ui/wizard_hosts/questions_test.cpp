@@ -160,6 +160,37 @@ TEST_F(QuestionsTest, ASecretNeedNotBeGiven)
     EXPECT_EQ(questions.given(0), std::nullopt);
 }
 
+TEST(AnotherUser, EndsTheCheckBlamesNoHostAndOpensTheForm)
+{
+    std::shared_ptr<WindowInteraction> person;
+    Access access = noAccess();
+    access.connect = [&](const HostAddress &host, const std::stop_token &stop) -> Result<std::unique_ptr<Transport>> {
+        static_cast<void>(person->askSecret({host.name, "password of root"}, stop));
+        return fail(stop.stop_requested() ? ErrorKind::Cancelled : ErrorKind::Auth, "no login");
+    };
+    Workspace workspace(access);
+    person = workspace.interaction;
+    furnish(workspace, sampleProject());
+    HostsPage page(workspace);
+    page.show();
+    page.activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&page));
+    page.toggleCheck();
+    ASSERT_TRUE(
+        waitUntil([&] { return person->questions().size() > 1 && page.findChild<SecretCard *>()->isVisible(); }));
+
+    page.findChild<QPushButton *>("otherAccess")->click();
+    ASSERT_TRUE(
+        waitUntil([&] { return !workspace.check.isRunning() && !page.findChild<QuestionStack *>()->isVisible(); }));
+    auto *user = page.findChild<QLineEdit *>("ssh.user");
+    ASSERT_NE(user, nullptr);
+    EXPECT_EQ(QApplication::focusWidget(), user);
+    for (const Host &host : workspace.document.project().hosts) {
+        const std::optional<Error> error = workspace.knowledge.answer(host.name).error;
+        EXPECT_TRUE(!error || error->kind == ErrorKind::Cancelled) << host.name.toStdString();
+    }
+}
+
 TEST_F(QuestionsTest, TheyComeOneAfterAnother)
 {
     askHostKey();
