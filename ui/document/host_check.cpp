@@ -49,9 +49,9 @@ void HostCheck::run(const Project &project, const std::optional<PlanInputs> &inp
                 outcome.report = std::move(*report);
             return outcome;
         },
-        [this, clock, total = static_cast<int>(names.size())](const Outcome &outcome) {
+        [this, project, clock, total = static_cast<int>(names.size())](const Outcome &outcome) {
             if (outcome.report)
-                knowledge_.setChecked(*outcome.report);
+                knowledge_.setChecked(project, *outcome.report);
             else
                 knowledge_.setAsking({});
             Q_EMIT finished(static_cast<int>(outcome.found.facts.size()), total, clock.elapsed());

@@ -40,8 +40,9 @@ void HostKnowledge::setAnswer(const QString &host, const Result<HostFacts> &fact
     Q_EMIT changed();
 }
 
-void HostKnowledge::setChecked(const PreflightReport &report)
+void HostKnowledge::setChecked(const Project &project, const PreflightReport &report)
 {
+    checked_ = project;
     items_ = report.items;
     reach_ = report.reach;
     checkedAt_ = QDateTime::currentDateTimeUtc();

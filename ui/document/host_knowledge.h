@@ -37,10 +37,11 @@ public:
     {
         return checkedAt_;
     } ///< of the last whole check; invalid = never
+    [[nodiscard]] const Project &checkedProject() const { return checked_; }
 
     void setAsking(const QStringList &hosts);
     void setAnswer(const QString &host, const Result<HostFacts> &facts);
-    void setChecked(const PreflightReport &report);
+    void setChecked(const Project &project, const PreflightReport &report);
     /// Whether the backups' repository, as it was described then, let a host write into it.
     void setRepositoryTried(const BackupSettings &described, bool works);
     /// Was exactly this one tried, and refused?
@@ -59,6 +60,7 @@ private:
     std::vector<PreflightItem> items_;
     std::vector<PortResult> reach_;
     QDateTime checkedAt_;
+    Project checked_;
     std::optional<BackupSettings> refused_;
 };
 

@@ -13,16 +13,24 @@ public:
     using QObject::QObject;
 
     [[nodiscard]] const QStringList &titles() const { return titles_; }
-    void add(const QString &title) { titles_ << title; }
+    void add(const QString &title)
+    {
+        titles_ << title;
+        Q_EMIT changed();
+    }
     void remove(const QString &title)
     {
-        if (titles_.removeOne(title) && titles_.isEmpty())
+        if (!titles_.removeOne(title))
+            return;
+        Q_EMIT changed();
+        if (titles_.isEmpty())
             Q_EMIT ended();
     }
     /// Asks all of them to end at their next good place.
     void requestStop() { Q_EMIT stopRequested(); }
 
 Q_SIGNALS:
+    void changed();
     void stopRequested();
     void ended(); ///< nothing is under way any more
 

@@ -88,6 +88,17 @@ Workspace::~Workspace()
     interaction->close();
 }
 
+bool Workspace::hasChangedHostsSince(const QDateTime &then) const
+{
+    return changedHosts_.isValid() && then < changedHosts_;
+}
+
+bool Workspace::hasChangedDesignSince(Project then) const
+{
+    then.acceptedWarnings = document.project().acceptedWarnings; // accepting one changes nothing on a host
+    return then != document.project();
+}
+
 void Workspace::reset(const Project &project, const QString &path, bool modified)
 {
     knowledge.clear();

@@ -60,8 +60,10 @@ public:
     [[nodiscard]] Result<> renewCertificates();
     /// Labels of secrets that only the DBA knows and that are missing: without them nothing can be planned.
     [[nodiscard]] QStringList missingSecrets() const;
-    /// When a deployment or an operation of this window last ended: what was seen of the hosts before is old. Invalid = none has.
-    [[nodiscard]] const QDateTime &changedHosts() const { return changedHosts_; }
+    /// Has a deployment or an operation of this window ended since? What was seen of the hosts before is old.
+    [[nodiscard]] bool hasChangedHostsSince(const QDateTime &then) const;
+    /// Does the project ask anything else of its hosts than this one did?
+    [[nodiscard]] bool hasChangedDesignSince(Project then) const;
     /// Was this cluster ever seen with a leader, by this window or an earlier one?
     [[nodiscard]] bool hasServed() const { return served_ || !monitor.lastLeader().isEmpty(); }
     void setServed(bool served) { served_ = served; }

@@ -6,7 +6,6 @@
 #include "core/run/cluster_link.h"
 #include "core/run/diagnosis.h"
 #include "ui/document/hand_over.h"
-#include "ui/monitor/close_behind.h"
 #include "ui/widgets/text.h"
 
 #include <QDialog>
@@ -43,6 +42,12 @@ OperationEnd endOf(const Operation &operation, const Result<SteerOutcome> &outco
             OperationRun::tr(
                 "Whether it happened is unknown. The monitor keeps asking, and says here when it has come to be."),
             outcome->answer.text};
+}
+
+/// The monitor's events have a line for every end, but no room for a way out, or for the commands that open a copy.
+bool mustBeRead(const OperationEnd &end)
+{
+    return end.kind == OperationEnd::Kind::Failed || end.kind == OperationEnd::Kind::Refused || !end.evidence.isEmpty();
 }
 
 } // namespace
@@ -178,8 +183,24 @@ void OperationRun::recover(const RecoveryPicture &picture, const Consent &consen
 
 void OperationRun::closeFor(QDialog &dialog)
 {
+    if (!work_.isRunning()) {
+        dialog.QDialog::reject();
+        return;
+    }
     closed_ = true;
-    closeBehind(work_, dialog);
+    const bool deletesItself = dialog.testAttribute(Qt::WA_DeleteOnClose);
+    dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+    dialog.hide();
+    const auto ended = [this, &dialog, deletesItself] {
+        const bool isWatched = dialog.parentWidget() != nullptr && dialog.parentWidget()->isVisible();
+        if (isWatched && end_ && mustBeRead(*end_)) {
+            dialog.setAttribute(Qt::WA_DeleteOnClose, deletesItself);
+            dialog.show();
+        } else {
+            dialog.deleteLater();
+        }
+    };
+    connect(this, &OperationRun::endChanged, &dialog, ended, Qt::SingleShotConnection);
 }
 
 void OperationRun::finish(const OperationEnd &end)

@@ -42,7 +42,8 @@ public:
     void backUp(const QString &type);
     /// Carries out what the picture says, and refuses it where the consent does not cover what may be lost.
     void recover(const RecoveryPicture &picture, const Consent &consent);
-    /// Closes the dialog that the run belongs to. The run goes on to its end, which the monitor's events tell; then the dialog is deleted.
+    /// Closes the dialog that the run belongs to. The run goes on to its end, which the monitor's events tell; then the dialog is deleted,
+    /// or comes back with what must be read.
     /// Only a member's copy, which may take a day, is not waited for: others want the hosts meanwhile.
     void closeFor(QDialog &dialog);
     [[nodiscard]] bool isRunning() const { return work_.isRunning(); }

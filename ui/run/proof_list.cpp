@@ -2,7 +2,6 @@
 
 #include "core/base/moment.h"
 #include "core/cluster/setting_text.h"
-#include "ui/document/step_title.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>
@@ -85,8 +84,11 @@ void addPlan(std::vector<ProofLine> &lines, const Project &project, const Deploy
         return;
     }
     if (end.left->isEmpty()) {
+        const bool isUnmet = end.settings && !end.settings->unmet.empty();
         lines.push_back(
-            {State::Ok, Words::tr("Planned again: nothing is left to do"),
+            {State::Ok,
+             isUnmet ? Words::tr("Planned again: Deploy has done its part")
+                     : Words::tr("Planned again: nothing is left to do"),
              (end.ofUpdate ? Words::tr("%1 hosts run their newest packages") : Words::tr("%1 hosts match the design"))
                  .arg(project.hosts.size())});
         return;
@@ -95,7 +97,7 @@ void addPlan(std::vector<ProofLine> &lines, const Project &project, const Deploy
     for (const Error &error : end.left->blocked)
         left << error.what;
     for (const Step &step : end.left->steps)
-        left << QStringLiteral("%1: %2").arg(step.host, stepTitle(step.title));
+        left << QStringLiteral("%1: %2").arg(step.host, step.title);
     lines.push_back(
         {State::Problem, Words::tr("Planned again: something is still to do"), left.join(QStringLiteral("; "))});
 }
@@ -105,6 +107,9 @@ void addSettings(std::vector<ProofLine> &lines, const SettingsSeen &settings)
     QStringList unmet;
     for (const UnmetSetting &setting : settings.unmet)
         unmet << QStringLiteral("%1: %2, %3").arg(setting.member, settingText(setting), causeOf(setting));
+    if (std::ranges::any_of(settings.unmet,
+                            [](const UnmetSetting &one) { return one.why == UnmetSetting::Why::AwaitsRestart; }))
+        unmet << Words::tr("“Restart…” in Monitor restarts one member after another");
     if (!unmet.isEmpty())
         lines.push_back({State::Warning, Words::tr("Not every setting is in force"), unmet.join(QStringLiteral("; "))});
     else if (!settings.silent.isEmpty())
@@ -152,7 +157,7 @@ QString evidenceText(const Project &project, const DeploymentEnd &end, const Run
             lines << QStringLiteral("    %1  %2  %3")
                          .arg(name(step.state), -9)
                          .arg(durationText(step.milliseconds), 12)
-                         .arg(step.title.isEmpty() ? step.id : stepTitle(step.title));
+                         .arg(step.title.isEmpty() ? step.id : step.title);
     }
     return lines.join(QLatin1Char('\n')) + QLatin1Char('\n');
 }

@@ -272,6 +272,8 @@ void MainWindow::connectWork()
     connect(&workspace_->vault, &SecretVault::statusChanged, this, &MainWindow::maybeCompare);
     connect(setup_, &SetupView::stepChanged, this, &MainWindow::maybeCompare);
     connect(setup_, &SetupView::stepChanged, this, &MainWindow::placeQuestions);
+    connect(&workspace_->operations, &Operations::changed, this,
+            [this] { status_->setWork(workLine(workspace_->operations.titles())); });
     connect(&workspace_->check, &HostCheck::finished, this, [this](int answered, int hosts, qint64 milliseconds) {
         status_->say(
             answered == hosts ? State::Ok : State::Warning,
@@ -368,7 +370,7 @@ void MainWindow::maybeCompare()
                        && !workspace_->document.project().hosts.empty() && !workspace_->document.hasProblems()
                        && workspace_->missingSecrets().isEmpty();
     const std::shared_ptr<const ComparedPlan> latest = workspace_->comparison.latest();
-    const bool isOld = !latest || latest->when < workspace_->changedHosts();
+    const bool isOld = !latest || workspace_->hasChangedHostsSince(latest->when);
     if (ready && isOld && !workspace_->isBusy())
         workspace_->compare();
 }
@@ -412,10 +414,7 @@ void MainWindow::updateTitles()
                          document.isModified() ? tr("changed, not saved")
                          : named               ? tr("saved, no changes")
                                                : tr("nothing to save yet"),
-                         secretsLine(workspace_->vault.storeName()),
-                         workspace_->vault.status() == SecretVault::Status::Refused ? tr("not reached")
-                         : workspace_->vault.status() == SecretVault::Status::Busy  ? tr("reading or writing")
-                                                                                    : tr("never in the project file"));
+                         secretsLine(workspace_->vault.storeName()), secretsNote(workspace_->vault));
 }
 
 QString MainWindow::helpPage() const

@@ -13,11 +13,15 @@ public:
     explicit StatusLine(QStatusBar &bar);
 
     void say(State state, const QString &text); ///< plain text; "" = nothing
+    void setWork(const QString &text);          ///< what goes on, beside that for as long as it does; "" = nothing
 
 private:
+    void showWhatHasWords();
+
     QStatusBar &bar_;
     StateIcon *icon_;
     QLabel *text_;
+    QLabel *work_;
 };
 
 } // namespace howdah::ui

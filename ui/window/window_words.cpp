@@ -1,5 +1,7 @@
 #include "ui/window/window_words.h"
 
+#include "ui/document/secret_vault.h"
+
 #include <QCoreApplication>
 #include <QMimeData>
 #include <QUrl>
@@ -27,6 +29,19 @@ QString secretsLine(const QString &store)
     if (store.endsWith(QLatin1String(".sealed")))
         return Words::tr("Secrets: sealed file");
     return store.isEmpty() ? Words::tr("Secrets") : Words::tr("Secrets: %1").arg(store);
+}
+
+QString secretsNote(const SecretVault &vault)
+{
+    if (vault.status() == SecretVault::Status::Refused)
+        return vault.needs() == StoreNeed::Nothing ? Words::tr("not reached") : Words::tr("waits for its passphrase");
+    return vault.status() == SecretVault::Status::Busy ? Words::tr("reading or writing")
+                                                       : Words::tr("never in the project file");
+}
+
+QString workLine(const QStringList &titles)
+{
+    return titles.isEmpty() ? QString() : Words::tr("Under way: %1").arg(titles.last());
 }
 
 } // namespace howdah::ui

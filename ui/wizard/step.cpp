@@ -23,7 +23,8 @@ Counts countFindings(Step step, const Workspace &workspace)
 {
     Counts counts;
     for (const Finding &finding : workspace.document.openFindings()) {
-        if (stepOf(finding.field) == step)
+        // The etcd members are chosen on two pages.
+        if (stepOf(finding.field) == step || (step == Step::Network && finding.rule == QLatin1String("etcd-voters")))
             ++(finding.severity == Severity::Problem ? counts.problems : counts.warnings);
     }
     return counts;
@@ -35,6 +36,13 @@ int failedChecks(const Workspace &workspace)
     const auto &items = workspace.knowledge.items();
     return static_cast<int>(std::count_if(items.begin(), items.end(),
                                           [](const PreflightItem &item) { return item.verdict == Verdict::Problem; }));
+}
+
+/// What a check found wrong may have been put right since, in the project or on the hosts.
+bool isCheckOfBefore(const Workspace &workspace)
+{
+    return workspace.hasChangedDesignSince(workspace.knowledge.checkedProject())
+           || workspace.hasChangedHostsSince(workspace.knowledge.checkedAt());
 }
 
 /// What findings make of a step that is otherwise `fine`.
@@ -73,7 +81,9 @@ StepStatus hostsStatus(const Workspace &workspace)
     if (lost > 0)
         return {State::Problem, Text::tr("%n host(s) not reached", nullptr, lost)};
     if (const int problems = failedChecks(workspace); problems > 0)
-        return {State::Problem, Text::tr("%n check(s) failed", nullptr, problems)};
+        return isCheckOfBefore(workspace)
+                   ? StepStatus{State::Warning, Text::tr("to be checked again")}
+                   : StepStatus{State::Problem, Text::tr("%n check(s) failed", nullptr, problems)};
     if (answered < hosts)
         return {own.state == State::Warning ? own.state : State::Waiting,
                 Text::tr("%n host(s), not checked", nullptr, hosts)};
@@ -142,12 +152,14 @@ StepStatus reviewStatus(const Workspace &workspace)
     const std::shared_ptr<const ComparedPlan> compared = workspace.comparison.latest();
     if (!compared)
         return {State::Waiting, Text::tr("nothing to review yet")};
+    if (workspace.hasChangedHostsSince(compared->when))
+        return {State::Waiting, Text::tr("to be compared again")};
     if (!compared->failures.isEmpty())
         return {State::Problem,
                 Text::tr("%n host(s) not reached", nullptr, static_cast<int>(compared->failures.size()))};
     if (compared->error || !compared->plan.blocked.empty())
         return {State::Problem, Text::tr("something is in the way")};
-    if (compared->project != workspace.document.project())
+    if (workspace.hasChangedDesignSince(compared->project))
         return {State::Warning, Text::tr("changed since it was compared")};
     if (compared->plan.steps.empty())
         return {State::Ok, Text::tr("nothing to do")};
@@ -256,7 +268,8 @@ StepStatus overall(const Workspace &workspace)
         return {State::Problem,
                 Text::tr("%1. You can go on designing; Deploy stays locked until the problems are settled.")
                     .arg(parts.join(QStringLiteral(", ")))};
-    if (const int failed = failedChecks(workspace); failed > 0)
+    const int failed = failedChecks(workspace);
+    if (failed > 0 && !isCheckOfBefore(workspace))
         return {State::Problem,
                 Text::tr("The last check of the hosts found %n problem(s). Deploying would fail.", nullptr, failed)};
     if (workspace.knowledge.isRefused(workspace.document.project().backup))
@@ -266,6 +279,10 @@ StepStatus overall(const Workspace &workspace)
         return {State::NeedsYou, Text::tr("%1. A host waits for your answer.").arg(parts.join(QStringLiteral(", ")))};
     if (const StepStatus backups = backupsStatus(workspace); backups.state == State::NeedsYou)
         return {State::NeedsYou, Text::tr("%1: enter what only you know on the page Backups.").arg(backups.line)};
+    if (failed > 0)
+        return {State::Warning,
+                Text::tr("Things have changed since the check that found %n problem(s). Check the hosts again.",
+                         nullptr, failed)};
     if (counts.warnings > 0)
         return {State::Warning,
                 Text::tr("%1 to settle, or to accept in Review.").arg(parts.join(QStringLiteral(", ")))};

@@ -95,6 +95,7 @@ StepModel::StepModel(Workspace &workspace, QObject *parent) : QAbstractListModel
     connect(&workspace.deployment, &Deployment::started, this, &StepModel::update);
     connect(&workspace.deployment, &Deployment::events, this, &StepModel::update);
     connect(&workspace.deployment, &Deployment::finished, this, &StepModel::update);
+    connect(&workspace.operations, &Operations::ended, this, &StepModel::update);
     update();
 }
 

@@ -98,7 +98,7 @@ void answerAll(ui::Workspace &workspace)
     report.reach = std::move(reach);
     for (const HostFacts &host : facts)
         workspace.knowledge.setAnswer(host.host, host);
-    workspace.knowledge.setChecked(report);
+    workspace.knowledge.setChecked(workspace.document.project(), report);
 }
 
 void failOne(ui::Workspace &workspace, const QString &host, const Error &error)

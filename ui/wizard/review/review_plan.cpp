@@ -136,7 +136,8 @@ void ReviewPage::refreshFacts()
     QSet<QString> hosts;
     for (const howdah::Step &step : shown_->plan.steps)
         hosts.insert(step.host);
-    facts_[0]->setText(sum.steps == 0 ? tr("none") : tr("%1 on %2 hosts").arg(sum.steps).arg(hosts.size()));
+    facts_[0]->setText(sum.steps == 0 ? tr("none")
+                                      : tr("%1 on %n host(s)", nullptr, static_cast<int>(hosts.size())).arg(sum.steps));
     QStringList restarts;
     for (const howdah::Step &step : shown_->plan.steps) {
         for (const QString &restart : step.restarts()) {

@@ -28,7 +28,7 @@ TEST(KnowledgeOfHosts, IgnoresWhatTheLastMachineStillAnswers)
     EXPECT_EQ(workspace->knowledge.facts("pg2"), nullptr);
     PreflightReport report;
     report.items.emplace_back().host = "pg2";
-    workspace->knowledge.setChecked(report);
+    workspace->knowledge.setChecked(workspace->document.project(), report);
     EXPECT_TRUE(workspace->knowledge.itemsOf("pg2").empty());
     workspace->knowledge.setAsking({"pg2"});
     workspace->knowledge.setAnswer("pg2", late);

@@ -11,6 +11,8 @@
 #include <gtest/gtest.h>
 
 #include <QAbstractItemModelTester>
+#include <QDialog>
+#include <QPointer>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
@@ -103,6 +105,24 @@ TEST_F(Watching, AnOperationIsBusyUntilItEnds)
     }
     EXPECT_FALSE(workspace_->isBusy()) << "one that is destroyed while it runs leaves nothing behind";
     EXPECT_FALSE(workspace_->monitor.log().entries().empty());
+}
+
+TEST_F(Watching, ADialogThatWasClosedAtWorkComesBackWithAFailureWhileSomebodyWatches)
+{
+    show();
+    const QPointer<QDialog> dialog = new QDialog(&page_);
+    auto *run = new ui::OperationRun(*workspace_, dialog);
+    dialog->show();
+    run->start(Pause{}); // nobody is reached
+    run->closeFor(*dialog);
+    EXPECT_FALSE(dialog->isVisible());
+    ASSERT_TRUE(waitUntil([&] { return dialog == nullptr || dialog->isVisible(); }));
+    ASSERT_NE(dialog, nullptr);
+
+    run->start(Pause{});
+    run->closeFor(*dialog);
+    page_.hide();
+    EXPECT_TRUE(waitUntil([&] { return dialog == nullptr; }));
 }
 
 TEST(AlertModel, RowsFollowTheFindings)

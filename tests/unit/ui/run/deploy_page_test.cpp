@@ -201,6 +201,18 @@ TEST_F(DeployPages, FailuresAreAnnounced)
     EXPECT_EQ(page.failures()->accessibleName(), page.failures()->announcement());
 }
 
+TEST_F(DeployPages, WhileARestartIsPendingSomethingIsLeftToDo)
+{
+    SampleRun run(workspace->document.project());
+    run.runSteps(1'000);
+    run.end(RunOutcome::Succeeded);
+    DeploymentEnd end = run.proven();
+    end.settings.emplace().unmet.push_back({"pg1", "max_connections", "300", "200", UnmetSetting::Why::AwaitsRestart});
+    workspace->deployment.replay(run.compared, run.events, end);
+    EXPECT_FALSE(says("nothing is left to do"));
+    EXPECT_TRUE(says("one member after another"));
+}
+
 TEST_F(DeployPages, ADoneRunShowsItsProofsAndLeadsToTheMonitor)
 {
     SampleRun run(workspace->document.project());

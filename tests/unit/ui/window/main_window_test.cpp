@@ -15,6 +15,7 @@
 #include <gtest/gtest.h>
 
 #include <QFileDialog>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMenuBar>
 #include <QMessageBox>
@@ -223,6 +224,17 @@ TEST_F(MainWindowTest, GivingUpChangesCountsForOneClosingOnly)
     window_.show();
     window_.close();
     EXPECT_TRUE(window_.isVisible());
+}
+
+TEST_F(MainWindowTest, AnOperationIsInSightForAsLongAsItGoesOn)
+{
+    window_.begin(sampleProject());
+    const auto *work = window_.findChild<QLabel *>("work");
+    window_.workspace().operations.add("Restart pg2");
+    EXPECT_TRUE(work->isVisible());
+    EXPECT_EQ(work->text(), "Under way: Restart pg2");
+    window_.workspace().operations.remove("Restart pg2");
+    EXPECT_TRUE(work->text().isEmpty());
 }
 
 TEST_F(MainWindowTest, ARunningOperationIsAskedAboutBeforeItCloses)

@@ -64,8 +64,21 @@ TEST(Step, AFailedCheckIsSaidOnEveryPage)
     const auto workspace = workspaceFor(sampleProject());
     PreflightReport report;
     report.items.push_back({"pg1", {}, "ports", Verdict::Problem, "port 5432 on pg1 is taken", {}});
-    workspace->knowledge.setChecked(report);
+    workspace->knowledge.setChecked(workspace->document.project(), report);
     EXPECT_EQ(ui::overall(*workspace).state, State::Problem);
+
+    workspace->document.edit("Accept", {}, [](Project &project) { project.acceptedWarnings << "no-backup"; });
+    EXPECT_EQ(ui::overall(*workspace).state, State::Problem) << "that frees no port";
+    workspace->document.edit("Port", {}, [](Project &project) { project.postgres.port = 5433; });
+    EXPECT_EQ(ui::overall(*workspace).state, State::Warning);
+    EXPECT_EQ(ui::statusOf(WizardStep::Hosts, *workspace).line, "to be checked again");
+}
+
+TEST(Step, AnEvenNumberOfEtcdMembersIsAProblemOfNetworkToo)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    workspace->document.edit("Roles", {}, [](Project &project) { project.hosts[0].roles.erase(Role::Etcd); });
+    EXPECT_EQ(ui::statusOf(WizardStep::Network, *workspace).state, State::Problem);
 }
 
 TEST(Step, ProblemsShowOnTheirPages)

@@ -65,7 +65,7 @@ TEST_F(ReachModelTest, APortThatCouldNotBeTriedIsUnknownNotOpen)
         if (result.probe.from == "pg1" && result.probe.to == "pg2" && result.probe.port == 5432)
             result.reach = Reach::NotTried;
     }
-    workspace->knowledge.setChecked(report);
+    workspace->knowledge.setChecked(workspace->document.project(), report);
     EXPECT_EQ(model.index(1, 1).data(StateRole).value<State>(), State::Unknown);
     EXPECT_EQ(text(1, 1), "3/4");
 }

@@ -28,7 +28,7 @@ void answerMixed(ui::Workspace &workspace)
     report.items.insert(report.items.end(), reached.begin(), reached.end());
     for (const HostFacts &host : facts)
         workspace.knowledge.setAnswer(host.host, host);
-    workspace.knowledge.setChecked(report);
+    workspace.knowledge.setChecked(workspace.document.project(), report);
     failOne(workspace, "pg3",
             {ErrorKind::Connect,
              "pg3 (10.1.0.13, port 22) gives no answer within 10 s.",

@@ -59,6 +59,18 @@ TEST_F(ReviewPages, DeployWaitsForAComparison)
     EXPECT_FALSE(button("Deploy")->isEnabled());
 }
 
+TEST_F(ReviewPages, ASettingThatWillWaitForARestartIsNamedBeforehand)
+{
+    const ClusterFacts facts = converged(workspace->document.project()).facts;
+    workspace->document.edit("Set", {}, [](Project &project) { project.postgres.parameters["work_mem"] = "48MB"; });
+    workspace->comparison.show(comparedWith(*workspace, facts));
+    EXPECT_FALSE(says("only with a restart"));
+    workspace->document.edit("Set", {},
+                             [](Project &project) { project.postgres.parameters["max_connections"] = "321"; });
+    workspace->comparison.show(comparedWith(*workspace, facts));
+    EXPECT_TRUE(says("Takes effect only with a restart: max_connections"));
+}
+
 TEST_F(ReviewPages, DeployWaitsUntilTheSecretsAreStored)
 {
     workspace->comparison.show(comparedWith(*workspace, bareFacts(workspace->document.project())));
