@@ -1178,6 +1178,21 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>The bucket refused the last test: see Backups. Deploying would fail at the first backup.</source>
         <translation>Das Bucket hat den letzten Test abgelehnt: siehe Backups. Das Ausrollen würde am ersten Backup scheitern.</translation>
     </message>
+    <message>
+        <source>to be checked again</source>
+        <translation>erneut zu prüfen</translation>
+    </message>
+    <message>
+        <source>to be compared again</source>
+        <translation>erneut zu vergleichen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Things have changed since the check that found %n problem(s). Check the hosts again.</source>
+        <translation>
+            <numerusform>Seit der Prüfung, die %n Problem fand, hat sich etwas geändert. Prüfen Sie die Hosts erneut.</numerusform>
+            <numerusform>Seit der Prüfung, die %n Probleme fand, hat sich etwas geändert. Prüfen Sie die Hosts erneut.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>howdah::Adoption</name>
@@ -9439,169 +9454,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
 </context>
 <context>
-    <name>howdah::StepTitle</name>
-    <message>
-        <source>Upgrade the operating system</source>
-        <translation>Betriebssystem aktualisieren</translation>
-    </message>
-    <message>
-        <source>Reboot if the upgrade asks for it</source>
-        <translation>Neu starten, falls die Aktualisierung es verlangt</translation>
-    </message>
-    <message>
-        <source>Install packages</source>
-        <translation>Pakete installieren</translation>
-    </message>
-    <message>
-        <source>Synchronize the clock</source>
-        <translation>Uhr synchronisieren</translation>
-    </message>
-    <message>
-        <source>Prepare disks</source>
-        <translation>Platten vorbereiten</translation>
-    </message>
-    <message>
-        <source>Open the firewall for the cluster</source>
-        <translation>Firewall für den Cluster öffnen</translation>
-    </message>
-    <message>
-        <source>Configure and start etcd</source>
-        <translation>etcd einrichten und starten</translation>
-    </message>
-    <message>
-        <source>Wait for etcd&apos;s quorum</source>
-        <translation>Auf das Quorum von etcd warten</translation>
-    </message>
-    <message>
-        <source>Lay down Patroni&apos;s configuration</source>
-        <translation>Konfiguration von Patroni ablegen</translation>
-    </message>
-    <message>
-        <source>Configure Patroni</source>
-        <translation>Patroni einrichten</translation>
-    </message>
-    <message>
-        <source>Start Patroni</source>
-        <translation>Patroni starten</translation>
-    </message>
-    <message>
-        <source>Start Patroni as leader</source>
-        <translation>Patroni als Leader starten</translation>
-    </message>
-    <message>
-        <source>Start Patroni as replica</source>
-        <translation>Patroni als Replika starten</translation>
-    </message>
-    <message>
-        <source>Finish the interrupted bootstrap</source>
-        <translation>Unterbrochenes Anlegen beenden</translation>
-    </message>
-    <message>
-        <source>Create databases and extensions</source>
-        <translation>Datenbanken und Erweiterungen anlegen</translation>
-    </message>
-    <message>
-        <source>Set the dynamic configuration</source>
-        <translation>Dynamische Konfiguration setzen</translation>
-    </message>
-    <message>
-        <source>Create the backup stanza and check archiving</source>
-        <translation>Backup-Stanza anlegen und Archivierung prüfen</translation>
-    </message>
-    <message>
-        <source>Make the first full backup</source>
-        <translation>Erstes volles Backup anlegen</translation>
-    </message>
-    <message>
-        <source>Schedule backups</source>
-        <translation>Backups planen</translation>
-    </message>
-    <message>
-        <source>Configure and start HAProxy</source>
-        <translation>HAProxy einrichten und starten</translation>
-    </message>
-    <message>
-        <source>Take voters off etcd&apos;s list</source>
-        <translation>Voter aus der Liste von etcd nehmen</translation>
-    </message>
-    <message>
-        <source>Add a voter to etcd</source>
-        <translation>Einen Voter in etcd aufnehmen</translation>
-    </message>
-    <message>
-        <source>Give the new voter its vote</source>
-        <translation>Dem neuen Voter seine Stimme geben</translation>
-    </message>
-    <message>
-        <source>Stop etcd</source>
-        <translation>etcd anhalten</translation>
-    </message>
-    <message>
-        <source>Bring back the newest backup</source>
-        <translation>Das neueste Backup zurückholen</translation>
-    </message>
-    <message>
-        <source>Create databases and extensions if this member leads</source>
-        <translation>Datenbanken und Erweiterungen anlegen, wenn dieses Mitglied führt</translation>
-    </message>
-    <message>
-        <source>Set PostgreSQL&apos;s parameters and access rules</source>
-        <translation>Parameter und Zugriffsregeln von PostgreSQL setzen</translation>
-    </message>
-    <message>
-        <source>Create the backup stanza</source>
-        <translation>Die Stanza für Backups anlegen</translation>
-    </message>
-    <message>
-        <source>Schedule no backups</source>
-        <translation>Keine Backups planen</translation>
-    </message>
-    <message>
-        <source>Make sure that Patroni&apos;s roles are there</source>
-        <translation>Dafür sorgen, dass es Patronis Rollen gibt</translation>
-    </message>
-    <message>
-        <source>Keep other servers off PostgreSQL&apos;s port</source>
-        <translation>Andere Server vom Port von PostgreSQL fernhalten</translation>
-    </message>
-    <message>
-        <source>Set the passwords of roles</source>
-        <translation>Passwörter der Rollen setzen</translation>
-    </message>
-    <message>
-        <source>Restart PostgreSQL for new libraries</source>
-        <translation>PostgreSQL für neue Bibliotheken neu starten</translation>
-    </message>
-    <message>
-        <source>Take back what ALTER SYSTEM has set</source>
-        <translation>Zurücknehmen, was ALTER SYSTEM gesetzt hat</translation>
-    </message>
-    <message>
-        <source>Let nobody in with a certificate that was replaced</source>
-        <translation>Niemanden mehr mit ersetztem Zertifikat einlassen</translation>
-    </message>
-    <message>
-        <source>Look at the server that is there</source>
-        <translation>Den vorhandenen Server prüfen</translation>
-    </message>
-    <message>
-        <source>Take over PostgreSQL</source>
-        <translation>PostgreSQL übernehmen</translation>
-    </message>
-    <message>
-        <source>Ask the package sources</source>
-        <translation>Die Paketquellen fragen</translation>
-    </message>
-    <message>
-        <source>Update the host</source>
-        <translation>Den Host aktualisieren</translation>
-    </message>
-    <message>
-        <source>Update the databases&apos; extensions</source>
-        <translation>Die Erweiterungen der Datenbanken aktualisieren</translation>
-    </message>
-</context>
-<context>
     <name>howdah::Tls</name>
     <message>
         <source>this computer does not know the CA of cluster %1</source>
@@ -12801,6 +12653,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Something was done on the hosts since they were compared.</source>
         <translation>Seit dem Vergleich wurde auf den Hosts etwas getan.</translation>
     </message>
+    <message>
+        <source>Takes effect only with a restart: %1</source>
+        <translation>Wirkt erst mit einem Neustart: %1</translation>
+    </message>
+    <message>
+        <source>Deploy restarts no member for a setting. Monitor does, when that suits.</source>
+        <translation>Das Ausrollen startet für eine Einstellung kein Mitglied neu. Monitor tut es, wenn es passt.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::DeployPage</name>
@@ -15328,6 +15188,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>project</source>
         <translation>Projekt</translation>
     </message>
+    <message>
+        <source>waits for its passphrase</source>
+        <translation>wartet auf die Passphrase</translation>
+    </message>
+    <message>
+        <source>Under way: %1</source>
+        <translation>Läuft: %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MemberCard</name>
@@ -16166,6 +16034,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Firewa&amp;lls</source>
         <translation>Firewa&amp;lls</translation>
+    </message>
+    <message>
+        <source>Port of Patroni’s REST API</source>
+        <translation>Port von Patronis REST-API</translation>
+    </message>
+    <message>
+        <source>Port of etcd, among members</source>
+        <translation>Port von etcd, unter Mitgliedern</translation>
     </message>
 </context>
 <context>
@@ -17705,6 +17581,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Update of %1</source>
         <translation>Update von %1</translation>
     </message>
+    <message>
+        <source>Planned again: Deploy has done its part</source>
+        <translation>Erneut geplant: Das Ausrollen hat seinen Teil getan</translation>
+    </message>
+    <message>
+        <source>“Restart…” in Monitor restarts one member after another</source>
+        <translation>„Neu starten…“ in Monitor startet ein Mitglied nach dem anderen neu</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::QueryList</name>
@@ -18245,10 +18129,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>keine</translation>
     </message>
     <message>
-        <source>%1 on %2 hosts</source>
-        <translation>%1 auf %2 Hosts</translation>
-    </message>
-    <message>
         <source>unknown: no finished run yet</source>
         <translation>unbekannt: noch kein beendeter Lauf</translation>
     </message>
@@ -18306,6 +18186,13 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Type %1 to allow this:</source>
         <translation>Zum Erlauben %1 eintippen:</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 on %n host(s)</source>
+        <translation>
+            <numerusform>%1 auf %n Host</numerusform>
+            <numerusform>%1 auf %n Hosts</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -19076,6 +18963,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Leader not known</source>
         <translation>Leader unbekannt</translation>
+    </message>
+    <message>
+        <source>Patroni does not list it</source>
+        <translation>Patroni führt es nicht auf</translation>
     </message>
 </context>
 <context>

@@ -245,6 +245,13 @@
             <numerusform>The last check of the hosts found %n problems. Deploying would fail.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Things have changed since the check that found %n problem(s). Check the hosts again.</source>
+        <translation>
+            <numerusform>Things have changed since the check that found %n problem. Check the hosts again.</numerusform>
+            <numerusform>Things have changed since the check that found %n problems. Check the hosts again.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>howdah::Alerts</name>
@@ -568,6 +575,13 @@
         <translation>
             <numerusform>unknown: %n step never ran here</numerusform>
             <numerusform>unknown: %n steps never ran here</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 on %n host(s)</source>
+        <translation>
+            <numerusform>%1 on %n host</numerusform>
+            <numerusform>%1 on %n hosts</numerusform>
         </translation>
     </message>
 </context>

@@ -1,6 +1,5 @@
 #include "ui/run/failure_card.h"
 
-#include "ui/document/step_title.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -167,7 +166,7 @@ void FailureCard::show(qsizetype number)
 {
     current_ = number;
     const Failure &failure = failures_[static_cast<std::size_t>(current_)];
-    const QString what = withStepTitle(failure.error.what);
+    const QString &what = failure.error.what;
     headline_->setText(what);
     setAccessibleName(what);
     setAccessibleDescription(failure.error.evidence);

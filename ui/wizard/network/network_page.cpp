@@ -56,6 +56,8 @@ void NetworkPage::addPorts()
 {
     Card *card = addCard(tr("Ports"), tr("the same on every host; F2 changes a number"));
     labelField(QStringLiteral("postgres.port"), tr("Ports"), tr("Network"));
+    labelField(QStringLiteral("patroni.rest_port"), tr("Port of Patroni’s REST API"), tr("Network"));
+    labelField(QStringLiteral("etcd.peer_port"), tr("Port of etcd, among members"), tr("Network"));
     table_->setModel(ports_);
     table_->setItemDelegate(new CellDelegate(table_));
     table_->setAccessibleName(tr("Ports of the cluster"));

@@ -28,12 +28,9 @@ QString commandsOf(const howdah::Change &change)
     return lines.join(QLatin1Char('\n'));
 }
 
-/// core/resource/files.h writes files by one command and says nothing else in its summary.
 bool onlyFiles(const howdah::Change &change)
 {
-    return !change.diffs.empty() && change.commands.size() <= 1 && change.losses.empty()
-           && (change.summary.startsWith(QLatin1String("Create /"))
-               || change.summary.startsWith(QLatin1String("Change /")));
+    return change.onlyWritesFiles && change.commands.size() <= 1 && change.losses.empty();
 }
 
 void addItems(std::vector<PlanItem> &items, const howdah::Step &step, const howdah::Change &change)

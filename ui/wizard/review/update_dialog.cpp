@@ -4,7 +4,6 @@
 #include "core/plan/update/update.h"
 #include "ui/document/question_stack.h"
 #include "ui/document/sentence.h"
-#include "ui/document/step_title.h"
 #include "ui/widgets/inline_question.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/review/update_view.h"
@@ -135,7 +134,7 @@ void UpdateDialog::showVerdict()
         say(Tone::Accent, tr("Asking the hosts and their package sources…"), tr("Nothing is installed by that."));
     } else if (shown_.error || !shown_.plan.blocked.empty()) {
         const Error &why = shown_.error ? *shown_.error : shown_.plan.blocked.front();
-        say(Tone::Problem, sentence(shown_.project, withStepTitle(why.what)), why.hint, why.evidence);
+        say(Tone::Problem, sentence(shown_.project, why.what), why.hint, why.evidence);
     } else if (shown_.plan.isEmpty()) {
         say(Tone::Ok, tr("Every host has the newest packages, and runs them"), {});
     } else {
