@@ -192,7 +192,7 @@ void OperationRun::closeFor(QDialog &dialog)
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.hide();
     const auto ended = [this, &dialog, deletesItself] {
-        const bool isWatched = dialog.parentWidget() != nullptr && dialog.parentWidget()->isVisible();
+        const bool isWatched = dialog.parentWidget() != nullptr && dialog.parentWidget()->window()->isVisible();
         if (isWatched && end_ && mustBeRead(*end_)) {
             dialog.setAttribute(Qt::WA_DeleteOnClose, deletesItself);
             dialog.show();

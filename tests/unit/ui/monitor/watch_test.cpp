@@ -110,7 +110,7 @@ TEST_F(Watching, AnOperationIsBusyUntilItEnds)
 TEST_F(Watching, ADialogThatWasClosedAtWorkComesBackWithAFailureWhileSomebodyWatches)
 {
     show();
-    const QPointer<QDialog> dialog = new QDialog(&page_);
+    const QPointer<QDialog> dialog = new QDialog(new QWidget(&page_)); // of a page that is not in front
     auto *run = new ui::OperationRun(*workspace_, dialog);
     dialog->show();
     run->start(Pause{}); // nobody is reached
