@@ -16036,12 +16036,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Firewa&amp;lls</translation>
     </message>
     <message>
-        <source>Port of Patroni’s REST API</source>
-        <translation>Port von Patronis REST-API</translation>
-    </message>
-    <message>
-        <source>Port of etcd, among members</source>
-        <translation>Port von etcd, unter Mitgliedern</translation>
+        <source>Port: %1</source>
+        <translation>Port: %1</translation>
     </message>
 </context>
 <context>

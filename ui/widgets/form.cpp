@@ -79,7 +79,6 @@ Form::Form(const QString &page, QWidget *parent) : QWidget(parent), page_(page),
     grid_->setVerticalSpacing(4);
     grid_->setColumnStretch(1, 1);
     setMaximumWidth(720);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
 }
 
 void Form::addSection(const QString &title, const QString &note)

@@ -201,6 +201,13 @@ void DisksPage::select(const QString &host, const QString &path)
     inspector_->inspect(host, path);
 }
 
+void DisksPage::fitMessages()
+{
+    // A splitter knows nothing of lines that wrap.
+    if (isVisible())
+        messages_->setMinimumHeight(messages_->heightForWidth(mountCard_->width() - 2));
+}
+
 void DisksPage::resizeEvent(QResizeEvent *event)
 {
     Page::resizeEvent(event);
@@ -208,6 +215,7 @@ void DisksPage::resizeEvent(QResizeEvent *event)
     inspector_->setFixedWidth(isNarrow ? inspectorWidth - 40 : inspectorWidth);
     deviceCard_->setAside(isNarrow ? QString() : tr("stored by name of the hardware, so a changed order does no harm"));
     afterRebuild();
+    QMetaObject::invokeMethod(this, &DisksPage::fitMessages, Qt::QueuedConnection); // when the card has its width
 }
 
 void DisksPage::follow()
@@ -233,6 +241,7 @@ void DisksPage::follow()
     }
     static_cast<void>(messages_->setMessages(messages));
     messages_->setVisible(!messages.empty());
+    fitMessages();
 
     QDateTime oldest;
     bool known = false;

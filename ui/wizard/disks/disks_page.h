@@ -34,6 +34,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void fitMessages();
     QWidget *makeMounts();
     QWidget *makeDevices();
     void follow();

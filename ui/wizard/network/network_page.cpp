@@ -55,9 +55,10 @@ NetworkPage::NetworkPage(Workspace &workspace, QWidget *parent)
 void NetworkPage::addPorts()
 {
     Card *card = addCard(tr("Ports"), tr("the same on every host; F2 changes a number"));
-    labelField(QStringLiteral("postgres.port"), tr("Ports"), tr("Network"));
-    labelField(QStringLiteral("patroni.rest_port"), tr("Port of Patroni’s REST API"), tr("Network"));
-    labelField(QStringLiteral("etcd.peer_port"), tr("Port of etcd, among members"), tr("Network"));
+    for (int row = 0; row < ports_->rowCount(); ++row) {
+        const QString service = ports_->index(row, PortModel::Service).data().toString();
+        labelField(PortModel::fieldOf(row), tr("Port: %1").arg(service), tr("Network"));
+    }
     table_->setModel(ports_);
     table_->setItemDelegate(new CellDelegate(table_));
     table_->setAccessibleName(tr("Ports of the cluster"));

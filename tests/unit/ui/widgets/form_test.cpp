@@ -9,6 +9,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QToolButton>
+#include <QVBoxLayout>
 
 namespace howdah::test {
 namespace {
@@ -36,6 +37,23 @@ TEST(Form, AnEmptyFieldIsNotBlamedBeforeSomebodyWasInIt)
     QFocusEvent left(QEvent::FocusOut);
     QCoreApplication::sendEvent(name, &left);
     EXPECT_EQ(message->palette().color(QPalette::WindowText), tokens.problem.text);
+}
+
+TEST(Form, AMessageThatWrapsInANarrowWindowIsNotCut)
+{
+    QWidget page;
+    auto *form = new ui::Form;
+    auto *column = new QVBoxLayout(&page);
+    column->addWidget(form);
+    column->addStretch(1);
+    form->addField("bucket", "Name", new QLineEdit);
+    const QString text = QString("no such bucket ").repeated(12).trimmed();
+    EXPECT_TRUE(form->setMessages({{"bucket", {true, text, {}}}}).empty());
+    page.setFixedSize(220, 700);
+    page.show();
+    const QLabel *message = labelSaying(*form, text);
+    ASSERT_NE(message, nullptr);
+    EXPECT_GE(message->height(), message->heightForWidth(message->width()));
 }
 
 TEST(Form, WhatIsFoldedOpensForAMessage)
