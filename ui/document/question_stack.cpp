@@ -43,7 +43,7 @@ void QuestionStack::offerOtherAccess()
     secret_->offerOtherAccess();
     connect(secret_, &SecretCard::otherAccessWanted, this, [this] {
         const quint64 question = shown_;
-        Q_EMIT otherAccessWanted(QString(host_)); // first: work that is stopped for it takes the no for no failed login
+        Q_EMIT otherAccessWanted(QString(host_)); // first: a check that is stopped by then reports no failed login
         interaction_->answer(question, std::optional<Secret>());
     });
 }

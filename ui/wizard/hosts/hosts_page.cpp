@@ -306,7 +306,7 @@ void HostsPage::shareHeight()
 void HostsPage::openAccess(const QString &name)
 {
     if (workspace_.check.isRunning()) {
-        // The other hosts would ask for the same password, and until it has ended their questions take the focus from a form.
+        // The other hosts would ask for the same password. A form closes when it loses the focus, so it waits until no question can come.
         connect(
             &workspace_.check, &HostCheck::finished, this, [this, name] { openAccess(name); },
             Qt::SingleShotConnection);

@@ -49,7 +49,7 @@ void addPendingRestarts(DeployGate &gate, const ClusterFacts &facts)
     }
 }
 
-/// Nor must "no restarts" be taken for "in force at once".
+/// Settings that this plan changes and that PostgreSQL reads only at its start: "Restarts: none" must not be taken for "in force at once".
 void addComingRestarts(DeployGate &gate, const ComparedPlan &compared)
 {
     const auto tells = std::find_if(compared.facts.begin(), compared.facts.end(),
