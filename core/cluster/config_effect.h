@@ -16,7 +16,4 @@ struct ConfigEffect {
 /// Pure. `changes` as PATCH /config takes them.
 [[nodiscard]] ConfigEffect configEffect(const QJsonObject &changes);
 
-/// Does PostgreSQL 13 to 18 take a new value only with a start? (pg_settings: context "postmaster".) An extension's setting: unknown, false.
-[[nodiscard]] bool needsRestart(const QString &setting);
-
 } // namespace howdah

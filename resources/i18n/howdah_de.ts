@@ -7084,6 +7084,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>give both the same package source, or wait for the mirror that is behind; a package that is on hold has to be so on all members</source>
         <translation>geben Sie beiden dieselbe Paketquelle, oder warten Sie auf den Spiegel, der zurückliegt; ein zurückgehaltenes Paket muss auf allen Mitgliedern zurückgehalten sein</translation>
     </message>
+    <message>
+        <source>sets what takes effect only with a restart: %1</source>
+        <translation>setzt, was erst mit einem Neustart wirkt: %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Platform</name>
@@ -12652,14 +12656,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Something was done on the hosts since they were compared.</source>
         <translation>Seit dem Vergleich wurde auf den Hosts etwas getan.</translation>
-    </message>
-    <message>
-        <source>Takes effect only with a restart: %1</source>
-        <translation>Wirkt erst mit einem Neustart: %1</translation>
-    </message>
-    <message>
-        <source>Deploy restarts no member for a setting. Monitor does, when that suits.</source>
-        <translation>Das Ausrollen startet für eine Einstellung kein Mitglied neu. Monitor tut es, wenn es passt.</translation>
     </message>
 </context>
 <context>

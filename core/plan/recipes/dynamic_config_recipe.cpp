@@ -3,6 +3,8 @@
 #include "core/plan/recipes/recipes.h"
 
 #include "core/base/text_diff.h"
+#include "core/facts/unmet_settings.h"
+#include "core/project/start_parameters.h"
 #include "core/resource/act.h"
 
 #include <QJsonArray>
@@ -151,6 +153,23 @@ Act setConfig(const PlanContext &context, const Difference &config)
                {}};
 }
 
+/// A plan without a restart must not be taken for one whose settings are in force at once.
+std::vector<Note> awaitedRestart(const PlanContext &context, const HostFacts &leader)
+{
+    const QMap<QString, QString> found = parametersIn(leader.patroniConfig.value_or(QJsonObject()));
+    QMap<QString, QString> wanted = wantedParameters(context);
+    wanted.remove(QStringLiteral("shared_preload_libraries")); // new libraries have their restart in the plan
+    QStringList waiting;
+    for (const auto &[name, value] : wanted.asKeyValueRange()) {
+        if (needsRestart(name) && found.value(name) != value)
+            waiting << name;
+    }
+    if (waiting.isEmpty())
+        return {};
+    return {{PlanText::tr("sets what takes effect only with a restart: %1").arg(waiting.join(QStringLiteral(", "))),
+             PlanText::tr("then restart the members, one after the other: howdahctl restart --role any PROJECT")}};
+}
+
 void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &plan)
 {
     if (beginsToArchive(context))
@@ -162,8 +181,10 @@ void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &p
     // A member that is restarted must find the libraries that are named in them.
     for (const Host *host : context.project.withRole(Role::Postgres))
         step.needs(stepId(*host, "packages"));
-    if (step.add(setConfig(context, differenceOf(part, facts))))
+    if (step.add(setConfig(context, differenceOf(part, facts)))) {
         step.note(lostRules(context));
+        step.note(awaitedRestart(context, facts));
+    }
     plan.add(std::move(step));
 }
 

@@ -1,7 +1,5 @@
 #include "ui/wizard/review/deploy_gate.h"
 
-#include "core/cluster/config_drift.h"
-#include "core/cluster/config_effect.h"
 #include "core/cluster/setting_text.h"
 #include "core/facts/unmet_settings.h"
 #include "ui/document/sentence.h"
@@ -49,35 +47,9 @@ void addPendingRestarts(DeployGate &gate, const ClusterFacts &facts)
     }
 }
 
-/// Settings that this plan changes and that PostgreSQL reads only at its start: "Restarts: none" must not be taken for "in force at once".
-void addComingRestarts(DeployGate &gate, const ComparedPlan &compared)
-{
-    const auto tells = std::find_if(compared.facts.begin(), compared.facts.end(),
-                                    [](const HostFacts &host) { return host.patroniConfig.has_value(); });
-    if (tells == compared.facts.end() || !compared.isComplete() || compared.update)
-        return;
-    const QLatin1String parameters("postgresql.parameters.");
-    QStringList waiting;
-    for (const DriftItem &item : configDrift(compared.project, tells->patroniConfig.value_or(QJsonObject()),
-                                             deployedParameters(compared.project, compared.facts))) {
-        const QString name = item.setting.mid(parameters.size());
-        // New libraries have their restart in the plan.
-        if (item.setting.startsWith(parameters) && !item.wanted.isEmpty() && needsRestart(name)
-            && name != QLatin1String("shared_preload_libraries"))
-            waiting << name;
-    }
-    if (!waiting.isEmpty())
-        gate.items.push_back({State::Warning,
-                              Words::tr("Takes effect only with a restart: %1").arg(waiting.join(QStringLiteral(", "))),
-                              Words::tr("Deploy restarts no member for a setting. Monitor does, when that suits."),
-                              {},
-                              false});
-}
-
 void addPlan(DeployGate &gate, const ComparedPlan &compared)
 {
     addPendingRestarts(gate, compared.facts);
-    addComingRestarts(gate, compared);
     if (compared.error)
         gate.items.push_back({State::Problem, compared.error->what, compared.error->hint, {}, false});
     for (auto failure = compared.failures.cbegin(); failure != compared.failures.cend(); ++failure)

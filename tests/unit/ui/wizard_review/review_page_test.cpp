@@ -68,7 +68,7 @@ TEST_F(ReviewPages, ASettingThatWillWaitForARestartIsNamedBeforehand)
     workspace->document.edit("Set", {},
                              [](Project &project) { project.postgres.parameters["max_connections"] = "321"; });
     workspace->comparison.show(comparedWith(*workspace, facts));
-    EXPECT_TRUE(says("Takes effect only with a restart: max_connections"));
+    EXPECT_TRUE(says("takes effect only with a restart: max_connections"));
 }
 
 TEST_F(ReviewPages, DeployWaitsUntilTheSecretsAreStored)
