@@ -57,8 +57,10 @@ if(HOWDAH_BUILD_DESKTOP)
     set_source_files_properties(support/ui/ui_test_main.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
     # Pictures of every page: `ninja howdah_gallery && howdah_gallery FOLDER`.
-    add_executable(howdah_gallery EXCLUDE_FROM_ALL gallery/main.cpp unit/ui/run/run_sample.cpp unit/ui/run/scenes.cpp
-        unit/ui/monitor/live_sample.cpp unit/ui/monitor/scenes.cpp)
+    file(GLOB scenes CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/unit/ui/*/*.cpp")
+    list(FILTER scenes EXCLUDE REGEX "_test\\.cpp$")
+    add_executable(howdah_gallery EXCLUDE_FROM_ALL gallery/main.cpp ${scenes})
+    set_target_properties(howdah_gallery PROPERTIES UNITY_BUILD OFF) # the folders' helpers have the same names
     target_link_libraries(howdah_gallery PRIVATE howdah_options howdah_ui_window howdah_ui_test_main)
 endif()
 

@@ -1,5 +1,5 @@
-// howdah_gallery FOLDER [--language de]: every step of the window in every situation, then the pages and dialogs of a deployment and of
-// the live cluster by themselves; light and dark, narrow and wide, as PNG files, for whoever wants to see what a change made of them.
+// howdah_gallery FOLDER [--language de] [--only PART]: every step of the window in every situation, then each page and dialog by itself, as
+// its own tests have it; light and dark, narrow and wide, as PNG files, for whoever wants to see what a change made of them.
 // Exits with 1 when a text is cut.
 
 #include "tests/support/ui/samples.h"
@@ -8,6 +8,14 @@
 #include "tests/unit/ui/monitor/scenes.h"
 #include "tests/unit/ui/run/run_sample.h"
 #include "tests/unit/ui/run/scenes.h"
+#include "tests/unit/ui/start/scenes.h"
+#include "tests/unit/ui/window/scenes.h"
+#include "tests/unit/ui/wizard_backups/scenes.h"
+#include "tests/unit/ui/wizard_disks/scenes.h"
+#include "tests/unit/ui/wizard_hosts/scenes.h"
+#include "tests/unit/ui/wizard_network/scenes.h"
+#include "tests/unit/ui/wizard_postgres/scenes.h"
+#include "tests/unit/ui/wizard_review/scenes.h"
 #include "ui/document/recent_projects.h"
 #include "ui/theme/appearance.h"
 #include "ui/window/main_window.h"
@@ -15,6 +23,7 @@
 
 #include <QApplication>
 #include <QCommandLineParser>
+#include <QDialog>
 #include <QDir>
 #include <QStandardPaths>
 #include <QTest>
@@ -84,20 +93,19 @@ void take(QWidget &window, const QString &path)
     }
 }
 
-void takeAll(const QDir &folder, const Frame &frame)
+void takeWindows(const QDir &folder, const Frame &frame)
 {
-    ui::applyTheme(frame.dark ? ui::ThemeChoice::Dark : ui::ThemeChoice::Light);
     for (const Situation &situation : situations()) {
         ui::RecentProjects recent(folder.filePath(QStringLiteral("settings.ini")));
         ui::MainWindow window(test::noAccess(), recent);
         window.resize(frame.size);
         window.show();
         if (qstrcmp(situation.name, "empty") == 0)
-            take(window, folder.filePath(QStringLiteral("start-%1.png").arg(QLatin1String(frame.name))));
+            take(window, folder.filePath(QStringLiteral("window-start-%1.png").arg(QLatin1String(frame.name))));
         situation.make(window);
         for (const ui::Step step : ui::allSteps) {
             window.goTo(step);
-            take(window, folder.filePath(QStringLiteral("%1-%2-%3-%4.png")
+            take(window, folder.filePath(QStringLiteral("window-%1-%2-%3-%4.png")
                                              .arg(static_cast<int>(step))
                                              .arg(ui::title(step).toLower(), QLatin1String(situation.name),
                                                   QLatin1String(frame.name))));
@@ -105,32 +113,57 @@ void takeAll(const QDir &folder, const Frame &frame)
         if (qstrcmp(situation.name, "running") == 0) {
             window.showMonitor();
             test::LiveSample(test::sampleProject()).showIn(window.workspace());
-            take(window, folder.filePath(QStringLiteral("7-monitor-%1.png").arg(QLatin1String(frame.name))));
+            take(window, folder.filePath(QStringLiteral("window-7-monitor-%1.png").arg(QLatin1String(frame.name))));
         }
     }
 }
 
-/// Pages and dialogs that a window shows only in the course of time; those with `part` in their name.
-void takeScenes(const QDir &folder, const Frame &frame, const std::vector<test::Scene> &scenes, const QString &part,
-                const QString &prefix, QSize size)
+/// The scenes of one part of the window, and what a wide and a narrow window leave for them.
+struct Part {
+    const char *prefix;
+    std::vector<test::Scene> (*scenes)();
+    QSize wide;
+    QSize narrow;
+};
+
+constexpr Part besideRail(const char *prefix, std::vector<test::Scene> (*scenes)())
 {
-    ui::applyTheme(frame.dark ? ui::ThemeChoice::Dark : ui::ThemeChoice::Light);
-    for (const test::Scene &scene : scenes) {
-        if (!scene.name.contains(part))
+    return {prefix, scenes, {1200, 780}, {968, 560}};
+}
+
+constexpr Part withoutRail(const char *prefix, std::vector<test::Scene> (*scenes)())
+{
+    return {prefix, scenes, {1440, 810}, {1024, 600}};
+}
+
+constexpr Part parts[] = {
+    withoutRail("start", test::startScenes),     besideRail("start", test::startDialogScenes),
+    besideRail("0", test::hostsScenes),          besideRail("1", test::disksScenes),
+    besideRail("2", test::postgresScenes),       besideRail("3", test::backupsScenes),
+    besideRail("4", test::networkScenes),        besideRail("5", test::reviewScenes),
+    besideRail("6", test::deployScenes),         withoutRail("7", test::monitorScenes),
+    withoutRail("7", test::monitorDialogScenes), besideRail("8", test::windowScenes),
+};
+
+void takeScenes(const QDir &folder, const Frame &frame, const Part &part, const QString &only)
+{
+    const bool narrow = frame.size.width() < part.wide.width();
+    for (const test::Scene &scene : part.scenes()) {
+        if (!scene.name.contains(only))
             continue;
         std::shared_ptr<void> keep;
         const std::unique_ptr<QWidget> widget(scene.make(keep));
-        if (size.isValid()) // a dialog has its own
-            widget->resize(size);
+        const bool dialog = qobject_cast<QDialog *>(widget.get()) != nullptr; // it has a size of its own
+        if (dialog && !narrow)
+            continue;
+        if (!dialog)
+            widget->resize(narrow ? part.narrow : part.wide);
         widget->show();
-        take(*widget,
-             folder.filePath(QStringLiteral("%1-%2-%3.png").arg(prefix, scene.name, QLatin1String(frame.name))));
+        take(*widget, folder.filePath(QStringLiteral("%1-%2-%3-%4.png")
+                                          .arg(QLatin1String(dialog ? "dialog" : "page"), QLatin1String(part.prefix),
+                                               scene.name, QLatin1String(frame.name))));
     }
 }
-
-constexpr QSize besideRail[] = {{1200, 780},
-                                {968, 560}}; ///< what is left of a wide and a narrow window for a page of the wizard
-constexpr QSize belowModes[] = {{1440, 810}, {1024, 600}}; ///< and for one that has no rail
 
 } // namespace
 
@@ -143,7 +176,7 @@ int main(int argc, char **argv)
     QCommandLineParser parser;
     const QCommandLineOption language(QStringLiteral("language"), QStringLiteral("Language of the texts"),
                                       QStringLiteral("code"), QStringLiteral("en"));
-    const QCommandLineOption only(QStringLiteral("only"), QStringLiteral("Only dialogs and live pages of such a name"),
+    const QCommandLineOption only(QStringLiteral("only"), QStringLiteral("Only pages and dialogs of such a name"),
                                   QStringLiteral("part"));
     parser.addOptions({language, only});
     parser.addPositionalArgument(QStringLiteral("folder"), QStringLiteral("Where the pictures go"));
@@ -151,15 +184,12 @@ int main(int argc, char **argv)
     const QDir folder(parser.positionalArguments().value(0, QStringLiteral("gallery")));
     folder.mkpath(QStringLiteral("."));
     ui::installTranslations(application, QLocale(parser.value(language)));
-    const QString part = parser.value(only);
     for (const Frame &frame : frames) {
+        ui::applyTheme(frame.dark ? ui::ThemeChoice::Dark : ui::ThemeChoice::Light);
         if (!parser.isSet(only))
-            takeAll(folder, frame);
-        const bool narrow = frame.size.width() < besideRail[0].width();
-        takeScenes(folder, frame, test::deployScenes(), part, QStringLiteral("6"), besideRail[narrow ? 1 : 0]);
-        takeScenes(folder, frame, test::monitorScenes(), part, QStringLiteral("7"), belowModes[narrow ? 1 : 0]);
-        if (narrow) // dialogs have a size of their own
-            takeScenes(folder, frame, test::monitorDialogScenes(), part, QStringLiteral("8-dialog"), {});
+            takeWindows(folder, frame);
+        for (const Part &part : parts)
+            takeScenes(folder, frame, part, parser.value(only));
     }
     return cut > 0 ? 1 : 0;
 }

@@ -1,29 +1,14 @@
 #include "tests/support/ui/scene.h"
 
-#include "ui/theme/appearance.h"
-
 #include <QAbstractButton>
 #include <QLabel>
 #include <QLineEdit>
 #include <QStyle>
 #include <QStyleOption>
-#include <QTest>
 
 #include <algorithm>
 
 namespace howdah::test {
-
-QImage render(const Scene &scene, const SceneLook &look)
-{
-    ui::applyTheme(look.dark ? ui::ThemeChoice::Dark : ui::ThemeChoice::Light);
-    std::shared_ptr<void> keep;
-    const std::unique_ptr<QWidget> widget(scene.make(keep));
-    widget->resize(look.size);
-    widget->show();
-    static_cast<void>(QTest::qWaitForWindowExposed(widget.get()));
-    QTest::qWait(20); // deferred layouts and queued signals
-    return widget->grab().toImage();
-}
 
 namespace {
 

@@ -94,6 +94,12 @@ std::vector<Scene> startDialogScenes()
         importScene("import-taken", {playbook + "/hosts.cfg", playbook + "/vars.yml"}),
         connectScene("connect-empty", false),
         connectScene("connect-key", true),
+        {"take-over",
+         [](std::shared_ptr<void> &keep) -> QWidget * {
+             const auto workspace = std::make_shared<ui::Workspace>(noAccess());
+             keep = workspace;
+             return new ui::ConnectDialog(*workspace, nullptr, ui::ConnectDialog::Aim::TakeOver);
+         }},
         {"connect-found-twelve",
          [](std::shared_ptr<void> &) -> QWidget * {
              auto *view = new ui::SummaryView("What was found", "What to know");

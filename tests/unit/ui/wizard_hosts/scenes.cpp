@@ -3,6 +3,7 @@
 #include "tests/unit/ui/wizard_hosts/situations.h"
 #include "ui/wizard/hosts/host_cells.h"
 #include "ui/wizard/hosts/hosts_page.h"
+#include "ui/wizard/hosts/paste_hosts_dialog.h"
 
 #include <QApplication>
 #include <QTableView>
@@ -126,6 +127,12 @@ std::vector<Scene> hostsScenes()
                   answerAll(*stage.workspace);
                   chooseReach(page, 2, 4);
               }),
+        {"hosts-several",
+         [](std::shared_ptr<void> &) -> QWidget * {
+             auto *dialog = new ui::PasteHostsDialog(noHosts());
+             dialog->setText("pg1 10.1.0.11\ndeploy@pg2.example.net:2222\nlb1 10.1.0.21\npg1 10.1.0.13");
+             return dialog;
+         }},
     };
 }
 

@@ -28,4 +28,15 @@ std::shared_ptr<ui::ComparedPlan> changedCluster(const ui::Workspace &workspace)
     return compared;
 }
 
+ui::ComparedPlan offeringPostgres(const char *version)
+{
+    static const Simulation cluster = converged(plainProject());
+    ui::ComparedPlan hosts;
+    hosts.project = cluster.project;
+    hosts.facts = cluster.facts;
+    for (const char *member : {"pg1", "pg2", "pg3"})
+        hosts.facts[member].candidates = {{"postgresql-17", version}};
+    return hosts;
+}
+
 } // namespace howdah::test

@@ -9,5 +9,7 @@ namespace howdah::test {
                                                              const QDateTime &when = QDateTime::currentDateTimeUtc());
 /// Hosts that are all as the project wants them, but for a changed Patroni setting and a disk with data that may be erased.
 [[nodiscard]] std::shared_ptr<ui::ComparedPlan> changedCluster(const ui::Workspace &workspace);
+/// The hosts of plainProject(), deployed, whose repositories have that version of PostgreSQL.
+[[nodiscard]] ui::ComparedPlan offeringPostgres(const char *version);
 
 } // namespace howdah::test

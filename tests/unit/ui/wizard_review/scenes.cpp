@@ -4,6 +4,7 @@
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"
 #include "ui/wizard/review/review_page.h"
+#include "ui/wizard/review/update_dialog.h"
 
 #include <QPushButton>
 #include <QTreeView>
@@ -48,6 +49,15 @@ Project erasing()
     Project project = sampleProject();
     project.disks.allowWipe = {{"pg2", "virtio-pg2-data"}};
     return project;
+}
+
+QWidget *updateDialog(std::shared_ptr<void> &keep)
+{
+    const std::shared_ptr<ui::Workspace> workspace = workspaceFor(plainProject());
+    keep = workspace;
+    auto *dialog = new ui::UpdateDialog(*workspace);
+    dialog->setHosts(offeringPostgres("17.10-1"));
+    return dialog;
 }
 
 } // namespace
@@ -101,6 +111,7 @@ std::vector<Scene> reviewScenes()
                   workspace.comparison.show(comparedWith(workspace, bareFacts(workspace.document.project())));
                   choose(page, "haproxy.cfg");
               }),
+        {"update", updateDialog},
     };
 }
 

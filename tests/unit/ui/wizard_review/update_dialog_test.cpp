@@ -3,6 +3,7 @@
 #include "core/run/update_survey.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/plan/scenarios.h"
+#include "tests/unit/ui/wizard_review/compared.h"
 
 #include <gmock/gmock.h>
 
@@ -15,17 +16,6 @@ namespace howdah::test::update_dialog_test {
 namespace {
 
 using testing::HasSubstr;
-
-ui::ComparedPlan offering(const char *version)
-{
-    static const Simulation cluster = converged(plainProject());
-    ui::ComparedPlan hosts;
-    hosts.project = cluster.project;
-    hosts.facts = cluster.facts;
-    for (const char *member : {"pg1", "pg2", "pg3"})
-        hosts.facts[member].candidates = {{"postgresql-17", version}};
-    return hosts;
-}
 
 class UpdateDialogTest : public testing::Test {
 protected:
@@ -62,7 +52,7 @@ protected:
 
 TEST_F(UpdateDialogTest, NamesVersionsAndOrderBeforeAnythingMoves)
 {
-    dialog.setHosts(offering("17.10-1"));
+    dialog.setHosts(offeringPostgres("17.10-1"));
     EXPECT_THAT(words(), HasSubstr("One host after another: pg2, pg3, pg1"));
     EXPECT_EQ(dialog.findChild<QTreeWidget *>()->topLevelItem(0)->text(2), "17.10-1");
     type("No further host after", "dawn");
@@ -85,21 +75,21 @@ TEST_F(UpdateDialogTest, HostsThatDoNotAnswerAreNotUpToDate)
 
 TEST_F(UpdateDialogTest, OneForLaterIsCalledOffByClosing)
 {
-    dialog.setHosts(offering("17.10-1"));
+    dialog.setHosts(offeringPostgres("17.10-1"));
     type("Begin at", "2099-01-01 02:00");
     go()->click();
     EXPECT_THAT(words(), HasSubstr("The update begins at 2099-01-01 02:00"));
     dialog.close();
     ASSERT_TRUE(waitUntil([&] { return words().find("nothing was changed") != std::string::npos; }));
-    dialog.setHosts(offering("17.10-1"));
+    dialog.setHosts(offeringPostgres("17.10-1"));
     EXPECT_FALSE(begun);
 }
 
 TEST_F(UpdateDialogTest, OneForLaterBringsNoVersionThatNobodyHasSeen)
 {
-    const ui::ComparedPlan agreed = offering("17.10-1");
+    const ui::ComparedPlan agreed = offeringPostgres("17.10-1");
     EXPECT_TRUE(confirmVersions(agreed.project, agreed.facts, agreed.facts));
-    EXPECT_FALSE(confirmVersions(agreed.project, agreed.facts, offering("17.11-1").facts));
+    EXPECT_FALSE(confirmVersions(agreed.project, agreed.facts, offeringPostgres("17.11-1").facts));
 }
 
 } // namespace

@@ -1,0 +1,29 @@
+#include "tests/unit/ui/window/scenes.h"
+
+#include "tests/support/ui/samples.h"
+#include "ui/document/connection_dialog.h"
+#include "ui/window/help_window.h"
+#include "ui/window/settings_dialog.h"
+
+namespace howdah::test {
+
+std::vector<Scene> windowScenes()
+{
+    return {
+        {"settings", [](std::shared_ptr<void> &) -> QWidget * { return new ui::SettingsDialog; }},
+        {"connection",
+         [](std::shared_ptr<void> &keep) -> QWidget * {
+             const std::shared_ptr<ui::Workspace> workspace = workspaceFor(sampleProject());
+             keep = workspace;
+             return new ui::ConnectionDialog(*workspace);
+         }},
+        {"help",
+         [](std::shared_ptr<void> &) -> QWidget * {
+             auto *help = new ui::HelpWindow;
+             help->show(QStringLiteral("hosts"));
+             return help;
+         }},
+    };
+}
+
+} // namespace howdah::test
