@@ -154,7 +154,6 @@ QWidget *ConnectDialog::makeForm()
     form->addField(QStringLiteral("jump"), tr("&Jump host"), jump_);
     form->addField(QStringLiteral("rest"), takesOver_ ? tr("Port of Postg&reSQL") : tr("Patroni’s &REST port"),
                    service_);
-    form->setMaximumWidth(QWIDGETSIZE_MAX);
     return form;
 }
 

@@ -81,7 +81,6 @@ ImportDialog::ImportDialog(QWidget *parent)
     auto *form = new Form;
     form->addField(QStringLiteral("files"), tr("&Files"), files_);
     form->addField(QStringLiteral("cluster"), tr("C&luster"), cluster_);
-    form->setMaximumWidth(QWIDGETSIZE_MAX);
     files_->setSeveral();
     cluster_->setPlaceholderText(tr("where the files hold several"));
     hint_->setAlignment(Qt::AlignCenter);

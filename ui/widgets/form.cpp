@@ -78,7 +78,6 @@ Form::Form(const QString &page, QWidget *parent) : QWidget(parent), page_(page),
     grid_->setHorizontalSpacing(12);
     grid_->setVerticalSpacing(4);
     grid_->setColumnStretch(1, 1);
-    setMaximumWidth(720);
 }
 
 void Form::addSection(const QString &title, const QString &note)

@@ -56,6 +56,12 @@ QStringList clippedTexts(const QWidget &widget)
                        .arg(label->text())
                        .arg(label->contentsRect().width())
                        .arg(widestLine(*label));
+        else if (label->isVisibleTo(&widget) && !label->text().isEmpty()
+                 && label->heightForWidth(label->width()) > label->height())
+            cut << QStringLiteral("a line of \"%1\" is cut: %2 of %3 pixels")
+                       .arg(label->text())
+                       .arg(label->height())
+                       .arg(label->heightForWidth(label->width()));
     }
     for (const QLineEdit *field : widget.findChildren<QLineEdit *>()) {
         const int wanted = field->fontMetrics().horizontalAdvance(field->placeholderText());

@@ -159,7 +159,6 @@ QWidget *DisksPage::makeMounts()
         if (label->buddy() == nothing)
             label->setFixedHeight(0);
     }
-    messages_->setMaximumWidth(QWIDGETSIZE_MAX);
     messages_->layout()->setContentsMargins(0, 0, 8, 4);
     mountCard_->body()->setContentsMargins(0, 0, 0, 0);
     mountCard_->body()->setSpacing(0);

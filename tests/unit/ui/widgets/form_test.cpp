@@ -39,7 +39,7 @@ TEST(Form, AnEmptyFieldIsNotBlamedBeforeSomebodyWasInIt)
     EXPECT_EQ(message->palette().color(QPalette::WindowText), tokens.problem.text);
 }
 
-TEST(Form, AMessageThatWrapsInANarrowWindowIsNotCut)
+TEST(Form, AMessageThatWrapsIsCutAtNoWidth)
 {
     QWidget page;
     auto *form = new ui::Form;
@@ -49,11 +49,14 @@ TEST(Form, AMessageThatWrapsInANarrowWindowIsNotCut)
     form->addField("bucket", "Name", new QLineEdit);
     const QString text = QString("no such bucket ").repeated(12).trimmed();
     EXPECT_TRUE(form->setMessages({{"bucket", {true, text, {}}}}).empty());
-    page.setFixedSize(220, 700);
     page.show();
     const QLabel *message = labelSaying(*form, text);
     ASSERT_NE(message, nullptr);
-    EXPECT_GE(message->height(), message->heightForWidth(message->width()));
+    for (int width = 220; width < 1400; width += 20) {
+        page.setFixedSize(width, 700);
+        QCoreApplication::processEvents();
+        ASSERT_GE(message->height(), message->heightForWidth(message->width())) << width;
+    }
 }
 
 TEST(Form, WhatIsFoldedOpensForAMessage)
