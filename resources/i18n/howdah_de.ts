@@ -16331,6 +16331,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Statistics page, user %1</source>
         <translation>Statistikseite, Benutzer %1</translation>
     </message>
+    <message>
+        <source>They are made at Deploy, or now, and kept in the keychain or a sealed file.</source>
+        <translation>Sie werden beim Ausrollen erzeugt, oder jetzt, und liegen dann im Schlüsselbund oder in einer versiegelten Datei.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::PasteHostsDialog</name>

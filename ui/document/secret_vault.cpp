@@ -54,6 +54,16 @@ void SecretVault::open(const QString &projectId)
     load();
 }
 
+void SecretVault::begin(const QString &projectId)
+{
+    forget();
+    projectId_ = projectId;
+    opened_ = true;
+    loaded_ = true;
+    setStatus(Status::Open);
+    Q_EMIT changed();
+}
+
 void SecretVault::forget()
 {
     secrets_.clear();

@@ -28,6 +28,8 @@ public:
 
     /// Reads the project's secrets, again if they are known: a failure changes nothing then. What was set in memory meanwhile wins.
     void open(const QString &projectId);
+    /// For a project that was just made, and has none: the store is left alone until there is one to keep, as a keychain may ask a person.
+    void begin(const QString &projectId);
     /// Forgets what is in memory.
     void close();
 

@@ -108,7 +108,10 @@ void Workspace::reset(const Project &project, const QString &path, bool modified
     changedHosts_ = {};
     served_ = false;
     document.reset(project, path, modified);
-    vault.open(project.id);
+    if (path.isEmpty() && !modified && project.hosts.empty())
+        vault.begin(project.id);
+    else
+        vault.open(project.id);
 }
 
 Secrets Workspace::completedSecrets()

@@ -190,7 +190,9 @@ void PasswordsCard::followStore()
         break;
     case SecretVault::Status::Open:
         state_->setState(State::Ok);
-        sentence_->setText(tr("Kept in: %1. Missing ones are made at Deploy, or now.").arg(store));
+        sentence_->setText(vault.secrets().isEmpty()
+                               ? tr("They are made at Deploy, or now, and kept in the keychain or a sealed file.")
+                               : tr("Kept in: %1. Missing ones are made at Deploy, or now.").arg(store));
         break;
     case SecretVault::Status::Refused: {
         const Error &error = vault.error();

@@ -214,5 +214,22 @@ TEST_F(VaultCardTest, AnotherStoreMeanwhileIsNotMixedUp)
     EXPECT_NE(button("Open secrets"), nullptr);
 }
 
+TEST(NewProject, LeavesTheKeychainAloneUntilThereIsASecret)
+{
+    const auto keychain = std::make_shared<LockedStore>();
+    ui::Access access = noAccess();
+    access.secrets = keychain;
+    ui::Workspace workspace(access);
+    workspace.reset(newProject(), {}, false);
+    EXPECT_EQ(workspace.vault.status(), SecretVault::Status::Open) << "neither Busy nor Refused: nobody was asked";
+
+    workspace.vault.set("key", Secret(QStringLiteral("typed")));
+    ASSERT_TRUE(waitUntil([&] { return workspace.vault.status() == SecretVault::Status::Refused; }));
+    keychain->locked = false;
+    workspace.vault.retry();
+    ASSERT_TRUE(waitUntil([&] { return workspace.vault.status() == SecretVault::Status::Open; }));
+    EXPECT_TRUE(workspace.vault.has("key"));
+}
+
 } // namespace
 } // namespace howdah::test
