@@ -15192,6 +15192,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Under way: %1</source>
         <translation>Läuft: %1</translation>
     </message>
+    <message>
+        <source>last seen: %1</source>
+        <translation>zuletzt gesehen: %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MemberCard</name>
@@ -17464,11 +17468,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>at %1</source>
-        <translation>um %1</translation>
+        <translation>bei %1</translation>
     </message>
     <message>
         <source>at %1, and read through %2 from %3</source>
-        <translation>um %1, und über %2 von %3 gelesen</translation>
+        <translation>bei %1, und über %2 von %3 gelesen</translation>
     </message>
     <message>
         <source>Nothing was written through the load balancer</source>

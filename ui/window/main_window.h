@@ -94,6 +94,7 @@ private:
     StartPage *start_ = nullptr;
     SetupView *setup_ = nullptr;
     bool hasProject_ = false;
+    std::optional<StepStatus> seenFault_; ///< by Monitor, since the last deployment began; nothing is watched in Set up
     std::unique_ptr<StatusLine> status_;
     Notifier *notifier_;
     RecentKeeper *keeper_;
