@@ -85,7 +85,8 @@ int cut = 0;
 
 void take(QWidget &window, const QString &path)
 {
-    QTest::qWait(30); // deferred layouts and queued signals
+    QTest::qWait(30); // timers that gather changes
+    test::settle();
     window.grab().save(path);
     for (const QString &text : test::clippedTexts(window)) {
         ++cut;

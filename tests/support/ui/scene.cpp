@@ -1,6 +1,7 @@
 #include "tests/support/ui/scene.h"
 
 #include <QAbstractButton>
+#include <QCoreApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QStyle>
@@ -35,6 +36,14 @@ int roomIn(const QLineEdit &field)
 }
 
 } // namespace
+
+void settle()
+{
+    // A request for a layout climbs one parent a round, and may begin anew when a scroll bar comes or goes.
+    constexpr int rounds = 50;
+    for (int round = 0; round < rounds; ++round)
+        QCoreApplication::processEvents();
+}
 
 QStringList clippedTexts(const QWidget &widget)
 {

@@ -15,6 +15,9 @@ struct Scene {
     std::function<QWidget *(std::shared_ptr<void> &keep)> make;
 };
 
+/// Carries out deferred layouts and queued signals, however little of the processor there is.
+void settle();
+
 /// What does not fit in a rendered widget: "QLabel \"Backups\" is cut: 120 of 160 pixels"; empty = everything does.
 [[nodiscard]] QStringList clippedTexts(const QWidget &widget);
 

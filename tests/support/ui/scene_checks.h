@@ -49,7 +49,8 @@ inline constexpr QSize pageSizes[] = {{1200, 780}, {968, 560}};
                 widget->resize(size);
                 widget->show();
                 static_cast<void>(QTest::qWaitForWindowExposed(widget.get()));
-                QTest::qWait(20); // deferred layouts and queued signals
+                QTest::qWait(20); // timers that gather changes
+                settle();
                 const QStringList here = clippedTexts(*widget) + overflows(*widget);
                 const QString name = QStringLiteral("%1-%2-%3")
                                          .arg(scene.name, QLatin1String(dark ? "dark" : "light"))

@@ -204,7 +204,7 @@ void DisksPage::fitMessages()
 {
     // A splitter knows nothing of lines that wrap.
     if (isVisible())
-        messages_->setMinimumHeight(messages_->heightForWidth(mountCard_->width() - 2));
+        messages_->setMinimumHeight(std::max(0, messages_->heightForWidth(mountCard_->width() - 2)));
 }
 
 void DisksPage::resizeEvent(QResizeEvent *event)
