@@ -9,6 +9,8 @@ namespace howdah::ui {
 
 void installTranslations(QCoreApplication &application, const QLocale &locale)
 {
+    if (locale.language() != QLocale().language()) // else the desktop's, which knows the country, too
+        QLocale::setDefault(locale);
     auto *own = new QTranslator(&application);
     if (own->load(locale, QStringLiteral("howdah"), QStringLiteral("_"), QStringLiteral(":/i18n"))
         || own->load(QStringLiteral(":/i18n/howdah_en.qm")))

@@ -9,7 +9,6 @@
 #include "ui/start/summary_view.h"
 #include "ui/start/try_dialog.h"
 
-#include <QPushButton>
 #include <QThread>
 #include <QVBoxLayout>
 
@@ -22,10 +21,8 @@ Scene importScene(const QString &name, const QStringList &files)
     return {name, [files](std::shared_ptr<void> &) -> QWidget * {
                 auto *dialog = new ui::ImportDialog;
                 dialog->setFiles(files);
-                for (QPushButton *button : dialog->findChildren<QPushButton *>()) {
-                    if (button->text().contains("project"))
-                        static_cast<void>(waitUntil([button] { return button->isEnabled(); }));
-                }
+                const auto *summary = dialog->findChild<ui::SummaryView *>();
+                static_cast<void>(waitUntil([&] { return summary->isVisibleTo(dialog); }));
                 return dialog;
             }};
 }

@@ -4,12 +4,14 @@
 #include "ui/document/recent_projects.h"
 #include "ui/window/main_window.h"
 #include "ui/window/settings_dialog.h"
+#include "ui/window/translations.h"
 
 #include <gtest/gtest.h>
 
 #include <QAbstractButton>
 #include <QCoreApplication>
 #include <QLabel>
+#include <QLocale>
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTranslator>
@@ -77,6 +79,19 @@ TEST_F(German, IsOnEveryPage)
 TEST_F(German, TellsWhatIsWrongWithADesign)
 {
     expectOnEveryPage(brokenProject(), [](ui::Workspace &) {});
+}
+
+TEST(ChosenLanguage, NamesTheDaysWhateverTheDesktopSpeaks)
+{
+    const QLocale desktop;
+    const auto before = qApp->findChildren<QTranslator *>();
+    ui::installTranslations(*qApp, QLocale(QLocale::German));
+    EXPECT_EQ(QLocale().dayName(Qt::Sunday).toStdString(), "Sonntag");
+    for (const QTranslator *translator : qApp->findChildren<QTranslator *>()) {
+        if (!before.contains(translator))
+            delete translator;
+    }
+    QLocale::setDefault(desktop);
 }
 
 TEST_F(German, IsInTheSettings)
