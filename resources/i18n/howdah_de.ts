@@ -16300,8 +16300,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Entsperren</translation>
     </message>
     <message>
-        <source>Waiting for the store: %1</source>
-        <translation>Wartet auf den Speicher: %1</translation>
+        <source>Waiting for the keychain or the file of the secrets.</source>
+        <translation>Warten auf den Schlüsselbund oder die Datei der Geheimnisse.</translation>
     </message>
     <message>
         <source>Kept in: %1. Missing ones are made at Deploy, or now.</source>

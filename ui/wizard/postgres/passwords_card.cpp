@@ -186,7 +186,7 @@ void PasswordsCard::followStore()
         break;
     case SecretVault::Status::Busy:
         state_->setState(State::Running);
-        sentence_->setText(tr("Waiting for the store: %1").arg(store));
+        sentence_->setText(tr("Waiting for the keychain or the file of the secrets."));
         break;
     case SecretVault::Status::Open:
         state_->setState(State::Ok);
