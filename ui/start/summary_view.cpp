@@ -3,6 +3,7 @@
 #include "ui/start/import_summary.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/field_labels.h"
 #include "ui/widgets/text.h"
 
 #include <QGridLayout>
@@ -80,7 +81,7 @@ void SummaryView::setContent(const Project &project, const QStringList &notes)
             place->setForegroundRole(QPalette::PlaceholderText);
             one->addWidget(place);
         }
-        one->addWidget(wrapped(parts.text));
+        one->addWidget(wrapped(withFieldLabels(parts.text)));
         column->addLayout(one);
     }
     column->addStretch(1);

@@ -1,6 +1,7 @@
 #include "tests/support/source_path.h"
 #include "tests/support/ui/samples.h"
 #include "ui/document/recent_projects.h"
+#include "ui/start/summary_view.h"
 #include "ui/widgets/field_labels.h"
 #include "ui/widgets/form.h"
 #include "ui/window/main_window.h"
@@ -47,6 +48,15 @@ TEST_F(Forms, WhatAScreenReaderTicksIsInTheProject)
         }
     }
     EXPECT_GT(ticked, 10);
+}
+
+TEST_F(Forms, ANoteOfAnImportNamesAFieldAsTheWindowDoes)
+{
+    ui::SummaryView summary({}, {});
+    summary.setContent(sampleProject(), {"On EC2 set cluster_address to the private ones."});
+    const auto labels = summary.findChildren<QLabel *>();
+    EXPECT_TRUE(std::any_of(labels.begin(), labels.end(),
+                            [](const QLabel *label) { return label->text().contains("Address in the network"); }));
 }
 
 TEST_F(Forms, AHintNamesAFieldAsTheWindowDoes)
