@@ -128,8 +128,8 @@ CASES = [
           (status(HEALTHY, "the repository cannot be read", never=("none found", "no backup yet")), status(UNHEALTHY, "could not archive", "WAL files? waits? on it")), limit=240),
     State("no name service for the repository", state.nameless_repository, (status(HEALTHY, "the repository cannot be read"),)),
     # --- clocks and the network --------------------------------------------------------------------------------------------------------------
-    State("a clock is ten minutes ahead", state.clock_ahead(600), (status(UNHEALTHY, "The clock of {replica} is 600.* ahead"),)),
-    State("a clock is ten minutes behind", state.clock_ahead(-600), (status(UNHEALTHY, "The clock of {replica} is 600.* behind"),)),
+    State("a clock is ten minutes ahead", state.clock_ahead(600), (status(UNHEALTHY, "The clock of {replica} is (59|60)[0-9][.][0-9]+ s ahead"),)),
+    State("a clock is ten minutes behind", state.clock_ahead(-600), (status(UNHEALTHY, "The clock of {replica} is (59|60)[0-9][.][0-9]+ s behind"),)),
     State("a host is cut off", state.cut("replica"), (status(UNHEALTHY, "{replica} is not reached"),)),
     State("a replica does not reach the leader", state.cut("replica", "leader"), (status(UNHEALTHY, "{replica}"),), limit=90),
     State("the balancer does not reach the leader", state.cut("lb1", "leader"), (status(UNHEALTHY, "lb1: port 5000 leads to nobody, although {leader} leads"),)),
