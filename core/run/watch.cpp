@@ -143,6 +143,11 @@ void ClusterWatch::watch(const Host &host, const std::stop_token &stop)
         if (!facts) { // a connection that failed once is made anew, and then nothing is known of the host
             talk.transport.reset();
             talk.servicesAsked.reset();
+        } else {
+            // Every answer tells what listens. An etcd that came or went is news that cannot wait for its turn.
+            const bool listens = facts->isListening(project_.etcd.clientPort);
+            if (std::exchange(talk.etcdListened, listens) != listens && look == Look::Patroni)
+                talk.servicesAsked.reset();
         }
         {
             const std::scoped_lock lock(mutex_);

@@ -68,6 +68,7 @@ private:
     struct Talk {
         std::unique_ptr<Transport> transport;
         std::optional<std::chrono::steady_clock::time_point> servicesAsked; // over this connection
+        bool etcdListened = false;                                          // at the last answer
         int wholeLooks = 0;
         int wish = 0; // the last that was followed
     };

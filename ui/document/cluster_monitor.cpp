@@ -246,8 +246,10 @@ bool ClusterMonitor::isUnsettled(qint64 now) const
     // Without a quorum nobody can take over, and who looks seldom at etcd would not see it come back.
     if (!status_.etcd.voters.empty() && status_.etcd.spare() < 0)
         return false;
+    // Nor while no Patroni can read who leads: that is how a lost quorum shows before etcd's turn has come.
     if (status_.leader.isEmpty())
-        return true;
+        return std::any_of(facts_.begin(), facts_.end(),
+                           [](const HostFacts &host) { return host.patroniCluster.has_value(); });
     const MonitoredHost &leader = host(status_.leader);
     return leader.isLost() || (leader.answered.isValid() && now - leader.answered.toMSecsSinceEpoch() > longSilence);
 }

@@ -104,9 +104,13 @@ class OneMember : public testing::Test {
 protected:
     OneMember()
     {
-        const QByteArray answer = "\nhowdah-facts 1 M\n\n== M host\nclock=1\n\n== M clock\nclock=1\n\n== M end\n";
-        pg1_->expect({.display = "gather facts", .out = answer, .repeats = true});
+        pg1_->expect({.display = "gather facts", .out = answer(), .repeats = true});
         project_.hosts.pop_back();
+    }
+    [[nodiscard]] static QByteArray answer(const QByteArray &listeners = {})
+    {
+        return "\nhowdah-facts 1 M\n\n== M host\nclock=1\n\n== M listeners\n" + listeners
+               + "\n== M clock\nclock=1\n\n== M end\n";
     }
     [[nodiscard]] TransportFactory connect() const { return fakeTransportFactory({pg1_}); }
     /// 0 = the first question.
@@ -151,6 +155,18 @@ TEST_F(OneMember, InAHurryIsAskedWhoLeadsAndLittleElse)
     EXPECT_FALSE(wasOnlyAskedWhoLeads(0));
     for (size_t i = 1; i < 5; ++i)
         EXPECT_TRUE(wasOnlyAskedWhoLeads(i)) << i;
+}
+
+TEST_F(OneMember, IsAskedForAllOnceItsEtcdNoLongerListens)
+{
+    pg1_ = std::make_shared<FakeHost>("pg1");
+    for (int i = 0; i < 2; ++i)
+        pg1_->expect({.display = "gather facts", .out = answer("LISTEN 0 4096 10.0.0.1:2379 0.0.0.0:*\n")});
+    pg1_->expect({.display = "gather facts", .out = answer(), .repeats = true});
+    const ClusterWatch watch(project_, connect(), {.interval = 1ms, .services = 1h}, samples_.sink());
+    ASSERT_TRUE(samples_.waitFor("pg1", 6));
+    for (size_t i = 0; i < 6; ++i)
+        EXPECT_EQ(wasOnlyAskedWhoLeads(i), i != 0 && i != 3) << i;
 }
 
 TEST(ClusterWatch, EndsWithTheObject)

@@ -71,6 +71,21 @@ TEST_F(Picture, WithoutAQuorumNoTakeoverIsWaitedFor)
     EXPECT_FALSE(workspace_->monitor.isUnsettled(sample_.when));
 }
 
+TEST_F(Picture, NorWhileNoPatroniCanReadWhoLeadsThoughEtcdWasLastSeenWell)
+{
+    std::vector<HostSample> samples = sample_.samples();
+    for (HostSample sample : sample_.samples()) {
+        sample.look = Look::Patroni;
+        sample.facts->patroni.reset();
+        sample.facts->patroniCluster.reset();
+        samples.push_back(std::move(sample));
+    }
+    workspace_->monitor.replay(project_, samples);
+    ASSERT_EQ(workspace_->monitor.status().etcd.spare(), 1);
+    ASSERT_EQ(workspace_->monitor.status().leader, "");
+    EXPECT_FALSE(workspace_->monitor.isUnsettled(sample_.when));
+}
+
 TEST_F(Picture, BeforeTheFirstAnswerNothingIsGreen)
 {
     workspace_->monitor.replay(project_, {});
