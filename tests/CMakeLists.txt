@@ -52,6 +52,7 @@ if(HOWDAH_BUILD_DESKTOP)
             howdah_add_test(NAME ui_${folder} MAIN howdah_ui_test_main SOURCES ${sources} LIBS howdah_ui_${folder} howdah_test_support LABELS ui threads)
         endif()
     endforeach()
+    target_sources(ui_window PRIVATE unit/ui/monitor/live_sample.cpp)
 
     # Alone, so that the gallery, which has a main() of its own, can do without it.
     set_source_files_properties(support/ui/ui_test_main.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -926,6 +926,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
 </context>
 <context>
     <name>Step</name>
+    <message>
+        <source>last seen: %1</source>
+        <translation>zuletzt gesehen: %1</translation>
+    </message>
     <message numerus="yes">
         <source>%n problem(s) to settle</source>
         <translation>
@@ -15191,10 +15195,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Under way: %1</source>
         <translation>Läuft: %1</translation>
-    </message>
-    <message>
-        <source>last seen: %1</source>
-        <translation>zuletzt gesehen: %1</translation>
     </message>
 </context>
 <context>

@@ -64,6 +64,10 @@ Workspace::Workspace(Access access, QObject *parent)
     vault.setStore(access_.secrets);
     const auto changed = [this] { changedHosts_ = QDateTime::currentDateTimeUtc(); };
     connect(&deployment, &Deployment::finished, this, changed);
+    connect(&deployment, &Deployment::finished, this, [this] {
+        if (!monitor.isWatching())
+            seenFault_.reset();
+    });
     connect(&operations, &Operations::ended, this, changed);
     connect(&document, &ProjectDocument::changed, &knowledge, [this, doors = doorsOf(document.project())]() mutable {
         QMap<QString, QString> now = doorsOf(document.project());
@@ -99,6 +103,12 @@ bool Workspace::hasChangedDesignSince(Project then) const
     return then != document.project();
 }
 
+void Workspace::setSeenFault(std::optional<SeenFault> fault)
+{
+    seenFault_ = std::move(fault);
+    Q_EMIT seenFaultChanged();
+}
+
 void Workspace::reset(const Project &project, const QString &path, bool modified)
 {
     knowledge.clear();
@@ -107,6 +117,7 @@ void Workspace::reset(const Project &project, const QString &path, bool modified
     monitor.clear();
     changedHosts_ = {};
     served_ = false;
+    seenFault_.reset();
     document.reset(project, path, modified);
     if (path.isEmpty() && !modified && project.hosts.empty())
         vault.begin(project.id);

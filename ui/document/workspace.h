@@ -20,6 +20,12 @@ struct Access {
     TransportFactory connectUnattended{}; ///< asks no person anything; absent = `connect`, or where that is absent SSH
 };
 
+/// What Monitor found wrong with the cluster.
+struct SeenFault {
+    bool isProblem = false; ///< otherwise a warning
+    QString verdict;        ///< "needs attention"
+};
+
 /// Everything that the pages of one window share: the project, its secrets, what is known of its hosts, and the work under way.
 /// A page is handed a Workspace, reads values from it, follows their signals, and edits through the document.
 class Workspace final : public QObject {
@@ -67,10 +73,17 @@ public:
     /// Was this cluster ever seen with a leader, by this window or an earlier one?
     [[nodiscard]] bool hasServed() const { return served_ || !monitor.lastLeader().isEmpty(); }
     void setServed(bool served) { served_ = served; }
+    /// At Monitor's last look, unless a deployment has ended since: nothing is watched in Set up.
+    [[nodiscard]] const std::optional<SeenFault> &seenFault() const { return seenFault_; }
+    void setSeenFault(std::optional<SeenFault> fault);
     /// Is any work under way that a closing window would end, or would no longer look at?
     [[nodiscard]] bool isBusy() const;
 
+Q_SIGNALS:
+    void seenFaultChanged();
+
 private:
+    std::optional<SeenFault> seenFault_;
     QDateTime changedHosts_;
     bool served_ = false;
 };

@@ -373,6 +373,10 @@ void MonitorPage::refresh()
     if (state != state_ || text != stateText_) {
         state_ = state;
         stateText_ = text;
+        if (state == State::Problem || state == State::Warning)
+            workspace_.setSeenFault(SeenFault{state == State::Problem, text});
+        else if (state == State::Ok)
+            workspace_.setSeenFault({});
         Q_EMIT stateChanged(state, text);
     }
 }

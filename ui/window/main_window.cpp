@@ -237,10 +237,6 @@ void MainWindow::makeSetup()
         notifier_->tell(workspace_->document.title(), text, false);
     });
     connect(monitor_, &MonitorPage::stateChanged, this, [this](State state, const QString &text) {
-        if (state == State::Problem || state == State::Warning)
-            seenFault_ = StepStatus{state, tr("last seen: %1").arg(text)};
-        else if (state == State::Ok)
-            seenFault_.reset();
         modeBar_->setProject(workspace_->document.title(), state, text);
         status_->say(state, QStringLiteral("%1: %2").arg(workspace_->document.title(), text));
     });
@@ -295,10 +291,7 @@ void MainWindow::connectWork()
         updateTitles();
         notifier_->tell(tr("Deployment"), text, status.state == State::Problem);
     });
-    connect(&workspace_->deployment, &Deployment::started, this, [this] {
-        seenFault_.reset();
-        updateTitles();
-    });
+    connect(&workspace_->deployment, &Deployment::started, this, &MainWindow::updateTitles);
     connect(&workspace_->deployment, &Deployment::events, this, &MainWindow::showDeployed);
 }
 
@@ -354,7 +347,6 @@ void MainWindow::showStart()
 void MainWindow::showProject()
 {
     hasProject_ = true;
-    seenFault_.reset();
     stack_->setCurrentWidget(setup_);
     modeBar_->setMode(setUpMode);
     modeBar_->show();
@@ -395,7 +387,7 @@ void MainWindow::showDeployed()
 {
     if (!hasProject() || stack_->currentWidget() != setup_)
         return;
-    const StepStatus deployed = seenFault_.value_or(statusOf(Step::Deploy, *workspace_));
+    const StepStatus deployed = statusOf(Step::Deploy, *workspace_);
     modeBar_->setProject(workspace_->document.title(), deployed.state, deployed.line);
 }
 

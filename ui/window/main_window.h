@@ -94,7 +94,6 @@ private:
     StartPage *start_ = nullptr;
     SetupView *setup_ = nullptr;
     bool hasProject_ = false;
-    std::optional<StepStatus> seenFault_; ///< by Monitor, since the last deployment began; nothing is watched in Set up
     std::unique_ptr<StatusLine> status_;
     Notifier *notifier_;
     RecentKeeper *keeper_;

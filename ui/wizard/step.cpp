@@ -170,6 +170,15 @@ StepStatus reviewStatus(const Workspace &workspace)
                     : StepStatus{State::Ok, steps};
 }
 
+/// What was well once is told only while Monitor has not seen otherwise.
+StepStatus unlessSeenOtherwise(const QString &well, const Workspace &workspace)
+{
+    const std::optional<SeenFault> &fault = workspace.seenFault();
+    if (!fault)
+        return {State::Ok, well};
+    return {fault->isProblem ? State::Problem : State::Warning, Text::tr("last seen: %1").arg(fault->verdict)};
+}
+
 StepStatus deployStatus(const Workspace &workspace)
 {
     if (workspace.deployment.isRunning()) {
@@ -179,14 +188,14 @@ StepStatus deployStatus(const Workspace &workspace)
     }
     const std::optional<DeploymentEnd> &end = workspace.deployment.end();
     if (!end)
-        return workspace.hasServed() ? StepStatus{State::Ok, Text::tr("deployed earlier")}
+        return workspace.hasServed() ? unlessSeenOtherwise(Text::tr("deployed earlier"), workspace)
                                      : StepStatus{State::Waiting, Text::tr("not deployed")};
     if (end->run && end->run->outcome == RunOutcome::Cancelled)
         return {State::NeedsYou, Text::tr("stopped; can be resumed")};
     if (end->run && end->run->outcome == RunOutcome::Failed)
         return {State::Problem, Text::tr("%n step(s) failed", nullptr, end->run->failed)};
     if (end->isProven())
-        return {State::Ok, Text::tr("healthy, proven")};
+        return unlessSeenOtherwise(Text::tr("healthy, proven"), workspace);
     return {State::Problem, Text::tr("not proven")};
 }
 

@@ -96,6 +96,7 @@ StepModel::StepModel(Workspace &workspace, QObject *parent) : QAbstractListModel
     connect(&workspace.deployment, &Deployment::events, this, &StepModel::update);
     connect(&workspace.deployment, &Deployment::finished, this, &StepModel::update);
     connect(&workspace.operations, &Operations::ended, this, &StepModel::update);
+    connect(&workspace, &Workspace::seenFaultChanged, this, &StepModel::update);
     update();
 }
 

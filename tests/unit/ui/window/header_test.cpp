@@ -1,8 +1,9 @@
 #include "tests/support/ui/samples.h"
+#include "tests/unit/ui/monitor/live_sample.h"
 #include "ui/document/recent_projects.h"
-#include "ui/monitor/monitor_page.h"
 #include "ui/window/main_window.h"
 #include "ui/window/mode_bar.h"
+#include "ui/wizard/step_rail.h"
 
 #include <gmock/gmock.h>
 
@@ -14,24 +15,29 @@ namespace {
 
 using testing::HasSubstr;
 
-TEST(Header, KeepsInSetUpWhatMonitorFoundWrong)
+TEST(Header, AndTheRailKeepInSetUpWhatMonitorFoundWrong)
 {
     const QTemporaryDir folder;
     ui::RecentProjects recent(folder.filePath("settings.ini"));
     ui::MainWindow window(noAccess(), recent);
     window.begin(sampleProject());
     window.workspace().setServed(true);
-    const auto afterSeeing = [&](ui::State state, const QString &verdict) {
+    const auto expectAfterSeeing = [&](const LiveSample &sample, const char *words) {
         window.showMonitor();
-        Q_EMIT window.findChild<ui::MonitorPage *>()->stateChanged(state, verdict);
+        sample.showIn(window.workspace());
         window.goTo(ui::Step::Hosts);
-        QString words;
+        QString header;
         for (const QLabel *label : window.findChild<ui::ModeBar *>()->findChildren<QLabel *>())
-            words += label->text() + '\n';
-        return words.toStdString();
+            header += label->text() + '\n';
+        EXPECT_THAT(header.toStdString(), HasSubstr(words));
+        const QModelIndex deploy =
+            window.findChild<ui::StepRail *>()->model()->index(static_cast<int>(ui::Step::Deploy), 0);
+        EXPECT_THAT(deploy.data(Qt::ToolTipRole).toString().toStdString(), HasSubstr(words));
     };
-    EXPECT_THAT(afterSeeing(ui::State::Problem, "needs attention"), HasSubstr("last seen: needs attention"));
-    EXPECT_THAT(afterSeeing(ui::State::Ok, "healthy"), HasSubstr("deployed earlier"));
+    LiveSample leaderless(sampleProject());
+    leaderless.noLeader();
+    expectAfterSeeing(leaderless, "last seen: no leader");
+    expectAfterSeeing(LiveSample(sampleProject()), "deployed earlier");
 }
 
 } // namespace
