@@ -122,7 +122,7 @@ void noteMissingBackups(Gathered &gathered)
 {
     if (gathered.project.backup.type == RepositoryType::None)
         gathered.notes << ImportText::tr("Where backups go stands in pgbackrest.conf: give that as a further file, or "
-                                         "fill in \"backup\" (type, bucket, endpoint, region).");
+                                         "fill in the backup's type, bucket, endpoint and region.");
 }
 
 void takeBackupJob(const QStringList &fields, const QString &command, Gathered &gathered)

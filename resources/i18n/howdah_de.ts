@@ -4647,8 +4647,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>jeder Host bewahrt seine eigenen auf, und sie gingen mit ihm verloren</translation>
     </message>
     <message>
-        <source>Where backups go stands in pgbackrest.conf: give that as a further file, or fill in &quot;backup&quot; (type, bucket, endpoint, region).</source>
-        <translation>Wohin die Backups gehen, steht in pgbackrest.conf: Geben Sie diese als weitere Datei an, oder füllen Sie „backup“ aus (type, bucket, endpoint, region).</translation>
+        <source>Where backups go stands in pgbackrest.conf: give that as a further file, or fill in the backup&apos;s type, bucket, endpoint and region.</source>
+        <translation>Wohin die Backups gehen, steht in pgbackrest.conf: Geben Sie diese als weitere Datei an, oder tragen Sie Art, Bucket, Endpunkt und Region der Backups ein.</translation>
     </message>
     <message>
         <source>No calendar event means the same as cron&apos;s &quot;%1&quot;: look at the schedules of &quot;backup&quot;.</source>
