@@ -6569,8 +6569,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>lässt PostgreSQL auf %1 ab dem nächsten Neustart an %2 lauschen</translation>
     </message>
     <message>
-        <source>then restart the members, one after the other: howdahctl restart --role any PROJECT</source>
-        <translation>starten Sie danach die Mitglieder nacheinander neu: howdahctl restart --role any PROJEKT</translation>
+        <source>then restart the members, one after the other: in Monitor, or howdahctl restart --role any PROJECT</source>
+        <translation>starten Sie danach die Mitglieder nacheinander neu: in Monitor oder mit howdahctl restart --role any PROJEKT</translation>
     </message>
     <message>
         <source>lets the members alone change the cluster through Patroni&apos;s REST API of %1; everybody may read there as before</source>

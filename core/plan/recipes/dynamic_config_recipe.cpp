@@ -161,13 +161,16 @@ std::vector<Note> awaitedRestart(const PlanContext &context, const HostFacts &le
     wanted.remove(QStringLiteral("shared_preload_libraries")); // new libraries have their restart in the plan
     QStringList waiting;
     for (const auto &[name, value] : wanted.asKeyValueRange()) {
-        if (needsRestart(name) && found.value(name) != value)
+        const ParameterForm form = leader.settings ? leader.settings->inForce.value(name).form : ParameterForm();
+        if (needsRestart(name) && !isSameValue(found.value(name), value, form))
             waiting << name;
     }
     if (waiting.isEmpty())
         return {};
-    return {{PlanText::tr("sets what takes effect only with a restart: %1").arg(waiting.join(QStringLiteral(", "))),
-             PlanText::tr("then restart the members, one after the other: howdahctl restart --role any PROJECT")}};
+    return {
+        {PlanText::tr("sets what takes effect only with a restart: %1").arg(waiting.join(QStringLiteral(", "))),
+         PlanText::tr(
+             "then restart the members, one after the other: in Monitor, or howdahctl restart --role any PROJECT")}};
 }
 
 void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &plan)

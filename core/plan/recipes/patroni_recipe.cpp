@@ -112,7 +112,8 @@ std::vector<Note> consequences(const PlanContext &context, const Host &host)
     if (found != nullptr && saysRunning(facts) && found->text != listen)
         notes.push_back(
             {PlanText::tr("lets PostgreSQL on %1 listen at %2, from its next restart on").arg(host.name, listen),
-             PlanText::tr("then restart the members, one after the other: howdahctl restart --role any PROJECT")});
+             PlanText::tr("then restart the members, one after the other: in Monitor, or howdahctl restart --role any "
+                          "PROJECT")});
     const YamlValue *restApi = config.find(QStringLiteral("restapi"));
     if (restApi != nullptr && restApi->find(QStringLiteral("allowlist")) == nullptr)
         notes.push_back(

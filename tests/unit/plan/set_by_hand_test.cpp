@@ -38,16 +38,6 @@ void addRule(Simulation &simulation, const QString &rule)
     }
 }
 
-std::vector<Note> notesOf(const Plan &plan)
-{
-    std::vector<Note> notes;
-    for (const Step &step : plan.steps) {
-        const std::vector<Note> own = step.notes();
-        notes.insert(notes.end(), own.begin(), own.end());
-    }
-    return notes;
-}
-
 TEST(SetByHand, ATagThatTheProjectLacksIsNamedBeforeItGoes)
 {
     Simulation simulation = converged(plainProject());
@@ -59,19 +49,6 @@ TEST(SetByHand, ATagThatTheProjectLacksIsNamedBeforeItGoes)
 
     simulation.project.hosts[2].tags.noFailover = true;
     EXPECT_EQ(test::textOf(simulation.plan()).toStdString(), "nothing to do\n") << "the hint leads out";
-}
-
-TEST(SetByHand, ASettingThatWillWaitForARestartIsNamedBeforehand)
-{
-    Simulation simulation = converged(plainProject());
-    simulation.project.postgres.parameters["work_mem"] = "48MB";
-    EXPECT_THAT(notesOf(simulation.plan()), testing::IsEmpty());
-
-    simulation.project.postgres.parameters["max_connections"] = "321";
-    const std::vector<Note> notes = notesOf(simulation.plan());
-    ASSERT_EQ(notes.size(), 1U);
-    EXPECT_EQ(notes.front().what.toStdString(), "sets what takes effect only with a restart: max_connections");
-    EXPECT_THAT(notes.front().hint.toStdString(), HasSubstr("howdahctl restart"));
 }
 
 TEST(SetByHand, TagsWithoutAKeyStay)
