@@ -138,12 +138,18 @@ constexpr Part withoutRail(const char *prefix, std::vector<test::Scene> (*scenes
 }
 
 constexpr Part parts[] = {
-    withoutRail("start", test::startScenes),     besideRail("start", test::startDialogScenes),
-    besideRail("0", test::hostsScenes),          besideRail("1", test::disksScenes),
-    besideRail("2", test::postgresScenes),       besideRail("3", test::backupsScenes),
-    besideRail("4", test::networkScenes),        besideRail("5", test::reviewScenes),
-    besideRail("6", test::deployScenes),         withoutRail("7", test::monitorScenes),
-    withoutRail("7", test::monitorDialogScenes), besideRail("8", test::windowScenes),
+    withoutRail("start", test::startScenes),
+    besideRail("start", test::startDialogScenes),
+    besideRail("hosts", test::hostsScenes),
+    besideRail("disks", test::disksScenes),
+    besideRail("postgres", test::postgresScenes),
+    besideRail("backups", test::backupsScenes),
+    besideRail("network", test::networkScenes),
+    besideRail("review", test::reviewScenes),
+    besideRail("deploy", test::deployScenes),
+    withoutRail("monitor", test::monitorScenes),
+    withoutRail("monitor", test::monitorDialogScenes),
+    besideRail("window", test::windowScenes),
 };
 
 void takeScenes(const QDir &folder, const Frame &frame, const Part &part, const QString &only)
