@@ -67,6 +67,8 @@ class Person:
         return None
 
     def walk(self, node):
+        """Every question to a node is a round trip over the bus, and a page has hundreds of nodes: here and in look(), the question that
+        mostly settles the matter comes first."""
         pending = [node]
         while pending:
             one = pending.pop()
@@ -75,7 +77,7 @@ class Person:
             yield one
             try:
                 # What is hidden hides what is in it, though cells of a table do not know that.
-                if one.getRole() not in (pyatspi.ROLE_APPLICATION, pyatspi.ROLE_FRAME, pyatspi.ROLE_DIALOG) and not showing(one):
+                if not showing(one) and one.getRole() not in (pyatspi.ROLE_APPLICATION, pyatspi.ROLE_FRAME, pyatspi.ROLE_DIALOG):
                     continue
                 pending.extend(reversed([one.getChildAtIndex(i) for i in range(min(one.childCount, 400))]))
             except Exception:
@@ -88,9 +90,10 @@ class Person:
             return None
         for node in self.walk(application):
             try:
-                if roles and node.getRole() not in roles:
+                role = node.getRole() if roles else None
+                if roles and role not in roles:
                     continue
-                labels = [plain(node.name)] + (self.labels(node) if node.getRole() in CHOICE else [])
+                labels = [plain(node.name)] + (self.labels(node) if role in CHOICE else [])
                 if any(label == name or (not exact and name in label) for label in labels) and showing(node):
                     return node
             except Exception:
