@@ -827,6 +827,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>%1 takes no connections</source>
         <translation>%1 nimmt keine Verbindungen an</translation>
     </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>Braucht Aufmerksamkeit</translation>
+    </message>
 </context>
 <context>
     <name>SecretsText</name>

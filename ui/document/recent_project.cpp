@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QLocale>
 
 #include <algorithm>
 
@@ -19,6 +20,21 @@ struct Verdict {
     State state;
     QString text;
 };
+
+QString wordsFor(State state)
+{
+    switch (state) {
+    case State::Waiting: return Words::tr("Not deployed");
+    case State::Ok: return Words::tr("Healthy");
+    case State::Unknown: return Words::tr("Unknown: not reached");
+    default: return Words::tr("Needs attention");
+    }
+}
+
+QString spokenLanguage()
+{
+    return QLocale::languageToCode(QLocale().language());
+}
 
 Verdict verdictOf(const ClusterStatus &status, const QDateTime &when)
 {
@@ -49,7 +65,7 @@ Verdict verdictOf(const ClusterStatus &status, const QDateTime &when)
         if (days > oldBackupDays)
             return {State::Warning, Words::tr("Last backup %n day(s) old", nullptr, static_cast<int>(days))};
     }
-    return {State::Ok, Words::tr("Healthy")};
+    return {State::Ok, wordsFor(State::Ok)};
 }
 
 /// The short words stay, unless an alert knows of worse: a disk that fills, a certificate that ends.
@@ -118,19 +134,27 @@ SeenCluster seenFrom(const QJsonObject &object)
 
 } // namespace
 
+QString RecentProject::summary() const
+{
+    if (!counts)
+        return software;
+    QStringList parts;
+    if (counts->databases > 0)
+        parts << Words::tr("%n database host(s)", nullptr, counts->databases);
+    if (counts->balancers > 0)
+        parts << Words::tr("%n load balancer(s)", nullptr, counts->balancers);
+    return (parts.isEmpty() ? Words::tr("no hosts yet") : parts.join(QStringLiteral(", "))) + QStringLiteral(" · ")
+           + software;
+}
+
 RecentProject describeProject(const Project &project, const QString &path)
 {
     RecentProject entry;
     entry.path = path;
     entry.name = project.cluster;
     const auto count = [&](Role role) { return static_cast<int>(project.withRole(role).size()); };
-    QStringList hosts;
-    if (const int databases = count(Role::Postgres); databases > 0)
-        hosts << Words::tr("%n database host(s)", nullptr, databases);
-    if (const int balancers = count(Role::Haproxy); balancers > 0)
-        hosts << Words::tr("%n load balancer(s)", nullptr, balancers);
+    entry.counts = HostCounts{count(Role::Postgres), count(Role::Haproxy)};
     QStringList parts;
-    parts << (hosts.isEmpty() ? Words::tr("no hosts yet") : hosts.join(QStringLiteral(", ")));
     parts << (project.postgres.version > 0 ? QStringLiteral("PostgreSQL %1").arg(project.postgres.version)
                                            : QStringLiteral("PostgreSQL"));
     for (const QString &extension : project.postgres.extensions) {
@@ -139,12 +163,12 @@ RecentProject describeProject(const Project &project, const QString &path)
         if (extension.compare(QLatin1String("postgis"), Qt::CaseInsensitive) == 0)
             parts << QStringLiteral("PostGIS");
     }
-    entry.summary = parts.join(QStringLiteral(" · "));
+    entry.software = parts.join(QStringLiteral(" · "));
     for (const Host &host : project.hosts)
         entry.hosts << host.name << host.address;
     entry.reachedThrough = project.ssh.jumpHost;
     entry.state = State::Waiting;
-    entry.stateText = Words::tr("Not deployed");
+    entry.stateText = wordsFor(entry.state);
     entry.when = QFileInfo(path).lastModified().toUTC();
     return entry;
 }
@@ -194,7 +218,7 @@ void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFac
 void observeNothing(RecentProject &entry, const QString &why, const QDateTime &when)
 {
     entry.state = State::Unknown;
-    entry.stateText = why.isEmpty() ? Words::tr("Unknown: not reached") : why;
+    entry.stateText = why.isEmpty() ? wordsFor(entry.state) : why;
     entry.when = when;
     entry.whenWord = WhenWord::Tried;
 }
@@ -206,7 +230,7 @@ QJsonObject toJson(const RecentProject &entry)
         history.insert(QString::number(cell.key()), static_cast<int>(cell.value()));
     QJsonObject object{{QStringLiteral("path"), entry.path},
                        {QStringLiteral("name"), entry.name},
-                       {QStringLiteral("summary"), entry.summary},
+                       {QStringLiteral("summary"), entry.software},
                        {QStringLiteral("hosts"), QJsonArray::fromStringList(entry.hosts)},
                        {QStringLiteral("tags"), QJsonArray::fromStringList(entry.tags)},
                        {QStringLiteral("reached_through"), entry.reachedThrough},
@@ -214,9 +238,14 @@ QJsonObject toJson(const RecentProject &entry)
                        {QStringLiteral("production"), entry.isProduction},
                        {QStringLiteral("state"), static_cast<int>(entry.state)},
                        {QStringLiteral("state_text"), entry.stateText},
+                       {QStringLiteral("language"), spokenLanguage()},
                        {QStringLiteral("when"), timeText(entry.when)},
                        {QStringLiteral("when_word"), static_cast<int>(entry.whenWord)},
                        {QStringLiteral("history"), history}};
+    if (entry.counts) {
+        object.insert(QStringLiteral("databases"), entry.counts->databases);
+        object.insert(QStringLiteral("balancers"), entry.counts->balancers);
+    }
     if (entry.seen)
         object.insert(QStringLiteral("seen"), toJson(*entry.seen));
     return object;
@@ -233,14 +262,17 @@ std::optional<RecentProject> recentProjectFrom(const QJsonObject &object)
         return number >= 0 && number <= static_cast<int>(State::Off) ? static_cast<State>(number) : State::Unknown;
     };
     entry.name = object.value(QLatin1String("name")).toString();
-    entry.summary = object.value(QLatin1String("summary")).toString();
+    entry.software = object.value(QLatin1String("summary")).toString();
+    if (const QJsonValue databases = object.value(QLatin1String("databases")); databases.isDouble())
+        entry.counts = HostCounts{databases.toInt(), object.value(QLatin1String("balancers")).toInt()};
     entry.hosts = object.value(QLatin1String("hosts")).toVariant().toStringList();
     entry.tags = object.value(QLatin1String("tags")).toVariant().toStringList();
     entry.reachedThrough = object.value(QLatin1String("reached_through")).toString();
     entry.secrets = object.value(QLatin1String("secrets")).toString();
     entry.isProduction = object.value(QLatin1String("production")).toBool();
     entry.state = state(object.value(QLatin1String("state")));
-    entry.stateText = object.value(QLatin1String("state_text")).toString();
+    const bool isUnderstood = object.value(QLatin1String("language")).toString(spokenLanguage()) == spokenLanguage();
+    entry.stateText = isUnderstood ? object.value(QLatin1String("state_text")).toString() : wordsFor(entry.state);
     entry.when = timeFrom(object.value(QLatin1String("when")));
     entry.whenWord = static_cast<WhenWord>(std::clamp(object.value(QLatin1String("when_word")).toInt(), 0, 3));
     if (object.contains(QLatin1String("seen")))

@@ -32,6 +32,12 @@ struct SeenCluster {
     bool operator==(const SeenCluster &) const = default;
 };
 
+struct HostCounts {
+    int databases = 0;
+    int balancers = 0;
+    bool operator==(const HostCounts &) const = default;
+};
+
 /// What the time beside a project means.
 enum class WhenWord { Seen, Tried, Edited, Ended };
 
@@ -39,7 +45,8 @@ enum class WhenWord { Seen, Tried, Edited, Ended };
 struct RecentProject {
     QString path;
     QString name;
-    QString summary; ///< "3 database hosts, 1 load balancer · PostgreSQL 17"
+    std::optional<HostCounts> counts; ///< absent in an entry of an earlier release, whose `software` tells of them, too
+    QString software;                 ///< "PostgreSQL 17 · PostGIS"
     QStringList hosts;
     QStringList tags; ///< "Local lab", "Monitor only"
     QString reachedThrough;
@@ -53,6 +60,7 @@ struct RecentProject {
     std::optional<SeenCluster> seen;
     QMap<qint64, State> history; ///< worst state of each cell of `historyCell` since the epoch in which somebody looked
 
+    [[nodiscard]] QString summary() const; ///< "3 database hosts, 1 load balancer · PostgreSQL 17"
     bool operator==(const RecentProject &) const = default;
 };
 
@@ -68,7 +76,7 @@ void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFac
 void observeNothing(RecentProject &entry, const QString &why, const QDateTime &when);
 
 [[nodiscard]] QJsonObject toJson(const RecentProject &entry);
-/// nullopt for something that is no entry.
+/// nullopt for something that is no entry. What was found in another language is told by its state alone, until the next look.
 [[nodiscard]] std::optional<RecentProject> recentProjectFrom(const QJsonObject &object);
 
 } // namespace howdah::ui

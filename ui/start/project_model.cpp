@@ -87,7 +87,7 @@ QVariant ProjectModel::data(const QModelIndex &index, int role) const
                                      : row->stateText;
     switch (role) {
     case Qt::DisplayRole: return row->name.isEmpty() ? QFileInfo(row->path).completeBaseName() : row->name;
-    case SubTextRole: return missing ? row->path : row->summary;
+    case SubTextRole: return missing ? row->path : row->summary();
     case StateRole: return QVariant::fromValue(checking ? State::Running : missing ? State::Unknown : row->state);
     case ReasonRole: return reason;
     case SortRole: return row->when;
@@ -99,12 +99,12 @@ QVariant ProjectModel::data(const QModelIndex &index, int role) const
     case HostsRole: return row->hosts;
     case MissingRole:
     case MutedRole: return missing;
-    case Qt::ToolTipRole: return QStringLiteral("%1\n%2\n%3").arg(row->path, row->summary, reason);
+    case Qt::ToolTipRole: return QStringLiteral("%1\n%2\n%3").arg(row->path, row->summary(), reason);
     case Qt::AccessibleTextRole: {
         QStringList parts{data(index, Qt::DisplayRole).toString(), reason};
         if (!when.isEmpty())
             parts << when;
-        parts << row->summary << marksInWords(*row);
+        parts << row->summary() << marksInWords(*row);
         return parts.join(QStringLiteral(", "));
     }
     default: return {};

@@ -242,7 +242,7 @@ void ProjectPreview::addMembers(const SeenCluster &seen)
 void ProjectPreview::addSeen(const RecentProject &entry, const QDateTime &now)
 {
     if (!entry.seen) {
-        addText({}, entry.summary);
+        addText({}, entry.summary());
         return;
     }
     const SeenCluster &seen = *entry.seen;

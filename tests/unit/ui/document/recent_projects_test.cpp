@@ -60,6 +60,18 @@ TEST_F(RecentProjectsTest, EverythingComesBack)
     EXPECT_EQ(again.all().front(), one);
 }
 
+TEST_F(RecentProjectsTest, AnEntryOfAnEarlierReleaseKeepsItsWords)
+{
+    QSettings(file_, QSettings::IniFormat)
+        .setValue(
+            "recentProjects",
+            QByteArray(R"([{"path": "/x", "summary": "3 database hosts", "state": 0, "state_text": "No leader"}])"));
+    RecentProjects(file_).add(entry("other"));
+    const RecentProjects recent(file_);
+    EXPECT_EQ(recent.all().back().summary(), "3 database hosts");
+    EXPECT_EQ(recent.all().back().stateText, "No leader");
+}
+
 TEST_F(RecentProjectsTest, TheLastOpenedIsFirstAndOpeningKeepsWhatWasSeen)
 {
     RecentProjects recent(file_);
@@ -121,9 +133,9 @@ TEST_F(RecentProjectsTest, WhatIsWrittenBehindUndoesNoLaterChange)
 
 TEST(RecentProject, SaysWhatTheProjectIs)
 {
-    EXPECT_EQ(ui::describeProject(sampleProject(), "/x").summary.section(QStringLiteral(" · "), 0, 0),
+    EXPECT_EQ(ui::describeProject(sampleProject(), "/x").summary().section(QStringLiteral(" · "), 0, 0),
               "3 database host(s), 1 load balancer(s)");
-    EXPECT_TRUE(ui::describeProject(newProject(), "/x").summary.startsWith("no hosts yet"));
+    EXPECT_TRUE(ui::describeProject(newProject(), "/x").summary().startsWith("no hosts yet"));
 }
 
 class ObserveTest : public testing::Test {

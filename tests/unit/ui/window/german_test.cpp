@@ -81,17 +81,41 @@ TEST_F(German, TellsWhatIsWrongWithADesign)
     expectOnEveryPage(brokenProject(), [](ui::Workspace &) {});
 }
 
-TEST(ChosenLanguage, NamesTheDaysWhateverTheDesktopSpeaks)
-{
-    const QLocale desktop;
-    const auto before = qApp->findChildren<QTranslator *>();
-    ui::installTranslations(*qApp, QLocale(QLocale::German));
-    EXPECT_EQ(QLocale().dayName(Qt::Sunday).toStdString(), "Sonntag");
-    for (const QTranslator *translator : qApp->findChildren<QTranslator *>()) {
-        if (!before.contains(translator))
-            delete translator;
+/// As the program does it at its start, and undone at the end.
+class ChosenLanguage : public testing::Test {
+public:
+    ~ChosenLanguage() override
+    {
+        for (const QTranslator *translator : qApp->findChildren<QTranslator *>()) {
+            if (!before_.contains(translator))
+                delete translator;
+        }
+        QLocale::setDefault(desktop_);
     }
-    QLocale::setDefault(desktop);
+
+protected:
+    static void chooseGerman() { ui::installTranslations(*qApp, QLocale(QLocale::German)); }
+
+private:
+    const QLocale desktop_;
+    const QList<QTranslator *> before_ = qApp->findChildren<QTranslator *>();
+};
+
+TEST_F(ChosenLanguage, NamesTheDaysWhateverTheDesktopSpeaks)
+{
+    chooseGerman();
+    EXPECT_EQ(QLocale().dayName(Qt::Sunday).toStdString(), "Sonntag");
+}
+
+TEST_F(ChosenLanguage, IsThatOfRecentProjectsWhichWereListedInAnother)
+{
+    const QTemporaryDir folder;
+    const QString settings = folder.filePath("settings.ini");
+    ui::RecentProjects(settings).add(ui::describeProject(sampleProject(), "/x"));
+    chooseGerman();
+    const ui::RecentProject entry = ui::RecentProjects(settings).all().front();
+    EXPECT_EQ(entry.stateText.toStdString(), "Nicht ausgerollt");
+    EXPECT_TRUE(entry.summary().startsWith("3 Datenbank-Hosts")) << entry.summary().toStdString();
 }
 
 TEST_F(German, IsInTheSettings)
