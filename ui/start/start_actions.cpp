@@ -8,6 +8,8 @@
 
 #include <QKeySequence>
 #include <QPainter>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
 namespace howdah::ui {
@@ -56,7 +58,8 @@ StartActions::StartActions(QWidget *parent)
     new_->setShortcutText(QKeySequence(QKeySequence::New).toString(QKeySequence::NativeText));
     open->setShortcutText(QKeySequence(QKeySequence::Open).toString(QKeySequence::NativeText));
 
-    auto *column = new QVBoxLayout(this);
+    auto *content = new QWidget;
+    auto *column = new QVBoxLayout(content);
     column->setContentsMargins(20, 24, 16, 16);
     column->setSpacing(6);
     column->addLayout(head);
@@ -70,9 +73,23 @@ StartActions::StartActions(QWidget *parent)
     promise->setContentsMargins(12, 0, 8, 0);
     column->addWidget(promise);
 
+    // Large text in a low window takes more room than there is.
+    auto *area = new QScrollArea;
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    area->setWidgetResizable(true);
+    area->setWidget(content);
+    content->setAutoFillBackground(false);
+    area->viewport()->setAutoFillBackground(false);
+    auto *whole = new QVBoxLayout(this);
+    whole->setContentsMargins(0, 0, 1, 0); // the line
+    whole->addWidget(area);
+
+    const int around = 37 + area->verticalScrollBar()->sizeHint().width();
     int width = usualWidth;
     for (const CommandLink *link : {new_, open, import, takeOver, connectTo, try_})
-        width = std::max(width, link->minimumSizeHint().width() + 37);
+        width = std::max(width, link->minimumSizeHint().width() + around);
     setFixedWidth(width);
 
     connect(new_, &CommandLink::clicked, this, &StartActions::newRequested);

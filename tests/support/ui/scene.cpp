@@ -80,8 +80,11 @@ QStringList clippedTexts(const QWidget &widget)
                        .arg(roomIn(*field))
                        .arg(wanted);
     }
-    for (const QAbstractButton *button : widget.findChildren<QAbstractButton *>())
+    for (const QAbstractButton *button : widget.findChildren<QAbstractButton *>()) {
         check(button, button->text());
+        if (button->isVisibleTo(&widget) && button->heightForWidth(button->width()) > button->height())
+            cut << QStringLiteral("a line of the button \"%1\" is cut").arg(button->text());
+    }
     return cut;
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/project/project_file.h"
 #include "tests/support/ui/samples.h"
+#include "tests/support/ui/scene.h"
 #include "tests/unit/ui/start/scenes.h"
 #include "ui/start/command_link.h"
 #include "ui/start/fresh_switch.h"
@@ -79,6 +80,13 @@ protected:
     RecentFixture fixture_;
     std::unique_ptr<StartPage> page_;
 };
+
+TEST_F(StartPageTest, CutsNoLineInALowWindow)
+{
+    page().resize(1024, 400);
+    settle();
+    EXPECT_EQ(clippedTexts(page()).join('\n').toStdString(), "");
+}
 
 TEST_F(StartPageTest, AnEmptyListSaysHowToBegin)
 {
