@@ -50,9 +50,10 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     addToHead(backUp_);
     auto *chips = new QHBoxLayout;
     chips->setSpacing(8);
-    for (ChipLabel *chip : {until_, since_, count_})
-        chips->addWidget(chip);
+    chips->addWidget(since_);
+    chips->addWidget(count_);
     chips->addStretch(1);
+    body()->addWidget(until_, 0, Qt::AlignLeft); // a line of its own: it may have a cause to tell
     body()->addLayout(chips);
 
     auto *time = new Card(tr("Last two weeks"));

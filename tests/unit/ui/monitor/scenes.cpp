@@ -230,7 +230,10 @@ std::vector<Scene> monitorScenes()
                   sample.loseVote("pg3");
               }),
         scene("monitor-events", watched, behind,
-              [](ui::MonitorPage &page) { page.findChild<ui::WatchPanel *>()->showView(ui::WatchPanel::Lanes); }),
+              [](ui::MonitorPage &page) {
+                  page.showView(ui::MonitorPage::Watch);
+                  page.findChild<ui::WatchPanel *>()->showView(ui::WatchPanel::Lanes);
+              }),
         scene("monitor-alerts-narrow", watched, leaderless,
               [](ui::MonitorPage &page) {
                   page.resize(968, 560);

@@ -1,6 +1,7 @@
 #include "tests/unit/ui/monitor/scenes.h"
 
 #include "tests/support/ui/scene_checks.h"
+#include "ui/widgets/chip.h"
 
 #include <gtest/gtest.h>
 
@@ -14,6 +15,25 @@ constexpr QSize dialogSizes[] = {{780, 430}}; ///< they grow to what their texts
 TEST(MonitorScenes, NothingIsClippedInAnyThemeAndSize)
 {
     EXPECT_EQ(checkScenes(monitorScenes(), monitorSizes).join('\n').toStdString(), "");
+}
+
+TEST(MonitorScenes, BackupsShortenNoCauseInANarrowWindow)
+{
+    int chips = 0;
+    for (const Scene &scene : monitorScenes()) {
+        if (!scene.name.startsWith("backups-failing"))
+            continue;
+        std::shared_ptr<void> keep;
+        const std::unique_ptr<QWidget> page(scene.make(keep));
+        page->resize(968, 560);
+        page->show();
+        settle();
+        for (const ui::ChipLabel *chip : page->findChildren<ui::ChipLabel *>()) {
+            ++chips;
+            EXPECT_GE(chip->width(), chip->sizeHint().width()) << chip->chip().text.toStdString();
+        }
+    }
+    EXPECT_EQ(chips, 3);
 }
 
 TEST(MonitorScenes, NoDialogClipsAnything)
