@@ -111,7 +111,8 @@ void addAbsent(OperationForecast &f, const QString &candidate, const ClusterStat
             absent << member.name;
     }
     if (!absent.isEmpty())
-        f.effects << Words::tr("Not seen, and possibly with later rows: %1. If one can come back soon, wait for it.")
+        f.effects << Words::tr(
+                         "Not seen serving, and possibly with later rows: %1. If one can come back soon, wait for it.")
                          .arg(absent.join(QStringLiteral(", ")));
 }
 

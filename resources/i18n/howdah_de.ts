@@ -1541,7 +1541,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>etcd: %1 of %2 vote: it survives no more failures.</source>
-        <translation>etcd: %1 von %2 stimmen: es übersteht keinen weiteren Ausfall.</translation>
+        <translation>etcd: %1 von %2 stimmen ab: es übersteht keinen weiteren Ausfall.</translation>
     </message>
     <message>
         <source>etcd: %1 of %2 vote.</source>
@@ -1693,7 +1693,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>Backups: the differential backup of %1 was not made; the last backup is of %2.</source>
-        <translation>Backups: das differentielle Backup von %1 fehlt; das letzte ist von %2.</translation>
+        <translation>Backups: das differenzielle Backup von %1 fehlt; das letzte ist von %2.</translation>
     </message>
     <message>
         <source>Look at the backup timer’s log on the leader, or back up now.</source>
@@ -5871,7 +5871,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>Nothing can be written until then: the synchronous mode is strict, and there is no other replica.</source>
-        <translation>Bis dahin kann nichts geschrieben werden: Der synchrone Modus ist strikt, und es gibt kein anderes Replikat.</translation>
+        <translation>Bis dahin kann nichts geschrieben werden: Der synchrone Modus ist strikt, und es gibt keine andere Replika.</translation>
     </message>
     <message>
         <source>the replica that is best then</source>
@@ -5898,8 +5898,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Logische Replikationsslots, die zurückbleiben: %1. Wer über sie liest, muss neu eingerichtet werden. Die in postgres.slots des Projekts gehen mit.</translation>
     </message>
     <message>
-        <source>Not seen, and possibly with later rows: %1. If one can come back soon, wait for it.</source>
-        <translation>Nicht zu sehen und vielleicht mit späteren Zeilen: %1. Wenn eines bald zurückkommen kann, warten Sie darauf.</translation>
+        <source>Not seen serving, and possibly with later rows: %1. If one can come back soon, wait for it.</source>
+        <translation>Nicht in Betrieb zu sehen und vielleicht mit späteren Zeilen: %1. Wenn eines bald zurückkommen kann, warten Sie darauf.</translation>
     </message>
     <message>
         <source>Without a quorum the leader goes on only while every member confirms it, and nobody takes over.</source>
@@ -10547,11 +10547,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>only one of the load balancers has the address %1</source>
-        <translation>nur einer der Load Balancer hat die Adresse %1</translation>
+        <translation>nur einer der Load-Balancer hat die Adresse %1</translation>
     </message>
     <message>
         <source>Use 127.0.0.1 or *: every load balancer gets the same setting.</source>
-        <translation>127.0.0.1 oder * verwenden: Jeder Load Balancer bekommt dieselbe Einstellung.</translation>
+        <translation>127.0.0.1 oder * verwenden: Jeder Load-Balancer bekommt dieselbe Einstellung.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is what a secret of the cluster is called</source>
@@ -11212,7 +11212,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>%1 full, %2 differential, %3 incremental</source>
-        <translation>%1 volle, %2 differentielle, %3 inkrementelle</translation>
+        <translation>%1 volle, %2 differenzielle, %3 inkrementelle</translation>
     </message>
     <message>
         <source>This backup holds pages whose checksums are wrong: it is not counted among those that can be restored.</source>
@@ -12118,7 +12118,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>votes, leads</source>
-        <translation>stimmt, führt</translation>
+        <translation>stimmt ab, führt</translation>
     </message>
     <message>
         <source>runs, no quorum</source>
@@ -12126,11 +12126,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>The leader goes on in failsafe mode while every member confirms it. Nobody can take over. Start etcd on the hosts that do not vote.</source>
-        <translation>Der Leader arbeitet im Failsafe-Modus weiter, solange ihn jedes Mitglied bestätigt. Niemand kann übernehmen. etcd auf den Hosts starten, die nicht stimmen.</translation>
+        <translation>Der Leader arbeitet im Failsafe-Modus weiter, solange ihn jedes Mitglied bestätigt. Niemand kann übernehmen. etcd auf den Hosts starten, die nicht abstimmen.</translation>
     </message>
     <message>
         <source>A running leader becomes read-only after ttl (%1 s). Start etcd on the hosts that do not vote; nothing else is needed.</source>
-        <translation>Ein laufender Leader wird nach ttl (%1 s) schreibgeschützt. etcd auf den Hosts starten, die nicht stimmen; mehr ist nicht nötig.</translation>
+        <translation>Ein laufender Leader wird nach ttl (%1 s) schreibgeschützt. etcd auf den Hosts starten, die nicht abstimmen; mehr ist nicht nötig.</translation>
     </message>
     <message>
         <source>has its quorum; the rest is not seen from here</source>
@@ -12227,8 +12227,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Jemand anderes hat die Konfiguration gerade geändert. Die eigene Änderung wurde nicht gesendet. Schließen und neu öffnen zeigt die andere.</translation>
     </message>
     <message>
-        <source>Take it into the &amp;project, too: the next Deploy would set it back</source>
-        <translation>Auch ins &amp;Projekt übernehmen: Das nächste Ausrollen würde es zurücksetzen</translation>
+        <source>Take it into the &amp;project, too, or the next Deploy sets it back</source>
+        <translation>Auch ins &amp;Projekt übernehmen, sonst setzt das nächste Ausrollen es zurück</translation>
     </message>
     <message>
         <source>Take over the configuration</source>
@@ -12508,7 +12508,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>Extensions in it</source>
-        <translation>Erweiterungen darin</translation>
+        <translation>Erweiterungen</translation>
     </message>
     <message>
         <source>Add a database</source>
@@ -13033,7 +13033,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Diese Platte enthält Daten</translation>
     </message>
     <message>
-        <source>It is not formatted: %1 is on it. Choose another one, or allow that it is erased.</source>
+        <source>It will not be formatted: %1 is on it. Choose another one, or allow that it is erased.</source>
         <translation>Sie wird nicht formatiert: %1 ist darauf. Eine andere wählen, oder das Löschen erlauben.</translation>
     </message>
     <message>
@@ -13604,7 +13604,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>This can lose committed data</source>
-        <translation>Das kann bestätigte Daten verlieren</translation>
+        <translation>Dabei können bestätigte Daten verloren gehen</translation>
     </message>
     <message>
         <source>There is no leader, and nobody knows what the last one wrote.</source>
@@ -13653,6 +13653,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Tick that the old leader is switched off first.</source>
         <translation>Zuerst bestätigen, dass der alte Leader abgeschaltet ist.</translation>
+    </message>
+    <message>
+        <source>Nothing up to the last sample of %1 (%2). What %1 wrote after that is unknown.</source>
+        <translation>Nichts bis zur letzten Messung von %1 (%2). Was %1 danach schrieb, ist unbekannt.</translation>
     </message>
 </context>
 <context>
@@ -14672,7 +14676,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>shaded: no samples</source>
-        <translation>schraffiert: keine Messungen</translation>
+        <translation>grau: keine Messungen</translation>
     </message>
 </context>
 <context>
@@ -15816,7 +15820,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Clients brauchen die Adressen aller Mitglieder und target_session_attrs; alte Treiber kennen es nicht.</translation>
     </message>
     <message>
-        <source>It is the only way in: the databases go on, and no client reaches them through it. A second one is named beside it in the connection strings.</source>
+        <source>It is the only way in: the databases go on, and no client reaches them through it. A second one would be named beside it in the connection strings.</source>
         <translation>Es ist der einzige Zugang: fällt er aus, laufen die Datenbanken weiter, aber kein Client erreicht sie darüber. Ein zweiter stünde in den Verbindungszeichenketten daneben.</translation>
     </message>
     <message>
@@ -16430,7 +16434,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         </translation>
     </message>
     <message>
-        <source>A pause that lasts longer is reminded of.</source>
+        <source>Howdah reminds you of a pause that lasts longer.</source>
         <translation>An eine längere Pause wird erinnert.</translation>
     </message>
 </context>
@@ -17126,8 +17130,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Einmal festgelegt</translation>
     </message>
     <message>
-        <source>Not changed by a later Deploy: %1. Everything else can be.</source>
-        <translation>Späteres Ausrollen ändert nicht: %1. Alles andere lässt sich ändern.</translation>
+        <source>Not changed by a later Deploy: %1.</source>
+        <translation>Späteres Ausrollen ändert nicht: %1.</translation>
     </message>
     <message>
         <source>Without checksums a damaged page is read as if it were good, and copied into every backup.</source>
@@ -17159,7 +17163,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>When a replica takes over</source>
-        <translation>Wann ein Replikat übernimmt</translation>
+        <translation>Wann eine Replika übernimmt</translation>
     </message>
     <message>
         <source>User</source>
@@ -17200,6 +17204,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Name the folder with packages</source>
         <translation>Ordner mit Paketen nennen</translation>
+    </message>
+    <message>
+        <source>major version</source>
+        <translation>Hauptversion</translation>
     </message>
 </context>
 <context>
@@ -17479,8 +17487,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>bei %1, und über %2 von %3 gelesen</translation>
     </message>
     <message>
-        <source>Nothing was written through the load balancer</source>
-        <translation>Über den Load-Balancer wurde nichts geschrieben</translation>
+        <source>The way through the load balancer is not proved</source>
+        <translation>Der Weg über den Load-Balancer ist nicht nachgewiesen</translation>
     </message>
     <message>
         <source>No member leads</source>
@@ -18097,8 +18105,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         </translation>
     </message>
     <message>
-        <source>This cannot be undone: %1</source>
-        <translation>Nicht rückgängig zu machen: %1</translation>
+        <source>This cannot be undone. It erases %1</source>
+        <translation>Das lässt sich nicht rückgängig machen. Gelöscht wird %1</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -18341,8 +18349,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Nicht von selbst; nur wenn jemand es startet.</translation>
     </message>
     <message>
-        <source>systemd says what this means: systemd-analyze calendar “%1”</source>
-        <translation>systemd sagt, was das heißt: systemd-analyze calendar „%1“</translation>
+        <source>systemd says what this means: systemd-analyze calendar &quot;%1&quot;</source>
+        <translation>systemd sagt, was das heißt: systemd-analyze calendar &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Runs %1, by the hosts’ clock.</source>
@@ -18405,6 +18413,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Show what is typed</source>
         <translation>Eingabe zeigen</translation>
+    </message>
+    <message>
+        <source>Not in the project file.</source>
+        <translation>Nicht in der Projektdatei.</translation>
     </message>
 </context>
 <context>
@@ -19067,8 +19079,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Vier kleine Debian-Systeme laufen in Containern: drei für PostgreSQL und ein Load-Balancer, dazu ein Objektspeicher für Backups. Sie brauchen etwa 3 GiB Platte, 2 GiB Speicher und root oder sudo ohne Passwort und erreichen nichts außerhalb. Das erste Mal dauert einige Minuten; nach dem Entfernen bleiben nur die heruntergeladenen Systeme in /var/tmp/howdah-lab.</translation>
     </message>
     <message>
-        <source>It comes with the sources of Howdah, and needs Debian 12 or 13, root or sudo without a password, 4 GB of disk and 2 GB of memory. Get the sources, run tests/lab/install-deps in them once, and start Howdah like this:</source>
-        <translation>Es gehört zu den Quellen von Howdah und braucht Debian 12 oder 13, root oder sudo ohne Passwort, 4 GB Platte und 2 GB Speicher. Die Quellen holen, darin einmal tests/lab/install-deps ausführen und Howdah so starten:</translation>
+        <source>It comes with the sources of Howdah, and needs Debian 12 or 13, root or sudo without a password, 4 GB of disk and 2 GB of memory. Get the sources, run tests/lab/install-deps in them once, and start Howdah with the command above.</source>
+        <translation>Es gehört zu den Quellen von Howdah und braucht Debian 12 oder 13, root oder sudo ohne Passwort, 4 GB Platte und 2 GB Speicher. Die Quellen holen, darin einmal tests/lab/install-deps ausführen und Howdah mit dem Befehl oben starten.</translation>
     </message>
 </context>
 <context>

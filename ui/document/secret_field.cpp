@@ -54,6 +54,8 @@ void SecretField::follow()
         state_->setText(has ? tr("Enter keeps it in place of the one that is there.") : tr("Enter keeps it."));
     else if (vault_.status() == SecretVault::Status::Refused)
         state_->setText(vault_.error().what);
+    else if (has && vault_.storeName().isEmpty())
+        state_->setText(tr("Not in the project file."));
     else if (has)
         state_->setText(tr("Kept in: %1. Not in the project file.").arg(vault_.storeName()));
     else if (vault_.status() == SecretVault::Status::Closed)

@@ -81,7 +81,7 @@ ConfigDialog::ConfigDialog(Workspace &workspace, QWidget *parent)
       before_(dynamicConfigOf(workspace.monitor).value_or(QJsonObject())),
       editor_(new QPlainTextEdit),
       changes_(new QPlainTextEdit),
-      take_(new QCheckBox(tr("Take it into the &project, too: the next Deploy would set it back")))
+      take_(new QCheckBox(tr("Take it into the &project, too, or the next Deploy sets it back")))
 {
     setWindowTitle(tr("Configuration: %1").arg(workspace.monitor.project().cluster));
     resize(940, 620);

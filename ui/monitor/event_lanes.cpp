@@ -163,7 +163,7 @@ void EventLanes::paintTimes(QPainter &painter) const
         painter.setPen(tokens.line);
         painter.drawLine(place, 0, place, bottom);
         painter.setPen(tokens.muted);
-        const QString text = time.toString(step < 1440 ? QStringLiteral("HH:mm") : QStringLiteral("d MMM"));
+        const QString text = QLocale().toString(time, step < 1440 ? u"HH:mm" : u"d MMM");
         if (place + 30 < width() - rightMargin)
             painter.drawText(QRect(place - 40, bottom + 2, 80, QFontMetrics(captionFont()).height()), Qt::AlignCenter,
                              text);

@@ -67,8 +67,11 @@ QString FailoverDialog::lossText() const
         return tr("No member can take over.");
     if (old == nullptr || !old->position || !next->position || old == next)
         return tr("How much is not known: no sample of the last leader is here.");
+    if (*old->position <= *next->position)
+        return tr("Nothing up to the last sample of %1 (%2). What %1 wrote after that is unknown.")
+            .arg(old->name, old->age.text);
     return tr("At least %1 of WAL, measured against the last sample of %2 (%3). What %2 wrote after that is unknown.")
-        .arg(sizeText(std::max<qint64>(0, *old->position - *next->position)), old->name, old->age.text);
+        .arg(sizeText(*old->position - *next->position), old->name, old->age.text);
 }
 
 void FailoverDialog::update()

@@ -213,7 +213,7 @@ RepositoryView repositoryOf(const ClusterMonitor &monitor, qint64 now)
     } else {
         const BackupStatus &last = status.backups.back();
         const QDateTime when = QDateTime::fromSecsSinceEpoch(last.stopped);
-        view.lastBackup = Words::tr("last: %1, %2").arg(last.type, when.toString(QStringLiteral("d MMM HH:mm")));
+        view.lastBackup = Words::tr("last: %1, %2").arg(last.type, QLocale().toString(when, u"d MMM HH:mm"));
         view.lastBackupAge = Words::tr("%1 ago").arg(durationText(std::max<qint64>(0, now - last.stopped * 1000)));
     }
     view.lastWal = status.archivedTo;

@@ -31,7 +31,7 @@ void addService(std::vector<ProofLine> &lines, const Project &project, const Dep
                                                .arg(proof.position, proof.readThrough, proof.replicaAddress)});
     }
     if (end.proofs.empty() && !project.withRole(Role::Haproxy).empty())
-        lines.push_back({State::Problem, Words::tr("Nothing was written through the load balancer"),
+        lines.push_back({State::Problem, Words::tr("The way through the load balancer is not proved"),
                          end.error ? end.error->what : QString()});
 }
 

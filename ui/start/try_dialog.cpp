@@ -110,7 +110,7 @@ void TryDialog::makeIntroduction(QVBoxLayout *column)
         missing->setDetail(
             tr("It comes with the sources of Howdah, and needs Debian 12 or 13, root or sudo without a password, 4 GB "
                "of disk and 2 GB of memory. Get the sources, run tests/lab/install-deps in them once, and start "
-               "Howdah like this:"));
+               "Howdah with the command above."));
         missing->setEvidence(QStringLiteral("HOWDAH_LAB=…/howdah/tests/lab howdah"));
         missing->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
         column->addWidget(missing);

@@ -116,7 +116,7 @@ void ScheduleField::follow()
     if (text_.isEmpty())
         words_->setText(tr("Not by itself; only when somebody starts it."));
     else if (!words)
-        words_->setText(tr("systemd says what this means: systemd-analyze calendar “%1”").arg(text_));
+        words_->setText(tr("systemd says what this means: systemd-analyze calendar \"%1\"").arg(text_));
     else if (shown == SchedulePreset::Own)
         words_->setText(tr("Runs %1, by the hosts’ clock.").arg(*words));
     else

@@ -232,7 +232,7 @@ void DeviceInspector::showDecision(const BlockDevice &device, DeviceClass device
     case DeviceClass::HoldsData:
         state = guarded ? State::Problem : allowed ? State::Warning : State::Off;
         title = tr("This disk holds data");
-        verdict = guarded ? tr("It is not formatted: %1 is on it. Choose another one, or allow that it is erased.")
+        verdict = guarded ? tr("It will not be formatted: %1 is on it. Choose another one, or allow that it is erased.")
                                 .arg(contentText(device))
                   : allowed ? point.isEmpty() ? tr("It may be erased, and nothing is to be put on it.")
                                               : tr("It is erased in Deploy. All that is on it is lost: %1, %2.")

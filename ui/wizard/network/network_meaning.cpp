@@ -39,7 +39,7 @@ Meaning balancer(const Project &project)
     if (balancers == 1)
         return {title,
                 NetworkPage::tr("It is the only way in: the databases go on, and no client reaches them through it. "
-                                "A second one is named beside it in the connection strings."),
+                                "A second one would be named beside it in the connection strings."),
                 State::Warning};
     return {title,
             NetworkPage::tr("Clients that name all of them go on with the next; others need a floating address, which "

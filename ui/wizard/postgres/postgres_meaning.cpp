@@ -105,11 +105,10 @@ Meaning restarts(const Project &project)
 
 Meaning later(const Project &project)
 {
-    QStringList fixed{PostgresPage::tr("cluster name"), PostgresPage::tr("data directory"), PostgresPage::tr("locale"),
-                      PostgresPage::tr("checksums")};
+    QStringList fixed{PostgresPage::tr("cluster name"), PostgresPage::tr("major version"),
+                      PostgresPage::tr("data directory"), PostgresPage::tr("locale"), PostgresPage::tr("checksums")};
     Meaning meaning{PostgresPage::tr("Decided once"),
-                    PostgresPage::tr("Not changed by a later Deploy: %1. Everything else can be.")
-                        .arg(fixed.join(QStringLiteral(", "))),
+                    PostgresPage::tr("Not changed by a later Deploy: %1.").arg(fixed.join(QStringLiteral(", "))),
                     {}};
     if (!project.postgres.dataChecksums) {
         meaning.state = State::Warning;

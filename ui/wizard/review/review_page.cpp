@@ -1,5 +1,6 @@
 #include "ui/wizard/review/review_page.h"
 
+#include "ui/document/sentence.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/empty_text.h"
@@ -373,10 +374,10 @@ void ReviewPage::ask()
         QStringList facts;
         for (const Loss &loss : peril.losses) {
             lost << loss.what;
-            facts << loss.facts.join(QStringLiteral(", "));
+            facts << sentence(shown_->project, loss.facts.join(QStringLiteral(", ")));
         }
         facts.removeAll(QString());
-        question_->setHeadline(tr("This cannot be undone: %1").arg(lost.join(QStringLiteral("; "))));
+        question_->setHeadline(tr("This cannot be undone. It erases %1").arg(lost.join(QStringLiteral("; "))));
         facts << work + QLatin1Char(' ') + later;
         question_->setDetail(facts.join(QStringLiteral(". ")));
         cancel = question_->addButton(tr("Cancel"));

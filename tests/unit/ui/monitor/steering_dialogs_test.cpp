@@ -97,6 +97,19 @@ TEST_F(Monitor, AFailoverWantsATickAndTheNameTyped)
     EXPECT_TRUE(named) << "a tenth of it was not received; the rest it replays before it leads";
 }
 
+TEST_F(Monitor, AFailoverToAMemberThatHadEverythingNamesNoAmount)
+{
+    sample_.noLeader();
+    show();
+    ui::FailoverDialog dialog(*workspace_, "pg3");
+    dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+    dialog.show();
+    const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
+    EXPECT_TRUE(std::any_of(labels.begin(), labels.end(), [](const QLabel *label) {
+        return label->text().contains("Nothing up to the last sample of pg1");
+    }));
+}
+
 TEST_F(Monitor, AChangeOfTheConfigurationIsSeenBeforeItIsSent)
 {
     show();

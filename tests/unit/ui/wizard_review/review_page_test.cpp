@@ -160,7 +160,7 @@ TEST_F(ReviewPages, ErasingIsNeverTheDefault)
     EXPECT_TRUE(button("Cancel")->isDefault());
     EXPECT_TRUE(button("Cancel")->hasFocus());
     EXPECT_TRUE(says("This cannot be undone"));
-    EXPECT_TRUE(says("permitted as virtio-pg2-data"));
+    EXPECT_TRUE(says("Permitted as virtio-pg2-data"));
 
     const QSignalSpy deploy(&page, &ReviewPage::deployRequested);
     EXPECT_FALSE(erase->isEnabled()) << "nothing was typed";
