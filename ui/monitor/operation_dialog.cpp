@@ -138,6 +138,8 @@ void OperationDialog::showEvent(QShowEvent *event)
     follow();
     refresh();
     growToFit();
+    if (cancel_->isDefault())
+        cancel_->setFocus();
     QDialog::showEvent(event);
 }
 

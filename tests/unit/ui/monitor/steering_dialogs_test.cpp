@@ -246,6 +246,19 @@ TEST_F(Monitor, VerdictsOnCandidatesAreReadWhole)
     }
 }
 
+TEST_F(Monitor, CancelHasTheFocusWhereClientsAreInterrupted)
+{
+    show();
+    const auto focused = [](auto dialog) {
+        dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+        dialog.open();
+        return dialog.focusWidget() == buttonOf(dialog, "Cancel");
+    };
+    EXPECT_TRUE(focused(ui::SwitchoverDialog(*workspace_)));
+    EXPECT_TRUE(focused(ui::RestartDialog(*workspace_, "pg1")));
+    EXPECT_TRUE(focused(ui::ReinitializeDialog(*workspace_, "pg3")));
+}
+
 TEST_F(Monitor, EnterInTheFieldOfTheNamePressesNothing)
 {
     show();
