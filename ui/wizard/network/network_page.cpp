@@ -13,6 +13,7 @@
 #include "ui/wizard/network/port_model.h"
 #include "ui/wizard/network/role_field.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QClipboard>
 #include <QComboBox>
 #include <QGridLayout>
@@ -21,7 +22,9 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QTableView>
+#include <QTextEdit>
 #include <QVBoxLayout>
+#include <QtMath>
 
 namespace howdah::ui {
 
@@ -30,6 +33,24 @@ namespace {
 const auto votersField = QStringLiteral("hosts.etcd");
 const auto portsField = QStringLiteral("ports");
 const auto balancersField = QStringLiteral("hosts.haproxy");
+
+/// Wrapped, and as high as that takes: the strings differ only in a port or a parameter, anywhere in them. A label would break long names
+/// only with characters that are copied with it.
+QTextEdit *wholeUri(const ConnectionText &text)
+{
+    auto *uri = new QTextEdit;
+    uri->setReadOnly(true);
+    uri->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    uri->setTabChangesFocus(true);
+    uri->setFont(codeFont());
+    uri->setAccessibleName(text.purpose);
+    uri->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    uri->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    QObject::connect(uri->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged, uri,
+                     [uri](const QSizeF &size) { uri->setFixedHeight(qCeil(size.height()) + 2 * uri->frameWidth()); });
+    uri->setPlainText(text.uri);
+    return uri;
+}
 
 } // namespace
 
@@ -222,18 +243,14 @@ void NetworkPage::showConnections()
         grid->addWidget(mutedLabel(tr("As soon as there is a PostgreSQL host.")), 0, 0);
     for (const ConnectionText &text : texts) {
         const int row = grid->rowCount();
-        auto *uri = new QLineEdit(text.uri);
-        uri->setReadOnly(true);
-        uri->setFont(codeFont());
-        uri->setAccessibleName(text.purpose);
-        uri->setCursorPosition(0);
+        QTextEdit *uri = wholeUri(text);
         auto *copy = new QPushButton(icon(QStringLiteral("edit-copy")), tr("Copy"));
         copy->setAccessibleName(tr("Copy: %1").arg(text.purpose));
         connect(copy, &QPushButton::clicked, this,
                 [value = text.uri] { QGuiApplication::clipboard()->setText(value); });
         grid->addWidget(mutedLabel(text.purpose), row, 0);
         grid->addWidget(uri, row + 1, 0);
-        grid->addWidget(copy, row + 1, 1);
+        grid->addWidget(copy, row + 1, 1, Qt::AlignTop);
         grid->setRowMinimumHeight(row + 2, 4);
     }
     connections_->body()->addWidget(connectionList_);

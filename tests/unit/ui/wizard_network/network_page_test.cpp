@@ -1,6 +1,7 @@
 #include "ui/wizard/network/network_page.h"
 
 #include "tests/support/ui/samples.h"
+#include "tests/support/ui/scene.h"
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/state.h"
 #include "ui/wizard/network/connection_text.h"
@@ -11,8 +12,11 @@
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QLabel>
 #include <QTest>
+#include <QTextEdit>
 
 namespace howdah::test {
 namespace {
@@ -143,6 +147,25 @@ TEST(ConnectionText, Ipv6StandsInBrackets)
     project.postgres.databases = {{"old", {}, {}}};
     EXPECT_EQ(ui::connectionTexts(project)[0].uri, "postgresql://postgres@[fd00:1::20]:5000/old?" + verified);
     EXPECT_TRUE(ui::connectionTexts(newProject()).empty());
+}
+
+TEST(ConnectionText, IsInSightToItsEndAndCopiedAsItIs)
+{
+    const auto workspace = workspaceFor(twelveHosts());
+    NetworkPage page(*workspace);
+    page.resize(968, 560);
+    page.show();
+    settle();
+    const std::vector<ui::ConnectionText> texts = ui::connectionTexts(twelveHosts());
+    const QList<QTextEdit *> fields = page.findChildren<QTextEdit *>();
+    ASSERT_EQ(fields.size(), 2);
+    for (QTextEdit *field : fields) {
+        EXPECT_LE(field->document()->size().height(), field->viewport()->height());
+        EXPECT_LE(field->document()->size().width(), field->viewport()->width());
+        field->selectAll();
+        field->copy();
+        EXPECT_EQ(QGuiApplication::clipboard()->text(), texts[field == fields.first() ? 0 : 1].uri);
+    }
 }
 
 TEST(PlacementText, CountsWhatMayFail)
