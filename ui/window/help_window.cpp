@@ -14,6 +14,7 @@
 #include <QPushButton>
 #include <QShortcut>
 #include <QTextBrowser>
+#include <QTextTable>
 #include <QVBoxLayout>
 
 namespace howdah::ui {
@@ -31,6 +32,18 @@ QString textOf(const QString &page)
 {
     QFile file(sourceOf(page));
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+/// Markdown has no word for it, and style sheets do not reach what is read from Markdown.
+void padTables(const QTextDocument &document)
+{
+    for (QTextFrame *frame : document.rootFrame()->childFrames()) {
+        if (auto *table = qobject_cast<QTextTable *>(frame)) {
+            QTextTableFormat format = table->format();
+            format.setCellPadding(5);
+            table->setFormat(format);
+        }
+    }
 }
 
 void showAbout(QWidget *window)
@@ -95,6 +108,7 @@ HelpWindow::HelpWindow(QWidget *parent)
     forward->setEnabled(false);
     connect(text_, &QTextBrowser::backwardAvailable, back, &QWidget::setEnabled);
     connect(text_, &QTextBrowser::forwardAvailable, forward, &QWidget::setEnabled);
+    connect(text_, &QTextBrowser::sourceChanged, this, [this] { padTables(*text_->document()); });
     connect(back, &QPushButton::clicked, text_, &QTextBrowser::backward);
     connect(forward, &QPushButton::clicked, text_, &QTextBrowser::forward);
     connect(contents_, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem *item) {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <QTextBrowser>
+#include <QTextFrame>
 
 namespace howdah::test::help_picture_test {
 namespace {
@@ -20,6 +21,16 @@ TEST(Manual, FindsItsPictureFromEitherLanguage)
                          .isNull())
             << page;
     }
+}
+
+TEST(Manual, TablesHaveRoomAroundTheirText)
+{
+    ui::HelpWindow window;
+    window.show(QStringLiteral("keyboard"));
+    const QList<QTextFrame *> frames = window.findChild<QTextBrowser *>()->document()->rootFrame()->childFrames();
+    ASSERT_FALSE(frames.isEmpty());
+    for (const QTextFrame *frame : frames)
+        EXPECT_GE(frame->frameFormat().toTableFormat().cellPadding(), 4);
 }
 
 } // namespace
