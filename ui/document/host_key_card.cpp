@@ -80,6 +80,7 @@ QWidget *HostKeyCard::fingerprintRow()
     copy->setProperty("tone", QStringLiteral("flat"));
     copy->setAutoDefault(false);
     copy->setAccessibleName(tr("Copy the fingerprint"));
+    keyType_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     fingerprint_->setObjectName(QStringLiteral("fingerprint"));
     fingerprint_->setReadOnly(true);
     fingerprint_->setFont(codeFont());

@@ -86,8 +86,10 @@ void LagChart::paintEvent(QPaintEvent *)
         return area.bottom() - area.height() * static_cast<double>(bytes) / static_cast<double>(top);
     };
     const auto emptyTimes = gaps(points_, from, now_);
+    QColor shade = tokens.unknown.line; // the soft tone is nearly that of the window behind the chart
+    shade.setAlphaF(0.35F);
     for (const auto &[begin, end] : emptyTimes)
-        painter.fillRect(QRectF(QPointF(x(begin), area.top()), QPointF(x(end), area.bottom())), tokens.unknown.soft);
+        painter.fillRect(QRectF(QPointF(x(begin), area.top()), QPointF(x(end), area.bottom())), shade);
     painter.setPen(QPen(tokens.line, 1));
     painter.drawLine(area.bottomLeft(), area.bottomRight());
 

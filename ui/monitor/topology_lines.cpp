@@ -210,8 +210,14 @@ void TopologyLines::outLabel(const LinePicture::Replica &member, const QPointF &
     const QFontMetrics metrics(captionFont());
     const int room = static_cast<int>(end.x()) - 22 - places_.balancers.first().left();
     const QString shown = metrics.elidedText(text, Qt::ElideRight, room - 12);
-    const QRect box(static_cast<int>(end.x()) - 22 - metrics.horizontalAdvance(shown) - 12,
-                    static_cast<int>(end.y()) + 6, metrics.horizontalAdvance(shown) + 12, metrics.height() + 4);
+    QRect box(static_cast<int>(end.x()) - 22 - metrics.horizontalAdvance(shown) - 12, static_cast<int>(end.y()) + 6,
+              metrics.horizontalAdvance(shown) + 12, metrics.height() + 4);
+    // The line to the members further down passes there: beside it, unless a load balancer stands in the way.
+    const QRect beside = box.translated(places_.readLine - 6 - box.right(), -6 - box.height() / 2);
+    const auto covers = [&](const QRect &card) { return card.intersects(beside); };
+    if (end.y() < places_.replicas.last().top()
+        && std::none_of(places_.balancers.begin(), places_.balancers.end(), covers))
+        box = beside;
     painter_.setPen(QPen(tokens_.warn.line, 1));
     painter_.setBrush(tokens_.base);
     painter_.drawRoundedRect(QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 2, 2);

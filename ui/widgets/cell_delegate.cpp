@@ -70,7 +70,7 @@ void wrap(Cell &cell, const QModelIndex &index, int width)
 QColor colorOf(const QModelIndex &index, const Cell &cell, const QStyleOptionViewItem &option, const Tokens &tokens)
 {
     if ((option.state & QStyle::State_Enabled) == 0 || (index.flags() & Qt::ItemIsEnabled) == 0)
-        return tokens.disabled;
+        return cell.state ? tokens.muted : tokens.disabled; // a state tells why, and is there to be read
     if (index.data(MutedRole).toBool())
         return tokens.muted;
     if (const QVariant own = index.data(Qt::ForegroundRole); own.isValid())

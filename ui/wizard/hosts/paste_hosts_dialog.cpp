@@ -47,6 +47,7 @@ PasteHostsDialog::PasteHostsDialog(Project project, QWidget *parent)
     text_->setTabChangesFocus(true);
     preview_->setAccessibleName(tr("What will be added"));
     preview_->setSelectionMode(QAbstractItemView::NoSelection);
+    preview_->setIconSize({16, 16});
     preview_->setTextElideMode(Qt::ElideMiddle);
 
     auto *buttons = new QDialogButtonBox(this); // a default button must know its dialog
