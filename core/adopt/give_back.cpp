@@ -50,7 +50,7 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
             {Command::script(QString::fromLatin1(leaveScript), {unit, context.dataDirectory(host)})
                  .within(300s)
                  .shownAs(
-                     QStringLiteral("unless it leads: systemctl disable --now %1, and remove that unit").arg(unit))},
+                     AdoptText::tr("unless it leads: systemctl disable --now %1, and remove that unit").arg(unit))},
             {QStringLiteral("PostgreSQL")}));
     for (const char *type : {"full", "diff"})
         step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
@@ -72,7 +72,7 @@ void planReturn(const PlanContext &context, const Host &host, const QStringList 
     else if (isMember(context, host))
         step.add(Act::always(AdoptText::tr("Keep %1 under another name").arg(data),
                              {Command::script(QString::fromLatin1(asideScript), {data})
-                                  .shownAs(QStringLiteral("mv %1 %1.before-give-back-<time>").arg(data))}));
+                                  .shownAs(AdoptText::tr("mv %1 %1.before-give-back-<time>").arg(data))}));
     if (was("primary", facts))
         step.note(
             {{AdoptText::tr("ends failover and the cluster's backups, and load balancers lead nowhere from then on"),

@@ -1,6 +1,7 @@
 #include "core/base/amount.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 
 namespace howdah {
 
@@ -10,7 +11,22 @@ struct Words {
     Q_DECLARE_TR_FUNCTIONS(howdah::Amount)
 };
 
+QString withOwnDecimalMark(QString number)
+{
+    return number.replace(QLatin1Char('.'), Words::tr(".", "decimal mark"));
+}
+
 } // namespace
+
+QString fractionText(double value, int decimals)
+{
+    return withOwnDecimalMark(QString::number(value, 'f', decimals));
+}
+
+QString dataSizeText(qint64 bytes, int decimals)
+{
+    return withOwnDecimalMark(QLocale::c().formattedDataSize(bytes, decimals));
+}
 
 QString bytesText(qint64 bytes)
 {
@@ -24,7 +40,7 @@ QString bytesText(qint64 bytes)
     if (bytes < gib)
         return QStringLiteral("%1 MiB").arg(bytes / mib);
     const double big = static_cast<double>(bytes) / static_cast<double>(gib);
-    return QStringLiteral("%1 GiB").arg(big, 0, 'f', big < 100 ? 1 : 0);
+    return QStringLiteral("%1 GiB").arg(fractionText(big, big < 100 ? 1 : 0));
 }
 
 QString spanText(qint64 seconds)

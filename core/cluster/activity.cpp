@@ -84,7 +84,7 @@ ServerSession sessionOf(const QJsonObject &row)
 
 Command activityCommand(const Project &project)
 {
-    return asked(project, QString::fromLatin1(activitySql)).shownAs(QStringLiteral("read pg_stat_activity"));
+    return asked(project, QString::fromLatin1(activitySql)).shownAs(ClusterText::tr("read pg_stat_activity"));
 }
 
 Result<Activity> parseActivity(const QByteArray &output)
@@ -149,8 +149,7 @@ Command endCommand(const Project &project, const ServerSession &session, Session
                      .arg(cancels ? QStringLiteral("pg_cancel_backend") : QStringLiteral("pg_terminate_backend"))
                      .arg(session.pid)
                      .arg(sqlLiteral(session.started)))
-        .shownAs(QStringLiteral("%1 session %2")
-                     .arg(cancels ? QStringLiteral("cancel the query of") : QStringLiteral("end"))
+        .shownAs((cancels ? ClusterText::tr("cancel the query of session %1") : ClusterText::tr("end session %1"))
                      .arg(session.pid));
 }
 

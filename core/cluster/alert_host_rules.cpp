@@ -54,9 +54,7 @@ void addClocks(const AlertSight &sight, std::vector<Alert> &found)
     const HostFacts *reference = middleClock(facts);
     if (reference == nullptr)
         return;
-    const auto seconds = [](qint64 skew) {
-        return QString::number(static_cast<double>(std::llabs(skew)) / 1000, 'f', 2);
-    };
+    const auto seconds = [](qint64 skew) { return fractionText(static_cast<double>(std::llabs(skew)) / 1000, 2); };
     for (const HostFacts &host : facts) {
         const qint64 apart = host.clockSkew - reference->clockSkew;
         if (std::llabs(apart) <= sight.limits.clockWarning)

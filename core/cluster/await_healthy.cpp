@@ -62,14 +62,14 @@ QString unhealthyText(const ClusterStatus &status)
         return {};
     QStringList parts;
     if (!status.unreachable.isEmpty())
-        parts << ClusterText::tr("%1 did not answer").arg(status.unreachable.join(QStringLiteral(" and ")));
+        parts << ClusterText::tr("%1 did not answer").arg(status.unreachable.join(ClusterText::tr(" and ")));
     if (status.leader.isEmpty())
         parts << ClusterText::tr("it has no leader");
     for (const MemberStatus &member : status.members) {
         if (member.state == QLatin1String("missing"))
             parts << ClusterText::tr("no member lists %1").arg(member.name);
         else if (member.state != QLatin1String("running") && member.state != QLatin1String("streaming"))
-            parts << QStringLiteral("%1 is: %2").arg(member.name, member.state);
+            parts << ClusterText::tr("%1 is: %2").arg(member.name, member.state);
         else if (!member.takesClients().value_or(!member.loginFault))
             parts << ClusterText::tr("%1 takes no new connections").arg(member.name);
     }

@@ -1,5 +1,7 @@
 #include "core/cluster/copy_beside.h"
 
+#include "core/cluster/cluster_text.h"
+
 namespace howdah {
 
 namespace {
@@ -60,7 +62,7 @@ Command copyBesideOldData(const QString &data, const QString &unit, qint64 atLea
     return Command::script(QString::fromLatin1(copyScript), {data, unit, QString::number(atLeast / 1024)})
         .within(30min)
         .shownAs(
-            QStringLiteral("systemctl stop %1 && mv %2 %2.before-copy-<time> && systemctl start %1").arg(unit, data));
+            ClusterText::tr("systemctl stop %1 && mv %2 %2.before-copy-<time> && systemctl start %1").arg(unit, data));
 }
 
 } // namespace howdah

@@ -71,7 +71,7 @@ Result<SteerOutcome> watch(SteerOutcome outcome, const Operation &operation, con
         outcome.after = input.look(stop);
         if (outcome.after.leader != leader) {
             leader = outcome.after.leader;
-            note(input, leader.isEmpty() ? ClusterText::tr("no leader") : QStringLiteral("%1 leads").arg(leader));
+            note(input, leader.isEmpty() ? ClusterText::tr("no leader") : ClusterText::tr("%1 leads").arg(leader));
         }
         outcome.settled = isSettled(operation, before, outcome.after);
         outcome.took = since(began);
@@ -97,8 +97,8 @@ Result<SteerOutcome> carryOut(const Operation &operation, const ClusterStatus &b
 
     const Clock::time_point began = Clock::now();
     note(input, call.command
-                    ? QStringLiteral("on %1: %2").arg(call.member, call.command->display())
-                    : QStringLiteral("asking %1: %2 %3").arg(call.member, call.request.method, call.request.path));
+                    ? ClusterText::tr("on %1: %2").arg(call.member, call.command->display())
+                    : ClusterText::tr("asking %1: %2 %3").arg(call.member, call.request.method, call.request.path));
     const Result<OperationAnswer> answer =
         call.command ? runThere(*call.command, *transport, stop) : askPatroni(operation, call, input, *transport, stop);
     if (stop.stop_requested())

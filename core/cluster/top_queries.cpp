@@ -49,7 +49,7 @@ FROM known;
 Command topQueriesCommand(const Project &project)
 {
     return serverScript(project, QLatin1String(searchDatabases), QLatin1String(topQueriesSql))
-        .shownAs(QStringLiteral("read pg_stat_statements"));
+        .shownAs(ClusterText::tr("read pg_stat_statements"));
 }
 
 Result<TopQueries> parseTopQueries(const QByteArray &output)

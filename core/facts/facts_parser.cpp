@@ -1,4 +1,5 @@
 #include "core/facts/device_parser.h"
+#include "core/facts/facts_text.h"
 #include "core/facts/file_parser.h"
 #include "core/facts/firewall_parser.h"
 #include "core/facts/gather.h"
@@ -61,8 +62,8 @@ Result<> addUnits(const Sections &sections, HostFacts &facts)
     facts.timeService = activeTimeService(*known);
     const bool wasAsked = sections.find("units").has_value();
     if (wasAsked && known->isEmpty())
-        return fail(ErrorKind::Parse, QStringLiteral("systemctl does not tell what services there are"),
-                    QStringLiteral("Is the host overloaded, or does systemd hang there? Then run again."),
+        return fail(ErrorKind::Parse, FactsText::tr("systemctl does not tell what services there are"),
+                    FactsText::tr("Is the host overloaded, or does systemd hang there? Then run again."),
                     text(sections.body("units-errors")).trimmed());
     for (const QByteArray &entry : entries(sections.body("unit-names"))) {
         const QString name = text(entry);
@@ -126,8 +127,8 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
 
     for (const char *firewall : {"firewall-ufw", "firewall-firewalld", "firewall-nft"}) {
         if (sections.body(firewall).contains("no answer within 20 s: "))
-            return fail(ErrorKind::Parse, QStringLiteral("the firewall does not tell its rules"),
-                        QStringLiteral("Is the host overloaded, or does its firewall hang? Then run again."),
+            return fail(ErrorKind::Parse, FactsText::tr("the firewall does not tell its rules"),
+                        FactsText::tr("Is the host overloaded, or does its firewall hang? Then run again."),
                         text(sections.body(firewall)).trimmed().section(QLatin1Char('\n'), -1));
     }
     const QByteArrayList mark = entries(sections.body("firewall-mark"));

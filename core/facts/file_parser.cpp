@@ -1,5 +1,6 @@
 #include "core/facts/file_parser.h"
 
+#include "core/facts/facts_text.h"
 #include "core/facts/sections.h"
 
 #include <algorithm>
@@ -56,8 +57,8 @@ Result<> parseFiles(const QByteArray &section, const QByteArrayList &asked, cons
                     const QByteArray &errors, QMap<QString, FileFact> &files)
 {
     if (const QByteArray said = errors.trimmed(); said.startsWith("no answer within"))
-        return fail(ErrorKind::Parse, QStringLiteral("its files could not be read: %1").arg(text(said)),
-                    QStringLiteral("Is the host overloaded, or does a file system hang there? Then run again."));
+        return fail(ErrorKind::Parse, FactsText::tr("its files could not be read: %1").arg(text(said)),
+                    FactsText::tr("Is the host overloaded, or does a file system hang there? Then run again."));
     const QByteArrayList found = entries(records);
     if (found.size() % entriesOfARecord != 0)
         return brokenSection(section, QStringLiteral("an incomplete record"), found.isEmpty() ? "" : found.last());

@@ -2,6 +2,7 @@
 
 #include "core/facts/clock_skew.h"
 #include "core/facts/fact_script.h"
+#include "core/facts/facts_text.h"
 #include "core/facts/host_parser.h"
 #include "core/facts/sections.h"
 
@@ -47,7 +48,7 @@ Command factCommand(const FactRequest &request)
         .within(request.onlyPatroni                 ? limitOfPatroniLook
                 : request.live && !request.recovery ? limitOfLiveLook
                                                     : limit)
-        .shownAs(QStringLiteral("gather facts"));
+        .shownAs(FactsText::tr("gather facts"));
 }
 
 Result<HostFacts> gatherFacts(const QString &host, const FactRequest &request, Transport &transport,
@@ -62,7 +63,7 @@ Result<HostFacts> gatherFacts(const QString &host, const FactRequest &request, T
     Result<HostFacts> facts = parseFacts(host, output->out);
     if (!facts && output->status != 0)
         return fail(ErrorKind::RemoteExit,
-                    QStringLiteral("%1: gathering facts ended with status %2").arg(host).arg(output->status),
+                    FactsText::tr("%1: gathering facts ended with status %2").arg(host).arg(output->status),
                     facts.error().hint, lastLine(output->err));
     if (!facts) {
         Error error = facts.error();

@@ -68,7 +68,7 @@ Command lookInsideCommand(const BlockDevice &device)
                              QStringLiteral("-c"), QString::fromLatin1(look), QStringLiteral("howdah"), device.path,
                              device.signature, quietOptions(device.signature)})
         .within(std::chrono::seconds(90))
-        .shownAs(QStringLiteral("mount %1 read-only, look inside, unmount").arg(device.path));
+        .shownAs(FactsText::tr("mount %1 read-only, look inside, unmount").arg(device.path));
 }
 
 Result<DiskInside> parseInside(const BlockDevice &device, const QByteArray &output)

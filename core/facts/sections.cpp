@@ -1,5 +1,7 @@
 #include "core/facts/sections.h"
 
+#include "core/facts/facts_text.h"
+
 namespace howdah {
 
 namespace {
@@ -17,15 +19,15 @@ Result<Sections> Sections::split(const QByteArray &output)
 {
     const qsizetype start = output.indexOf(opening);
     if (start < 0)
-        return fail(ErrorKind::Parse, QStringLiteral("the fact script did not start"),
-                    QStringLiteral("Log in by hand and run `sudo sh -s`: it should wait for input and print nothing."),
+        return fail(ErrorKind::Parse, FactsText::tr("the fact script did not start"),
+                    FactsText::tr("Log in by hand and run `sudo sh -s`: it should wait for input and print nothing."),
                     lastLines(output));
     const qsizetype markStart = start + opening.size();
     const qsizetype markEnd = output.indexOf('\n', markStart);
     const QByteArray mark = markEnd < 0 ? QByteArray() : output.mid(markStart, markEnd - markStart).trimmed();
     const auto cut = [&output] {
-        return fail(ErrorKind::Parse, QStringLiteral("the output of the fact script is cut off"),
-                    QStringLiteral("Try again; when it stays so, the host ended the script."), lastLines(output));
+        return fail(ErrorKind::Parse, FactsText::tr("the output of the fact script is cut off"),
+                    FactsText::tr("Try again; when it stays so, the host ended the script."), lastLines(output));
     };
     if (mark.isEmpty())
         return cut();

@@ -1,6 +1,7 @@
 #include "core/plan/etcd_member_commands.h"
 
 #include "core/plan/context.h"
+#include "core/plan/plan_text.h"
 #include "core/project/tls_names.h"
 
 namespace howdah {
@@ -149,14 +150,14 @@ Command removeEtcdMembers(const Project &project, const QStringList &peerUrls)
 Command putOldEtcdMemberAside(const Project &project, const QString &data)
 {
     return Command::script(QString::fromLatin1(asideScript), {data, project.etcdService()})
-        .shownAs(QStringLiteral("systemctl stop %2; if it is there, mv %1/member %1/member.left-<time>")
+        .shownAs(PlanText::tr("systemctl stop %2; if it is there, mv %1/member %1/member.left-<time>")
                      .arg(data, project.etcdService()));
 }
 
 Command joinRunningEtcd(const Project &project, const QString &cluster)
 {
     return etcdScript(project, joinScript, {cluster})
-        .shownAs(QStringLiteral("start etcd once with ETCD_INITIAL_CLUSTER_STATE=existing"));
+        .shownAs(PlanText::tr("start etcd once with ETCD_INITIAL_CLUSTER_STATE=existing"));
 }
 
 } // namespace howdah

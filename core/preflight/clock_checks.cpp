@@ -1,5 +1,6 @@
 #include "core/preflight/fact_checks.h"
 
+#include "core/base/amount.h"
 #include "core/facts/clock_skew.h"
 #include "core/preflight/preflight_text.h"
 
@@ -14,7 +15,7 @@ constexpr qint64 harmful = 5000;       // etcd's leases and Patroni's locks are 
 
 QString seconds(qint64 milliseconds)
 {
-    return QString::number(static_cast<double>(std::llabs(milliseconds)) / 1000, 'f', 1) + QStringLiteral(" s");
+    return fractionText(static_cast<double>(std::llabs(milliseconds)) / 1000, 1) + QStringLiteral(" s");
 }
 
 QString direction(qint64 skew)

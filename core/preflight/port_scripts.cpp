@@ -145,7 +145,7 @@ Command listenerCommand(const QString &token, const std::vector<int> &ports)
     return Command::script(QString::fromLatin1(listenerScript), args)
         .as(QString())
         .within(25s)
-        .shownAs(QStringLiteral("listen on %1 for at most 20 seconds").arg(shown.join(QStringLiteral(", "))));
+        .shownAs(PreflightText::tr("listen on %1 for at most 20 seconds").arg(shown.join(QStringLiteral(", "))));
 }
 
 std::optional<QMap<int, QString>> parseListener(const QByteArray &said)
@@ -180,7 +180,7 @@ Command endListenerCommand(const QString &token, qint64 process)
     return Command::script(QString::fromLatin1(endListenerScript), {token, QString::number(process)})
         .as(QString())
         .within(5s)
-        .shownAs(QStringLiteral("end the listener, process %1").arg(process));
+        .shownAs(PreflightText::tr("end the listener, process %1").arg(process));
 }
 
 Command probeCommand(const std::vector<PortProbe> &probes)
@@ -193,7 +193,7 @@ Command probeCommand(const std::vector<PortProbe> &probes)
         shown << QStringLiteral("%1:%2").arg(probe.address).arg(probe.port);
     }
     return Command::program(words).as(QString()).within(15s).shownAs(
-        QStringLiteral("connect to %1").arg(shown.join(QStringLiteral(", "))));
+        PreflightText::tr("connect to %1").arg(shown.join(QStringLiteral(", "))));
 }
 
 std::vector<PortResult> parseProbes(const std::vector<PortProbe> &probes, const CommandOutput &output)

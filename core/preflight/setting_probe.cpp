@@ -68,7 +68,7 @@ std::vector<PreflightItem> probeSettings(const Project &project, const ClusterFa
         Command::script(QString::fromLatin1(readScript), QStringList(witness->program) + settings)
             .as(QString())
             .within(60s)
-            .shownAs(QStringLiteral("postgres -C: read the project's parameters")),
+            .shownAs(PreflightText::tr("postgres -C: read the project's parameters")),
         std::move(stop));
     if (!read || read->status != 0) {
         items.notChecked(witness->host, "parameters",

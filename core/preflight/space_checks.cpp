@@ -1,11 +1,11 @@
 #include "core/preflight/fact_checks.h"
 
+#include "core/base/amount.h"
 #include "core/plan/planner.h"
 #include "core/platform/platform.h"
 #include "core/preflight/mount_lookup.h"
 #include "core/preflight/preflight_text.h"
 
-#include <QLocale>
 #include <QSet>
 
 #include <algorithm>
@@ -21,7 +21,7 @@ constexpr qint64 forChanges = gibi / 5;
 
 QString size(qint64 bytes)
 {
-    return QLocale::c().formattedDataSize(bytes, 1);
+    return dataSizeText(bytes, 1);
 }
 
 bool needsPackages(const Project &project, const Host &host, const HostFacts &facts)

@@ -1,10 +1,9 @@
 #include "core/preflight/fact_checks.h"
 
+#include "core/base/amount.h"
 #include "core/plan/recipes/locale.h"
 #include "core/platform/platform.h"
 #include "core/preflight/preflight_text.h"
-
-#include <QLocale>
 
 namespace howdah {
 
@@ -16,7 +15,7 @@ constexpr qint64 leastMemory = 440 * mebi;
 
 QString size(qint64 bytes)
 {
-    return QLocale::c().formattedDataSize(bytes, 1);
+    return dataSizeText(bytes, 1);
 }
 
 void checkOs(const Project &project, const Host &host, const HostFacts &facts, PreflightItems &items)

@@ -3,6 +3,7 @@
 #include "core/plan/etcd_member_commands.h"
 #include "core/platform/platform.h"
 #include "core/recovery/recovery_request.h"
+#include "core/recovery/recovery_text.h"
 
 namespace howdah {
 
@@ -116,7 +117,7 @@ Command keepEtcdData(const Project &project, const QString &stamp)
 Command forceEtcd(const Project &project)
 {
     return etcdScript(project, forceScript, {})
-        .shownAs(QStringLiteral("start etcd once with ETCD_FORCE_NEW_CLUSTER=true, and again without it"));
+        .shownAs(RecoveryText::tr("start etcd once with ETCD_FORCE_NEW_CLUSTER=true, and again without it"));
 }
 
 Command joinEtcd(const Project &project, const QString &stamp, const QString &cluster)
@@ -125,14 +126,14 @@ Command joinEtcd(const Project &project, const QString &stamp, const QString &cl
                       QStringList{etcdDataDirectory(project), keptEtcdData(project, stamp), cluster}
                           + allPlatforms(project).etcdEnvironmentFiles)
         .shownAs(
-            QStringLiteral("rename what data etcd has, and start it once with ETCD_INITIAL_CLUSTER_STATE=existing"));
+            RecoveryText::tr("rename what data etcd has, and start it once with ETCD_INITIAL_CLUSTER_STATE=existing"));
 }
 
 Command compactEtcd(const Project &project)
 {
     return etcdScript(project, compactScript, {})
         .within(320s)
-        .shownAs(QStringLiteral("etcdctl compact --physical (the newest revision)"));
+        .shownAs(RecoveryText::tr("etcdctl compact --physical (the newest revision)"));
 }
 
 Command defragmentEtcd(const Project &project)
@@ -150,7 +151,7 @@ Command disarmEtcd(const Project &project)
 Command forgetPosition(const Project &project)
 {
     return etcdScript(project, forgetScript, {project.cluster})
-        .shownAs(QStringLiteral("remove the keys status, sync and failover below /service/%1").arg(project.cluster));
+        .shownAs(RecoveryText::tr("remove the keys status, sync and failover below /service/%1").arg(project.cluster));
 }
 
 } // namespace howdah

@@ -4,6 +4,7 @@
 #include "core/recovery/recovery_text.h"
 #include "core/run/command_runner.h"
 #include "core/run/diagnosis.h"
+#include "core/run/host_note.h"
 #include "core/run/line_splitter.h"
 
 #include <QRegularExpression>
@@ -35,12 +36,13 @@ Result<QString> Reach::ask(const QString &host, const Command &command)
     const Result<std::shared_ptr<Transport>> transport = connection(host);
     if (!transport)
         return fail(transport.error());
-    const CommandRun run{host, {}, [&](const QString &text) { note(QStringLiteral("%1: %2").arg(host, text)); }, {}};
+    const CommandRun run{
+        host, {}, [&](const QString &text) { note(QStringLiteral("%1: %2").arg(host, shownNote(text))); }, {}};
     const Result<CommandOutput> output = runDirect(command, **transport, run, stop(), {});
     if (!output)
         return fail(output.error());
     if (output->status != 0)
-        return fail(ErrorKind::RemoteExit, QStringLiteral("%1: %2 failed").arg(host, command.display()),
+        return fail(ErrorKind::RemoteExit, RecoveryText::tr("%1: %2 failed").arg(host, command.display()),
                     RecoveryText::tr("look again (howdahctl recover): what was done before is kept"),
                     QString::fromUtf8(output->err).trimmed());
     return QString::fromUtf8(output->out).trimmed();
@@ -68,7 +70,7 @@ Result<> Reach::follow(const QString &host, const Command &command)
         return fail(transport.error());
     QStringList last;
     LineSplitter lines(4096);
-    const auto tell = [&](const QString &text) { note(QStringLiteral("%1: %2").arg(host, text)); };
+    const auto tell = [&](const QString &text) { note(QStringLiteral("%1: %2").arg(host, shownNote(text))); };
     const auto take = [&](const QString &line) {
         last << line;
         if (last.size() > keptLines)
@@ -83,7 +85,7 @@ Result<> Reach::follow(const QString &host, const Command &command)
         return fail(status.error());
     if (*status == 0)
         return {};
-    return fail(explained({ErrorKind::RemoteExit, QStringLiteral("%1: %2 failed").arg(host, command.display()),
+    return fail(explained({ErrorKind::RemoteExit, RecoveryText::tr("%1: %2 failed").arg(host, command.display()),
                            RecoveryText::tr("look again (howdahctl recover): what was done before is kept"),
                            last.join(QLatin1Char('\n'))}));
 }

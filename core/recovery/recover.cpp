@@ -120,7 +120,7 @@ Result<> Recovery::awaitLeader(const RecoveryStep &step)
         return Clock::now() - began < longestStart;
     };
     if (reach_.until(patience(), leads, replays)) {
-        reach_.note(QStringLiteral("%1 leads").arg(reach_.status().leader));
+        reach_.note(RecoveryText::tr("%1 leads").arg(reach_.status().leader));
         return {};
     }
     return fail(

@@ -2,6 +2,7 @@
 
 #include "core/plan/context.h"
 #include "core/plan/lone_server.h"
+#include "core/recovery/recovery_text.h"
 #include "core/run/detached_script.h"
 
 namespace howdah {
@@ -130,7 +131,7 @@ Command archiveWal(const Project &project)
     return Command::script(QString::fromLatin1(archiveScript), {QString::number(project.postgres.port)})
         .as(QStringLiteral("postgres"))
         .within(180s)
-        .shownAs(QStringLiteral("SELECT pg_switch_wal(), and wait until the repository has it"));
+        .shownAs(RecoveryText::tr("SELECT pg_switch_wal(), and wait until the repository has it"));
 }
 
 Command restoreCopy(const Project &project, const RestoreOrder &order, const QString &data)
@@ -142,7 +143,7 @@ Command restoreCopy(const Project &project, const RestoreOrder &order, const QSt
     return server(project, copyScript, data, {copy, moment, order.backup, timeline, stays})
         .detached(QStringLiteral("restore-copy"))
         .within(24h * 7)
-        .shownAs(QStringLiteral("pgbackrest --pg1-path=%1 --type=time --target='%2' restore, and replay the log")
+        .shownAs(RecoveryText::tr("pgbackrest --pg1-path=%1 --type=time --target='%2' restore, and replay the log")
                      .arg(copy, moment));
 }
 
@@ -176,7 +177,7 @@ Command endRecovery(const Project &project, const QString &data)
     return server(project, endScript, data, {})
         .detached(QLatin1String(endName))
         .within(24h)
-        .shownAs(QStringLiteral("start PostgreSQL once on %1 with recovery_target_action=promote").arg(data));
+        .shownAs(RecoveryText::tr("start PostgreSQL once on %1 with recovery_target_action=promote").arg(data));
 }
 
 QString endRecoveryUnit()

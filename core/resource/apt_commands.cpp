@@ -1,5 +1,7 @@
 #include "core/resource/package_commands.h"
 
+#include "core/resource/resource_text.h"
+
 namespace howdah {
 
 namespace {
@@ -85,15 +87,15 @@ Command aptInstall(const QStringList &names, const QString &directory)
         return Command::script(script, QStringList(directory) + names)
             .detached(QStringLiteral("packages"))
             .within(3600s)
-            .shownAs(QStringLiteral("apt-get install --no-install-recommends -- %1"
-                                    "\n(from %2 alone; services are held back by policy-rc.d while this runs)")
+            .shownAs(ResourceText::tr("apt-get install --no-install-recommends -- %1"
+                                      "\n(from %2 alone; services are held back by policy-rc.d while this runs)")
                          .arg(names.join(QLatin1Char(' ')), directory));
     }
     return aptCommand(aptInstallScript, names)
         .detached(QStringLiteral("packages"))
         .within(3600s)
-        .shownAs(QStringLiteral("apt-get update\napt-get install --no-install-recommends -- %1"
-                                "\n(services are held back by policy-rc.d while this runs)")
+        .shownAs(ResourceText::tr("apt-get update\napt-get install --no-install-recommends -- %1"
+                                  "\n(services are held back by policy-rc.d while this runs)")
                      .arg(names.join(QLatin1Char(' '))));
 }
 

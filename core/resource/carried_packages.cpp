@@ -1,8 +1,7 @@
 #include "core/resource/carried_packages.h"
 
+#include "core/base/amount.h"
 #include "core/resource/resource_text.h"
-
-#include <QLocale>
 
 namespace howdah {
 
@@ -36,13 +35,13 @@ Check CarriedPackages::check(const HostFacts &facts) const
             Command::script(QString::fromLatin1(carryScript), {path, QString::fromLatin1(file.sha256)})
                 .withInput(file.content)
                 .within(1800s)
-                .shownAs(QStringLiteral("write %1 (%2 bytes)").arg(path).arg(file.content.size())));
+                .shownAs(ResourceText::tr("write %1 (%2 bytes)").arg(path).arg(file.content.size())));
     }
     if (change.commands.empty())
         return Unchanged{QStringLiteral("the packages of the folder are there")};
     change.summary = ResourceText::tr("Copy %1 files with packages (%2) from this computer")
                          .arg(change.commands.size())
-                         .arg(QLocale::c().formattedDataSize(bytes, 1));
+                         .arg(dataSizeText(bytes, 1));
     return change;
 }
 

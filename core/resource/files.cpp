@@ -102,10 +102,10 @@ Command writeFilesCommand(const std::vector<ManagedFile> &files)
         args << file.path << file.owner + QLatin1Char(':') + file.group << octal(file.mode)
              << QString::number(file.content.reveal().size()) << file.check;
         stream += file.content.reveal();
-        shown << QStringLiteral("write %1 (%2:%3, %4, %5 bytes)%6")
+        shown << ResourceText::tr("write %1 (%2:%3, %4, %5 bytes)%6")
                      .arg(file.path, file.owner, file.group, octal(file.mode))
                      .arg(file.content.reveal().size())
-                     .arg(file.check.isEmpty() ? QString() : QStringLiteral(" if %1 accepts it").arg(file.check));
+                     .arg(file.check.isEmpty() ? QString() : ResourceText::tr(" if %1 accepts it").arg(file.check));
     }
     return Command::script(QString::fromLatin1(writeScript), args)
         .withSecretInput(Secret(std::move(stream)))

@@ -87,7 +87,7 @@ Check FirewalldAccess::check(const HostFacts &facts) const
     change.commands.push_back(
         Command::script(QString::fromLatin1(reloadScript), {policy})
             .within(180s)
-            .shownAs(QStringLiteral("firewall-cmd --reload\n(only if all that it holds is permanent)")));
+            .shownAs(ResourceText::tr("firewall-cmd --reload\n(only if all that it holds is permanent)")));
     return change;
 }
 

@@ -1,10 +1,9 @@
 #include "core/resource/mounted_filesystem.h"
 
+#include "core/base/amount.h"
 #include "core/resource/directory.h"
 #include "core/resource/files.h"
 #include "core/resource/resource_text.h"
-
-#include <QLocale>
 
 #include <algorithm>
 
@@ -85,7 +84,7 @@ install -d -o "$owner" -g "$owner" -m 0755 -- "$mount_point"
 
 QString sizeOf(const BlockDevice &device)
 {
-    return QLocale::c().formattedDataSize(device.size);
+    return dataSizeText(device.size, 2);
 }
 
 QString contentOf(const BlockDevice &device)
@@ -231,15 +230,14 @@ void addFormat(Change &change, const MountedFilesystem &wanted, const HostFacts 
     const bool blank = device.isBlank();
     if (!blank)
         change.losses.push_back(lossOf(device, facts));
-    change.commands.push_back(
-        Command::script(
-            QString::fromLatin1(finishScript) + QString::fromLatin1(formatScript),
-            {device.path, wanted.type, wanted.uuid, blank ? QStringLiteral("blank") : device.signature, device.uuid})
-            .within(600s)
-            .shownAs(QStringLiteral("%1mkfs.%2 (UUID %3) %4, after one more look that it is %5")
-                         .arg(blank ? QString() : QStringLiteral("wipefs -a %1\n").arg(device.path), wanted.type,
-                              wanted.uuid, device.path,
-                              blank ? QStringLiteral("blank") : QStringLiteral("not in use"))));
+    const QString shown =
+        blank ? ResourceText::tr("mkfs.%1 (UUID %2) %3, after one more look that it is blank")
+              : ResourceText::tr("wipefs -a %3\nmkfs.%1 (UUID %2) %3, after one more look that it is not in use");
+    change.commands.push_back(Command::script(QString::fromLatin1(finishScript) + QString::fromLatin1(formatScript),
+                                              {device.path, wanted.type, wanted.uuid,
+                                               blank ? QStringLiteral("blank") : device.signature, device.uuid})
+                                  .within(600s)
+                                  .shownAs(shown.arg(wanted.type, wanted.uuid, device.path)));
 }
 
 /// /etc/fstab with the filesystem's line.

@@ -52,7 +52,7 @@ Result<CommandOutput> runDirect(const Command &command, Transport &transport, co
 Result<int> carryOut(const Command &command, Transport &transport, const CommandRun &run, const std::stop_token &stop)
 {
     if (stop.stop_requested())
-        return fail(ErrorKind::Cancelled, QStringLiteral("Stopped."));
+        return fail(ErrorKind::Cancelled, RunText::tr("Stopped."));
     switch (command.mode()) {
     case CommandMode::Detached: return runDetached(command, transport, run, stop);
     case CommandMode::Reboot: return runReboot(command, transport, run, stop);

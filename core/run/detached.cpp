@@ -163,7 +163,7 @@ private:
                             .arg(unit_.service(), run_.host, header->detail),
                         RunText::tr("Wait for its end and run again, or end it on the host: systemctl stop %1")
                             .arg(unit_.service()));
-        case UnitHeader::State::CalledOff: return fail(ErrorKind::Cancelled, QStringLiteral("Stopped."));
+        case UnitHeader::State::CalledOff: return fail(ErrorKind::Cancelled, RunText::tr("Stopped."));
         case UnitHeader::State::Refused:
             return fail(ErrorKind::RemoteExit,
                         RunText::tr("systemd on %1 would not start %2").arg(run_.host, unit_.service()), {},

@@ -2,6 +2,7 @@
 
 #include "core/base/unfinished_line.h"
 #include "core/run/event_json.h"
+#include "core/run/run_text.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -28,7 +29,7 @@ Result<JournalWriter> JournalWriter::open(const QString &path)
     if (!file->open(QIODevice::WriteOnly | QIODevice::Append | QIODevice::Unbuffered, owner)
         || !file->setPermissions(owner)) {
         return fail(ErrorKind::Io,
-                    QStringLiteral("The run's journal %1 cannot be written: %2").arg(path, file->errorString()));
+                    RunText::tr("The run's journal %1 cannot be written: %2").arg(path, file->errorString()));
     }
     // After a run that died in the middle of a line, the next one must not continue it.
     if (endsWithinLine(path))
@@ -42,11 +43,10 @@ void JournalWriter::write(const RunEvent &event)
         return;
     const QByteArray line = QJsonDocument(toJson(event)).toJson(QJsonDocument::Compact) + '\n';
     if (file_->write(line) != line.size()) {
-        error_ =
-            Error{ErrorKind::Io,
-                  QStringLiteral("The run's journal %1 ends early: %2").arg(file_->fileName(), file_->errorString()),
-                  {},
-                  {}};
+        error_ = Error{ErrorKind::Io,
+                       RunText::tr("The run's journal %1 ends early: %2").arg(file_->fileName(), file_->errorString()),
+                       {},
+                       {}};
     }
 }
 
@@ -55,7 +55,7 @@ Result<Journal> readJournal(const QString &path, qsizetype maxEvents)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorKind::Io,
-                    QStringLiteral("The run's journal %1 cannot be read: %2").arg(path, file.errorString()));
+                    RunText::tr("The run's journal %1 cannot be read: %2").arg(path, file.errorString()));
     Journal journal;
     while (!file.atEnd()) {
         if (static_cast<qsizetype>(journal.events.size()) >= maxEvents) {

@@ -112,7 +112,7 @@ private:
                         RunText::tr("Look at the host's console. When it is up, run again."));
         }
         if (!pauseFor(run_.options.rebootPause, stop_))
-            return fail(ErrorKind::Cancelled, QStringLiteral("Stopped."));
+            return fail(ErrorKind::Cancelled, RunText::tr("Stopped."));
         return {};
     }
 

@@ -146,7 +146,7 @@ private:
         if (output->status != 0)
             answer.problem = QString::fromUtf8(output->err).trimmed();
         if (output->status != 0 && answer.problem.isEmpty())
-            answer.problem = QStringLiteral("status %1 on %2").arg(output->status).arg(host);
+            answer.problem = RunText::tr("status %1 on %2").arg(output->status).arg(host);
         return answer;
     }
 };

@@ -1,5 +1,7 @@
 #include "core/run/run_lock_script.h"
 
+#include "core/run/run_text.h"
+
 namespace howdah {
 
 namespace {
@@ -101,14 +103,14 @@ Command takeRunLock(const RunIdentity &run, const QString &dead, const QString &
     return Command::script(prelude() + takeScript(), {directory, run.token, dead, oneLine(run.task), oneLine(run.user),
                                                       oneLine(run.computer), run.place, QString::number(run.process)})
         .within(std::chrono::seconds(20))
-        .shownAs(QStringLiteral("take the host for this run"));
+        .shownAs(RunText::tr("take the host for this run"));
 }
 
 Command releaseRunLock(const QString &token, const QString &directory)
 {
     return Command::script(prelude() + releaseScript(), {directory, token})
         .within(std::chrono::seconds(5))
-        .shownAs(QStringLiteral("give the host back"));
+        .shownAs(RunText::tr("give the host back"));
 }
 
 RunLockAnswer parseRunLockAnswer(const QByteArray &output)
@@ -119,7 +121,7 @@ RunLockAnswer parseRunLockAnswer(const QByteArray &output)
     if (word != QLatin1String("taken") && word != QLatin1String("busy")) {
         answer.problem = word.startsWith(QLatin1String("problem ")) ? word.mid(8) : word;
         if (answer.problem.isEmpty())
-            answer.problem = QStringLiteral("it said nothing");
+            answer.problem = RunText::tr("it said nothing");
         return answer;
     }
     answer.taken = word == QLatin1String("taken");

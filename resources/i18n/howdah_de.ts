@@ -1420,6 +1420,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>howdahctl switchover PROJECT --candidate %1, then give it back</source>
         <translation>howdahctl switchover PROJEKT --candidate %1, dann zurückgeben</translation>
     </message>
+    <message>
+        <source>unless it leads: systemctl disable --now %1, and remove that unit</source>
+        <translation>sofern es nicht führt: systemctl disable --now %1, und diese Unit entfernen</translation>
+    </message>
+    <message>
+        <source>mv %1 %1.before-give-back-&lt;time&gt;</source>
+        <translation>mv %1 %1.before-give-back-&lt;Zeit&gt;</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Alerts</name>
@@ -2281,6 +2289,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>%1 days</source>
         <translation>%1 Tagen</translation>
     </message>
+    <message>
+        <source>.</source>
+        <comment>decimal mark</comment>
+        <translation>,</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Cluster</name>
@@ -2515,6 +2528,46 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>The cluster lets in %1 as it does load balancers: if that is what runs there, add it on the Hosts page.</source>
         <translation>Der Cluster lässt %1 herein wie einen Load-Balancer: Läuft dort einer, tragen Sie ihn auf der Seite Hosts ein.</translation>
+    </message>
+    <message>
+        <source>read pg_stat_activity</source>
+        <translation>pg_stat_activity lesen</translation>
+    </message>
+    <message>
+        <source>cancel the query of session %1</source>
+        <translation>die Abfrage der Sitzung %1 abbrechen</translation>
+    </message>
+    <message>
+        <source>end session %1</source>
+        <translation>Sitzung %1 beenden</translation>
+    </message>
+    <message>
+        <source>systemctl stop %1 &amp;&amp; mv %2 %2.before-copy-&lt;time&gt; &amp;&amp; systemctl start %1</source>
+        <translation>systemctl stop %1 &amp;&amp; mv %2 %2.before-copy-&lt;Zeit&gt; &amp;&amp; systemctl start %1</translation>
+    </message>
+    <message>
+        <source>%1 leads</source>
+        <translation>%1 führt</translation>
+    </message>
+    <message>
+        <source>on %1: %2</source>
+        <translation>auf %1: %2</translation>
+    </message>
+    <message>
+        <source>asking %1: %2 %3</source>
+        <translation>Anfrage an %1: %2 %3</translation>
+    </message>
+    <message>
+        <source>read pg_stat_statements</source>
+        <translation>pg_stat_statements lesen</translation>
+    </message>
+    <message>
+        <source> and </source>
+        <translation> und </translation>
+    </message>
+    <message>
+        <source>%1 is: %2</source>
+        <translation>%1 ist: %2</translation>
     </message>
 </context>
 <context>
@@ -3644,6 +3697,58 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>PostgreSQL %1 with the databases %2 in %3</source>
         <translation>PostgreSQL %1 mit den Datenbanken %2 in %3</translation>
+    </message>
+    <message>
+        <source>gather facts</source>
+        <translation>Fakten sammeln</translation>
+    </message>
+    <message>
+        <source>mount %1 read-only, look inside, unmount</source>
+        <translation>%1 nur lesend einhängen, hineinsehen, aushängen</translation>
+    </message>
+    <message>
+        <source>systemctl does not tell what services there are</source>
+        <translation>systemctl sagt nicht, welche Dienste es gibt</translation>
+    </message>
+    <message>
+        <source>Is the host overloaded, or does systemd hang there? Then run again.</source>
+        <translation>Ist der Host überlastet, oder hängt dort systemd? Versuchen Sie es danach erneut.</translation>
+    </message>
+    <message>
+        <source>the firewall does not tell its rules</source>
+        <translation>die Firewall nennt ihre Regeln nicht</translation>
+    </message>
+    <message>
+        <source>Is the host overloaded, or does its firewall hang? Then run again.</source>
+        <translation>Ist der Host überlastet, oder hängt seine Firewall? Versuchen Sie es danach erneut.</translation>
+    </message>
+    <message>
+        <source>its files could not be read: %1</source>
+        <translation>seine Dateien ließen sich nicht lesen: %1</translation>
+    </message>
+    <message>
+        <source>Is the host overloaded, or does a file system hang there? Then run again.</source>
+        <translation>Ist der Host überlastet, oder hängt dort ein Dateisystem? Versuchen Sie es danach erneut.</translation>
+    </message>
+    <message>
+        <source>%1: gathering facts ended with status %2</source>
+        <translation>%1: das Sammeln der Fakten endete mit Status %2</translation>
+    </message>
+    <message>
+        <source>the fact script did not start</source>
+        <translation>das Faktenskript ist nicht gestartet</translation>
+    </message>
+    <message>
+        <source>Log in by hand and run `sudo sh -s`: it should wait for input and print nothing.</source>
+        <translation>Melden Sie sich von Hand an und führen Sie `sudo sh -s` aus: Es sollte auf Eingabe warten und nichts ausgeben.</translation>
+    </message>
+    <message>
+        <source>the output of the fact script is cut off</source>
+        <translation>die Ausgabe des Faktenskripts ist abgeschnitten</translation>
+    </message>
+    <message>
+        <source>Try again; when it stays so, the host ended the script.</source>
+        <translation>Versuchen Sie es erneut; bleibt es so, hat der Host das Skript beendet.</translation>
     </message>
 </context>
 <context>
@@ -7096,6 +7201,132 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>sets what takes effect only with a restart: %1</source>
         <translation>setzt, was erst mit einem Neustart wirkt: %1</translation>
     </message>
+    <message>
+        <source>systemctl stop %2; if it is there, mv %1/member %1/member.left-&lt;time&gt;</source>
+        <translation>systemctl stop %2; falls vorhanden, mv %1/member %1/member.left-&lt;Zeit&gt;</translation>
+    </message>
+    <message>
+        <source>start etcd once with ETCD_INITIAL_CLUSTER_STATE=existing</source>
+        <translation>etcd einmal mit ETCD_INITIAL_CLUSTER_STATE=existing starten</translation>
+    </message>
+    <message>
+        <source>ask Patroni&apos;s REST API until this member leads, or until it is clear that it cannot</source>
+        <translation>Patronis REST-API fragen, bis dieses Mitglied führt oder feststeht, dass es das nicht kann</translation>
+    </message>
+    <message>
+        <source>ask Patroni&apos;s REST API until this member runs and somebody leads, or until it is clear that it cannot</source>
+        <translation>Patronis REST-API fragen, bis dieses Mitglied läuft und jemand führt oder feststeht, dass es das nicht kann</translation>
+    </message>
+    <message>
+        <source>ask Patroni&apos;s REST API until this member runs, or until it is clear that it cannot</source>
+        <translation>Patronis REST-API fragen, bis dieses Mitglied läuft oder feststeht, dass es das nicht kann</translation>
+    </message>
+    <message>
+        <source>if %1 is what an interrupted initdb left and nobody ever led the cluster, once: stop Patroni, remove the keys of that try from etcd (patronictl remove), mv %1 %1.interrupted-&lt;time&gt;, start Patroni</source>
+        <translation>falls %1 der Rest eines abgebrochenen initdb ist und nie jemand den Cluster geführt hat, einmal: Patroni anhalten, die Schlüssel jenes Versuchs aus etcd entfernen (patronictl remove), mv %1 %1.interrupted-&lt;Zeit&gt;, Patroni starten</translation>
+    </message>
+    <message>
+        <source>if %1 is what an interrupted copy left and Patroni recovered as if it had led, once: stop Patroni, mv %1 %1.interrupted-&lt;time&gt;, start Patroni</source>
+        <translation>falls %1 der Rest einer abgebrochenen Kopie ist, den Patroni wiederhergestellt hat, als hätte er geführt, einmal: Patroni anhalten, mv %1 %1.interrupted-&lt;Zeit&gt;, Patroni starten</translation>
+    </message>
+    <message>
+        <source>if %1 is what an interrupted copy left, once: stop Patroni, mv %1 %1.interrupted-&lt;time&gt;, start Patroni</source>
+        <translation>falls %1 der Rest einer abgebrochenen Kopie ist, einmal: Patroni anhalten, mv %1 %1.interrupted-&lt;Zeit&gt;, Patroni starten</translation>
+    </message>
+    <message>
+        <source>while it starts, have the leader write now and then (SELECT txid_current()), which a member may wait for after pg_rewind</source>
+        <translation>während es startet, den Leader ab und zu schreiben lassen (SELECT txid_current()), worauf ein Mitglied nach pg_rewind warten kann</translation>
+    </message>
+    <message>
+        <source>etcdctl endpoint health, until it is</source>
+        <translation>etcdctl endpoint health, bis es gesund ist</translation>
+    </message>
+    <message>
+        <source>dnf config-manager --set-enabled crb (or as it is called here)</source>
+        <translation>dnf config-manager --set-enabled crb (oder wie es hier heißt)</translation>
+    </message>
+    <message>
+        <source>keep %1/*-VERSION.so in howdah-kept there, and watch: what a package removes is linked back, also at boot (/etc/tmpfiles.d/howdah-libraries.conf)</source>
+        <translation>%1/*-VERSION.so dort in howdah-kept aufbewahren und überwachen: was ein Paket entfernt, wird wieder verlinkt, auch beim Start des Hosts (/etc/tmpfiles.d/howdah-libraries.conf)</translation>
+    </message>
+    <message>
+        <source>end the watch of %1</source>
+        <translation>die Überwachung von %1 beenden</translation>
+    </message>
+    <message>
+        <source>patronictl restart %1 %2, when Patroni has read the new libraries</source>
+        <translation>patronictl restart %1 %2, sobald Patroni die neuen Bibliotheken gelesen hat</translation>
+    </message>
+    <message>
+        <source>add %1 to /etc/locale.gen
+locale-gen --keep-existing</source>
+        <translation>%1 in /etc/locale.gen eintragen
+locale-gen --keep-existing</translation>
+    </message>
+    <message>
+        <source>if a kernel came after the host booted, /run/reboot-required is there, or dnf needs-restarting says so: systemctl reboot</source>
+        <translation>falls seit dem Start des Hosts ein Kernel kam, /run/reboot-required da ist oder dnf needs-restarting es sagt: systemctl reboot</translation>
+    </message>
+    <message>
+        <source>ln -s %1/{%2} /usr/bin/, where there is none</source>
+        <translation>ln -s %1/{%2} /usr/bin/, wo es noch fehlt</translation>
+    </message>
+    <message>
+        <source>SHOW archive_command, until it is pgBackRest&apos;s</source>
+        <translation>SHOW archive_command, bis es das von pgBackRest ist</translation>
+    </message>
+    <message>
+        <source>pgbackrest repo-ls backup/%1, which must be empty</source>
+        <translation>pgbackrest repo-ls backup/%1, was leer sein muss</translation>
+    </message>
+    <message>
+        <source>pgbackrest --pg1-path=%1.from-backup restore, replay the log to its end, give Patroni&apos;s roles their passwords, and mv %1.from-backup %1</source>
+        <translation>pgbackrest --pg1-path=%1.from-backup restore, das Log bis zum Ende einspielen, Patronis Rollen ihre Passwörter geben, und mv %1.from-backup %1</translation>
+    </message>
+    <message>
+        <source>keep its settings in %1
+if another Patroni runs it: pause that cluster
+CHECKPOINT; stop it
+mv %2 %3
+write its settings to postgresql.base.conf there
+systemctl enable --now %4
+keep the old service from starting with the host</source>
+        <translation>seine Einstellungen in %1 aufbewahren
+falls ein anderes Patroni ihn betreibt: jenen Cluster pausieren
+CHECKPOINT; ihn anhalten
+mv %2 %3
+seine Einstellungen dort in postgresql.base.conf schreiben
+systemctl enable --now %4
+den alten Dienst nicht mehr mit dem Host starten lassen</translation>
+    </message>
+    <message>
+        <source>ask as howdahctl adopt --check does; changes nothing</source>
+        <translation>fragen wie howdahctl adopt --check; ändert nichts</translation>
+    </message>
+    <message>
+        <source>patronictl list, until these run: %1</source>
+        <translation>patronictl list, bis diese laufen: %1</translation>
+    </message>
+    <message>
+        <source>etcdctl endpoint health --cluster, until all are</source>
+        <translation>etcdctl endpoint health --cluster, bis alle gesund sind</translation>
+    </message>
+    <message>
+        <source>if it leads, and when no backup runs: patronictl switchover %1 --leader %2 --force</source>
+        <translation>falls es führt, und sobald kein Backup läuft: patronictl switchover %1 --leader %2 --force</translation>
+    </message>
+    <message>
+        <source>ask pg_stat_wal_receiver until it streams, less than 16 MiB behind</source>
+        <translation>pg_stat_wal_receiver fragen, bis es streamt, mit weniger als 16 MiB Rückstand</translation>
+    </message>
+    <message>
+        <source>systemctl %1 %2, unless the host has booted since</source>
+        <translation>systemctl %1 %2, sofern der Host seither nicht neu gestartet ist</translation>
+    </message>
+    <message>
+        <source>where this member leads: ALTER EXTENSION … UPDATE, in every database</source>
+        <translation>falls dieses Mitglied führt: ALTER EXTENSION … UPDATE, in jeder Datenbank</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Platform</name>
@@ -7994,6 +8225,22 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>a deployment %1</source>
         <translation>ein Rollout %1</translation>
     </message>
+    <message>
+        <source>listen on %1 for at most 20 seconds</source>
+        <translation>höchstens 20 Sekunden auf %1 lauschen</translation>
+    </message>
+    <message>
+        <source>end the listener, process %1</source>
+        <translation>das Lauschen beenden, Prozess %1</translation>
+    </message>
+    <message>
+        <source>connect to %1</source>
+        <translation>mit %1 verbinden</translation>
+    </message>
+    <message>
+        <source>postgres -C: read the project&apos;s parameters</source>
+        <translation>postgres -C: die Parameter des Projekts lesen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ProjectReader</name>
@@ -8416,6 +8663,42 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>nothing is known of it</source>
         <translation>darüber ist nichts bekannt</translation>
     </message>
+    <message>
+        <source>start etcd once with ETCD_FORCE_NEW_CLUSTER=true, and again without it</source>
+        <translation>etcd einmal mit ETCD_FORCE_NEW_CLUSTER=true starten, danach wieder ohne</translation>
+    </message>
+    <message>
+        <source>rename what data etcd has, and start it once with ETCD_INITIAL_CLUSTER_STATE=existing</source>
+        <translation>die Daten von etcd umbenennen und es einmal mit ETCD_INITIAL_CLUSTER_STATE=existing starten</translation>
+    </message>
+    <message>
+        <source>etcdctl compact --physical (the newest revision)</source>
+        <translation>etcdctl compact --physical (die neueste Revision)</translation>
+    </message>
+    <message>
+        <source>remove the keys status, sync and failover below /service/%1</source>
+        <translation>die Schlüssel status, sync und failover unter /service/%1 entfernen</translation>
+    </message>
+    <message>
+        <source>%1: %2 failed</source>
+        <translation>%1: %2 ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 leads</source>
+        <translation>%1 führt</translation>
+    </message>
+    <message>
+        <source>SELECT pg_switch_wal(), and wait until the repository has it</source>
+        <translation>SELECT pg_switch_wal(), und warten, bis das Repository es hat</translation>
+    </message>
+    <message>
+        <source>pgbackrest --pg1-path=%1 --type=time --target=&apos;%2&apos; restore, and replay the log</source>
+        <translation>pgbackrest --pg1-path=%1 --type=time --target=&apos;%2&apos; restore, und das Log einspielen</translation>
+    </message>
+    <message>
+        <source>start PostgreSQL once on %1 with recovery_target_action=promote</source>
+        <translation>PostgreSQL einmal auf %1 mit recovery_target_action=promote starten</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Remote</name>
@@ -8743,6 +9026,18 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>The host seems to be in FIPS mode, which takes no Ed25519 key. Make another one (`ssh-keygen -t ecdsa`), add it to ~/.ssh/authorized_keys of %1 there, and name it in the project.</source>
         <translation>Der Host scheint im FIPS-Modus zu laufen, der keinen Ed25519-Schlüssel annimmt. Erzeugen Sie einen anderen (`ssh-keygen -t ecdsa`), tragen Sie ihn dort in ~/.ssh/authorized_keys von %1 ein, und nennen Sie ihn im Projekt.</translation>
     </message>
+    <message>
+        <source>sudo on %1 wants a terminal for %2 (requiretty).</source>
+        <translation>sudo auf %1 verlangt für %2 ein Terminal (requiretty).</translation>
+    </message>
+    <message>
+        <source>sudo on %1 wants the password of %2, and it was not given.</source>
+        <translation>sudo auf %1 verlangt das Passwort von %2, und es wurde nicht angegeben.</translation>
+    </message>
+    <message>
+        <source>sudo on %1 does not accept the password of %2.</source>
+        <translation>sudo auf %1 nimmt das Passwort von %2 nicht an.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::RequiredSecrets</name>
@@ -9043,6 +9338,48 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Stop and disable %1: %2</source>
         <translation>%1 anhalten und deaktivieren: %2</translation>
     </message>
+    <message>
+        <source>apt-get install --no-install-recommends -- %1
+(from %2 alone; services are held back by policy-rc.d while this runs)</source>
+        <translation>apt-get install --no-install-recommends -- %1
+(allein aus %2; policy-rc.d hält währenddessen die Dienste zurück)</translation>
+    </message>
+    <message>
+        <source>apt-get update
+apt-get install --no-install-recommends -- %1
+(services are held back by policy-rc.d while this runs)</source>
+        <translation>apt-get update
+apt-get install --no-install-recommends -- %1
+(policy-rc.d hält währenddessen die Dienste zurück)</translation>
+    </message>
+    <message>
+        <source>write %1 (%2 bytes)</source>
+        <translation>%1 schreiben (%2 Bytes)</translation>
+    </message>
+    <message>
+        <source>write %1 (%2:%3, %4, %5 bytes)%6</source>
+        <translation>%1 schreiben (%2:%3, %4, %5 Bytes)%6</translation>
+    </message>
+    <message>
+        <source> if %1 accepts it</source>
+        <translation>, falls %1 die Datei annimmt</translation>
+    </message>
+    <message>
+        <source>firewall-cmd --reload
+(only if all that it holds is permanent)</source>
+        <translation>firewall-cmd --reload
+(nur wenn alles, was sie enthält, dauerhaft ist)</translation>
+    </message>
+    <message>
+        <source>mkfs.%1 (UUID %2) %3, after one more look that it is blank</source>
+        <translation>mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät leer ist</translation>
+    </message>
+    <message>
+        <source>wipefs -a %3
+mkfs.%1 (UUID %2) %3, after one more look that it is not in use</source>
+        <translation>wipefs -a %3
+mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Run</name>
@@ -9297,6 +9634,54 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>unknown</source>
         <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Stopped.</source>
+        <translation>Angehalten.</translation>
+    </message>
+    <message>
+        <source>connection lost, reconnecting (%1)</source>
+        <translation>Verbindung verloren, wird neu aufgebaut (%1)</translation>
+    </message>
+    <message>
+        <source>restarted, system state: %1</source>
+        <translation>neu gestartet, Systemzustand: %1</translation>
+    </message>
+    <message>
+        <source>connected again</source>
+        <translation>wieder verbunden</translation>
+    </message>
+    <message>
+        <source>restarting</source>
+        <translation>startet neu</translation>
+    </message>
+    <message>
+        <source>The run&apos;s journal %1 cannot be written: %2</source>
+        <translation>Das Journal %1 des Laufs lässt sich nicht schreiben: %2</translation>
+    </message>
+    <message>
+        <source>The run&apos;s journal %1 ends early: %2</source>
+        <translation>Das Journal %1 des Laufs endet vorzeitig: %2</translation>
+    </message>
+    <message>
+        <source>The run&apos;s journal %1 cannot be read: %2</source>
+        <translation>Das Journal %1 des Laufs lässt sich nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>status %1 on %2</source>
+        <translation>Status %1 auf %2</translation>
+    </message>
+    <message>
+        <source>take the host for this run</source>
+        <translation>den Host für diesen Lauf belegen</translation>
+    </message>
+    <message>
+        <source>give the host back</source>
+        <translation>den Host freigeben</translation>
+    </message>
+    <message>
+        <source>it said nothing</source>
+        <translation>keine Antwort</translation>
     </message>
 </context>
 <context>

@@ -1,5 +1,6 @@
 #include "ui/monitor/inspector.h"
 
+#include "core/base/amount.h"
 #include "core/base/moment.h"
 #include "core/cluster/member_detail.h"
 #include "core/cluster/what_if.h"
@@ -317,10 +318,11 @@ void Inspector::showFacts(const ClusterPicture &picture, const ClusterMonitor &m
     if (seen.facts) {
         versions.push_back({tr("System"), seen.facts->os.prettyName});
         versions.push_back(
-            {tr("Clock"), tr("%1 s against this computer")
-                              .arg(QStringLiteral("%1%2")
-                                       .arg(seen.facts->clockSkew < 0 ? QStringLiteral("−") : QStringLiteral("+"))
-                                       .arg(static_cast<double>(std::abs(seen.facts->clockSkew)) / 1000, 0, 'f', 2))});
+            {tr("Clock"),
+             tr("%1 s against this computer")
+                 .arg(QStringLiteral("%1%2")
+                          .arg(seen.facts->clockSkew < 0 ? QStringLiteral("−") : QStringLiteral("+"))
+                          .arg(fractionText(static_cast<double>(std::abs(seen.facts->clockSkew)) / 1000, 2)))});
     }
     facts_->setRows(rows);
     versions_->setRows(versions);

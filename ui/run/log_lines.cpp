@@ -1,5 +1,6 @@
 #include "ui/run/log_lines.h"
 
+#include "core/run/host_note.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>
@@ -100,7 +101,7 @@ struct LineMaker {
     Line operator()(const HostNote &event) const
     {
         const bool lost = event.text.startsWith(QLatin1String("connection lost"));
-        return line(event.host, event.text, LineMark::Note, lost ? LineLevel::Warning : LineLevel::Normal);
+        return line(event.host, shownNote(event.text), LineMark::Note, lost ? LineLevel::Warning : LineLevel::Normal);
     }
 };
 

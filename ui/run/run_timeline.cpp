@@ -1,5 +1,7 @@
 #include "ui/run/run_timeline.h"
 
+#include "core/run/host_note.h"
+
 #include <algorithm>
 
 namespace howdah::ui {
@@ -116,7 +118,7 @@ void RunTimeline::apply(const RunEvent &event)
                 lane->lostSince = lane->lostSince == 0 ? event.time : lane->lostSince;
             else
                 found(*lane, event.time);
-            lane->note = note->text;
+            lane->note = shownNote(note->text);
         }
     } else if (const auto *over = std::get_if<RunFinished>(&event.what)) {
         ended_ = event.time;

@@ -3,6 +3,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
+#include <QCoreApplication>
 #include <QPainter>
 #include <QRegularExpression>
 
@@ -29,6 +30,12 @@ QLabel *plain(const QString &text, const QFont &font)
     label->setTextFormat(Qt::PlainText);
     label->setFont(font);
     return label;
+}
+
+/// The mark of core's amounts, which stand beside these.
+QString withDecimalMark(QString number)
+{
+    return number.replace(QLatin1Char('.'), QCoreApplication::translate("howdah::Amount", ".", "decimal mark"));
 }
 
 } // namespace
@@ -128,13 +135,14 @@ QString sizeText(qint64 bytes)
     QString number = QString::number(value, 'f', decimals);
     if (number.endsWith(QLatin1String(".0")))
         number.chop(2);
-    return QStringLiteral("%1 %2").arg(number, QLatin1String(units[unit]));
+    return QStringLiteral("%1 %2").arg(withDecimalMark(number), QLatin1String(units[unit]));
 }
 
 QString durationText(qint64 milliseconds)
 {
     if (milliseconds < 10'000)
-        return QStringLiteral("%1 s").arg(static_cast<double>(milliseconds) / 1000, 0, 'f', 1);
+        return QStringLiteral("%1 s").arg(
+            withDecimalMark(QString::number(static_cast<double>(milliseconds) / 1000, 'f', 1)));
     const qint64 seconds = milliseconds / 1000;
     if (seconds < 60)
         return QStringLiteral("%1 s").arg(seconds);

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/await_member.h"
 
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipe_script.h"
 #include "core/project/tls_names.h"
 
@@ -22,30 +23,39 @@ QString pathOf(MemberStart start)
     return QStringLiteral("/health");
 }
 
+QString goalOf(MemberStart start)
+{
+    if (start == MemberStart::Bootstrap)
+        return PlanText::tr("ask Patroni's REST API until this member leads, or until it is clear that it cannot");
+    if (start == MemberStart::Election)
+        return PlanText::tr(
+            "ask Patroni's REST API until this member runs and somebody leads, or until it is clear that it cannot");
+    return PlanText::tr("ask Patroni's REST API until this member runs, or until it is clear that it cannot");
+}
+
+QString newBeginning(MemberStart start, const QString &anew)
+{
+    if (start == MemberStart::Bootstrap)
+        return PlanText::tr(
+            "if %1 is what an interrupted initdb left and nobody ever led the cluster, once: stop Patroni, "
+            "remove the keys of that try from etcd (patronictl remove), mv %1 %1.interrupted-<time>, "
+            "start Patroni");
+    if (anew == recovered)
+        return PlanText::tr("if %1 is what an interrupted copy left and Patroni recovered as if it had led, once: stop "
+                            "Patroni, mv %1 %1.interrupted-<time>, start Patroni");
+    return PlanText::tr(
+        "if %1 is what an interrupted copy left, once: stop Patroni, mv %1 %1.interrupted-<time>, start Patroni");
+}
+
 QString shown(const QString &data, MemberStart start, const QString &anew)
 {
-    const QString goal = start == MemberStart::Bootstrap  ? QStringLiteral("leads")
-                         : start == MemberStart::Election ? QStringLiteral("runs and somebody leads")
-                                                          : QStringLiteral("runs");
-    QString text =
-        QStringLiteral("ask Patroni's REST API until this member %1, or until it is clear that it cannot").arg(goal);
+    QStringList parts{goalOf(start)};
     if (start == MemberStart::Rejoin || start == MemberStart::Election)
-        text += QStringLiteral("; while it starts, have the leader write now and then (SELECT txid_current()), which a "
-                               "member may wait for after pg_rewind");
-    if (anew.isEmpty())
-        return text;
-    if (start == MemberStart::Bootstrap)
-        return text
-               + QStringLiteral(
-                     "; if %1 is what an interrupted initdb left and nobody ever led the cluster, once: stop Patroni, "
-                     "remove the keys of that try from etcd (patronictl remove), mv %1 %1.interrupted-<time>, "
-                     "start Patroni")
-                     .arg(data);
-    return text
-           + QStringLiteral(
-                 "; if %1 is what an interrupted copy left%2, once: stop Patroni, mv %1 %1.interrupted-<time>, start "
-                 "Patroni")
-                 .arg(data, anew == recovered ? QStringLiteral(" and Patroni recovered as if it had led") : QString());
+        parts << PlanText::tr("while it starts, have the leader write now and then (SELECT txid_current()), which a "
+                              "member may wait for after pg_rewind");
+    if (!anew.isEmpty())
+        parts << newBeginning(start, anew).arg(data);
+    return parts.join(QStringLiteral("; "));
 }
 
 } // namespace

@@ -288,7 +288,7 @@ Command awaitEtcd(const Project &project)
 {
     return etcdScript(project, awaitHealthScript, {})
         .within(180s)
-        .shownAs(QStringLiteral("etcdctl endpoint health, until it is"));
+        .shownAs(PlanText::tr("etcdctl endpoint health, until it is"));
 }
 
 void planEtcd(const PlanContext &context, PlanBuilder &plan)

@@ -62,7 +62,7 @@ void showHiddenPackages(const PlanContext &context, const Host &host, StepBuilde
                  [&](const HostFacts &) { return std::none_of(extensions.begin(), extensions.end(), lacks); },
                  {Command::script(QString::fromLatin1(developerLibrariesScript))
                       .within(300s)
-                      .shownAs(QStringLiteral("dnf config-manager --set-enabled crb (or as it is called here)"))},
+                      .shownAs(PlanText::tr("dnf config-manager --set-enabled crb (or as it is called here)"))},
                  {},
                  {}});
 }

@@ -1,5 +1,7 @@
 #include "core/plan/recipes/kept_libraries.h"
 
+#include "core/plan/plan_text.h"
+
 namespace howdah {
 
 namespace {
@@ -43,11 +45,11 @@ std::vector<Command> keepingLibraries(const QString &binDir, std::vector<Command
         commands.begin(),
         Command::script(QString::fromLatin1(keepScript), {libraries})
             .shownAs(
-                QStringLiteral("keep %1/*-VERSION.so in howdah-kept there, and watch: what a package removes is linked "
-                               "back, also at boot (/etc/tmpfiles.d/howdah-libraries.conf)")
+                PlanText::tr("keep %1/*-VERSION.so in howdah-kept there, and watch: what a package removes is linked "
+                             "back, also at boot (/etc/tmpfiles.d/howdah-libraries.conf)")
                     .arg(libraries)));
     commands.push_back(Command::script(QString::fromLatin1(putBackScript), {})
-                           .shownAs(QStringLiteral("end the watch of %1").arg(libraries)));
+                           .shownAs(PlanText::tr("end the watch of %1").arg(libraries)));
     return commands;
 }
 

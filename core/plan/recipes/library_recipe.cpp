@@ -60,7 +60,7 @@ Command restartMember(const PlanContext &context, const Host &host, const QStrin
                             context.project.cluster, host.name, QString::number(context.project.patroni.loopWait + 30)})
         .as(QStringLiteral("postgres"))
         .within(std::chrono::seconds(context.project.patroni.loopWait + 400))
-        .shownAs(QStringLiteral("patronictl restart %1 %2, when Patroni has read the new libraries")
+        .shownAs(PlanText::tr("patronictl restart %1 %2, when Patroni has read the new libraries")
                      .arg(context.project.cluster, host.name));
 }
 

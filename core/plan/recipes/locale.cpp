@@ -50,7 +50,7 @@ Act generatedLocale(const QString &locale)
                [locale](const HostFacts &facts) { return hasLocale(facts, locale); },
                {Command::script(QString::fromLatin1(localeScript), {locale})
                     .within(300s)
-                    .shownAs(QStringLiteral("add %1 to /etc/locale.gen\nlocale-gen --keep-existing").arg(locale))},
+                    .shownAs(PlanText::tr("add %1 to /etc/locale.gen\nlocale-gen --keep-existing").arg(locale))},
                {},
                {}};
 }

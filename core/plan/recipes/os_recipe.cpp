@@ -128,8 +128,8 @@ Command rebootIfNeeded()
                            {QString::number(noRebootNeeded)})
         .reboot()
         .within(300s)
-        .shownAs(QStringLiteral("if a kernel came after the host booted, /run/reboot-required is there, "
-                                "or dnf needs-restarting says so: systemctl reboot"));
+        .shownAs(PlanText::tr("if a kernel came after the host booted, /run/reboot-required is there, "
+                              "or dnf needs-restarting says so: systemctl reboot"));
 }
 
 void planOperatingSystem(const PlanContext &context, PlanBuilder &plan)

@@ -55,7 +55,7 @@ Act vendorsPrograms(const Project &project)
                                          [&](const QString &program) { return isThere(facts, program); });
                },
                {Command::script(QString::fromLatin1(linkScript), QStringList{binDir} + programs)
-                    .shownAs(QStringLiteral("ln -s %1/{%2} /usr/bin/, where there is none")
+                    .shownAs(PlanText::tr("ln -s %1/{%2} /usr/bin/, where there is none")
                                  .arg(binDir, programs.join(QLatin1Char(','))))},
                {},
                {}};

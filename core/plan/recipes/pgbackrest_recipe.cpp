@@ -179,7 +179,7 @@ done
                            {context.platformOf(leader).binDir, QString::number(context.project.postgres.port)})
         .as(QStringLiteral("postgres"))
         .within(120s)
-        .shownAs(QStringLiteral("SHOW archive_command, until it is pgBackRest's"));
+        .shownAs(PlanText::tr("SHOW archive_command, until it is pgBackRest's"));
 }
 
 /// The repository, and the proof that it is archived to. Where PostgreSQL is yet to be told so, the first comes before that and the second after.

@@ -110,7 +110,7 @@ void planRename(const PlanContext &context, const Host &host, const QStringList 
         addStanza(context, host, step);
     const QString data = context.dataDirectory(host);
     const QString shown =
-        QStringLiteral(
+        PlanText::tr(
             "keep its settings in %1\nif another Patroni runs it: pause that cluster\nCHECKPOINT; stop it\nmv %2 %3\n"
             "write its settings to postgresql.base.conf there\nsystemctl enable --now %4\n"
             "keep the old service from starting with the host")
@@ -140,7 +140,7 @@ void planTakeOver(const PlanContext &context, PlanBuilder &plan)
         step.add(Act::always(PlanText::tr("Make sure that %1 can be taken over").arg(host->adopt),
                              {takeOverScript(context, *host, "check")
                                   .within(600s)
-                                  .shownAs(QStringLiteral("ask as howdahctl adopt --check does; changes nothing"))}));
+                                  .shownAs(PlanText::tr("ask as howdahctl adopt --check does; changes nothing"))}));
         checks << step.id();
         plan.add(std::move(step));
     }

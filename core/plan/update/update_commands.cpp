@@ -1,6 +1,7 @@
 #include "core/plan/update/update_commands.h"
 
 #include "core/plan/etcd_member_commands.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/unread_settings.h"
 
 namespace howdah {
@@ -121,27 +122,27 @@ Command awaitOtherMembers(const PlanContext &context, const Host &host)
             others << member->name;
     }
     return onMember(context, host, otherMembersScript, others)
-        .shownAs(QStringLiteral("patronictl list, until these run: %1").arg(others.join(QStringLiteral(", "))));
+        .shownAs(PlanText::tr("patronictl list, until these run: %1").arg(others.join(QStringLiteral(", "))));
 }
 
 Command awaitAllVoters(const Project &project)
 {
     return etcdScript(project, allVotersScript, {})
         .within(240s)
-        .shownAs(QStringLiteral("etcdctl endpoint health --cluster, until all are"));
+        .shownAs(PlanText::tr("etcdctl endpoint health --cluster, until all are"));
 }
 
 Command handOverLead(const PlanContext &context, const Host &host)
 {
     return onMember(context, host, handOverScript)
-        .shownAs(QStringLiteral("if it leads, and when no backup runs: patronictl switchover %1 --leader %2 --force")
+        .shownAs(PlanText::tr("if it leads, and when no backup runs: patronictl switchover %1 --leader %2 --force")
                      .arg(context.project.cluster, host.name));
 }
 
 Command awaitCaughtUp(const PlanContext &context, const Host &host)
 {
     return onMember(context, host, caughtUpScript)
-        .shownAs(QStringLiteral("ask pg_stat_wal_receiver until it streams, less than 16 MiB behind"));
+        .shownAs(PlanText::tr("ask pg_stat_wal_receiver until it streams, less than 16 MiB behind"));
 }
 
 Command startAnew(const QString &verb, const QString &unit)
@@ -149,13 +150,13 @@ Command startAnew(const QString &verb, const QString &unit)
     return Command::script(QString::fromLatin1(startAnewScript),
                            {verb, unit, UnreadSettings::markOf(unit, UnreadSettings::Of::Program)})
         .within(300s)
-        .shownAs(QStringLiteral("systemctl %1 %2, unless the host has booted since").arg(verb, unit));
+        .shownAs(PlanText::tr("systemctl %1 %2, unless the host has booted since").arg(verb, unit));
 }
 
 Command updateExtensions(const PlanContext &context, const Host &host)
 {
     return onMember(context, host, extensionsScript)
-        .shownAs(QStringLiteral("where this member leads: ALTER EXTENSION … UPDATE, in every database"));
+        .shownAs(PlanText::tr("where this member leads: ALTER EXTENSION … UPDATE, in every database"));
 }
 
 } // namespace howdah

@@ -57,7 +57,7 @@ tl::unexpected<Error> sudoRefused(const QString &user, const Endpoint &endpoint,
                              .arg(login);
     if (said.contains(QLatin1String("must have a tty"))) {
         return fail(ErrorKind::Auth,
-                    QStringLiteral("sudo on %1 wants a terminal for %2 (requiretty).").arg(endpoint.text(), login),
+                    RemoteText::tr("sudo on %1 wants a terminal for %2 (requiretty).").arg(endpoint.text(), login),
                     RemoteText::tr("Add `Defaults:%1 !requiretty` to the host's sudoers.").arg(login), said);
     }
     if (output.status == 127 || said.contains(QLatin1String("command not found")))
@@ -160,7 +160,7 @@ Result<> Privilege::probeWithPassword(const QString &user, const Endpoint &endpo
             return stopped(endpoint);
         if (!password_) {
             return fail(ErrorKind::Auth,
-                        QStringLiteral("sudo on %1 wants the password of %2, and it was not given.")
+                        RemoteText::tr("sudo on %1 wants the password of %2, and it was not given.")
                             .arg(endpoint.text(), endpoint.user),
                         RemoteText::tr("Run again and answer the question, or add a NOPASSWD rule for %1 on the host.")
                             .arg(endpoint.user));
@@ -184,7 +184,7 @@ Result<> Privilege::probeWithPassword(const QString &user, const Endpoint &endpo
         withPassword_.clear(); // proven with the one that is gone
     }
     return fail(ErrorKind::Auth,
-                QStringLiteral("sudo on %1 does not accept the password of %2.").arg(endpoint.text(), endpoint.user),
+                RemoteText::tr("sudo on %1 does not accept the password of %2.").arg(endpoint.text(), endpoint.user),
                 RemoteText::tr("Try the password with `sudo -k; sudo true` on the host."));
 }
 

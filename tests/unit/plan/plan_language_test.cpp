@@ -78,8 +78,7 @@ std::string deedsOf(const Plan &plan)
 {
     QStringList lines{QString::number(plan.blocked.size())};
     const auto add = [&](const Command &command) {
-        lines << command.user() << command.unit() << command.argv() << QString::fromLatin1(command.input())
-              << command.display();
+        lines << command.user() << command.unit() << command.argv() << QString::fromLatin1(command.input());
     };
     for (const Step &step : plan.steps) {
         lines << step.id << step.host << step.needs;
@@ -97,14 +96,17 @@ std::string deedsOf(const Plan &plan)
 std::string englishIn(const Plan &plan)
 {
     static const QRegularExpression english(QStringLiteral(
-        R"((?<![-/.\w])(the|and|is|are|not|with|this|that|from|has|its|for|to|of|on|Create|Change|Install)(?![-/.\w]))"));
+        R"((?<![-/.\w])(the|and|is|are|not|with|this|that|from|has|its|for|to|of|on|until|write|Create|Change|Install)(?![-/.\w]))"));
     QStringList texts;
     for (const Error &error : plan.blocked)
         texts << error.what << error.hint;
     for (const Step &step : plan.steps) {
         texts << step.title << step.restarts();
-        for (const Change &change : step.changes)
+        for (const Change &change : step.changes) {
             texts << change.summary;
+            for (const Command &command : change.commands)
+                texts << command.label();
+        }
         for (const Note &note : step.notes())
             texts << note.what << note.hint;
         for (const Loss &loss : step.losses())

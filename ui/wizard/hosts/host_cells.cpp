@@ -1,5 +1,6 @@
 #include "ui/wizard/hosts/host_cells.h"
 
+#include "core/base/amount.h"
 #include "core/base/moment.h"
 #include "core/preflight/port_holder.h"
 #include "ui/widgets/text.h"
@@ -34,11 +35,11 @@ QString systemName(const OsFacts &os)
 HostCell clockCell(const Host &host, const HostFacts &facts)
 {
     const QString complaint = clockComplaint(host.name, facts.clockSkew);
-    const QString skew = QString::number(static_cast<double>(std::llabs(facts.clockSkew)) / 1000, 'f', 2);
+    const QString skew = fractionText(static_cast<double>(std::llabs(facts.clockSkew)) / 1000, 2);
     QString service = facts.timeService;
     service.remove(QStringLiteral(".service"));
     service.replace(QStringLiteral("systemd-timesyncd"), QStringLiteral("timesyncd"));
-    QString sub = Tr::tr("limit is %1 s").arg(static_cast<double>(clockLimit) / 1000, 0, 'f', 2);
+    QString sub = Tr::tr("limit is %1 s").arg(fractionText(static_cast<double>(clockLimit) / 1000, 2));
     if (complaint.isEmpty())
         sub = facts.container          ? Tr::tr("its machine's")
               : service.isEmpty()      ? Tr::tr("no time service")

@@ -1,5 +1,6 @@
 #include "ui/wizard/hosts/host_situation.h"
 
+#include "core/base/amount.h"
 #include "ui/document/sentence.h"
 #include "ui/wizard/hosts/words.h"
 
@@ -95,7 +96,7 @@ QString clockComplaint(const QString &host, qint64 skew)
     if (std::llabs(skew) <= clockLimit)
         return {};
     const auto seconds = [](qint64 milliseconds) {
-        return QString::number(static_cast<double>(std::llabs(milliseconds)) / 1000, 'f', 2);
+        return fractionText(static_cast<double>(std::llabs(milliseconds)) / 1000, 2);
     };
     return (skew > 0 ? Tr::tr("%1's clock is %2 s ahead; the limit is %3 s.")
                      : Tr::tr("%1's clock is %2 s behind; the limit is %3 s."))

@@ -1,7 +1,10 @@
 // Who reads German reads all of it in German: findings, causes and fixes, too.
 
+#include "core/base/amount.h"
 #include "tests/support/ui/samples.h"
 #include "ui/document/recent_projects.h"
+#include "ui/run/run_timeline.h"
+#include "ui/widgets/text.h"
 #include "ui/window/main_window.h"
 #include "ui/window/settings_dialog.h"
 #include "ui/window/translations.h"
@@ -116,6 +119,34 @@ TEST_F(ChosenLanguage, IsThatOfRecentProjectsWhichWereListedInAnother)
     const ui::RecentProject entry = ui::RecentProjects(settings).all().front();
     EXPECT_EQ(entry.stateText.toStdString(), "Nicht ausgerollt");
     EXPECT_TRUE(entry.summary().startsWith("3 Datenbank-Hosts")) << entry.summary().toStdString();
+}
+
+TEST_F(German, HasADecimalComma)
+{
+    constexpr qint64 bytes = 3LL << 29U;
+    EXPECT_EQ(ui::sizeText(bytes).toStdString(), "1,5 GiB");
+    EXPECT_EQ(ui::sizeText(2048).toStdString(), "2 KiB");
+    EXPECT_EQ(ui::durationText(3000).toStdString(), "3,0 s");
+    EXPECT_EQ(bytesText(bytes).toStdString(), "1,5 GiB");
+    EXPECT_EQ(dataSizeText(bytes, 2).toStdString(), "1,50 GiB");
+    EXPECT_EQ(fractionText(1234.5, 2).toStdString(), "1234,50");
+}
+
+TEST_F(ChosenLanguage, WithoutOneAGermanDesktopKeepsTheDecimalPoint)
+{
+    QLocale::setDefault(QLocale(QLocale::German));
+    EXPECT_EQ(bytesText(3LL << 29U).toStdString(), "1.5 GiB");
+}
+
+TEST_F(German, TellsOfALostHostWhichIsKnownAsLostAllTheSame)
+{
+    ui::RunTimeline timeline(sampleProject(), {});
+    timeline.apply({5'000, HostNote{"pg1", "connection lost, reconnecting (2)"}});
+    EXPECT_EQ(timeline.lane("pg1")->lostSince, 5'000);
+    EXPECT_EQ(timeline.lane("pg1")->note.toStdString(), "Verbindung verloren, wird neu aufgebaut (2)");
+    timeline.apply({9'000, HostNote{"pg1", "restarted, system state: running"}});
+    EXPECT_EQ(timeline.lane("pg1")->lostSince, 0);
+    EXPECT_EQ(timeline.lane("pg1")->note.toStdString(), "neu gestartet, Systemzustand: running");
 }
 
 TEST_F(German, IsInTheSettings)
