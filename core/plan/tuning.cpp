@@ -128,8 +128,12 @@ QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSetti
     // The slot of a member that is away must not fill the leader's disk. Past this, the member needs the archive, or is copied anew; a subscriber
     // would be lost.
     if (postgres.parameters.value(QStringLiteral("wal_level"), parameters.value(QStringLiteral("wal_level")))
-        != QLatin1String("logical"))
+        != QLatin1String("logical")) {
         parameters.insert(QStringLiteral("max_slot_wal_keep_size"), inMegabytes(atMost(size.disk / 4, 8 * walSize)));
+        // The sender to a dead member has to be gone before that limit is reached. A checkpoint that ends it waits until its last words are
+        // sent, which is until TCP gives up, and removes no WAL meanwhile. tcp_user_timeout would cut clients that read slowly, too.
+        parameters.insert(QStringLiteral("wal_sender_timeout"), QStringLiteral("15s"));
+    }
 
     for (auto it = postgres.parameters.begin(); it != postgres.parameters.end(); ++it)
         parameters.insert(it.key(), it.value());

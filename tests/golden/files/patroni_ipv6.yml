@@ -80,6 +80,7 @@ bootstrap:
         wal_keep_size: 1GB
         wal_level: replica
         wal_log_hints: "on"
+        wal_sender_timeout: 15s
         work_mem: 10MB
       pg_hba:
         - local all all peer

@@ -83,6 +83,15 @@ TEST(TunedParameters, wal_leaves_room_on_the_disk)
     EXPECT_EQ(tunedParameters({64 * gigabyte, 8, 4096 * gigabyte}, {}), tunedParameters({64 * gigabyte, 8}, {}));
 }
 
+TEST(TunedParameters, a_dead_members_sender_ends_soon_where_slots_have_a_limit)
+{
+    EXPECT_EQ(tunedParameters({gigabyte, 1}, {})["wal_sender_timeout"], QStringLiteral("15s"));
+    // A subscriber answers late while it applies a large transaction.
+    PostgresSettings published;
+    published.parameters.insert("wal_level", "logical");
+    EXPECT_FALSE(tunedParameters({gigabyte, 1}, published).contains("wal_sender_timeout"));
+}
+
 TEST(TunedParameters, libraries_stand_in_one_list)
 {
     PostgresSettings postgres;
