@@ -1,6 +1,6 @@
 // howdah_gallery FOLDER [--language de] [--only PART]: every step of the window in every situation, then each page and dialog by itself, as
 // its own tests have it; light and dark, narrow and wide, as PNG files, for whoever wants to see what a change made of them.
-// Exits with 1 when a text is cut.
+// Exits with 1 when a text is cut, or a scene is not what it was meant to be.
 
 #include "tests/support/ui/samples.h"
 #include "tests/support/ui/scene.h"
@@ -20,6 +20,8 @@
 #include "ui/theme/appearance.h"
 #include "ui/window/main_window.h"
 #include "ui/window/translations.h"
+
+#include <gtest/gtest.h>
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -198,5 +200,5 @@ int main(int argc, char **argv)
         for (const Part &part : parts)
             takeScenes(folder, frame, part, parser.value(only));
     }
-    return cut > 0 ? 1 : 0;
+    return cut > 0 || testing::UnitTest::GetInstance()->Failed() ? 1 : 0;
 }

@@ -117,7 +117,10 @@ void Simulation::runScript(const Step &step, const Command &command)
     const QStringList argv = command.argv();
     const QStringList args = argv.mid(argv.indexOf("howdah") + 1);
     const QString shown = command.display();
-    if (shown.startsWith(QLatin1String("write /"))) {
+    // What a first deployment runs is known in any language: the gallery has it in German.
+    static const QRegularExpression ownerAndMode(R"( \(\S+:\S+, 0\d{3}, )");
+    static const QRegularExpression restApi("REST.API");
+    if (shown.contains(ownerAndMode)) {
         writeFiles(host, command);
     } else if (shown.contains(QLatin1String("apt-get install"))) {
         EXPECT_EQ(command.mode(), CommandMode::Detached);
@@ -157,7 +160,7 @@ void Simulation::runScript(const Step &step, const Command &command)
         host.listeners.clear();
     } else if (shown.startsWith(QLatin1String("firewall-cmd --reload"))) {
         reloadFirewalld(host, args.first());
-    } else if (shown.contains(QLatin1String("Patroni's REST API"))) {
+    } else if (shown.contains(restApi)) {
         memberRuns(*project.findHost(step.host));
     } else {
         ADD_FAILURE() << step.id.toStdString() << ": a script that is not simulated:\n" << shown.toStdString();

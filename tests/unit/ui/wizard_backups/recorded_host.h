@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/facts/facts_text.h"
 #include "core/remote/transport.h"
 #include "tests/support/source_path.h"
 
@@ -16,7 +17,7 @@ public:
 
     Result<CommandOutput> run(const Command &command, std::stop_token, const OutputSink &) override
     {
-        if (command.display() != QLatin1String("gather facts"))
+        if (command.display() != FactsText::tr("gather facts"))
             return CommandOutput{0, answer_, {}};
         QFile recorded(sourcePath("/tests/cases/facts/hosts/debian12-fresh.out"));
         EXPECT_TRUE(recorded.open(QIODevice::ReadOnly));

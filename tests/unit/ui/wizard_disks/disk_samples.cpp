@@ -42,7 +42,8 @@ class HostWithOldData final : public Transport {
 public:
     Result<CommandOutput> run(const Command &command, std::stop_token, const OutputSink &) override
     {
-        EXPECT_EQ(command.display(), "mount /dev/nvme2n1 read-only, look inside, unmount");
+        EXPECT_EQ(command.argv().first(), "unshare");
+        EXPECT_TRUE(command.argv().contains("/dev/nvme2n1"));
         QFile recorded(sourcePath("/tests/cases/facts/look-inside-pg15.out"));
         EXPECT_TRUE(recorded.open(QIODevice::ReadOnly));
         return CommandOutput{0, recorded.readAll(), {}};
