@@ -44,7 +44,7 @@ RestAddress restAddressOf(const Project &project, const QString &member, const S
 Result<RestAnswer> ask(const RestAddress &address, const RestRequest &request, Transport &through, std::stop_token stop)
 {
     const QString what =
-        QStringLiteral("%1 %2 of %3:%4").arg(request.method, request.path, address.host).arg(address.port);
+        ClusterText::tr("%1 %2 of %3:%4").arg(request.method, request.path, address.host).arg(address.port);
     const Command command = Command::script(QString::fromLatin1(script),
                                             {address.host, QString::number(address.port), address.authorityFile})
                                 .as({})

@@ -2569,6 +2569,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>%1 is: %2</source>
         <translation>%1 ist: %2</translation>
     </message>
+    <message>
+        <source>%1 %2 of %3:%4</source>
+        <translation>%1 %2 an %3:%4</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Diagnosis</name>
@@ -9037,6 +9041,10 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>sudo on %1 does not accept the password of %2.</source>
         <translation>sudo auf %1 nimmt das Passwort von %2 nicht an.</translation>
+    </message>
+    <message>
+        <source>sudo password of %1</source>
+        <translation>sudo-Passwort von %1</translation>
     </message>
 </context>
 <context>
@@ -18132,6 +18140,17 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Discard it</source>
         <translation>Verwerfen</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::RecoveryCopy</name>
+    <message>
+        <source>The recovery copy %1 cannot be written: %2.</source>
+        <translation>Die Wiederherstellungskopie %1 lässt sich nicht schreiben: %2.</translation>
+    </message>
+    <message>
+        <source>Save the project; what is not saved is lost if the program ends.</source>
+        <translation>Speichern Sie das Projekt; was nicht gespeichert ist, geht verloren, wenn das Programm endet.</translation>
     </message>
 </context>
 <context>

@@ -35,8 +35,8 @@ Result<> writeCopy(const QString &file, const QString &path, const Project &proj
     const QByteArray text = heading() + path.toUtf8() + '\n' + formatProject(project);
     if (!out.open(QIODevice::WriteOnly) || out.write(text) != text.size() || !out.commit())
         return fail(ErrorKind::Io,
-                    QStringLiteral("The recovery copy %1 cannot be written: %2.").arg(file, out.errorString()),
-                    QStringLiteral("Save the project; what is not saved is lost if the program ends."));
+                    RecoveryCopy::tr("The recovery copy %1 cannot be written: %2.").arg(file, out.errorString()),
+                    RecoveryCopy::tr("Save the project; what is not saved is lost if the program ends."));
     return {};
 }
 

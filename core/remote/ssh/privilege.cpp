@@ -151,8 +151,8 @@ Result<> Privilege::probe(const QString &user, const Endpoint &endpoint, const R
 Result<> Privilege::probeWithPassword(const QString &user, const Endpoint &endpoint, const Run &run,
                                       const std::stop_token &stop)
 {
-    const QString what = QStringLiteral("sudo password of %1").arg(endpoint.user);
-    const QString key = what + QStringLiteral(" on ") + endpoint.text();
+    const QString what = RemoteText::tr("sudo password of %1").arg(endpoint.user);
+    const QString key = QStringLiteral("sudo password of %1 on %2").arg(endpoint.user, endpoint.text());
     for (int attempt = 0; attempt < attempts; ++attempt) {
         if (!password_)
             password_ = answers_.get(key, stop, [&] { return interaction_.askSecret({endpoint.name, what}, stop); });
