@@ -4,7 +4,7 @@ import time
 
 import pyatspi
 
-from person import BUTTON, Lost, plain, showing
+from person import BUTTON, Lost, looks, plain, showing
 
 CELL = (pyatspi.ROLE_TABLE_CELL,)
 
@@ -77,19 +77,16 @@ class Board:
 
     def carry_out(self, button, seconds=90):
         """Presses the button of the dialog that says what is done, waits for the honest end, closes. Returns what the end said."""
+        dialog = pyatspi.findAncestor(self.person.find(BUTTON, button), lambda node: node.getRole() == pyatspi.ROLE_DIALOG)
         self.person.press(button)
         ends = ("Done", "Backed up", "Scheduled", "Not confirmed", "Patroni refused", "The host refused", "Stopped")
-        limit = time.monotonic() + seconds
-        while True:
-            said = next((plain(node.name) for node in self.person.walk(self.person.desktop())
+        for _ in looks(seconds):
+            said = next((plain(node.name) for node in self.person.walk(dialog)
                          if plain(node.name).startswith(ends) and node.getRole() not in BUTTON and showing(node)), None)
             if said:
-                break
-            if time.monotonic() > limit:
-                raise Lost(f"\"{button}\" came to no end within {seconds} s:\n{self.person.screen()}")
-            time.sleep(0.2)
-        self.person.press("Close")
-        return said
+                self.person.press("Close")
+                return said
+        raise Lost(f"\"{button}\" came to no end within {seconds} s:\n{self.person.screen()}")
 
     # --- the table ---------------------------------------------------------------------------------------------------------------
 

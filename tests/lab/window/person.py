@@ -48,6 +48,17 @@ def showing(node):
     return state.contains(pyatspi.STATE_SHOWING) and state.contains(pyatspi.STATE_VISIBLE)
 
 
+def looks(seconds):
+    """One turn a look, the last of them begun when the time is over. Window and hosts get as much rest as each look took."""
+    limit = time.monotonic() + seconds
+    while True:
+        began = time.monotonic()
+        yield
+        if began > limit:
+            return
+        time.sleep(max(0.1, time.monotonic() - began))
+
+
 def plain(text):
     """Mnemonics and line breaks do not count."""
     return " ".join(text.replace("&", "").split())
@@ -67,8 +78,8 @@ class Person:
         return None
 
     def walk(self, node):
-        """Every question to a node is a round trip over the bus, and a page has hundreds of nodes: here and in look(), the question that
-        mostly settles the matter comes first."""
+        """Every question to a node is a round trip over the bus, and a page has hundreds of nodes: the question that mostly settles
+        the matter comes first."""
         pending = [node]
         while pending:
             one = pending.pop()
@@ -106,29 +117,22 @@ class Person:
                 if relation.getRelationType() == pyatspi.RELATION_LABELLED_BY]
 
     def find(self, roles, name, exact=True, patience=None):
-        limit = time.monotonic() + (patience or self.patience)
-        while True:
+        for _ in looks(patience or self.patience):
             node = self.look(roles, name, exact)
             if node is not None:
                 return node
-            if time.monotonic() > limit:
-                raise Lost(f"\"{name}\" is not on the screen. What is:\n{self.screen()}")
-            time.sleep(0.1)
+        raise Lost(f"\"{name}\" is not on the screen. What is:\n{self.screen()}")
 
     def search(self, fits, what, patience=None):
         """The first thing on the screen that fits; a question that a thing cannot be asked is a no."""
-        limit = time.monotonic() + (patience or self.patience)
-        while True:
-            application = self.desktop()
-            for node in self.walk(application) if application else ():
+        for _ in looks(patience or self.patience):
+            for node in self.walk(self.desktop()):
                 try:
                     if fits(node) and showing(node):
                         return node
                 except Exception:
                     continue
-            if time.monotonic() > limit:
-                raise Lost(f"{what} is not on the screen. What is:\n{self.screen()}")
-            time.sleep(0.1)
+        raise Lost(f"{what} is not on the screen. What is:\n{self.screen()}")
 
     def screen(self):
         """Everything that can be read now, for messages."""
@@ -137,13 +141,7 @@ class Person:
 
     def sees(self, text, patience=0.0):
         """Is this text anywhere on the screen?"""
-        limit = time.monotonic() + patience
-        while True:
-            if self.look((), text, exact=False) is not None:
-                return True
-            if time.monotonic() > limit:
-                return False
-            time.sleep(0.25)
+        return any(self.look((), text, exact=False) is not None for _ in looks(patience))
 
     def await_text(self, text, patience):
         if not self.sees(text, patience):

@@ -29,7 +29,7 @@ def get(address, path):
         connection.close()
 last = None
 while True:
-    time.sleep(0.1)
+    time.sleep(0.25)
     cluster = get(own, "/cluster")
     # Patroni answers late while its etcd looks for another voter: silence says nothing of who leads.
     if cluster is None or "members" not in cluster:

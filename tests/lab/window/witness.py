@@ -81,6 +81,7 @@ class Witness:
         """Until patronictl's list is so."""
         limit = time.monotonic() + seconds
         while True:
+            asked = time.monotonic()
             try:
                 rows = self.listed(without)
                 if holds(rows):
@@ -89,7 +90,7 @@ class Witness:
                 rows = "no answer"
             if time.monotonic() > limit:
                 raise Silent(f"{what}: not within {seconds} s; patronictl says {rows}")
-            time.sleep(0.5)
+            time.sleep(time.monotonic() - asked)  # the hosts get as much rest as the question took
 
     # --- the others ----------------------------------------------------------------------------------------------------------------
 
