@@ -19,7 +19,7 @@ struct Source {
         text; ///< without comments; the words of a command in a list stand there once more, as a shell would have them
 };
 
-std::vector<Source> sources()
+std::vector<Source> readSources()
 {
     static const QRegularExpression comment(QStringLiteral(R"((?m)^\s*(//|///|#).*$)"));
     static const QRegularExpression between(QStringLiteral(R"re("\s*\)?,\s*(QStringLiteral\(\s*)?")re"));
@@ -41,9 +41,10 @@ std::vector<Source> sources()
 /// Where the pattern is found, but not the places that are known.
 QStringList strangers(const QString &pattern, const QSet<QString> &known)
 {
+    static const std::vector<Source> sources = readSources();
     const QRegularExpression form(pattern);
     QStringList found;
-    for (const Source &source : sources()) {
+    for (const Source &source : sources) {
         if (source.text.contains(form) && !known.contains(source.path))
             found << source.path;
     }
@@ -55,9 +56,10 @@ void expectOnlyIn(const QString &pattern, const QSet<QString> &known)
     const QStringList found = strangers(pattern, known);
     EXPECT_TRUE(found.isEmpty()) << pattern.toStdString() << " also stands in "
                                  << found.join(QStringLiteral(", ")).toStdString();
+    const QStringList all = strangers(pattern, {});
     for (const QString &path : known) {
-        EXPECT_FALSE(strangers(pattern, QSet<QString>(known) - QSet<QString>{path}).isEmpty())
-            << path.toStdString() << " does not hold " << pattern.toStdString() << " any more: take it off the list";
+        EXPECT_TRUE(all.contains(path)) << path.toStdString() << " does not hold " << pattern.toStdString()
+                                        << " any more: take it off the list";
     }
 }
 
