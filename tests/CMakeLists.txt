@@ -1,6 +1,8 @@
 if(HOWDAH_SANITIZE STREQUAL "fuzzer")
     add_subdirectory(fuzz)
     return()
+elseif(HOWDAH_SANITIZE STREQUAL "address" AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
+    add_subdirectory(fuzz)
 endif()
 
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 16)
@@ -48,8 +50,12 @@ if(HOWDAH_BUILD_DESKTOP)
     foreach(folder IN ITEMS theme widgets document wizard wizard_hosts wizard_disks wizard_postgres wizard_backups wizard_network
             wizard_review run start monitor window)
         file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/unit/ui/${folder}/*.cpp")
+        set(labels ui)
+        if(folder MATCHES "^(document|run|start|monitor)$") # the others start no thread but through `document`
+            list(APPEND labels threads)
+        endif()
         if(sources)
-            howdah_add_test(NAME ui_${folder} MAIN howdah_ui_test_main SOURCES ${sources} LIBS howdah_ui_${folder} howdah_test_support LABELS ui threads)
+            howdah_add_test(NAME ui_${folder} MAIN howdah_ui_test_main SOURCES ${sources} LIBS howdah_ui_${folder} howdah_test_support LABELS ${labels})
         endif()
     endforeach()
     target_sources(ui_window PRIVATE unit/ui/monitor/live_sample.cpp)

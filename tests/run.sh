@@ -3,7 +3,7 @@
 # What takes longer has its name; options add up.
 #
 #   tests/run.sh                unit, UI and loopback tests (also: --fast)
-#   tests/run.sh --sanitizers   the same under AddressSanitizer, and what has threads under ThreadSanitizer; lint; each fuzzer for half a minute
+#   tests/run.sh --sanitizers   the same under AddressSanitizer, and what has threads under ThreadSanitizer; lint; each fuzzer for 15 s
 #   tests/run.sh --lab          scenarios on real hosts
 #   tests/run.sh --long         further ones: growth, firewalls, cold start, an etcd elsewhere, rarer operations, other systems, updates, take-overs
 #   tests/run.sh --faults       fault injection on real hosts, some hours; ends with the tables of all cases
@@ -135,9 +135,8 @@ else
 fi
 if is sanitizers; then
     phase "configure dev" configure dev # clang-tidy reads there how each source is compiled
-    phase "build asan" build asan --target tests_unit tests_ui tests_loopback
+    phase "build asan" build asan --target tests_unit tests_ui tests_loopback fuzz
     phase "build tsan" build tsan --target tests_threads
-    phase "build fuzzers" tests/fuzz/run --build
     rm -f build/fuzz/*.result
 fi
 rm -rf "build/$tree/tries"

@@ -1,4 +1,4 @@
-# The presets joined, asan, tsan and release compile eight sources of a folder at once (CMAKE_UNITY_BUILD), tests sixteen: most of the time
+# All presets but dev compile eight sources of a folder at once (CMAKE_UNITY_BUILD), tests sixteen: most of the time
 # goes into headers and templates, the more so where they are instrumented, and that is spent once for all of them. Sources with a helper of
 # the same name as a neighbour's cannot go together; all but one of each such group stand here and are compiled alone.
 

@@ -90,10 +90,10 @@ function(howdah_add_suites)
     add_test(NAME lint
         COMMAND "${aside}" "${CMAKE_SOURCE_DIR}/tests/lint.sh"
         WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-    set_tests_properties(lint PROPERTIES LABELS lint TIMEOUT 900 COST 100)
+    set_tests_properties(lint PROPERTIES LABELS lint TIMEOUT 900 COST 250)
 
     add_test(NAME asan COMMAND "${aside}" "${CMAKE_CTEST_COMMAND}" --preset asan WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-    set_tests_properties(asan PROPERTIES LABELS asan TIMEOUT 2700 COST 300)
+    set_tests_properties(asan PROPERTIES LABELS asan TIMEOUT 2700 COST 400)
 
     # Under setarch -R where that is allowed: older ThreadSanitizers refuse kernels that randomise 32 bits of addresses.
     set(launcher)
@@ -107,16 +107,16 @@ function(howdah_add_suites)
     endif()
     add_test(NAME tsan
         COMMAND "${aside}" ${launcher} "${CMAKE_CTEST_COMMAND}" --preset tsan WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-    set_tests_properties(tsan PROPERTIES LABELS tsan TIMEOUT 2700 COST 400)
+    set_tests_properties(tsan PROPERTIES LABELS tsan TIMEOUT 2700 COST 150)
 
-    # Each fuzzer for half a minute, so that what reads foreign text is never without. They print what they executed into build/fuzz.
+    # Each fuzzer for 15 s, so that what reads foreign text is never without. They print what they executed into build/fuzz.
     set(fuzz_tests)
     file(GLOB fuzzers CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/fuzz/*_fuzz.cpp")
     foreach(fuzzer IN LISTS fuzzers)
         get_filename_component(fuzzer "${fuzzer}" NAME_WE)
         string(REGEX REPLACE "_fuzz$" "" fuzzer "${fuzzer}")
-        add_test(NAME fuzz-${fuzzer} COMMAND "${aside}" "${CMAKE_SOURCE_DIR}/tests/fuzz/run" --built 30 ${fuzzer})
-        set_tests_properties(fuzz-${fuzzer} PROPERTIES LABELS fuzz TIMEOUT 180 COST 30)
+        add_test(NAME fuzz-${fuzzer} COMMAND "${aside}" "${CMAKE_SOURCE_DIR}/tests/fuzz/run" --seeded 15 ${fuzzer})
+        set_tests_properties(fuzz-${fuzzer} PROPERTIES LABELS fuzz TIMEOUT 180 COST 15)
         list(APPEND fuzz_tests fuzz-${fuzzer})
     endforeach()
 

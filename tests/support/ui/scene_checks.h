@@ -31,7 +31,7 @@ inline constexpr QSize pageSizes[] = {{1200, 780}, {968, 560}};
 
 /// Renders every scene in both themes and the sizes, of which the smallest stands last and is what each page begins with. Returns what is cut
 /// or wants more room, with the scene's name. With HOWDAH_SCENES_DIR set, the pictures are saved there; with HOWDAH_SCENES_TRANSLATION naming
-/// a .qm file, they speak its language.
+/// a .qm file, they speak its language; HOWDAH_SCENES_IN_ONE_THEME leaves the dark one out.
 [[nodiscard]] inline QStringList checkScenes(const std::vector<Scene> &scenes, std::span<const QSize> sizes = pageSizes)
 {
     const QString folder = qEnvironmentVariable("HOWDAH_SCENES_DIR");
@@ -40,6 +40,8 @@ inline constexpr QSize pageSizes[] = {{1200, 780}, {968, 560}};
         QCoreApplication::installTranslator(&translator);
     QStringList cut;
     for (const bool dark : {false, true}) {
+        if (dark && qEnvironmentVariableIsSet("HOWDAH_SCENES_IN_ONE_THEME"))
+            break;
         ui::applyTheme(dark ? ui::ThemeChoice::Dark : ui::ThemeChoice::Light);
         for (const Scene &scene : scenes) {
             std::shared_ptr<void> keep;
