@@ -151,8 +151,9 @@ void PlanDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
     const QFont font = change.isValid() ? option.font : boldFont();
     const QFontMetrics small(captionFont());
     const QFontMetrics metrics(font);
-    // The title has precedence; the folder takes what is left of the row.
-    const int wanted = metrics.horizontalAdvance(text);
+    // A count has precedence, for a part of it says nothing; a folder takes what the title leaves of the row.
+    const bool isCount = !change.isValid() || index.data(HostRole).toString().contains(QLatin1Char(','));
+    const int wanted = isCount ? 0 : metrics.horizontalAdvance(text);
     const int room = std::max(0, inside.width() - wanted - 12);
     const QString shown = small.elidedText(aside, Qt::ElideLeft, std::min(room, small.horizontalAdvance(aside) + 2));
     const bool asideFits = !aside.isEmpty() && room > 30;

@@ -246,7 +246,11 @@ void ReviewPage::refresh()
     }
     if (!gate_.open)
         showQuestion(false);
-    list_->setItems(gate_.items);
+    // An empty list says that nothing stands in the way.
+    if (gate_.items.empty() && !gate_.open)
+        list_->setItems({{State::Waiting, gate_.reason, {}, {}, false}});
+    else
+        list_->setItems(gate_.items);
     refreshButtons();
     refreshFacts();
     refreshNotice();

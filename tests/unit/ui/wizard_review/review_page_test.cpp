@@ -57,6 +57,7 @@ TEST_F(ReviewPages, DeployWaitsForAComparison)
     EXPECT_FALSE(page.canDeploy());
     EXPECT_EQ(page.deployReason(), "Compare with the hosts first.");
     EXPECT_FALSE(button("Deploy")->isEnabled());
+    EXPECT_FALSE(says("Nothing stands in the way"));
 }
 
 TEST_F(ReviewPages, ASettingThatWillWaitForARestartIsNamedBeforehand)
@@ -203,6 +204,7 @@ TEST_F(ReviewPages, AnOldComparisonIsNotDeployed)
                                             QDateTime::currentDateTimeUtc().addSecs(-16 * 60)));
     EXPECT_FALSE(page.canDeploy());
     EXPECT_TRUE(says("more than 15 minutes ago"));
+    EXPECT_FALSE(says("Nothing stands in the way"));
 }
 
 TEST_F(ReviewPages, UnreachedHostsLockDeploy)
