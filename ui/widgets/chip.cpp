@@ -81,7 +81,9 @@ QRect paintChip(QPainter *painter, const QRect &rect, const Chip &chip, const QF
     }
     QFont bold = font;
     bold.setBold(chip.tone == Tone::Leader);
-    paintText(*painter, inside, chip.text, bold, text);
+    // One word is a name, and those of hosts differ at either end.
+    paintText(*painter, inside, chip.text, bold, text,
+              chip.text.contains(QLatin1Char(' ')) ? Qt::ElideRight : Qt::ElideMiddle);
     painter->restore();
     return frame;
 }

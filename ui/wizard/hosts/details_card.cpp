@@ -55,15 +55,12 @@ QString portLine(const ReachPort &port)
 } // namespace
 
 DetailsCard::DetailsCard(QWidget *parent)
-    : QFrame(parent),
-      head_(new QWidget),
-      state_(new StateIcon),
-      title_(new ElidedLabel({}, Qt::ElideMiddle)),
-      scroll_(new QScrollArea)
+    : QFrame(parent), head_(new QWidget), state_(new StateIcon), title_(wrapped({}, false)), scroll_(new QScrollArea)
 {
     setObjectName(QStringLiteral("details"));
     setMinimumSize(240, 110);
     title_->setFont(boldFont());
+    title_->setTextInteractionFlags(Qt::NoTextInteraction);
     auto *copy = new QPushButton(icon(QStringLiteral("edit-copy")), {});
     copy->setProperty("tone", QStringLiteral("flat"));
     copy->setAutoDefault(false);
@@ -101,7 +98,8 @@ void DetailsCard::display(const Details &details)
     state_->setVisible(details.state.has_value());
     if (details.state)
         state_->setState(*details.state);
-    title_->setText(details.title);
+    title_->setText(breakable(details.title));
+    title_->setAccessibleName(details.title);
     scroll_->setWidget(content());
     scroll_->widget()->setAutoFillBackground(false);
     scroll_->verticalScrollBar()->setValue(position);

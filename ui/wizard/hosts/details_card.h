@@ -4,11 +4,11 @@
 
 #include <QFrame>
 
+class QLabel;
 class QScrollArea;
 
 namespace howdah::ui {
 
-class ElidedLabel;
 class StateIcon;
 
 /// Shows Details, and copies them as text.
@@ -31,7 +31,7 @@ private:
     Details details_;
     QWidget *head_;
     StateIcon *state_;
-    ElidedLabel *title_;
+    QLabel *title_;
     QScrollArea *scroll_;
 };
 
