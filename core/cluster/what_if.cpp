@@ -104,7 +104,7 @@ QString withoutQuorum(const HostLoss &loss, const QString &leader)
     return loss.serviceGoesOn
                ? Words::tr("%1 goes on leading while every member confirms it. %2, so nobody could take over.")
                      .arg(leader, quorumSentence(loss))
-               : Words::tr("nobody leads. %1, so Patroni gives up leadership and writes stop until a vote is back.")
+               : Words::tr("nobody leads. %1, so Patroni gives up leadership and writes stop until enough are back.")
                      .arg(quorumSentence(loss));
 }
 

@@ -10012,8 +10012,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wenn %1 jetzt stirbt: </translation>
     </message>
     <message>
-        <source>nobody leads. %1, so Patroni gives up leadership and writes stop until a vote is back.</source>
-        <translation>niemand führt. %1; Patroni gibt deshalb die Führung ab, und Schreibzugriffe ruhen, bis eine Stimme zurück ist.</translation>
+        <source>nobody leads. %1, so Patroni gives up leadership and writes stop until enough are back.</source>
+        <translation>niemand führt. %1; Patroni gibt deshalb die Führung ab, und Schreibzugriffe ruhen, bis genug Stimmen zurück sind.</translation>
     </message>
     <message>
         <source>nobody takes over, because automatic failover is paused.</source>
@@ -11711,8 +11711,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backups</translation>
     </message>
     <message>
-        <source>Where pgBackRest keeps base backups and WAL. Nothing is written there before Deploy.</source>
-        <translation>Wo pgBackRest Basis-Backups und WAL aufbewahrt. Vor „Ausrollen“ wird dort nichts geschrieben.</translation>
+        <source>Where pgBackRest keeps base backups and WAL. Nothing but a test object is written there before Deploy.</source>
+        <translation>Wo pgBackRest Basis-Backups und WAL aufbewahrt. Vor „Ausrollen“ wird dort höchstens ein Testobjekt geschrieben.</translation>
     </message>
     <message>
         <source>What this means</source>
@@ -15651,6 +15651,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>unbekannt</translation>
     </message>
     <message>
+        <source>yes</source>
+        <translation>ja</translation>
+    </message>
+    <message>
         <source>restart pending</source>
         <translation>Neustart steht aus</translation>
     </message>
@@ -16159,8 +16163,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Einhängepunkt entfernen</translation>
     </message>
     <message>
-        <source>mounted only</source>
-        <translation>nur eingehängt</translation>
+        <source>for other use</source>
+        <translation>für andere Zwecke</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,7 @@
 #include "ui/monitor/members_model.h"
 
 #include "core/base/moment.h"
+#include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/text.h"
 
@@ -13,6 +14,18 @@ namespace {
 bool isNumber(int column)
 {
     return column == MembersModel::Timeline || column == MembersModel::Lag || column == MembersModel::Sessions;
+}
+
+/// Of a replica that no load balancer has taken out.
+QString readersWord(const std::vector<BalancerView> &balancers, const QString &member)
+{
+    bool known = true;
+    for (const BalancerView &balancer : balancers) {
+        if (balancer.replica.up().contains(member))
+            return MembersModel::tr("yes");
+        known = known && balancer.replica.known;
+    }
+    return known ? QStringLiteral("–") : MembersModel::tr("unknown");
 }
 
 } // namespace
@@ -132,7 +145,7 @@ QVariant MembersModel::memberData(const MemberView &member, int column, int role
     case Sessions: return member.sessions ? QVariant(*member.sessions) : QVariant(tr("unknown"));
     case Readers:
         return member.leads || !member.listed   ? QStringLiteral("–")
-               : member.outOfRotation.isEmpty() ? QString()
+               : member.outOfRotation.isEmpty() ? readersWord(picture_.balancers, member.name)
                                                 : tr("out: %1").arg(member.outOfRotation);
     case Lag: return member.leads ? QStringLiteral("–") : member.listed ? lagText(member) : tr("unknown");
     case Sample: return member.age.text;
@@ -150,6 +163,8 @@ QVariant MembersModel::balancerData(const BalancerView &balancer, int column, in
 {
     if (role == StateRole && column == StateColumn)
         return QVariant::fromValue(balancer.state);
+    if (role == wrapRole)
+        return column == StateColumn;
     if (role == ChipsRole && column == RoleColumn)
         return QVariant::fromValue(QList<Chip>{balancerChip(tr("Load balancer"))});
     if (role != Qt::DisplayRole && role != SortRole)

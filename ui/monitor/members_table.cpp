@@ -78,6 +78,11 @@ void MembersTable::share()
     for (int column = 0; column < MembersModel::Count; ++column)
         setColumnWidth(column,
                        column == MembersModel::StateColumn ? std::max(leastState, room - others) : widthOf(column));
+    const int usual = verticalHeader()->defaultSectionSize();
+    for (int row = 0; row < model()->rowCount(); ++row) {
+        const bool wraps = model()->index(row, MembersModel::StateColumn).data(wrapRole).toBool();
+        setRowHeight(row, wraps ? std::max(usual, sizeHintForRow(row)) : usual);
+    }
 }
 
 } // namespace howdah::ui

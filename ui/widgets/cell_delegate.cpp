@@ -11,6 +11,7 @@
 #include <QTextLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace howdah::ui {
 
@@ -18,6 +19,7 @@ namespace {
 
 constexpr int margin = 8;
 constexpr int picture = 14;
+constexpr int mostLines = 4;
 
 struct Cell {
     QString text;
@@ -26,7 +28,7 @@ struct Cell {
     QList<Chip> chips;
     std::optional<State> state;
     QIcon icon;
-    bool isWrapped = false; ///< `sub` goes on with the text
+    QStringList more; ///< the lines that go on with a wrapped text
 };
 
 Cell cellOf(const QModelIndex &index, const QFont &base)
@@ -55,16 +57,30 @@ qsizetype lineEnd(const QString &text, const QFont &font, int width)
     return line.textLength();
 }
 
-/// A cell that may wrap and has to: its second line is where others have their sub text.
-void wrap(Cell &cell, const QModelIndex &index, int width)
+/// A cell that may wrap and has to: the last of its lines takes all that is left.
+void wrap(Cell &cell, const QModelIndex &index, int width, int lines)
 {
     width -= cell.state ? picture + 5 : 0;
-    if (!index.data(wrapRole).toBool() || width <= 0 || textWidth(cell.text, cell.font) <= width)
+    if (!index.data(wrapRole).toBool() || width <= 0)
         return;
-    const qsizetype end = lineEnd(cell.text, cell.font, width);
-    cell.sub = cell.text.mid(end);
-    cell.text = cell.text.left(end).trimmed();
-    cell.isWrapped = true;
+    QStringList all;
+    QString rest = cell.text;
+    while (all.size() + 1 < lines && textWidth(rest, cell.font) > width) {
+        const qsizetype end = lineEnd(rest, cell.font, width);
+        if (end >= rest.size())
+            break;
+        all << rest.left(end).trimmed();
+        rest = rest.mid(end);
+    }
+    all << rest;
+    cell.text = all.takeFirst();
+    cell.more = all;
+}
+
+int heightOf(const Cell &cell)
+{
+    return QFontMetrics(cell.font).height() * static_cast<int>(1 + cell.more.size())
+           + (cell.sub.isEmpty() ? 0 : QFontMetrics(captionFont()).height());
 }
 
 QColor colorOf(const QModelIndex &index, const Cell &cell, const QStyleOptionViewItem &option, const Tokens &tokens)
@@ -93,7 +109,8 @@ void CellDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
     const Tokens &tokens = tokensOf(option.palette);
     Cell cell = cellOf(index, option.font);
     QRect inside = option.rect.adjusted(margin, 0, -margin, 0);
-    wrap(cell, index, inside.width());
+    const QFontMetrics metrics(cell.font);
+    wrap(cell, index, inside.width(), std::min(mostLines, inside.height() / metrics.height()));
     painter->save();
     painter->setClipRect(option.rect);
 
@@ -107,10 +124,8 @@ void CellDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
         return;
     }
 
-    const QFontMetrics metrics(cell.font);
-    const QFont smallFont = cell.isWrapped ? cell.font : captionFont();
-    const QFontMetrics small(smallFont);
-    const int height = metrics.height() + (cell.sub.isEmpty() ? 0 : small.height());
+    const QFontMetrics small(captionFont());
+    const int height = heightOf(cell);
     int top = inside.top() + (inside.height() - height) / 2;
     int left = inside.left();
     if (cell.state) {
@@ -125,10 +140,14 @@ void CellDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
     const QColor color = colorOf(index, cell, option, tokens);
     const QRect first(left, top, inside.right() - left + 1, metrics.height());
     paintText(*painter, first, cell.text, cell.font, color, option.textElideMode, across);
+    for (const QString &line : std::as_const(cell.more)) {
+        top += metrics.height();
+        paintText(*painter, QRect(left, top, first.width(), first.height()), line, cell.font, color,
+                  option.textElideMode, across);
+    }
     if (!cell.sub.isEmpty()) {
         const QRect second(inside.left(), top + metrics.height(), inside.width(), small.height());
-        paintText(*painter, second, cell.sub, smallFont, cell.isWrapped ? color : tokens.muted, option.textElideMode,
-                  across);
+        paintText(*painter, second, cell.sub, captionFont(), tokens.muted, option.textElideMode, across);
     }
     painter->restore();
     if ((option.state & QStyle::State_HasFocus) != 0 && (option.state & QStyle::State_KeyboardFocusChange) != 0) {
@@ -141,7 +160,7 @@ void CellDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
 QSize CellDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     Cell cell = cellOf(index, option.font);
-    wrap(cell, index, option.rect.width() - 2 * margin);
+    wrap(cell, index, option.rect.width() - 2 * margin, mostLines);
     const QFontMetrics metrics(cell.font);
     const QFontMetrics small(captionFont());
     int width = 0;
@@ -153,8 +172,8 @@ QSize CellDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelInd
                              + (cell.icon.isNull() ? 0 : 22),
                          small.horizontalAdvance(cell.sub));
     }
-    const int height =
-        cell.sub.isEmpty() ? std::max(28, metrics.height() + 8) : std::max(44, metrics.height() + small.height() + 6);
+    const int height = cell.sub.isEmpty() && cell.more.isEmpty() ? std::max(28, metrics.height() + 8)
+                                                                 : std::max(44, heightOf(cell) + 6);
     return {width + 2 * margin + 2, height};
 }
 

@@ -6,7 +6,7 @@
 
 namespace howdah::ui {
 
-/// Beside the roles of data_role.h. bool: the text may take a second line; for cells without SubTextRole.
+/// Beside the roles of data_role.h. bool: the text may take further lines; for cells without SubTextRole.
 constexpr int wrapRole = LevelRole + 1;
 
 /// Paints the cells of our tables: a state's picture, a text with a second line below it, or chips; by the roles of data_role.h.

@@ -43,8 +43,10 @@ void bindSchedule(FieldBindings &bindings, ScheduleField *editor, const QString 
 } // namespace
 
 BackupsPage::BackupsPage(Workspace &workspace, QWidget *parent)
-    : FormPage(tr("Backups"),
-               tr("Where pgBackRest keeps base backups and WAL. Nothing is written there before Deploy."), parent),
+    : FormPage(
+        tr("Backups"),
+        tr("Where pgBackRest keeps base backups and WAL. Nothing but a test object is written there before Deploy."),
+        parent),
       workspace_(workspace),
       bindings_(new FieldBindings(workspace.document, this)),
       meaning_(new MeaningCard(tr("What this means"))),

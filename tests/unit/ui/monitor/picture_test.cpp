@@ -215,6 +215,7 @@ TEST_F(Picture, WithoutStatisticsNothingIsCalledZero)
     ui::MembersModel model;
     model.setPicture(picture);
     EXPECT_EQ(model.index(3, ui::MembersModel::Sessions).data().toString(), "unknown");
+    EXPECT_EQ(model.index(1, ui::MembersModel::Readers).data().toString(), "unknown");
 }
 
 TEST_F(Picture, ALostQuorumSaysWhatItMeans)
@@ -289,6 +290,7 @@ TEST_F(Picture, TheTableHasEveryHost)
     model.setPicture(of(sample_));
     ASSERT_EQ(model.rowCount(), 4);
     EXPECT_EQ(model.hostAt(3), "lb1");
+    EXPECT_EQ(model.index(1, ui::MembersModel::Readers).data().toString(), "yes");
     QSignalSpy resets(&model, &QAbstractItemModel::modelReset);
     sample_.setLag("pg3", 5 * 1024 * 1024);
     model.setPicture(of(sample_));

@@ -1,3 +1,4 @@
+#include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/empty_text.h"
 #include "ui/widgets/form.h"
 #include "ui/widgets/form_page.h"
@@ -6,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include <QLineEdit>
+#include <QStandardItemModel>
 #include <QStringListModel>
 #include <QTableView>
 #include <QTest>
@@ -14,6 +16,17 @@
 
 namespace howdah::test {
 namespace {
+
+TEST(CellDelegate, AWrappedTextAsksForMoreThanTwoLines)
+{
+    QStandardItemModel model(1, 1);
+    const QModelIndex index = model.index(0, 0);
+    model.setData(index, QString("start etcd on pg2 ").repeated(8));
+    model.setData(index, true, ui::wrapRole);
+    QStyleOptionViewItem option;
+    option.rect = QRect(0, 0, 200, 30);
+    EXPECT_GE(ui::CellDelegate().sizeHint(option, index).height(), 4 * QFontMetrics(option.font).height());
+}
 
 TEST(Breakable, LeavesShortWordsAlone)
 {
