@@ -10860,7 +10860,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>%1 etcd members survive no more failures than %2 do (%3), and have one more host that can fail</source>
-        <translation>%1 etcd-Mitglieder überstehen nicht mehr Ausfälle als %2 (%3) und haben einen Host mehr, der ausfallen kann</translation>
+        <translation>%1 etcd-Mitglieder überstehen nur so viele Ausfälle wie %2, nämlich %3, und haben einen Host mehr, der ausfallen kann</translation>
     </message>
     <message>
         <source>Give the role to a third host, such as the HAProxy host.</source>
@@ -19802,6 +19802,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Last hour</source>
         <translation>Letzte Stunde</translation>
+    </message>
+    <message>
+        <source>Nothing has been seen yet.</source>
+        <translation>Es wurde noch nichts gesehen.</translation>
     </message>
 </context>
 <context>

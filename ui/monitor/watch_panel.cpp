@@ -82,7 +82,7 @@ WatchPanel::WatchPanel(QWidget *parent)
       note_(mutedLabel()),
       alerts_(new AlertModel(this)),
       alertTable_(tableOf(alerts_, tr("Alerts"))),
-      fine_(textLabel(tr("Nothing is wrong with what can be seen."))),
+      fine_(textLabel({})),
       news_(new LeaderNews),
       wayOut_(new QPushButton),
       host_(new QPushButton(tr("Sho&w the host"))),
@@ -198,6 +198,7 @@ void WatchPanel::show(const ClusterPicture &picture, const ClusterMonitor &monit
     now_ = now;
     news_->follow(monitor);
     alerts_->setFindings(picture.findings, now);
+    fine_->setText(picture.waiting ? tr("Nothing has been seen yet.") : tr("Nothing is wrong with what can be seen."));
     fine_->setVisible(picture.findings.empty());
     alertTable_->setVisible(!picture.findings.empty());
     if (!alertTable_->currentIndex().isValid() && alerts_->rowCount() > 0)

@@ -27,6 +27,19 @@ TEST_F(Monitor, TheLeaderIsSelectedFirst)
     EXPECT_TRUE(card("pg1")->isChecked());
 }
 
+TEST_F(Monitor, SaysThatNothingIsWrongOnlyAfterAnAnswer)
+{
+    const auto saysSo = [&] {
+        return std::ranges::any_of(page_.findChildren<QLabel *>(),
+                                   [](const QLabel *label) { return label->text().startsWith("Nothing is wrong"); });
+    };
+    page_.show();
+    workspace_->monitor.replay(sample_.project, {});
+    EXPECT_FALSE(saysSo());
+    show();
+    EXPECT_TRUE(QTest::qWaitFor(saysSo));
+}
+
 TEST_F(Monitor, ClicksAndArrowsSelectAndTheTableFollows)
 {
     show();
