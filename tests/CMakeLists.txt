@@ -51,7 +51,7 @@ if(HOWDAH_BUILD_DESKTOP)
             wizard_review run start monitor window)
         file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/unit/ui/${folder}/*.cpp")
         set(labels ui)
-        if(folder MATCHES "^(document|run|start|monitor)$") # the others start no thread but through `document`
+        if(folder MATCHES "^(document|run|start|monitor|wizard_disks|wizard_backups)$") # the others start no thread but through `document`
             list(APPEND labels threads)
         endif()
         if(sources)
