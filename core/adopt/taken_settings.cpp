@@ -3,7 +3,7 @@
 #include "core/plan/recipes/locale.h"
 #include "core/plan/tuning.h"
 #include "core/platform/platform.h"
-#include "core/project/contrib_extensions.h"
+#include "core/project/found_databases.h"
 #include "core/project/hba_line.h"
 #include "core/project/network_address.h"
 #include "core/project/validation.h"
@@ -38,30 +38,10 @@ void takePrograms(const FoundHost &primary, Adoption &adoption)
         server.ownerAbove == QLatin1String("postgres") ? above : above + QStringLiteral("/howdah");
 }
 
-void takeDatabases(const FoundServer &server, Project &project)
+void takeContents(const FoundServer &server, Project &project)
 {
     PostgresSettings &postgres = project.postgres;
-    for (Database database : server.databases) {
-        for (const QString &extension : std::as_const(database.extensions)) {
-            const bool isPostgis = extension.startsWith(QLatin1String("postgis"))
-                                   || extension.startsWith(QLatin1String("address_standardizer"));
-            if (!isContribExtension(extension))
-                postgres.extensions << (isPostgis ? QStringLiteral("postgis") : extension);
-        }
-        // In a project that word stands for its whole set, which a deployment would complete.
-        if (database.extensions.removeAll(QStringLiteral("postgis")) > 0)
-            project.acceptedWarnings = QStringList{QStringLiteral("extension-unused")};
-        // One that a project cannot name stays all the same.
-        Project trial;
-        trial.postgres.databases = {database};
-        const std::vector<Finding> findings = validate(trial);
-        const bool canBeNamed = std::none_of(findings.begin(), findings.end(), [](const Finding &finding) {
-            return finding.rule.startsWith(QLatin1String("database-"));
-        });
-        if (canBeNamed && database.name != QLatin1String("postgres"))
-            postgres.databases.push_back(database);
-    }
-    postgres.extensions.removeDuplicates();
+    takeDatabases(server.databases, project);
     postgres.logicalSlots = server.logicalSlots;
     postgres.dataChecksums = server.settings.value(QStringLiteral("data_checksums")) == QLatin1String("on");
     // The one that new members have to be given.
@@ -142,7 +122,7 @@ void takeAccess(const FoundServer &server, Adoption &adoption)
 
 void takeServer(const FoundHost &primary, Adoption &adoption)
 {
-    takeDatabases(primary.server, adoption.project);
+    takeContents(primary.server, adoption.project);
     takePrograms(primary, adoption);
     takeParameters(primary.server, adoption);
     takeAccess(primary.server, adoption);

@@ -3,6 +3,7 @@
 #include "core/cluster/cluster_text.h"
 #include "core/cluster/live_settings.h"
 #include "core/facts/patroni_file.h"
+#include "core/project/found_databases.h"
 #include "core/project/tls_names.h"
 
 #include <QJsonArray>
@@ -127,13 +128,12 @@ void takeDataDisk(const HostFacts &member, Project &project)
     }
 }
 
-/// Whom Howdah's rules let in behind the members. A single address is a load balancer's or a client's: nobody logs in there on a guess.
+/// Whom Howdah's rules let in behind the members.
 void takeClients(RunningCluster &running, const HostFacts &facts)
 {
     const QJsonObject config = facts.patroniConfig.value_or(QJsonObject());
     const QJsonArray rules = config[QLatin1String("postgresql")][QLatin1String("pg_hba")].toArray();
     static const QRegularExpression client(QStringLiteral(R"(\Ahost(?:ssl)? all all ((\S+)/(\d+)) scram-sha-256\z)"));
-    QStringList single;
     for (auto rule = std::find(rules.begin(), rules.end(),
                                QJsonValue(QLatin1String("host all replicator,rewinder all reject")));
          rule != rules.end(); ++rule) {
@@ -142,12 +142,23 @@ void takeClients(RunningCluster &running, const HostFacts &facts)
             continue;
         running.project.postgres.clientNetworks << match.captured(1);
         if (match.captured(3).toInt() == (match.captured(2).contains(QLatin1Char(':')) ? 128 : 32))
-            single << match.captured(2);
+            running.possibleBalancers << match.captured(2);
     }
-    running.notes << (single.isEmpty() ? ClusterText::tr("Patroni knows no load balancers: add them on the Hosts page.")
-                                       : ClusterText::tr("The cluster lets in %1 as it does load balancers: if that is "
-                                                         "what runs there, add it on the Hosts page.")
-                                             .arg(single.join(QStringLiteral(", "))));
+    if (running.possibleBalancers.isEmpty())
+        running.notes << ClusterText::tr("Patroni knows no load balancers: add them on the Hosts page.");
+}
+
+void takeMemberDatabases(RunningCluster &running, const HostFacts &member)
+{
+    if (!member.postgres) {
+        running.notes << ClusterText::tr("Its databases could not be read: name them on the PostgreSQL page.");
+        return;
+    }
+    std::vector<Database> found;
+    found.reserve(member.postgres->databases.size());
+    for (const DatabaseFact &database : member.postgres->databases)
+        found.push_back({database.name, database.owner, database.extensions});
+    takeDatabases(found, running.project);
 }
 
 void takeForeignPlaces(const HostFacts &member, Project &project)
@@ -247,6 +258,7 @@ void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const
         running.notes << ClusterText::tr("Howdah did not make this cluster: it can be watched and steered, and not "
                                          "deployed to. “Take over PostgreSQL…” moves it to Howdah.");
     }
+    takeMemberDatabases(running, member);
     // The package's own file names a repository, too, and no stanza.
     const QByteArray backups = '\n' + contentOf(pgbackrestFile);
     if (!backups.contains("\n[" + project.cluster.toUtf8() + ']')

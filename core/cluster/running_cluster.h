@@ -10,6 +10,8 @@ namespace howdah {
 struct RunningCluster {
     Project project;
     QStringList notes; ///< what Patroni cannot tell, or was decided on the way; for people
+    /// Single addresses that it lets in: each is a load balancer's or a client's, and nobody logs in there on a guess (running_balancer.h).
+    QStringList possibleBalancers{};
 };
 
 /// What to ask of one member so that projectFromMembers() can tell the whole cluster.
@@ -22,7 +24,7 @@ struct RunningCluster {
                                                         const SshAccess &access, int restPort);
 
 /// Completes it by a member's own files, where Howdah laid them down: where the data are, and the repository of the backups. No secret of them
-/// is taken. Of a cluster that somebody else made, `member` tells unit and data of who has PostgreSQL's port. Pure.
+/// is taken. `member` tells the databases, and of a cluster that somebody else made unit and data of who has PostgreSQL's port. Pure.
 void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const FileFact &pgbackrestFile,
                      const HostFacts &member);
 

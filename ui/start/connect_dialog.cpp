@@ -1,8 +1,10 @@
 #include "ui/start/connect_dialog.h"
 
 #include "core/adopt/adoption.h"
+#include "core/cluster/running_balancer.h"
 #include "core/facts/gather.h"
 #include "core/plan/context.h"
+#include "core/platform/platform.h"
 #include "ui/document/question_stack.h"
 #include "ui/start/path_field.h"
 #include "ui/start/summary_view.h"
@@ -17,6 +19,8 @@
 #include <QSpinBox>
 #include <QStackedWidget>
 #include <QVBoxLayout>
+
+#include <utility>
 
 namespace howdah::ui {
 
@@ -56,6 +60,28 @@ Result<RunningCluster> ask(const TransportFactory &connect, const HostAddress &h
     return running;
 }
 
+/// Each in the way of `member`.
+Result<RunningCluster> askPossibleBalancers(RunningCluster running, const TransportFactory &connect, HostAddress member,
+                                            const std::stop_token &stop)
+{
+    FactRequest request;
+    request.files << Platform().haproxyConfig;
+    for (const QString &address : std::exchange(running.possibleBalancers, {})) {
+        member.name = address;
+        member.address = address;
+        const Result<std::unique_ptr<Transport>> transport = connect(member, stop);
+        const Result<HostFacts> facts =
+            transport ? gatherFacts(address, request, **transport, stop) : fail(transport.error());
+        if (facts)
+            takeBalancer(running, address, *facts, facts->file(request.files.first()));
+        else
+            running.notes << ConnectDialog::tr(
+                                 "%1 did not tell whether it is a load balancer; if so, add it on the Hosts page. %2")
+                                 .arg(address, facts.error().what);
+    }
+    return running;
+}
+
 /// `hosts` has all addresses, as they were typed.
 Result<RunningCluster> askServers(const TransportFactory &connect, const HostAddress &hosts, int port,
                                   const std::stop_token &stop)
@@ -90,6 +116,7 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
       result_(new QStackedWidget),
       hint_(textLabel()),
       failure_(new InlineQuestion(Tone::Problem)),
+      balancers_(new InlineQuestion(Tone::Accent)),
       summary_(new SummaryView(tr("What was found"), tr("What to know")))
 {
     setWindowTitle(takesOver_ ? tr("Take over PostgreSQL") : tr("Connect to a running cluster"));
@@ -116,9 +143,16 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
     column->setSpacing(12);
     column->addWidget(makeForm());
     column->addWidget(new QuestionStack(workspace_.interaction));
+    column->addWidget(balancers_);
     column->addWidget(result_, 1);
     column->addWidget(buttons);
 
+    balancers_->setDetail(tr("The cluster lets in load balancers and single clients alike. Howdah can look, as root "
+                             "over SSH; nothing is changed."));
+    QPushButton *look = balancers_->addButton(tr("&Look there, too"));
+    look->setAutoDefault(false);
+
+    connect(look, &QPushButton::clicked, this, &ConnectDialog::lookForBalancers);
     connect(go_, &QPushButton::clicked, this, &ConnectDialog::go);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     const auto typed = [this] {
@@ -180,7 +214,7 @@ void ConnectDialog::go()
         return;
     case Phase::Found: break;
     }
-    const Project project = *project_;
+    const Project project = found_.project;
     accept();
     Q_EMIT connected(project);
 }
@@ -195,9 +229,19 @@ void ConnectDialog::start()
                 [this](const Result<RunningCluster> &result) { showResult(result); });
 }
 
+void ConnectDialog::lookForBalancers()
+{
+    setPhase(Phase::Running);
+    hint_->setText(tr("Asking %1…").arg(found_.possibleBalancers.join(QStringLiteral(", "))));
+    work_.start([running = found_, factory = workspace_.access().connect, host = hostAddress()](
+                    const std::stop_token &stop) { return askPossibleBalancers(running, factory, host, stop); },
+                [this](const Result<RunningCluster> &result) { showResult(result); });
+}
+
 void ConnectDialog::setPhase(Phase phase)
 {
     phase_ = phase;
+    balancers_->setVisible(phase == Phase::Found && !found_.possibleBalancers.isEmpty());
     const bool running = phase == Phase::Running;
     for (QWidget *field : std::initializer_list<QWidget *>{address_, user_, port_, key_, jump_, service_})
         field->setEnabled(!running);
@@ -206,7 +250,6 @@ void ConnectDialog::setPhase(Phase phase)
     go_->setEnabled(running || !address_->text().trimmed().isEmpty());
     if (phase == Phase::Found)
         return;
-    project_.reset();
     hint_->setText(running ? tr("Asking %1…").arg(address_->text().trimmed())
 
                    : takesOver_
@@ -228,7 +271,9 @@ void ConnectDialog::showResult(const Result<RunningCluster> &result)
         address_->setFocus();
         return;
     }
-    project_ = result->project;
+    found_ = *result;
+    balancers_->setHeadline(
+        tr("Does a load balancer run on %1?").arg(found_.possibleBalancers.join(QStringLiteral(", "))));
     summary_->setContent(result->project, result->notes);
     result_->setCurrentIndex(2);
     setPhase(Phase::Found);

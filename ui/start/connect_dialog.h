@@ -42,6 +42,7 @@ private:
     [[nodiscard]] QWidget *makeForm();
     void go();
     void start();
+    void lookForBalancers();
     void setPhase(Phase phase);
     void showResult(const Result<RunningCluster> &result);
     [[nodiscard]] HostAddress hostAddress() const;
@@ -57,11 +58,12 @@ private:
     QStackedWidget *result_;
     QLabel *hint_;
     InlineQuestion *failure_;
+    InlineQuestion *balancers_;
     SummaryView *summary_;
     QPushButton *go_;
     Phase phase_ = Phase::Asking;
-    std::optional<Project> project_;
-    Background work_; // last: its thread ends first
+    RunningCluster found_; ///< last
+    Background work_;      // last: its thread ends first
 };
 
 } // namespace howdah::ui

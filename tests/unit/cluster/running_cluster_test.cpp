@@ -197,7 +197,20 @@ TEST(ProjectFromMembers, WhoIsLetInStaysSoAndBalancersAreNamed)
     facts.patroniConfig = QJsonObject{{"postgresql", QJsonObject{{"pg_hba", rules}}}};
     const RunningCluster running = *projectFromMembers(facts, "192.0.2.12", deploy, 8008);
     EXPECT_EQ(running.project.postgres.clientNetworks, (QStringList{"192.0.2.20/32", "10.2.0.0/16"}));
-    EXPECT_TRUE(running.notes.join(' ').contains("lets in 192.0.2.20 as it does load balancers"));
+    EXPECT_EQ(running.possibleBalancers, QStringList{"192.0.2.20"});
+}
+
+TEST(ProjectFromMembers, ItsDatabasesAreNamedOrSaidToBeUnread)
+{
+    RunningCluster running = *projectFromMembers(four(), "192.0.2.12", deploy, 8008);
+    HostFacts member;
+    takeMemberFiles(running, {}, {}, member);
+    EXPECT_TRUE(running.notes.join(' ').contains("databases could not be read"));
+    member.postgres.emplace().databases = {{"postgres", "postgres", {"plpgsql"}},
+                                           {"shop", "app", {"pg_trgm", "plpgsql", "vector"}}};
+    takeMemberFiles(running, {}, {}, member);
+    EXPECT_EQ(running.project.postgres.databases, (std::vector<Database>{{"shop", "app", {"pg_trgm", "vector"}}}));
+    EXPECT_EQ(running.project.postgres.extensions, QStringList{"vector"});
 }
 
 } // namespace

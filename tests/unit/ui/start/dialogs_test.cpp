@@ -150,7 +150,7 @@ TEST(ImportSummary, NotesAreSplitFromTheirPlace)
     EXPECT_EQ(ui::splitNote("Nothing: to see"), (ui::ImportNote{"", "Nothing: to see"}));
 }
 
-/// Answers the fact script as a host of the lab did.
+/// Answers the fact script as a host of the lab did, but that its cluster lets in one single address.
 class RecordedHost final : public Transport {
 public:
     explicit RecordedHost(const QString &file) : file_(file) {}
@@ -159,7 +159,9 @@ public:
         QFile file(sourcePath(QStringLiteral("/tests/cases/facts/hosts/") + file_));
         if (!file.open(QIODevice::ReadOnly))
             return fail(ErrorKind::Io, file.errorString());
-        return CommandOutput{0, file.readAll(), {}};
+        const QByteArray rules =
+            R"("pg_hba": ["host all replicator,rewinder all reject", "host all all 192.0.2.20/32 scram-sha-256"])";
+        return CommandOutput{0, file.readAll().replace(R"("use_pg_rewind": true)", rules), {}};
     }
     Result<> reconnect(std::chrono::seconds, std::stop_token) override { return {}; }
 
@@ -221,6 +223,25 @@ TEST_F(ConnectDialogTest, WhatAMemberTellsBecomesAProjectInBothVersions)
         EXPECT_FALSE(project.cluster.isEmpty());
         EXPECT_EQ(project.withRole(Role::Postgres).size(), 1U) << recorded;
         EXPECT_FALSE(project.postgres.firstLeader.isEmpty());
+    }
+}
+
+TEST_F(ConnectDialogTest, APossibleBalancerIsAskedOnlyWhenSomebodySaysSo)
+{
+    for (const auto &[answer, told] : {std::pair{"Trust this key", "192.0.2.20 is no load balancer"},
+                                       std::pair{"Leave out for now", "192.0.2.20 did not tell"}}) {
+        dialog("debian13-leader.out");
+        start();
+        QTest::mouseClick(buttonOf(*card(), "Trust this key"), Qt::LeftButton);
+        QPushButton *look = buttonOf(*dialog_, "Look there, too");
+        ASSERT_TRUE(waitUntil([look] { return look->isVisible(); }));
+        EXPECT_EQ(asked_.address, "192.0.2.11");
+        QTest::mouseClick(look, Qt::LeftButton);
+        ASSERT_TRUE(waitUntil([this] { return card()->isVisible(); }));
+        QTest::mouseClick(buttonOf(*card(), answer), Qt::LeftButton);
+        ASSERT_TRUE(waitUntil([this] { return buttonOf(*dialog_, "Open read-only") != nullptr; }));
+        EXPECT_TRUE(wordsOf(*dialog_).contains(told)) << wordsOf(*dialog_).toStdString();
+        EXPECT_FALSE(look->isVisible());
     }
 }
 
