@@ -92,8 +92,9 @@ QString staleBecause(const Workspace &workspace, const ComparedPlan &compared, c
     return {};
 }
 
-QString closedBecause(const Workspace &workspace, const DeployGate &gate, const ComparedPlan *compared)
+QString closedBecause(const Workspace &workspace, const DeployGate &gate)
 {
+    const ComparedPlan *compared = gate.compared.get();
     if (workspace.deployment.isRunning())
         return Words::tr("A deployment is running.");
     if (workspace.comparison.isRunning())
@@ -129,10 +130,13 @@ QString closedBecause(const Workspace &workspace, const DeployGate &gate, const 
 DeployGate deployGate(const Workspace &workspace, const QDateTime &now)
 {
     DeployGate gate;
-    const std::shared_ptr<const ComparedPlan> compared = workspace.comparison.latest();
-    if (compared) {
+    if (const std::shared_ptr<const ComparedPlan> latest = workspace.comparison.latest()) {
+        gate.stale = staleBecause(workspace, *latest, now);
+        if (!workspace.hasChangedHostsSince(latest->when))
+            gate.compared = latest;
+    }
+    if (const ComparedPlan *compared = gate.compared.get()) {
         gate.losses = static_cast<int>(compared->plan.losses().size());
-        gate.stale = staleBecause(workspace, *compared, now);
         gate.nothingToDo = compared->isComplete() && compared->plan.isEmpty();
         addPlan(gate, *compared);
     }
@@ -147,7 +151,7 @@ DeployGate deployGate(const Workspace &workspace, const QDateTime &now)
     std::stable_sort(gate.items.begin(), gate.items.end(), [](const GateItem &one, const GateItem &other) {
         return std::pair{one.accepted, one.state} < std::pair{other.accepted, other.state};
     });
-    gate.reason = closedBecause(workspace, gate, compared.get());
+    gate.reason = closedBecause(workspace, gate);
     gate.open = gate.reason.isEmpty();
     if (gate.open)
         gate.reason = gate.nothingToDo  ? Words::tr("The hosts match the design; this only proves the service again.")

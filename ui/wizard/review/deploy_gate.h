@@ -17,6 +17,8 @@ struct GateItem {
 
 /// Whether Deploy may be pressed, why not, and everything to know beforehand. Pure.
 struct DeployGate {
+    /// What there is to review. Null also once something was done on the hosts: that plan would show as still to do what is done.
+    std::shared_ptr<const ComparedPlan> compared;
     bool open = false;
     QString reason; ///< why it is closed; else what pressing it does
     std::vector<GateItem> items;

@@ -92,6 +92,7 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
     connect(&history_, &RunHistory::changed, this, &ReviewPage::refreshFacts);
     connect(&workspace_.deployment, &Deployment::started, this, &ReviewPage::refresh);
     connect(&workspace_.deployment, &Deployment::finished, this, &ReviewPage::refresh);
+    connect(&workspace_.operations, &Operations::ended, this, &ReviewPage::refresh);
     age_.setInterval(20'000);
     connect(&age_, &QTimer::timeout, this, &ReviewPage::refresh);
     age_.start();
@@ -236,8 +237,8 @@ QString ReviewPage::cannotCompare() const
 void ReviewPage::refresh()
 {
     gate_ = deployGate(workspace_, QDateTime::currentDateTimeUtc());
-    if (shown_ != workspace_.comparison.latest()) {
-        shown_ = workspace_.comparison.latest();
+    if (shown_ != gate_.compared) {
+        shown_ = gate_.compared;
         if (shown_)
             history_.read(shown_->project.cluster);
         showQuestion(false);

@@ -6,6 +6,7 @@
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"
 #include "ui/widgets/type_to_confirm.h"
+#include "ui/wizard/review/plan_model.h"
 
 #include <gtest/gtest.h>
 
@@ -216,6 +217,26 @@ TEST_F(ReviewPages, UnreachedHostsLockDeploy)
     workspace->comparison.show(compared);
     EXPECT_FALSE(page.canDeploy());
     EXPECT_TRUE(says("pg3 was not reached"));
+}
+
+TEST_F(ReviewPages, APlanFromBeforeARunIsNotShownAgain)
+{
+    auto compared = std::make_shared<ComparedPlan>(*comparedWith(*workspace, bareFacts(workspace->document.project())));
+    compared->when = compared->when.addSecs(-1);
+    const QAbstractItemModel *plan = page.findChild<PlanModel *>();
+    for (const bool isDeployment : {true, false}) {
+        workspace->reset(compared->project, {}, false);
+        workspace->comparison.show(compared);
+        ASSERT_GT(plan->rowCount(), 0);
+        if (isDeployment)
+            Q_EMIT workspace->deployment.finished();
+        else
+            Q_EMIT workspace->operations.ended();
+        EXPECT_EQ(plan->rowCount(), 0);
+        EXPECT_FALSE(page.canDeploy());
+        EXPECT_FALSE(button("Export")->isEnabled());
+        EXPECT_TRUE(says("Something was done on the hosts"));
+    }
 }
 
 TEST_F(ReviewPages, AComparisonThatReachesNobodySaysWho)
