@@ -81,8 +81,8 @@ DriftDialog::DriftDialog(Workspace &workspace, bool readOnly, QWidget *parent)
     connect(table_, &QTableWidget::itemSelectionChanged, this, &DriftDialog::choose);
     connect(&workspace.monitor, &ClusterMonitor::changed, this, &DriftDialog::refresh);
     connect(&workspace.document, &ProjectDocument::changed, this, &DriftDialog::refresh);
+    look(); // first: hosts that nobody is reading count as not read
     refresh();
-    look();
 }
 
 void DriftDialog::look()

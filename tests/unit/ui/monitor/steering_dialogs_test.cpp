@@ -5,6 +5,7 @@
 #include "ui/monitor/activity_window.h"
 #include "ui/monitor/candidate_table.h"
 #include "ui/monitor/config_dialog.h"
+#include "ui/monitor/drift_dialog.h"
 #include "ui/monitor/effect_list.h"
 #include "ui/monitor/failover_dialog.h"
 #include "ui/monitor/files_window.h"
@@ -324,6 +325,21 @@ TEST_F(Monitor, ActivityShowsBlockersFirstAndEndsOnlyWhatIsSelected)
     readOnly.showActivity(sampleActivity());
     readOnly.findChild<QTreeWidget *>()->setCurrentItem(readOnly.findChild<QTreeWidget *>()->topLevelItem(0));
     EXPECT_FALSE(buttonOf(readOnly, "End session…")->isEnabled());
+}
+
+TEST_F(Monitor, DriftCallsNoHostUnreadBeforeItHasTried)
+{
+    workspace_->document.edit("As it runs", {},
+                              [](Project &project) { project.patroni.synchronousMode = SynchronousMode::On; });
+    show();
+    const ui::DriftDialog dialog(*workspace_, false);
+    const auto says = [&](const char *text) {
+        const auto labels = dialog.findChildren<QLabel *>();
+        return std::any_of(labels.begin(), labels.end(),
+                           [&](const QLabel *label) { return label->text().contains(text); });
+    };
+    EXPECT_TRUE(says("Reading the hosts"));
+    EXPECT_TRUE(waitUntil([&] { return says("not every host was read"); })); // the workspace reaches nobody
 }
 
 } // namespace
