@@ -132,6 +132,17 @@ void drawRadioMark(const QStyleOption *option, QPainter *painter)
     painter->restore();
 }
 
+/// Over Fusion's, whose handle has nearly the colour of its groove.
+void drawScrollHandle(const QStyleOptionSlider *bar, QPainter *painter, const QRect &groove, const QRect &handle)
+{
+    const Tokens &tokens = tokensOf(bar->palette);
+    painter->fillRect(groove, tokens.window);
+    if (bar->minimum == bar->maximum)
+        return;
+    const bool active = (bar->activeSubControls & QStyle::SC_ScrollBarSlider) != 0;
+    drawRounded(painter, handle.adjusted(3, 3, -3, -3), active ? tokens.muted : tokens.fieldLine, Qt::NoPen);
+}
+
 } // namespace
 
 HowdahStyle::HowdahStyle() : QProxyStyle(QStyleFactory::create(QStringLiteral("Fusion"))) {}
@@ -281,6 +292,13 @@ void HowdahStyle::drawControl(ControlElement element, const QStyleOption *option
 void HowdahStyle::drawComplexControl(ComplexControl control, const QStyleOptionComplex *option, QPainter *painter,
                                      const QWidget *widget) const
 {
+    if (const auto *bar = qstyleoption_cast<const QStyleOptionSlider *>(option);
+        control == CC_ScrollBar && bar != nullptr) {
+        QProxyStyle::drawComplexControl(control, option, painter, widget);
+        drawScrollHandle(bar, painter, subControlRect(control, option, SC_ScrollBarGroove, widget),
+                         subControlRect(control, option, SC_ScrollBarSlider, widget));
+        return;
+    }
     const auto *spin = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
     if (control != CC_SpinBox || spin == nullptr || !spin->frame) {
         QProxyStyle::drawComplexControl(control, option, painter, widget);

@@ -1,6 +1,10 @@
 #include "ui/theme/tokens.h"
 
+#include "ui/theme/howdah_style.h"
+
 #include <gtest/gtest.h>
+
+#include <QScrollBar>
 
 namespace howdah::test {
 namespace {
@@ -41,6 +45,21 @@ TEST_P(EveryTheme, TonesCanBeReadAndSeen)
     }
     for (const QColor &ground : {t.base, t.window})
         EXPECT_GE(contrast(t.fieldLine, ground), visible);
+}
+
+TEST_P(EveryTheme, TheHandleOfAScrollBarStandsOutOfItsGroove)
+{
+    HowdahStyle style;
+    QScrollBar bar(Qt::Vertical);
+    bar.setStyle(&style);
+    bar.setPalette(paletteOf(tokens()));
+    bar.setRange(0, 100);
+    bar.setPageStep(100); // the handle has the upper half
+    bar.resize(bar.sizeHint().width(), 200);
+    const QImage image = bar.grab().toImage();
+    const int middle = image.width() / 2;
+    EXPECT_GE(contrast(image.pixelColor(middle, image.height() / 4), image.pixelColor(middle, image.height() * 3 / 4)),
+              visible);
 }
 
 TEST_P(EveryTheme, IsFoundAgainInItsPalette)
