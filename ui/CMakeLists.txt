@@ -18,7 +18,7 @@ howdah_ui_library(theme)
 file(GLOB icons CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/icons/*.svg")
 qt_add_resources(howdah_ui_theme icons PREFIX /icons BASE "${CMAKE_SOURCE_DIR}/resources/icons" FILES ${icons})
 howdah_ui_library(widgets howdah_ui_theme)
-target_link_libraries(howdah_ui_widgets PRIVATE Howdah::SyntaxHighlighting)
+target_link_libraries(howdah_ui_widgets PRIVATE howdah_base Howdah::SyntaxHighlighting)
 qt_add_resources(howdah_ui_widgets highlighting PREFIX /highlighting/syntax BASE "${CMAKE_SOURCE_DIR}/resources/syntax"
     FILES "${CMAKE_SOURCE_DIR}/resources/syntax/haproxy.xml")
 howdah_ui_library(document howdah_ui_widgets howdah_core)

@@ -1,9 +1,9 @@
 #include "ui/widgets/text.h"
 
+#include "core/base/amount.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
-#include <QCoreApplication>
 #include <QPainter>
 #include <QRegularExpression>
 
@@ -30,12 +30,6 @@ QLabel *plain(const QString &text, const QFont &font)
     label->setTextFormat(Qt::PlainText);
     label->setFont(font);
     return label;
-}
-
-/// The mark of core's amounts, which stand beside these.
-QString withDecimalMark(QString number)
-{
-    return number.replace(QLatin1Char('.'), QCoreApplication::translate("howdah::Amount", ".", "decimal mark"));
 }
 
 } // namespace
@@ -131,18 +125,14 @@ QString sizeText(qint64 bytes)
         value /= 1024;
         ++unit;
     }
-    const int decimals = unit == 0 || value >= 100 ? 0 : 1;
-    QString number = QString::number(value, 'f', decimals);
-    if (number.endsWith(QLatin1String(".0")))
-        number.chop(2);
-    return QStringLiteral("%1 %2").arg(withDecimalMark(number), QLatin1String(units[unit]));
+    const bool whole = value >= 100 || qRound64(value * 10) % 10 == 0;
+    return QStringLiteral("%1 %2").arg(fractionText(value, whole ? 0 : 1), QLatin1String(units[unit]));
 }
 
 QString durationText(qint64 milliseconds)
 {
     if (milliseconds < 10'000)
-        return QStringLiteral("%1 s").arg(
-            withDecimalMark(QString::number(static_cast<double>(milliseconds) / 1000, 'f', 1)));
+        return QStringLiteral("%1 s").arg(fractionText(static_cast<double>(milliseconds) / 1000, 1));
     const qint64 seconds = milliseconds / 1000;
     if (seconds < 60)
         return QStringLiteral("%1 s").arg(seconds);

@@ -179,6 +179,14 @@ TEST(Layering, ui_folders_use_only_what_the_table_allows)
     }
 }
 
+TEST(Layering, widgets_know_nothing_of_clusters)
+{
+    for (const Include &include : includesBelow(QStringLiteral("ui/widgets"))) {
+        const QString target = coreFolderOf(include.name);
+        EXPECT_TRUE(target.isEmpty() || target == QLatin1String("base")) << placeOf(include);
+    }
+}
+
 TEST(Layering, pages_do_not_know_each_other)
 {
     const auto pageOf = [](const QString &path) {
