@@ -1,5 +1,6 @@
 #include "ui/wizard/disks/disks_page.h"
 
+#include "core/base/moment.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/wizard_disks/disk_samples.h"
 #include "ui/widgets/data_role.h"
@@ -81,7 +82,8 @@ TEST(InsideSection, SaysWhatADiskHoldsAndWhenItLooked)
     ASSERT_TRUE(waitUntil([&] { return shown.says("Looked inside at"); }));
     EXPECT_TRUE(shown.says("a PostgreSQL 15 data directory"));
     EXPECT_TRUE(shown.says("orders"));
-    EXPECT_TRUE(shown.says("2026-11-23 05:35"));
+    const QDateTime lastUsed(QDate(2026, 11, 23), QTime(5, 35, 48), Qt::UTC);
+    EXPECT_TRUE(shown.says(clockText(lastUsed, QDateTime::currentDateTime())));
     EXPECT_TRUE(shown.says("7711236437745392034"));
     shown.page->select("pg2", "/dev/nvme1n1");
     EXPECT_FALSE(shown.says("a PostgreSQL 15 data directory"));
