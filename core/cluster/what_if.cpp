@@ -69,8 +69,10 @@ CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &stat
     } else if (!member.lag) {
         verdict.reason = Words::tr("what is lost is not known");
     } else {
-        const QString behind = *member.lag > 0 ? Words::tr("the %1 that it is behind").arg(bytesText(*member.lag))
-                                               : Words::tr("the last writes");
+        // The lag is measured against what the leader last told etcd, and it has written on since.
+        const QString behind = *member.lag > 0
+                                   ? Words::tr("its lag of %1 and the last writes").arg(bytesText(*member.lag))
+                                   : Words::tr("the last writes");
         verdict.reason = Words::tr("%1 may be lost").arg(behind);
     }
     return verdict;

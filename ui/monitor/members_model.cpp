@@ -103,6 +103,8 @@ QVariant MembersModel::data(const QModelIndex &index, int role) const
         return index.column() == Name;
     if (role == CodeRole)
         return index.column() == Address;
+    if (role == wrapRole)
+        return index.column() == StateColumn;
     auto row = static_cast<std::size_t>(index.row());
     if (row < picture_.members.size())
         return memberData(picture_.members[row], index.column(), role);
@@ -163,8 +165,6 @@ QVariant MembersModel::balancerData(const BalancerView &balancer, int column, in
 {
     if (role == StateRole && column == StateColumn)
         return QVariant::fromValue(balancer.state);
-    if (role == wrapRole)
-        return column == StateColumn;
     if (role == ChipsRole && column == RoleColumn)
         return QVariant::fromValue(QList<Chip>{balancerChip(tr("Load balancer"))});
     if (role != Qt::DisplayRole && role != SortRole)

@@ -79,10 +79,8 @@ void MembersTable::share()
         setColumnWidth(column,
                        column == MembersModel::StateColumn ? std::max(leastState, room - others) : widthOf(column));
     const int usual = verticalHeader()->defaultSectionSize();
-    for (int row = 0; row < model()->rowCount(); ++row) {
-        const bool wraps = model()->index(row, MembersModel::StateColumn).data(wrapRole).toBool();
-        setRowHeight(row, wraps ? std::max(usual, sizeHintForRow(row)) : usual);
-    }
+    for (int row = 0; row < model()->rowCount(); ++row)
+        setRowHeight(row, std::max(usual, sizeHintForRow(row)));
 }
 
 } // namespace howdah::ui

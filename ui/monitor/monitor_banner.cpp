@@ -29,27 +29,26 @@ QString secondLine(const ClusterPicture &picture)
 
 MonitorBanner::MonitorBanner(QWidget *parent)
     : QWidget(parent),
+      row_(new QHBoxLayout),
       chip_(new ChipLabel),
       finding_(new ElidedLabel({}, Qt::ElideRight)),
       whatIf_(new ElidedLabel({}, Qt::ElideRight)),
       resume_(new QPushButton(tr("Re&sume failover…"))),
       review_(new QPushButton(tr("Go to Review")))
 {
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(1);
-    texts->addStretch(1);
-    texts->addWidget(finding_);
-    texts->addWidget(whatIf_);
-    texts->addStretch(1);
     whatIf_->setForegroundRole(QPalette::PlaceholderText);
     resume_->setProperty("changesHosts", true);
-    auto *layout = new QHBoxLayout(this);
+    row_->setSpacing(10);
+    row_->addWidget(chip_);
+    row_->addWidget(finding_, 1);
+    row_->addWidget(resume_);
+    row_->addWidget(review_);
+    auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(10);
-    layout->addWidget(chip_);
-    layout->addLayout(texts, 1);
-    layout->addWidget(resume_);
-    layout->addWidget(review_);
+    layout->setSpacing(1);
+    layout->addLayout(row_);
+    // The whole width, and not a wrapped text: the page would jump whenever the lag makes the sentence longer.
+    layout->addWidget(whatIf_);
     // Never both at once: room for them would widen the page.
     resume_->hide();
     review_->hide();
@@ -59,7 +58,7 @@ MonitorBanner::MonitorBanner(QWidget *parent)
 
 void MonitorBanner::addAtEnd(QWidget *widget)
 {
-    layout()->addWidget(widget);
+    row_->addWidget(widget);
 }
 
 void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &resumesAt)

@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+class QHBoxLayout;
 class QPushButton;
 
 namespace howdah::ui {
@@ -28,6 +29,7 @@ Q_SIGNALS:
     void reviewRequested();
 
 private:
+    QHBoxLayout *row_;
     ChipLabel *chip_;
     ElidedLabel *finding_;
     ElidedLabel *whatIf_;

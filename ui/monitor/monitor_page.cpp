@@ -77,8 +77,8 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     banner_->addAtEnd(switch_);
     auto *main = new QWidget;
     auto *column = new QVBoxLayout(main);
-    column->setContentsMargins(12, 8, 12, 12);
-    column->setSpacing(8);
+    column->setContentsMargins(12, 5, 12, 8);
+    column->setSpacing(4);
     column->addWidget(banner_);
     views_->addWidget(makeGraph());
     views_->addWidget(makeTable());

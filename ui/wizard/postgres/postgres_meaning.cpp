@@ -72,7 +72,8 @@ Meaning lostWrites(const Project &project)
     switch (patroni.synchronousMode) {
     case SynchronousMode::Off:
         return {title,
-                PostgresPage::tr("What the leader had confirmed and no replica had received, up to %1. Writes never "
+                PostgresPage::tr("What the leader had confirmed and no replica had received: up to %1, plus what it "
+                                 "wrote since its last report to etcd. Writes never "
                                  "wait for a replica.")
                     .arg(sizeText(std::max<qint64>(0, patroni.maximumLagOnFailover))),
                 {}};

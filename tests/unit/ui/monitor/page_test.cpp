@@ -6,6 +6,7 @@
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_banner.h"
 #include "ui/monitor/topology_view.h"
+#include "ui/widgets/text.h"
 
 #include <QAccessible>
 #include <QHeaderView>
@@ -302,6 +303,37 @@ TEST_F(Monitor, SilentHostsAreAnOutageOnlyOfWhatWasSeenRunning)
         EXPECT_EQ(banner->text().contains("Not deployed yet"), !hasServed);
         EXPECT_EQ(button(banner, "Go to Review") != nullptr, !hasServed);
     }
+}
+
+TEST_F(Monitor, AMembersLongStateTakesFurtherLines)
+{
+    sample_.setLag("pg3", 212LL << 20U);
+    show();
+    page_.showView(ui::MonitorPage::Table);
+    page_.resize(968, 560);
+    QTest::qWait(0);
+    const auto *table = page_.findChild<ui::MembersTable *>();
+    EXPECT_EQ(table->rowHeight(0), table->verticalHeader()->defaultSectionSize());
+    EXPECT_GT(table->rowHeight(2), table->rowHeight(0));
+}
+
+TEST_F(Monitor, TheForecastCountsTheLastWritesAndIsWholeInTheSmallestWindow)
+{
+    for (const char *member : {"pg1", "pg2", "pg3"})
+        sample_.host(member).patroniConfig->insert("synchronous_mode", false);
+    sample_.member("pg2").insert("role", "replica");
+    sample_.setLag("pg2", 512 << 10U);
+    sample_.setLag("pg3", 768 << 10U);
+    show();
+    page_.resize(968, 560);
+    QTest::qWait(0);
+    const QString forecast = page_.picture().whatIf;
+    EXPECT_TRUE(forecast.contains("512 KiB and the last writes may be lost")) << forecast.toStdString();
+    const auto labels = page_.findChild<ui::MonitorBanner *>()->findChildren<ui::ElidedLabel *>();
+    const auto label =
+        std::find_if(labels.begin(), labels.end(), [&](const ui::ElidedLabel *one) { return one->text() == forecast; });
+    ASSERT_NE(label, labels.end());
+    EXPECT_GE((*label)->width(), (*label)->sizeHint().width());
 }
 
 } // namespace

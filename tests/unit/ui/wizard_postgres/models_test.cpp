@@ -155,5 +155,15 @@ TEST(PostgresMeaning, TooMuchMemoryIsSaid)
     EXPECT_TRUE(said);
 }
 
+TEST(PostgresMeaning, TheGreatestLagIsNotAllThatAFailoverCanLose)
+{
+    Project project = sampleProject();
+    project.patroni.synchronousMode = SynchronousMode::Off;
+    QString all;
+    for (const ui::Meaning &meaning : ui::postgresMeanings(project, std::nullopt))
+        all += meaning.text;
+    EXPECT_TRUE(all.contains("up to 1 MiB, plus what it wrote since its last report")) << all.toStdString();
+}
+
 } // namespace
 } // namespace howdah::test
