@@ -38,8 +38,9 @@ Meaning balancer(const Project &project)
                 {}};
     if (balancers == 1)
         return {title,
-                NetworkPage::tr("It is the only way in: the databases go on, and no client reaches them through it. "
-                                "A second one would be named beside it in the connection strings."),
+                NetworkPage::tr("The databases go on, but only clients that connect to a member directly, from a "
+                                "client network, reach them. "
+                                "A second load balancer would be named beside it in the connection strings."),
                 State::Warning};
     return {title,
             NetworkPage::tr("Clients that name all of them go on with the next; others need a floating address, which "

@@ -90,7 +90,7 @@ QString placementText(Role role, const Project &project)
     if (role == Role::Haproxy) {
         if (hosts == 0)
             return RoleField::tr("None: clients find the leader by themselves.");
-        return hosts == 1 ? RoleField::tr("One: if it fails, clients reach the members by their own ports alone.")
+        return hosts == 1 ? RoleField::tr("One: if it fails, so does every connection through it.")
                           : RoleField::tr("%n load balancer(s); clients name all of them.", nullptr, hosts);
     }
     if (hosts == 0)

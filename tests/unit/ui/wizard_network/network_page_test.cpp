@@ -177,5 +177,14 @@ TEST(PlacementText, CountsWhatMayFail)
     EXPECT_TRUE(ui::placementText(Role::Etcd, project).contains("survives no failure"));
 }
 
+TEST(NetworkPage, ALoneBalancerIsNotCalledTheOnlyWayIn)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    const NetworkPage page(*workspace);
+    EXPECT_TRUE(says(page, "so does every connection through it"));
+    EXPECT_TRUE(says(page, "connect to a member directly"));
+    EXPECT_FALSE(says(page, "only way in"));
+}
+
 } // namespace
 } // namespace howdah::test
