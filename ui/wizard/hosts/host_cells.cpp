@@ -36,15 +36,12 @@ HostCell clockCell(const Host &host, const HostFacts &facts)
 {
     const QString complaint = clockComplaint(host.name, facts.clockSkew);
     const QString skew = fractionText(static_cast<double>(std::llabs(facts.clockSkew)) / 1000, 2);
-    QString service = facts.timeService;
-    service.remove(QStringLiteral(".service"));
-    service.replace(QStringLiteral("systemd-timesyncd"), QStringLiteral("timesyncd"));
     QString sub = Tr::tr("limit is %1 s").arg(fractionText(static_cast<double>(clockLimit) / 1000, 2));
-    if (complaint.isEmpty())
-        sub = facts.container          ? Tr::tr("its machine's")
-              : service.isEmpty()      ? Tr::tr("no time service")
-              : facts.timeSynchronized ? Tr::tr("%1, synced").arg(service)
-                                       : Tr::tr("%1, not synced").arg(service);
+    if (complaint.isEmpty()) // the column has no room for the service's name, which the details tell
+        sub = facts.container               ? Tr::tr("its machine's")
+              : facts.timeService.isEmpty() ? Tr::tr("no time service")
+              : facts.timeSynchronized      ? Tr::tr("synced")
+                                            : Tr::tr("not synced");
     return {Tr::tr("%1%2 s").arg(facts.clockSkew < 0 ? QStringLiteral("−") : QStringLiteral("+"), skew), sub,
             complaint.isEmpty() ? State::Ok : State::Warning, false, complaint};
 }
@@ -140,10 +137,10 @@ HostCell foundCell(HostColumn column, const Project &project, const Host &host, 
     if (failed) {
         cell.muted = true;
         cell.state.reset();
-        const QString seen = Tr::tr("last seen %1").arg(clockText(answer.seen, now));
+        const QString seen = clockText(answer.seen, now);
         if (column == HostColumn::System)
-            cell.sub = seen;
-        cell.reason = seen;
+            cell.sub = Tr::tr("seen %1").arg(seen);
+        cell.reason = Tr::tr("last seen %1").arg(seen);
     }
     return cell;
 }

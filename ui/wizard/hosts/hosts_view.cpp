@@ -31,8 +31,8 @@ int leastWidth(HostColumn column, int titleWidth)
     switch (column) {
     case HostColumn::Name:
     case HostColumn::Clock:
-    case HostColumn::Ssh:
-    case HostColumn::System: return 96;
+    case HostColumn::Ssh: return 96;
+    case HostColumn::System: return 126; // for the time at which a lost host was seen
     case HostColumn::Address: return 92;
     case HostColumn::Roles: return 184;
     case HostColumn::Postgres: return 98;
@@ -221,6 +221,8 @@ void HostsView::shareWidth()
         ColumnWish wish{title, leastWidth(kind, title)};
         for (int row = 0; row < model_.rowCount(); ++row)
             wish.wanted = std::max(wish.wanted, delegate_->sizeHint(option, model_.index(row, column)).width());
+        if (kind == HostColumn::System)
+            wish.minimum = std::min(wish.minimum, wish.wanted);
         wishes.push_back(wish);
         shown.push_back(column);
     }

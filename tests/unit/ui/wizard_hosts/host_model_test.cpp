@@ -66,7 +66,7 @@ TEST_F(HostModelTest, AHostThatStoppedAnsweringKeepsItsFactsMuted)
 {
     answerMixed(*workspace);
     EXPECT_EQ(text(2, HostColumn::System), "Debian 13");
-    EXPECT_TRUE(sub(2, HostColumn::System).startsWith("last seen "));
+    EXPECT_TRUE(sub(2, HostColumn::System).startsWith("seen "));
     for (const HostColumn column :
          {HostColumn::System, HostColumn::Machine, HostColumn::Clock, HostColumn::Sudo, HostColumn::Postgres}) {
         EXPECT_TRUE(model.at(2, column).data(MutedRole).toBool());

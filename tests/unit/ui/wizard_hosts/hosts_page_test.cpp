@@ -289,5 +289,17 @@ TEST_F(HostsPageTest, AWarningOfTheWholeIsSaidOnce)
     EXPECT_TRUE(lines->isVisible());
 }
 
+TEST_F(HostsPageTest, TheClockAndWhenAHostWasSeenAreWholeInTheSmallestWindow)
+{
+    answerMixed(*workspace);
+    page->resize(968, 560);
+    QTest::qWait(0);
+    for (const HostColumn kind : {HostColumn::System, HostColumn::Clock}) {
+        const int column = static_cast<int>(kind);
+        const QModelIndex lost = table->model()->index(2, column);
+        EXPECT_GE(table->columnWidth(column), table->sizeHintForIndex(lost).width()) << column;
+    }
+}
+
 } // namespace
 } // namespace howdah::test
