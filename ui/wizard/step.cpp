@@ -38,6 +38,15 @@ int failedChecks(const Workspace &workspace)
                                           [](const PreflightItem &item) { return item.verdict == Verdict::Problem; }));
 }
 
+int lostHosts(const Workspace &workspace)
+{
+    const std::vector<Host> &hosts = workspace.document.project().hosts;
+    return static_cast<int>(std::count_if(hosts.begin(), hosts.end(), [&](const Host &host) {
+        const std::optional<Error> error = workspace.knowledge.answer(host.name).error;
+        return error && error->kind != ErrorKind::Cancelled;
+    }));
+}
+
 /// What a check found wrong may have been put right since, in the project or on the hosts.
 bool isCheckOfBefore(const Workspace &workspace)
 {
@@ -71,14 +80,12 @@ StepStatus hostsStatus(const Workspace &workspace)
         return own;
 
     int answered = 0;
-    int lost = 0;
     for (const Host &host : project.hosts) {
         const HostAnswer answer = workspace.knowledge.answer(host.name);
         answered += answer.facts && !answer.error ? 1 : 0;
-        lost += answer.error && answer.error->kind != ErrorKind::Cancelled ? 1 : 0;
     }
     const auto hosts = static_cast<int>(project.hosts.size());
-    if (lost > 0)
+    if (const int lost = lostHosts(workspace); lost > 0)
         return {State::Problem, Text::tr("%n host(s) not reached", nullptr, lost)};
     if (const int problems = failedChecks(workspace); problems > 0)
         return isCheckOfBefore(workspace)
@@ -266,9 +273,13 @@ StepStatus overall(const Workspace &workspace)
     const auto questions = static_cast<int>(workspace.interaction->questions().size());
     if (workspace.document.project().hosts.empty())
         return {State::Waiting, Text::tr("A cluster takes three database hosts, and better a load balancer or two.")};
+    const int failed = failedChecks(workspace);
+    const bool failsNow = failed > 0 && !isCheckOfBefore(workspace);
     QStringList parts;
     if (counts.problems > 0)
         parts << Text::tr("%n problem(s)", nullptr, counts.problems);
+    if (failsNow)
+        parts << Text::tr("%n check(s) failed", nullptr, failed);
     if (questions > 0)
         parts << Text::tr("%n question(s)", nullptr, questions);
     if (counts.warnings > 0)
@@ -277,8 +288,7 @@ StepStatus overall(const Workspace &workspace)
         return {State::Problem,
                 Text::tr("%1. You can go on designing; Deploy stays locked until the problems are settled.")
                     .arg(parts.join(QStringLiteral(", ")))};
-    const int failed = failedChecks(workspace);
-    if (failed > 0 && !isCheckOfBefore(workspace))
+    if (failsNow)
         return {State::Problem,
                 Text::tr("The last check of the hosts found %n problem(s). Deploying would fail.", nullptr, failed)};
     if (workspace.knowledge.isRefused(workspace.document.project().backup))
@@ -292,6 +302,8 @@ StepStatus overall(const Workspace &workspace)
         return {State::Warning,
                 Text::tr("Things have changed since the check that found %n problem(s). Check the hosts again.",
                          nullptr, failed)};
+    if (const int lost = lostHosts(workspace); lost > 0)
+        return {State::Problem, Text::tr("%1: see Hosts.").arg(Text::tr("%n host(s) not reached", nullptr, lost))};
     if (counts.warnings > 0)
         return {State::Warning,
                 Text::tr("%1 to settle, or to accept in Review.").arg(parts.join(QStringLiteral(", ")))};

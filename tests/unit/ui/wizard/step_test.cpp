@@ -74,6 +74,23 @@ TEST(Step, AFailedCheckIsSaidOnEveryPage)
     EXPECT_EQ(ui::statusOf(WizardStep::Hosts, *workspace).line, "to be checked again");
 }
 
+TEST(Step, AProblemOfTheDesignHidesNoFailedCheck)
+{
+    const auto workspace = workspaceFor(twelveHosts());
+    answerAll(*workspace);
+    const QString line = ui::overall(*workspace).line;
+    EXPECT_TRUE(line.startsWith("1 problem")) << line.toStdString();
+    EXPECT_TRUE(line.contains(ui::statusOf(WizardStep::Hosts, *workspace).line)) << line.toStdString();
+}
+
+TEST(Step, AHostThatIsNotReachedIsSaidOnEveryPage)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    answerAll(*workspace);
+    failOne(*workspace, "pg2", Error{ErrorKind::Connect, "No answer from pg2", {}, {}});
+    EXPECT_EQ(ui::overall(*workspace).state, State::Problem);
+}
+
 TEST(Step, AnEvenNumberOfEtcdMembersIsAProblemOfNetworkToo)
 {
     const auto workspace = workspaceFor(sampleProject());
