@@ -170,14 +170,6 @@
         <translation>kein Zeitdienst</translation>
     </message>
     <message>
-        <source>%1, synced</source>
-        <translation>%1, synchron</translation>
-    </message>
-    <message>
-        <source>%1, not synced</source>
-        <translation>%1, nicht synchron</translation>
-    </message>
-    <message>
         <source>%1%2 s</source>
         <translation>%1%2 s</translation>
     </message>
@@ -291,6 +283,18 @@
     <message>
         <source>no role</source>
         <translation>keine Rolle</translation>
+    </message>
+    <message>
+        <source>synced</source>
+        <translation>synchron</translation>
+    </message>
+    <message>
+        <source>not synced</source>
+        <translation>nicht synchron</translation>
+    </message>
+    <message>
+        <source>seen %1</source>
+        <translation>Stand %1</translation>
     </message>
 </context>
 <context>
@@ -1200,6 +1204,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
             <numerusform>Seit der Prüfung, die %n Problem fand, hat sich etwas geändert. Prüfen Sie die Hosts erneut.</numerusform>
             <numerusform>Seit der Prüfung, die %n Probleme fand, hat sich etwas geändert. Prüfen Sie die Hosts erneut.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1: see Hosts.</source>
+        <translation>%1: siehe „Hosts“.</translation>
     </message>
 </context>
 <context>
@@ -2526,10 +2534,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Howdah hat diesen Cluster nicht angelegt: Er lässt sich beobachten und steuern, aber nicht ausrollen. „PostgreSQL übernehmen…“ holt ihn zu Howdah.</translation>
     </message>
     <message>
-        <source>The cluster lets in %1 as it does load balancers: if that is what runs there, add it on the Hosts page.</source>
-        <translation>Der Cluster lässt %1 herein wie einen Load-Balancer: Läuft dort einer, tragen Sie ihn auf der Seite Hosts ein.</translation>
-    </message>
-    <message>
         <source>read pg_stat_activity</source>
         <translation>pg_stat_activity lesen</translation>
     </message>
@@ -2572,6 +2576,18 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>%1 %2 of %3:%4</source>
         <translation>%1 %2 an %3:%4</translation>
+    </message>
+    <message>
+        <source>%1 is no load balancer of this cluster: it stays a client.</source>
+        <translation>%1 ist kein Load-Balancer dieses Clusters: Er bleibt ein Client.</translation>
+    </message>
+    <message>
+        <source>HAProxy&apos;s file on %1 cannot be read: %2</source>
+        <translation>Die Datei von HAProxy auf %1 ist nicht zu lesen: %2</translation>
+    </message>
+    <message>
+        <source>Its databases could not be read: name them on the PostgreSQL page.</source>
+        <translation>Seine Datenbanken waren nicht zu lesen: Tragen Sie sie auf der Seite PostgreSQL ein.</translation>
     </message>
 </context>
 <context>
@@ -9992,10 +10008,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>was verloren geht, ist nicht bekannt</translation>
     </message>
     <message>
-        <source>the %1 that it is behind</source>
-        <translation>die %1, die es zurückliegt</translation>
-    </message>
-    <message>
         <source>the last writes</source>
         <translation>die letzten Schreibzugriffe</translation>
     </message>
@@ -10070,6 +10082,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>%1 goes on leading while every member confirms it. %2, so nobody could take over.</source>
         <translation>%1 führt weiter, solange jedes Mitglied es bestätigt. %2, also könnte niemand übernehmen.</translation>
+    </message>
+    <message>
+        <source>its lag of %1 and the last writes</source>
+        <translation>%1 Rückstand und die letzten Schreibzugriffe</translation>
     </message>
 </context>
 <context>
@@ -12745,6 +12761,22 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>The servers are read, as root over SSH. Nothing is changed before you deploy.</source>
         <translation>Die Server werden gelesen, als root über SSH. Nichts wird geändert, bevor Sie ausrollen.</translation>
+    </message>
+    <message>
+        <source>%1 did not tell whether it is a load balancer; if so, add it on the Hosts page. %2</source>
+        <translation>%1 hat nicht gesagt, ob er ein Load-Balancer ist; wenn ja, tragen Sie ihn auf der Seite Hosts ein. %2</translation>
+    </message>
+    <message>
+        <source>The cluster lets in load balancers and single clients alike. Howdah can look, as root over SSH; nothing is changed.</source>
+        <translation>Der Cluster lässt Load-Balancer und einzelne Clients gleichermaßen herein. Howdah kann nachsehen, als root über SSH; geändert wird nichts.</translation>
+    </message>
+    <message>
+        <source>&amp;Look there, too</source>
+        <translation>Auch &amp;dort nachsehen</translation>
+    </message>
+    <message>
+        <source>Does a load balancer run on %1?</source>
+        <translation>Läuft auf %1 ein Load-Balancer?</translation>
     </message>
 </context>
 <context>
@@ -16217,10 +16249,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Clients brauchen die Adressen aller Mitglieder und target_session_attrs; alte Treiber kennen es nicht.</translation>
     </message>
     <message>
-        <source>It is the only way in: the databases go on, and no client reaches them through it. A second one would be named beside it in the connection strings.</source>
-        <translation>Es ist der einzige Zugang: fällt er aus, laufen die Datenbanken weiter, aber kein Client erreicht sie darüber. Ein zweiter stünde in den Verbindungszeichenketten daneben.</translation>
-    </message>
-    <message>
         <source>Clients that name all of them go on with the next; others need a floating address, which Howdah does not set up.</source>
         <translation>Clients, die alle nennen, nehmen den nächsten; andere brauchen eine wandernde Adresse, die Howdah nicht einrichtet.</translation>
     </message>
@@ -16443,6 +16471,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Port: %1</source>
         <translation>Port: %1</translation>
+    </message>
+    <message>
+        <source>The databases go on, but only clients that connect to a member directly, from a client network, reach them. A second load balancer would be named beside it in the connection strings.</source>
+        <translation>Die Datenbanken laufen weiter, aber es erreicht sie nur, wer sich aus einem Client-Netz direkt mit einem Mitglied verbindet. Ein zweiter Load-Balancer stünde in den Verbindungszeichenketten daneben.</translation>
     </message>
 </context>
 <context>
@@ -17479,10 +17511,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Was ein Failover verlieren kann</translation>
     </message>
     <message>
-        <source>What the leader had confirmed and no replica had received, up to %1. Writes never wait for a replica.</source>
-        <translation>Was der Leader bestätigt und keine Replika empfangen hat, bis zu %1. Schreibzugriffe warten nie auf eine Replika.</translation>
-    </message>
-    <message>
         <source>Nothing, while a synchronous replica is there: every commit waits for it. Without any replica the leader goes on alone.</source>
         <translation>Nichts, solange eine synchrone Replika da ist: jeder Commit wartet auf sie. Ganz ohne Replika macht der Leader allein weiter.</translation>
     </message>
@@ -17605,6 +17633,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>major version</source>
         <translation>Hauptversion</translation>
+    </message>
+    <message>
+        <source>What the leader had confirmed and no replica had received: up to %1, plus what it wrote since its last report to etcd. Writes never wait for a replica.</source>
+        <translation>Was der Leader bestätigt und keine Replika empfangen hat: bis zu %1, dazu was er seit seiner letzten Meldung an etcd schrieb. Schreibzugriffe warten nie auf eine Replika.</translation>
     </message>
 </context>
 <context>
@@ -18637,10 +18669,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>None: clients find the leader by themselves.</source>
         <translation>Keiner: Clients finden den Leader selbst.</translation>
     </message>
-    <message>
-        <source>One: if it fails, clients reach the members by their own ports alone.</source>
-        <translation>Einer: fällt er aus, erreichen Clients die Mitglieder nur über deren eigene Ports.</translation>
-    </message>
     <message numerus="yes">
         <source>%n load balancer(s); clients name all of them.</source>
         <translation>
@@ -18669,6 +18697,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
             <numerusform>%1: übersteht %n Ausfall.</numerusform>
             <numerusform>%1: übersteht %n Ausfälle.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>One: if it fails, so does every connection through it.</source>
+        <translation>Einer: fällt er aus, dann auch jede Verbindung über ihn.</translation>
     </message>
 </context>
 <context>
