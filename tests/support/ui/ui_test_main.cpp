@@ -25,6 +25,7 @@ int main(int argc, char **argv)
     const QTemporaryDir own;
     for (const char *name : {"XDG_CONFIG_HOME", "XDG_DATA_HOME"})
         qputenv(name, own.path().toUtf8());
+    qputenv("TZ", "UTC"); // times are shown in the zone of the process, and tests name them
     const QApplication application(argc, argv);
     QCoreApplication::setOrganizationName(QStringLiteral("howdah-test"));
     QCoreApplication::setApplicationName(QStringLiteral("howdah-test"));
