@@ -3,7 +3,7 @@
 #include "core/plan/context.h"
 #include "core/plan/etcd_member_commands.h"
 #include "core/recovery/etcd_commands.h"
-#include "core/recovery/reach.h"
+#include "core/recovery/recovery_reach.h"
 #include "core/recovery/recovery_text.h"
 #include "core/recovery/restore_commands.h"
 #include "core/recovery/ways_into_copy.h"
@@ -46,7 +46,7 @@ private:
     [[nodiscard]] bool goBack();
 
     const RecoverInput &input_;
-    Reach reach_;
+    RecoveryReach reach_;
     RecoverOutcome outcome_;
     bool hasLeader_ = false;
     bool isCopyTaken_ = false;

@@ -39,9 +39,9 @@ bool mayPass(const Error &error)
     return error.kind == ErrorKind::Connect || error.kind == ErrorKind::Timeout || error.kind == ErrorKind::Auth;
 }
 
-class Restart {
+class Reboot {
 public:
-    Restart(Transport &transport, const CommandRun &run, const std::stop_token &stop)
+    Reboot(Transport &transport, const CommandRun &run, const std::stop_token &stop)
         : transport_(transport), run_(run), stop_(stop), deadline_(Clock::now() + run.options.rebootLimit)
     {}
 
@@ -144,10 +144,10 @@ Result<int> runReboot(const Command &command, Transport &transport, const Comman
     if (!told && told.error().kind != ErrorKind::Connect && told.error().kind != ErrorKind::Timeout)
         return fail(told.error());
 
-    Restart restart(transport, run, stop);
-    if (const Result<> other = restart.awaitOtherBoot(before->out.trimmed()); !other)
+    Reboot reboot(transport, run, stop);
+    if (const Result<> other = reboot.awaitOtherBoot(before->out.trimmed()); !other)
         return fail(other.error());
-    if (const Result<> over = restart.awaitBootOver(); !over)
+    if (const Result<> over = reboot.awaitBootOver(); !over)
         return fail(over.error());
     return 0;
 }

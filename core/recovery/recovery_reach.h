@@ -5,9 +5,9 @@
 namespace howdah {
 
 /// How a recovery reaches the hosts: it runs commands there, each of which may be repeated, and looks until something is so. For one thread.
-class Reach {
+class RecoveryReach {
 public:
-    Reach(const RecoverInput &input, std::stop_token stop) : input_(input), stop_(std::move(stop)) {}
+    RecoveryReach(const RecoverInput &input, std::stop_token stop) : input_(input), stop_(std::move(stop)) {}
 
     /// What the command printed. A connection that is lost is made anew, and the command repeated. Errors: Connect, RemoteExit, Cancelled.
     [[nodiscard]] Result<QString> ask(const QString &host, const Command &command);

@@ -1,4 +1,4 @@
-#include "core/recovery/reach.h"
+#include "core/recovery/recovery_reach.h"
 
 #include "core/base/pause.h"
 #include "core/recovery/recovery_text.h"
@@ -16,13 +16,13 @@ namespace howdah {
 using Clock = std::chrono::steady_clock;
 using namespace std::chrono_literals;
 
-void Reach::note(const QString &text) const
+void RecoveryReach::note(const QString &text) const
 {
     if (input_.note)
         input_.note(text);
 }
 
-Result<std::shared_ptr<Transport>> Reach::connection(const QString &host) const
+Result<std::shared_ptr<Transport>> RecoveryReach::connection(const QString &host) const
 {
     std::shared_ptr<Transport> transport = input_.through(host, stop());
     if (!transport)
@@ -31,7 +31,7 @@ Result<std::shared_ptr<Transport>> Reach::connection(const QString &host) const
     return transport;
 }
 
-Result<QString> Reach::ask(const QString &host, const Command &command)
+Result<QString> RecoveryReach::ask(const QString &host, const Command &command)
 {
     const Result<std::shared_ptr<Transport>> transport = connection(host);
     if (!transport)
@@ -48,7 +48,7 @@ Result<QString> Reach::ask(const QString &host, const Command &command)
     return QString::fromUtf8(output->out).trimmed();
 }
 
-Result<> Reach::run(const QString &host, const Command &command)
+Result<> RecoveryReach::run(const QString &host, const Command &command)
 {
     if (command.mode() == CommandMode::Detached) {
         Result<> done = follow(host, command);
@@ -59,7 +59,7 @@ Result<> Reach::run(const QString &host, const Command &command)
     return done ? Result<>() : fail(done.error());
 }
 
-Result<> Reach::follow(const QString &host, const Command &command)
+Result<> RecoveryReach::follow(const QString &host, const Command &command)
 {
     constexpr qsizetype keptLines = 30;
     static const QRegularExpression awaited(
@@ -91,7 +91,7 @@ Result<> Reach::follow(const QString &host, const Command &command)
 }
 
 /// Hours may have passed, and idle connections have ended: a look makes them anew.
-void Reach::regainHosts()
+void RecoveryReach::regainHosts()
 {
     const std::vector<RecoveryStep> &steps = input_.picture.steps;
     (void)until(30s, [&] {
@@ -100,13 +100,14 @@ void Reach::regainHosts()
     });
 }
 
-void Reach::look()
+void RecoveryReach::look()
 {
     facts_ = input_.look(stop());
     status_ = clusterStatus(input_.project, facts_);
 }
 
-bool Reach::until(std::chrono::seconds limit, const std::function<bool()> &isSo, const std::function<bool()> &goesOn)
+bool RecoveryReach::until(std::chrono::seconds limit, const std::function<bool()> &isSo,
+                          const std::function<bool()> &goesOn)
 {
     auto deadline = Clock::now() + limit;
     while (true) {
