@@ -13,6 +13,22 @@ function(howdah_targets_below directory result)
     set(${result} ${targets} PARENT_SCOPE)
 endfunction()
 
+# Unoptimised, each source would generate again the code of every inline function and template that it uses: half of all that is compiled.
+# That of the precompiled headers goes into one object instead, of which each program keeps what it calls.
+function(howdah_share_code_of_headers empty_source)
+    target_include_directories(howdah_library_headers PRIVATE "${CMAKE_SOURCE_DIR}")
+    target_precompile_headers(howdah_library_headers PRIVATE "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/common_values.h")
+    target_compile_options(howdah_library_headers PRIVATE -fpch-codegen -ffunction-sections -fdata-sections)
+    set_source_files_properties("${empty_source}" PROPERTIES COMPILE_OPTIONS "-Xclang;-building-pch-with-obj")
+    foreach(target IN LISTS ARGN)
+        get_target_property(type ${target} TYPE)
+        if(type STREQUAL "EXECUTABLE")
+            target_sources(${target} PRIVATE $<TARGET_OBJECTS:howdah_library_headers>)
+            target_link_options(${target} PRIVATE LINKER:--gc-sections)
+        endif()
+    endforeach()
+endfunction()
+
 # Call it when all targets are there.
 function(howdah_precompile_headers)
     set(headers <algorithm> <array> <atomic> <chrono> <condition_variable> <functional> <map> <memory> <mutex> <optional> <set> <span> <string>
@@ -34,6 +50,9 @@ function(howdah_precompile_headers)
     set_target_properties(howdah_library_headers PROPERTIES AUTOMOC OFF)
     target_link_libraries(howdah_library_headers PRIVATE ${libraries} howdah_options)
     target_precompile_headers(howdah_library_headers PRIVATE ${headers})
+    if(CMAKE_CXX_FLAGS_DEBUG MATCHES "-O0" AND CMAKE_BUILD_TYPE STREQUAL "Debug")
+        howdah_share_code_of_headers("${empty}" ${targets})
+    endif()
 
     # Unoptimised, the template engine, which is all headers, would take a third of the planner's tests.
     if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT HOWDAH_SANITIZE)
