@@ -625,6 +625,10 @@
         <source>port %1 to the leader, %2 to the replicas</source>
         <translation>Port %1 zum Leader, %2 zu den Replikas</translation>
     </message>
+    <message>
+        <source>Backups</source>
+        <translation>Backups</translation>
+    </message>
 </context>
 <context>
     <name>LocalLab</name>

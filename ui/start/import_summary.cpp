@@ -74,6 +74,10 @@ std::vector<std::pair<QString, QString>> importSummary(const Project &project)
             databases << database.name;
         lines.emplace_back(Words::tr("Databases"), databases.join(QStringLiteral(", ")));
     }
+    if (const BackupSettings &backup = project.backup; backup.type != RepositoryType::None)
+        lines.emplace_back(Words::tr("Backups"), backup.type == RepositoryType::S3
+                                                     ? QStringLiteral("S3: ") + backup.s3.bucket + backup.path
+                                                     : backup.path);
     if (!postgres.firstLeader.isEmpty())
         lines.emplace_back(Words::tr("Leader"), postgres.firstLeader);
     lines.emplace_back(QStringLiteral("Patroni"), Words::tr("REST port %1").arg(project.patroni.restPort));

@@ -20,6 +20,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <map>
+
 namespace howdah::test {
 namespace {
 
@@ -141,6 +143,15 @@ TEST_F(ImportDialogTest, AFileThatIsGoneOrHugeIsSaid)
     dialog_.setFiles({folder_.filePath("huge.cfg")});
     ASSERT_TRUE(waitUntil([this] { return wordsOf(dialog_).contains("larger than the limit"); }));
     EXPECT_FALSE(canMake());
+}
+
+TEST(ImportSummary, SaysWhereTheBackupsAre)
+{
+    Project project;
+    project.backup.type = RepositoryType::S3;
+    project.backup.s3.bucket = "vault";
+    const auto lines = ui::importSummary(project);
+    EXPECT_EQ(std::map(lines.begin(), lines.end())["Backups"], "S3: vault/pgbackrest");
 }
 
 TEST(ImportSummary, NotesAreSplitFromTheirPlace)
