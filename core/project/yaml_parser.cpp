@@ -320,7 +320,8 @@ Error slipError(const QString &fileName, const YamlSlip &slip)
 bool isAtToken(const YAML::Exception &exception)
 {
     const std::string &text = exception.msg;
-    return text == YAML::ErrorMsg::UNKNOWN_TOKEN || text == YAML::ErrorMsg::UNKNOWN_ANCHOR
+    // Since yaml-cpp 0.8 the anchor's name follows.
+    return text == YAML::ErrorMsg::UNKNOWN_TOKEN || text.starts_with(YAML::ErrorMsg::UNKNOWN_ANCHOR)
            || text == YAML::ErrorMsg::ALIAS_NOT_FOUND || text == YAML::ErrorMsg::CHAR_IN_ALIAS;
 }
 

@@ -24,7 +24,8 @@ void emitValue(YAML::Emitter &out, const YamlNode &value);
 
 void emitString(YAML::Emitter &out, const QString &text)
 {
-    if (looksTyped(text))
+    // yaml-cpp quotes what has a & since 0.8: the hosts' files are not to depend on where Howdah was built.
+    if (looksTyped(text) || text.contains(QLatin1Char('&')))
         out << YAML::DoubleQuoted;
     out << text.toStdString();
 }

@@ -69,6 +69,11 @@ INSTANTIATE_TEST_SUITE_P(Ugly, AnyText,
                                          "null", "~", "=", "<<", "pgbackrest archive-get %f \"%p\"",
                                          "p:a#s's\"w\\o{r}d", "key: [1, {a: b}]"));
 
+TEST(Yaml, an_ampersand_is_quoted_by_every_yaml_cpp)
+{
+    EXPECT_EQ(emitted("a && b"), "key: \"a && b\"\n");
+}
+
 TEST(Yaml, a_map_keeps_its_order_and_nests)
 {
     const YamlNode::Map document = {
