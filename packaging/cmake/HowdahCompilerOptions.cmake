@@ -49,6 +49,7 @@ target_compile_features(howdah_options INTERFACE cxx_std_20)
 target_compile_definitions(howdah_options INTERFACE
     QT_NO_KEYWORDS
     QT_NO_FOREACH
+    QT_WARN_DEPRECATED_UP_TO=0x060400 # what a later Qt wants instead, Debian 12's does not have
     $<$<CONFIG:Debug>:_GLIBCXX_ASSERTIONS>)
 
 # -Wconversion and -Wsign-conversion are missing on purpose: Qt mixes int and qsizetype in its own signatures, so the casts

@@ -137,7 +137,7 @@ void ChartsWindow::read()
     ChartFrame frame{since.toSecsSinceEpoch(), now.toSecsSinceEpoch(), chartSpans[chosen].step,
                      monitor_.events(since, now)};
     std::erase_if(frame.marks,
-                  [&](const ClusterEvent &mark) { return mark.lane == EventLane::Watched || mark.from < since; });
+                  [&](const ClusterEvent &event) { return event.lane == EventLane::Watched || event.from < since; });
     work_.start([project = project_, frame](const std::stop_token &) { return readFiles(project, frame); },
                 [this, chosen](Found found) {
                     found_ = std::move(found);
