@@ -1,5 +1,6 @@
 #include "tests/support/loopback_sshd.h"
 
+#include <QDeadlineTimer>
 #include <QDir>
 #include <QElapsedTimer>
 #include <QFile>
@@ -9,7 +10,9 @@
 #include <csignal>
 #include <netinet/in.h>
 #include <pwd.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 namespace howdah::test {
@@ -235,8 +238,17 @@ void LoopbackSshd::killSessions() const
 {
     QList<qint64> children;
     collectChildren(process_->pid(), children);
+    // The first process of a container may collect no orphans, and what is not collected still counts as there: they come to this one.
+    prctl(PR_SET_CHILD_SUBREAPER, 1);
     for (const qint64 pid : children)
         kill(static_cast<pid_t>(pid), SIGKILL);
+    const QDeadlineTimer limit(500); // a frozen sshd collects none of its own
+    for (const qint64 child : children) {
+        const auto pid = static_cast<pid_t>(child);
+        while (waitpid(pid, nullptr, WNOHANG) != pid && kill(pid, 0) == 0 && !limit.hasExpired())
+            QThread::msleep(1);
+    }
+    prctl(PR_SET_CHILD_SUBREAPER, 0);
 }
 
 } // namespace howdah::test
