@@ -2,6 +2,7 @@
 
 // Precompiled with the libraries' headers (HowdahPrecompiledHeaders.cmake). To copy, compare and destroy the values below is half of all code
 // that a source would come to; what is used here is generated once for all of them. A value that is missing costs time, and nothing else.
+// These functions are compiled and never called: what they would do does not matter.
 
 #include "core/cluster/alerts.h"
 #include "core/cluster/cluster_journal.h"
