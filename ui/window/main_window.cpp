@@ -252,6 +252,7 @@ void MainWindow::makeSetup()
     connect(menu_, &MainMenu::updateWanted, flow_, &DeployFlow::update);
     connect(deploy, &DeployPage::resumeRequested, flow_, &DeployFlow::resume);
     connect(deploy, &DeployPage::monitorRequested, this, &MainWindow::showMonitor);
+    connect(review, &ReviewPage::runRequested, this, [this] { goTo(Step::Deploy); });
     connect(deploy, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
     connect(flow_, &DeployFlow::started, this, [this] { goTo(Step::Deploy); });
     connect(flow_, &DeployFlow::refused, notices_, &NoticeArea::showError);

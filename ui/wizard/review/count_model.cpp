@@ -82,7 +82,7 @@ QVariant CountModel::headerData(int section, Qt::Orientation orientation, int ro
         case NewColumn: return tr("Files that are new");
         case ChangedColumn: return tr("Files that change");
         case RestartColumn: return tr("Services that are restarted");
-        case EraseColumn: return tr("What is erased");
+        case EraseColumn: return tr("What will be erased");
         default: return tr("Host");
         }
     }

@@ -77,6 +77,41 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
     }
 }
 
+/// They lock nothing: what a check found may have been put right since, where this window does not see it.
+void addFailedChecks(DeployGate &gate, const Workspace &workspace)
+{
+    const HostKnowledge &knowledge = workspace.knowledge;
+    const Project &project = workspace.document.project();
+    if (knowledge.isRefused(project.backup))
+        gate.items.push_back({State::Problem,
+                              Words::tr("The bucket refused the last test"),
+                              Words::tr("Deploying would fail at the first backup. See why on the Backups page, and "
+                                        "test again there."),
+                              {},
+                              false});
+    const bool isOld = workspace.hasChangedDesignSince(knowledge.checkedProject())
+                       || workspace.hasChangedHostsSince(knowledge.checkedAt());
+    for (const PreflightItem &check : knowledge.items()) {
+        if (check.verdict != Verdict::Problem)
+            continue;
+        const QString text = sentence(project, check.text);
+        const auto isSame = [&](const GateItem &item) { return item.text == text || item.text == check.text; };
+        const bool isUnreached =
+            check.check == QLatin1String("login") && gate.compared && gate.compared->failures.contains(check.host);
+        if (isUnreached || std::any_of(gate.items.begin(), gate.items.end(), isSame))
+            continue;
+        QStringList detail{sentence(project, withFieldLabels(check.hint)),
+                           isOld ? Words::tr("Things have changed since that was found: check again on the Hosts page.")
+                                 : Words::tr("Found by the last check on the Hosts page.")};
+        detail.removeAll(QString());
+        gate.items.push_back({isOld ? State::Warning : State::Problem,
+                              text.contains(check.host) ? text : QStringLiteral("%1: %2").arg(check.host, check.text),
+                              detail.join(QLatin1Char('\n')),
+                              {},
+                              false});
+    }
+}
+
 QString staleBecause(const Workspace &workspace, const ComparedPlan &compared, const QDateTime &now)
 {
     constexpr qint64 staleAfterSeconds = 15 * 60;
@@ -141,6 +176,7 @@ DeployGate deployGate(const Workspace &workspace, const QDateTime &now)
         addPlan(gate, *compared);
     }
     addFindings(gate, workspace.document);
+    addFailedChecks(gate, workspace);
     for (const QString &label : workspace.missingSecrets())
         gate.items.push_back({State::NeedsYou,
                               Words::tr("Missing: %1").arg(label),
@@ -155,7 +191,7 @@ DeployGate deployGate(const Workspace &workspace, const QDateTime &now)
     gate.open = gate.reason.isEmpty();
     if (gate.open)
         gate.reason = gate.nothingToDo  ? Words::tr("The hosts match the design; this only proves the service again.")
-                      : gate.losses > 0 ? Words::tr("Deploy asks once more and names what is erased.")
+                      : gate.losses > 0 ? Words::tr("Deploy asks once more and names what will be erased.")
                                         : Words::tr("Deploy asks once more before it starts.");
     return gate;
 }

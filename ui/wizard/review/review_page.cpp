@@ -34,6 +34,7 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
       compare_(new QPushButton),
       export_(new QPushButton(icon(QStringLiteral("document-export")), tr("E&xport plan…"))),
       deploy_(new QPushButton),
+      running_(new InlineQuestion(Tone::Accent)),
       notice_(new InlineQuestion(Tone::Warn)),
       question_(new InlineQuestion(Tone::Accent)),
       erase_(new TypeToConfirm({}, {})),
@@ -69,6 +70,10 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
     splitter_->addWidget(tabs_);
     splitter_->addWidget(side_);
     splitter_->setStretchFactor(1, 1);
+    running_->setHeadline(tr("A deployment is running."));
+    running_->setDetail(tr("The page Deploy shows how far it has come, and can stop it."));
+    connect(running_->addButton(tr("Go to Deploy")), &QPushButton::clicked, this, &ReviewPage::runRequested);
+    body()->addWidget(running_);
     body()->addWidget(notice_);
     body()->addWidget(question_);
     question_->addContent(erase_);
@@ -88,7 +93,7 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
             comparingSince_ = QDateTime::currentDateTimeUtc();
         refresh();
     });
-    connect(&workspace_.knowledge, &HostKnowledge::changed, this, &ReviewPage::refreshNotice);
+    connect(&workspace_.knowledge, &HostKnowledge::changed, this, &ReviewPage::refresh);
     connect(&history_, &RunHistory::changed, this, &ReviewPage::refreshFacts);
     connect(&workspace_.deployment, &Deployment::started, this, &ReviewPage::refresh);
     connect(&workspace_.deployment, &Deployment::finished, this, &ReviewPage::refresh);
@@ -304,7 +309,10 @@ QString ReviewPage::progressText() const
 void ReviewPage::refreshNotice()
 {
     const bool comparing = workspace_.comparison.isRunning();
-    if (comparing)
+    const bool running = workspace_.deployment.isRunning();
+    if (running)
+        setSubtitle(tr("The hosts are being changed. They can be compared again when that has ended."));
+    else if (comparing)
         setSubtitle(tr("Comparing the design with the hosts. %1").arg(progressText()));
     else if (!shown_)
         setSubtitle(tr("Compare the design with the hosts to see every change. Nothing is changed by that."));
@@ -314,10 +322,12 @@ void ReviewPage::refreshNotice()
         setSubtitle(tr("Nothing to do: %1 hosts match the design.").arg(shown_->project.hosts.size()));
     else
         setSubtitle(tr("Every file and command, compared with the hosts. Nothing has been changed yet."));
-    notice_->setVisible(!gate_.stale.isEmpty() && !comparing);
+    running_->setVisible(running);
+    notice_->setVisible(!gate_.stale.isEmpty() && !comparing && !running);
     notice_->setHeadline(tr("Compare again before you deploy."));
     notice_->setDetail(gate_.stale);
-    nothing_->setText(!shown_ ? tr("“Compare” lists here every file and every command, before anything is changed.")
+    nothing_->setText(!shown_ && running ? tr("A deployment is running.")
+                      : !shown_ ? tr("“Compare” lists here every file and every command, before anything is changed.")
                       : plan_->rowCount() > 0 ? tr("Nothing matches the filter.")
                       : gate_.nothingToDo     ? tr("Nothing to do.")
                                               : tr("There is no plan."));

@@ -46,6 +46,8 @@ public:
 Q_SIGNALS:
     /// With the consent to what the plan destroys.
     void deployRequested(std::shared_ptr<const howdah::ui::ComparedPlan> compared, const howdah::Consent &consent);
+    /// The page of the deployment that is going on is wanted.
+    void runRequested();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -79,6 +81,7 @@ private:
     QPushButton *compare_;
     QPushButton *export_;
     QPushButton *deploy_;
+    InlineQuestion *running_;
     InlineQuestion *notice_;
     InlineQuestion *question_;
     TypeToConfirm *erase_;

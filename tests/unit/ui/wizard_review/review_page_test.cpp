@@ -43,6 +43,11 @@ protected:
     bool says(const QString &text)
     {
         QCoreApplication::processEvents(); // rows that were just made are shown by the event loop
+        return shows(text);
+    }
+
+    bool shows(const QString &text)
+    {
         const auto labels = page.findChildren<QLabel *>();
         return std::any_of(labels.begin(), labels.end(), [&](const QLabel *label) {
             return label->isVisibleTo(&page) && QString(label->text()).remove(QChar(0x200B)).contains(text);
@@ -237,6 +242,68 @@ TEST_F(ReviewPages, APlanFromBeforeARunIsNotShownAgain)
         EXPECT_FALSE(button("Export")->isEnabled());
         EXPECT_TRUE(says("Something was done on the hosts"));
     }
+}
+
+TEST_F(ReviewPages, ARunThatGoesOnIsSaidAndLedTo)
+{
+    const Project project = workspace->document.project();
+    const auto old = comparedWith(*workspace, bareFacts(project), QDateTime::currentDateTimeUtc().addSecs(-3600));
+    workspace->comparison.show(old);
+    ASSERT_TRUE(says("Nothing has been changed yet"));
+    ASSERT_TRUE(says("Compare again before you deploy"));
+    EXPECT_EQ(button("Go to Deploy"), nullptr);
+
+    // It runs until the event loop hands its end over.
+    const auto proof = std::make_shared<ComparedPlan>();
+    proof->project = project;
+    workspace->deployment.start(proof, {});
+    EXPECT_TRUE(shows("The hosts are being changed"));
+    EXPECT_FALSE(shows("Nothing has been changed yet"));
+    EXPECT_FALSE(shows("Compare again before you deploy"));
+    const QSignalSpy led(&page, &ReviewPage::runRequested);
+    ASSERT_NE(button("Go to Deploy"), nullptr);
+    button("Go to Deploy")->click();
+    EXPECT_EQ(led.count(), 1);
+
+    workspace->deployment.requestStop();
+    ASSERT_TRUE(waitUntil([this] { return !workspace->deployment.isRunning(); }));
+    EXPECT_EQ(button("Go to Deploy"), nullptr);
+}
+
+TEST_F(ReviewPages, ABucketThatRefusedIsListedUntilItWorks)
+{
+    const Project project = workspace->document.project();
+    workspace->comparison.show(comparedWith(*workspace, bareFacts(project)));
+    workspace->knowledge.setRepositoryTried(project.backup, false);
+    EXPECT_TRUE(says("The bucket refused the last test"));
+    EXPECT_FALSE(says("Nothing stands in the way"));
+    workspace->knowledge.setRepositoryTried(project.backup, true);
+    EXPECT_FALSE(says("The bucket refused the last test"));
+}
+
+TEST_F(ReviewPages, FailedChecksAreListedOnceAndWithTheirAge)
+{
+    const Project project = workspace->document.project();
+    const auto compared = comparedWith(*workspace, bareFacts(project));
+    compared->plan.blocked.push_back({ErrorKind::Blocked, "a disk of pg2 holds data", {}, {}});
+    workspace->comparison.show(compared);
+    PreflightReport report;
+    report.items = {{"pg1", {}, "ports", Verdict::Problem, "port 5432 is taken", "stop what has it"},
+                    {"pg2", {}, "plan", Verdict::Problem, "a disk of pg2 holds data", {}},
+                    {"pg3", {}, "clock", Verdict::Ok, "its clock is right", {}}};
+    workspace->knowledge.setChecked(project, report);
+    EXPECT_TRUE(says("pg1: port 5432 is taken"));
+    EXPECT_TRUE(says("Stop what has it"));
+    EXPECT_FALSE(says("clock is right"));
+    const auto problems = [this] {
+        return std::ranges::count(deployGate(*workspace, QDateTime::currentDateTimeUtc()).items, State::Problem,
+                                  &GateItem::state);
+    };
+    EXPECT_EQ(problems(), 2);
+
+    workspace->document.edit("Set", {}, [](Project &edited) { edited.postgres.port = 5433; });
+    EXPECT_TRUE(says("check again on the Hosts page"));
+    EXPECT_EQ(problems(), 1);
 }
 
 TEST_F(ReviewPages, AComparisonThatReachesNobodySaysWho)
