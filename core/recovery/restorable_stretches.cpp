@@ -5,14 +5,22 @@
 
 namespace howdah {
 
+std::vector<LeftBranch> restorableGaps(const Restorable &found, std::vector<LeftBranch> left)
+{
+    std::erase_if(left, [&](const LeftBranch &branch) {
+        return !found.since.isValid() || branch.until <= found.since || branch.from >= found.until;
+    });
+    return left;
+}
+
 std::vector<ClusterEvent> restorableStretches(const Restorable &found, const std::vector<LeftBranch> &left)
 {
     std::vector<ClusterEvent> stretches;
     QDateTime from = found.since;
     if (!from.isValid())
         return stretches;
-    for (const LeftBranch &branch : left) {
-        if (branch.until <= from || branch.from >= found.until)
+    for (const LeftBranch &branch : restorableGaps(found, left)) {
+        if (branch.until <= from)
             continue;
         if (branch.from > from)
             stretches.push_back({EventLane::Restorable, from, branch.from, Words::tr("to any moment"),

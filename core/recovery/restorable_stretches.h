@@ -11,4 +11,7 @@ namespace howdah {
 [[nodiscard]] std::vector<ClusterEvent> restorableStretches(const Restorable &found,
                                                             const std::vector<LeftBranch> &left);
 
+/// Those of `left` that take moments away between the first and the last that can be restored. Pure.
+[[nodiscard]] std::vector<LeftBranch> restorableGaps(const Restorable &found, std::vector<LeftBranch> left);
+
 } // namespace howdah

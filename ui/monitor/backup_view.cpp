@@ -17,11 +17,32 @@
 #include <QTableView>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace howdah::ui {
 
 namespace {
 
 constexpr int shownDays = 14;
+
+std::vector<LeftBranch> leftBranchesOf(const ClusterMonitor &monitor)
+{
+    return leftBranches(monitor.facts().value(monitor.status().leader).patroniHistory.value_or(QJsonArray()));
+}
+
+Chip untilChip(const Restorable &found, const std::vector<Alert> &alerts, qint64 now)
+{
+    const QString until = momentText(found.until);
+    if (!found.archiving)
+        return stateChip(State::Problem,
+                         BackupView::tr("Restorable only up to %1: WAL %2 is not archived").arg(until, found.waitsFor));
+    // Archiving that hangs has no file that failed; a cluster that writes nothing has an old WAL, and is well.
+    if (const auto late = std::ranges::find(alerts, AlertKind::Archiving, &Alert::kind); late != alerts.end())
+        return stateChip(late->level == AlertLevel::Problem ? State::Problem : State::Warning,
+                         BackupView::tr("Restorable only up to %1: WAL waits to be archived").arg(until));
+    const qint64 old = std::max<qint64>(0, now - found.until.toMSecsSinceEpoch());
+    return stateChip(State::Ok, BackupView::tr("Restorable up to %1, %2 ago").arg(until, durationText(old)));
+}
 
 } // namespace
 
@@ -139,9 +160,8 @@ void BackupView::refresh()
     const QDateTime end = QDateTime::fromMSecsSinceEpoch(now, Qt::UTC);
     const QDateTime begin = end.addDays(-shownDays);
     std::vector<ClusterEvent> events = monitor.events(begin, end);
-    const QJsonArray history = monitor.facts().value(monitor.status().leader).patroniHistory.value_or(QJsonArray());
     const std::vector<ClusterEvent> stretches =
-        restorableStretches(restorable(monitor.status(), monitor.facts()), leftBranches(history));
+        restorableStretches(restorable(monitor.status(), monitor.facts()), leftBranchesOf(monitor));
     events.insert(events.end(), stretches.begin(), stretches.end());
     lanes_->setEvents(events, begin, end);
     showChosen();
@@ -164,14 +184,12 @@ void BackupView::showChips(qint64 now)
         chip->setVisible(found.since.isValid());
     if (!found.since.isValid())
         return;
-    const qint64 old = std::max<qint64>(0, now - found.until.toMSecsSinceEpoch());
-    until_->setChip(
-        found.archiving
-            ? stateChip(State::Ok, tr("Restorable up to %1, %2 ago").arg(momentText(found.until), durationText(old)))
-            : stateChip(
-                State::Problem,
-                tr("Restorable only up to %1: WAL %2 is not archived").arg(momentText(found.until), found.waitsFor)));
-    since_->setChip(stateChip(State::Ok, tr("Since %1").arg(momentText(found.since))));
+    until_->setChip(untilChip(found, monitor.alerts(), now));
+    const auto gaps = static_cast<int>(restorableGaps(found, leftBranchesOf(monitor)).size());
+    const QString since = momentText(found.since);
+    since_->setChip(gaps == 0 ? stateChip(State::Ok, tr("Since %1").arg(since))
+                              : stateChip(State::Warning,
+                                          tr("Since %1, with %n gap(s) left by a restore", nullptr, gaps).arg(since)));
     count_->setChip(stateChip(
         found.full > 0 ? State::Ok : State::Problem,
         tr("%1 full, %2 differential, %3 incremental").arg(found.full).arg(found.differential).arg(found.incremental)));

@@ -172,6 +172,17 @@ void EventLanes::paintTimes(QPainter &painter) const
     painter.drawLine(width() - rightMargin, 0, width() - rightMargin, bottom);
 }
 
+QString fittingLabel(QString text, const QFontMetrics &metrics, int width)
+{
+    while (metrics.horizontalAdvance(text) > width) {
+        const qsizetype last = std::max(text.lastIndexOf(u", "), text.lastIndexOf(u" · "));
+        if (last <= 0)
+            return metrics.elidedText(text, Qt::ElideRight, width);
+        text.truncate(last);
+    }
+    return text;
+}
+
 void EventLanes::paintBlock(QPainter &painter, const ClusterEvent &event, bool chosen, double room) const
 {
     const Tokens &tokens = tokensOf(palette());
@@ -189,11 +200,11 @@ void EventLanes::paintBlock(QPainter &painter, const ClusterEvent &event, bool c
     const QFontMetrics metrics(captionFont());
     if (block.width() >= 40) {
         painter.drawText(block.adjusted(6, 0, -4, 0), Qt::AlignLeft | Qt::AlignVCenter,
-                         metrics.elidedText(event.text, Qt::ElideRight, static_cast<int>(block.width()) - 10));
+                         fittingLabel(event.text, metrics, static_cast<int>(block.width()) - 10));
     } else if (room > 40) {
         const QRectF beside(block.right() + 4, block.top(), room - 8, block.height());
         painter.drawText(beside, Qt::AlignLeft | Qt::AlignVCenter,
-                         metrics.elidedText(event.text, Qt::ElideRight, static_cast<int>(beside.width())));
+                         fittingLabel(event.text, metrics, static_cast<int>(beside.width())));
     }
 }
 

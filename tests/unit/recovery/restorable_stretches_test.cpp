@@ -48,6 +48,14 @@ TEST(RestorableStretches, OneThatBeganBeforeTheOldestBackup)
     EXPECT_EQ(timesOf(restorableStretches(twoWeeks(), {older, left})), QStringList{"2 00 to 14 12"});
 }
 
+TEST(RestorableStretches, GapsAreWhatLiesWithinThem)
+{
+    const LeftBranch older{2, at("01T00:10:00"), at("01T00:20:00")};
+    const LeftBranch left{3, at("05T06:00:00"), at("05T09:00:00")};
+    EXPECT_EQ(restorableGaps(twoWeeks(), {older, left}), std::vector{left});
+    EXPECT_TRUE(restorableGaps({}, {left}).empty());
+}
+
 TEST(RestorableStretches, SayWhatTheyWaitFor)
 {
     Restorable found = twoWeeks();

@@ -122,6 +122,17 @@ void twoWeeks(LiveSample &sample)
     }
 }
 
+/// The repository does not answer, so no file has failed yet.
+void archivingHangs(LiveSample &sample)
+{
+    LivePostgres &live = *sample.host("pg1").live;
+    sample.host("pg1").clock = sample.when;
+    live.archivedAt = sample.when / 1000 - 7200;
+    live.waitingSince = live.archivedAt + 60;
+    live.waitingToArchive = 40;
+    live.waitingBytes = 640LL << 20U;
+}
+
 void archivingFails(LiveSample &sample)
 {
     LivePostgres &live = *sample.host("pg1").live;
@@ -255,7 +266,9 @@ std::vector<Scene> monitorScenes()
                   page.showView(ui::MonitorPage::Details);
               }),
         scene("monitor-sixteen", sixteenMembers, plain),
-        backups("backups-healthy", watched, plain),
+        backups("backups-healthy", watched,
+                [](LiveSample &sample) { sample.host("pg1").live->archivedAt = sample.when / 1000 - 14; }),
+        backups("backups-waiting", watched, archivingHangs),
         backups("backups-two-weeks", watched, twoWeeks),
         backups("backups-failing", watched, archivingFails),
         backups(
