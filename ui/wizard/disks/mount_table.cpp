@@ -17,10 +17,11 @@ namespace {
 constexpr int rowHeight = 44;
 constexpr int mostRows = 4; // more of them scroll
 
-void prepare(QTableView *table, MountModel *model, DeviceDelegate *delegate)
+void prepare(QTableView *table, MountModel *model, Workspace &workspace)
 {
     table->setModel(model);
-    table->setItemDelegate(delegate);
+    // One each: a delegate tells every view that has it of each editor, also of the other's.
+    table->setItemDelegate(new DeviceDelegate(workspace, table));
     table->setFrameShape(QFrame::NoFrame);
     table->setSelectionMode(QAbstractItemView::SingleSelection);
     table->setTabKeyNavigation(false);
@@ -44,9 +45,8 @@ void prepare(QTableView *table, MountModel *model, DeviceDelegate *delegate)
 MountTable::MountTable(Workspace &workspace, QWidget *parent)
     : QWidget(parent), model_(new MountModel(workspace, this)), points_(new QTableView), hosts_(new QTableView)
 {
-    auto *delegate = new DeviceDelegate(workspace, this);
-    prepare(points_, model_, delegate);
-    prepare(hosts_, model_, delegate);
+    prepare(points_, model_, workspace);
+    prepare(hosts_, model_, workspace);
     points_->setAccessibleName(tr("Mount points"));
     hosts_->setAccessibleName(tr("Devices for the mount points, by host"));
     points_->setFixedWidth(150);
