@@ -49,7 +49,7 @@ DeviceInspector::DeviceInspector(Workspace &workspace, QWidget *parent)
       verdict_(textLabel()),
       leave_(new QPushButton(tr("&Leave it alone"))),
       withdraw_(new QPushButton(tr("&Withdraw the permission"))),
-      guard_(new TypeToConfirm(tr("Type the serial number to allow this:"), tr("Allow erasing"))),
+      guard_(new TypeToConfirm(tr("Type the serial number to allow erasing:"), tr("Allow erasing"))),
       last_(mutedLabel(tr("Erasing happens only in Deploy, is listed in Review, and cannot be undone.")))
 {
     last_->setWordWrap(true);
@@ -65,10 +65,10 @@ DeviceInspector::DeviceInspector(Workspace &workspace, QWidget *parent)
     decision->addWidget(question);
     decision->addWidget(points_);
     decision->addLayout(sentence);
-    decision->addWidget(leave_, 0, Qt::AlignLeft);
     decision->addWidget(guard_);
     decision->addWidget(withdraw_, 0, Qt::AlignLeft);
     decision->addWidget(last_);
+    decision->addWidget(leave_, 0, Qt::AlignLeft); // last: what stands below a button is read as belonging to it
     auto *content = new QWidget;
     content_ = new QVBoxLayout(content);
     content_->setContentsMargins(12, 8, 12, 12);
@@ -232,17 +232,19 @@ void DeviceInspector::showDecision(const BlockDevice &device, DeviceClass device
     case DeviceClass::HoldsData:
         state = guarded ? State::Problem : allowed ? State::Warning : State::Off;
         title = tr("This disk holds data");
-        verdict = guarded ? tr("It will not be formatted: %1 is on it. Choose another one, or allow that it is erased.")
+        verdict = guarded ? tr("It will not be formatted: %1 is on it. Choose another one, or allow erasing it.")
                                 .arg(contentText(device))
-                  : allowed ? point.isEmpty() ? tr("It may be erased, and nothing is to be put on it.")
-                                              : tr("It is erased in Deploy. All that is on it is lost: %1, %2.")
-                                                    .arg(contentText(device), sizeText(device.size))
+                  : allowed ? point.isEmpty()
+                                  ? tr("It may be erased, and nothing is to be put on it.")
+                                  : tr("It will be erased in Deploy. All that is on it will be lost: %1, %2.")
+                                        .arg(contentText(device), sizeText(device.size))
                             : tr("It is left alone.");
         break;
     case DeviceClass::Blank:
         state = point.isEmpty() ? State::Off : State::Ok;
         title = tr("This disk is blank");
-        verdict = point.isEmpty() ? tr("It is left alone.") : tr("It is formatted in Deploy; nothing is lost.");
+        verdict =
+            point.isEmpty() ? tr("It is left alone.") : tr("It will be formatted in Deploy; nothing will be lost.");
         break;
     }
     if (state == State::Problem)
@@ -262,8 +264,8 @@ void DeviceInspector::showDecision(const BlockDevice &device, DeviceClass device
         guarded_.clear();
     else if (guard != guarded_) {
         guarded_ = guard;
-        guard_->setPrompt(device.serial.isEmpty() ? tr("Type the name it is known as to allow this:")
-                                                  : tr("Type the serial number to allow this:"));
+        guard_->setPrompt(device.serial.isEmpty() ? tr("Type the name it is known as to allow erasing:")
+                                                  : tr("Type the serial number to allow erasing:"));
         guard_->setExpected(guardText(device));
     }
 }

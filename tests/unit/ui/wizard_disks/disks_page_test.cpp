@@ -9,13 +9,16 @@
 #include "ui/wizard/disks/device_inspector.h"
 #include "ui/wizard/disks/device_model.h"
 #include "ui/wizard/disks/mount_model.h"
+#include "ui/wizard/disks/mount_table.h"
 
 #include <gtest/gtest.h>
 
 #include <QAbstractItemModelTester>
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTableView>
 #include <QTest>
 
 namespace howdah::test {
@@ -225,13 +228,46 @@ TEST(DiskGuard, ADiskWithDataIsErasedOnlyWhenItsSerialWasTyped)
     EXPECT_EQ(shown.project().disks.allowWipe, std::vector{secondDisk});
 }
 
+TEST(DiskGuard, TheSerialIsNotAskedForBelowTheWayOut)
+{
+    const Shown shown;
+    shown.page->select("pg2", "/dev/nvme2n1");
+    QCoreApplication::processEvents();
+    EXPECT_TRUE(shown.says("Type the serial number to allow erasing:"));
+    EXPECT_LT(shown.guard()->mapToGlobal(QPoint()).y(), shown.button("Leave it alone")->mapToGlobal(QPoint()).y());
+}
+
+TEST(MountTables, AnEditorIsReportedToItsOwnTableAlone)
+{
+    const Shown shown;
+    static QStringList warnings;
+    warnings.clear();
+    const QtMessageHandler before =
+        qInstallMessageHandler([](QtMsgType, const QMessageLogContext &, const QString &text) { warnings << text; });
+    int edited = 0;
+    for (QTableView *table : shown.page->findChild<ui::MountTable *>()->findChildren<QTableView *>()) {
+        const int column = table->isColumnHidden(MountModel::pointColumn) ? 1 : MountModel::pointColumn;
+        table->edit(table->model()->index(0, column));
+        if (auto *devices = table->findChild<QComboBox *>()) {
+            Q_EMIT devices->activated(devices->currentIndex());
+            ++edited;
+        } else if (auto *point = table->findChild<QLineEdit *>()) {
+            QTest::keyClick(point, Qt::Key_Tab);
+            ++edited;
+        }
+    }
+    qInstallMessageHandler(before);
+    EXPECT_EQ(edited, 2);
+    EXPECT_EQ(warnings.filter("does not belong").join('\n').toStdString(), "");
+}
+
 TEST(DiskGuard, WithdrawingIsOneClick)
 {
     Project project = diskProject();
     project.disks.allowWipe = {secondDisk};
     const Shown shown(project);
     shown.page->select("pg2", "/dev/nvme2n1");
-    EXPECT_TRUE(shown.says("It is erased in Deploy."));
+    EXPECT_TRUE(shown.says("It will be erased in Deploy."));
     QTest::mouseClick(shown.button("Withdraw the permission"), Qt::LeftButton);
     EXPECT_TRUE(shown.project().disks.allowWipe.empty());
 }
