@@ -31,11 +31,15 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     : QWidget(parent),
       row_(new QHBoxLayout),
       chip_(new ChipLabel),
-      finding_(new ElidedLabel({}, Qt::ElideRight)),
+      finding_(textLabel()),
       whatIf_(new ElidedLabel({}, Qt::ElideRight)),
       resume_(new QPushButton(tr("Re&sume failover…"))),
       review_(new QPushButton(tr("Go to Review")))
 {
+    // It wraps, as its end says what follows from it; and no long word of a host's widens the page.
+    QSizePolicy wrapping = finding_->sizePolicy();
+    wrapping.setHorizontalPolicy(QSizePolicy::Ignored);
+    finding_->setSizePolicy(wrapping);
     whatIf_->setForegroundRole(QPalette::PlaceholderText);
     resume_->setProperty("changesHosts", true);
     row_->setSpacing(10);

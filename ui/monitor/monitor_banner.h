@@ -5,13 +5,14 @@
 #include <QWidget>
 
 class QHBoxLayout;
+class QLabel;
 class QPushButton;
 
 namespace howdah::ui {
 
 class ElidedLabel;
 
-/// The worst finding in one line, then what the loss of the leader would mean.
+/// The worst finding, then what the loss of the leader would mean.
 class MonitorBanner final : public QWidget {
     Q_OBJECT
 
@@ -31,7 +32,7 @@ Q_SIGNALS:
 private:
     QHBoxLayout *row_;
     ChipLabel *chip_;
-    ElidedLabel *finding_;
+    QLabel *finding_;
     ElidedLabel *whatIf_;
     QPushButton *resume_;
     QPushButton *review_;

@@ -305,6 +305,20 @@ TEST_F(Monitor, SilentHostsAreAnOutageOnlyOfWhatWasSeenRunning)
     }
 }
 
+TEST_F(Monitor, TheBannersHeadlineWrapsWhereItIsShortOfRoom)
+{
+    sample_.pause();
+    show();
+    auto *banner = page_.findChild<ui::MonitorBanner *>();
+    auto *headline = banner->findChild<QLabel *>();
+    ASSERT_TRUE(headline->text().endsWith("nobody takes over."));
+    button(banner, "Resume failover…")->setMinimumWidth(320); // as a wordier language has it
+    page_.resize(968, 560);
+    QTest::qWait(0);
+    EXPECT_LT(headline->width(), headline->fontMetrics().horizontalAdvance(headline->text()));
+    EXPECT_GE(headline->height(), headline->heightForWidth(headline->width()));
+}
+
 TEST_F(Monitor, AMembersLongStateTakesFurtherLines)
 {
     sample_.setLag("pg3", 212LL << 20U);
