@@ -151,6 +151,12 @@ QString withoutReplica(const ClusterStatus &status, const QString &replica)
 
 } // namespace
 
+OutageEstimate outageAfterDeath(const PatroniSettings &patroni)
+{
+    // The lease was renewed at most loop_wait ago; the election follows within the next loop.
+    return {std::max(0, patroni.ttl - patroni.loopWait), patroni.ttl + patroni.loopWait / 2 + balancerSeconds};
+}
+
 HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const QString &name)
 {
     HostLoss loss;
@@ -188,9 +194,9 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
                                              : Words::tr("nobody takes over: no replica can."));
             return loss;
         }
-        // The lease was renewed at most loop_wait ago; the election follows within the next loop.
-        loss.outageFrom = status.patroni.ttl - status.patroni.loopWait;
-        loss.outageTo = status.patroni.ttl + status.patroni.loopWait / 2 + balancerSeconds;
+        const OutageEstimate outage = outageAfterDeath(status.patroni);
+        loss.outageFrom = outage.least;
+        loss.outageTo = outage.most;
         loss.sentence = ifDies
                         + Words::tr("%1 takes over in about %2 to %3 s, %4.")
                               .arg(loss.candidates.front().member)

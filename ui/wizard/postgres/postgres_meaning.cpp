@@ -1,5 +1,6 @@
 #include "ui/wizard/postgres/postgres_meaning.h"
 
+#include "core/cluster/what_if.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/postgres/postgres_page.h"
 
@@ -8,9 +9,6 @@
 namespace howdah::ui {
 
 namespace {
-
-constexpr int balancerSees = 2; // seconds: two checks a second apart, as haproxy.cfg has them
-constexpr int promotion = 3;    // of a replica that has replayed everything
 
 QString percent(qint64 part, qint64 whole)
 {
@@ -121,11 +119,6 @@ Meaning later(const Project &project)
 }
 
 } // namespace
-
-OutageEstimate outageAfterDeath(const PatroniSettings &patroni)
-{
-    return {std::max(0, patroni.ttl - patroni.loopWait) + balancerSees, patroni.ttl + promotion + balancerSees};
-}
 
 std::vector<Meaning> postgresMeanings(const Project &project, const std::optional<MemberSize> &size)
 {

@@ -137,9 +137,12 @@ TEST(PostgresSize, IsReadAsPostgreSqlReadsIt)
 
 TEST(PostgresMeaning, TheOutageFollowsFromTtlAndLoopWait)
 {
-    const ui::OutageEstimate usual = ui::outageAfterDeath({});
-    EXPECT_EQ(usual.least, 22);
-    EXPECT_EQ(usual.most, 35);
+    Project project = sampleProject();
+    project.patroni = {};
+    // The figures of Monitor's forecast.
+    EXPECT_TRUE(ui::postgresMeanings(project, {}).front().text.contains("about 20 to 37 s"));
+    project.patroni.ttl = 60;
+    EXPECT_TRUE(ui::postgresMeanings(project, {}).front().text.contains("about 50 to 67 s"));
 }
 
 TEST(PostgresMeaning, TooMuchMemoryIsSaid)
