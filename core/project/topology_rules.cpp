@@ -23,14 +23,17 @@ void checkVoters(std::size_t voters, Findings &findings)
                          Text::tr("Keep 3 or 5, at most 7."));
     } else if (voters % 2 == 0) {
         // A majority of 2n is n + 1, so 2n voters bear the loss of n - 1: as many as 2n - 1 voters do.
-        findings.problem("etcd-voters", hostsField,
-                         Text::tr("%1 etcd members survive no more failures than %2 do (%3), and have one more "
-                                  "host that can fail")
-                             .arg(voters)
-                             .arg(voters - 1)
-                             .arg(voters / 2 - 1),
-                         voters == 2 ? Text::tr("Give the role to a third host, such as the HAProxy host.")
-                                     : Text::tr("Use %1 or %2.").arg(voters - 1).arg(voters + 1));
+        findings.problem(
+            "etcd-voters", hostsField,
+            voters == 2 ? Text::tr(
+                "2 etcd members survive no failure, just like a single one, and have one more host that can fail")
+                        : Text::tr("%1 etcd members survive no more failures than %2 do, namely %3, and have one more "
+                                   "host that can fail")
+                              .arg(voters)
+                              .arg(voters - 1)
+                              .arg(voters / 2 - 1),
+            voters == 2 ? Text::tr("Give the role to a third host, such as the HAProxy host.")
+                        : Text::tr("Use %1 or %2.").arg(voters - 1).arg(voters + 1));
     }
 }
 

@@ -100,7 +100,8 @@ tl::unexpected<Error> changed(const Session &session, const OfferedKey &key, con
                     .arg(session.endpoint().addressText(), file, key.type, key.fingerprint),
                 RemoteText::tr(
                     "Either the host was installed anew or somebody stands in between. Compare on the host's console: "
-                    "`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Only when it is the same, remove the old key: "
+                    "`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. If that prints the new fingerprint, the host "
+                    "is genuine; only then remove the old key: "
                     "`ssh-keygen -f %1 -R '%2'`.")
                     .arg(file, knownName(session.endpoint())));
 }

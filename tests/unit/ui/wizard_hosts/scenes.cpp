@@ -114,7 +114,8 @@ std::vector<Scene> hostsScenes()
                        "pg3 (10.1.0.13, port 22) shows another host key than the one in /home/dba/.ssh/known_hosts: "
                        "now ED25519 SHA256:rT3vQd0uY8mC1kz5H2wXnP7sJ4bLf9eAoG6iDqVtKyM.",
                        "Either the host was installed anew or somebody stands in between. Compare on the host's "
-                       "console: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Only when it is the same, "
+                       "console: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. If that prints the new "
+                       "fingerprint, the host is genuine; only then "
                        "remove the old key: `ssh-keygen -f /home/dba/.ssh/known_hosts -R '10.1.0.13'`.",
                        {}});
               }),

@@ -96,10 +96,10 @@ TEST(NetworkPage, AnEvenNumberOfVotersIsRefused)
     ASSERT_NE(pg3, nullptr);
     QTest::mouseClick(pg3, Qt::LeftButton, {}, QPoint(8, pg3->height() / 2));
     EXPECT_TRUE(workspace->document.hasProblems());
-    EXPECT_TRUE(says(page, "2 etcd members survive no more failures than 1 do"));
+    EXPECT_TRUE(says(page, "2 etcd members survive no failure, just like a single one"));
     workspace->document.undoStack()->undo();
     EXPECT_TRUE(pg3->isChecked());
-    EXPECT_FALSE(says(page, "survive no more failures"));
+    EXPECT_FALSE(says(page, "just like a single one"));
 }
 
 TEST(NetworkPage, BoxesFollowTheHosts)
