@@ -20,8 +20,6 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
-#include <utility>
-
 namespace howdah::ui {
 
 namespace {
@@ -60,18 +58,22 @@ Result<RunningCluster> ask(const TransportFactory &connect, const HostAddress &h
     return running;
 }
 
-/// Each in the way of `member`.
+/// Each in the way of `member`. Those that a stop keeps from answering stay possible.
 Result<RunningCluster> askPossibleBalancers(RunningCluster running, const TransportFactory &connect, HostAddress member,
                                             const std::stop_token &stop)
 {
     FactRequest request;
     request.files << Platform().haproxyConfig;
-    for (const QString &address : std::exchange(running.possibleBalancers, {})) {
+    while (!running.possibleBalancers.isEmpty() && !stop.stop_requested()) {
+        const QString address = running.possibleBalancers.first();
         member.name = address;
         member.address = address;
         const Result<std::unique_ptr<Transport>> transport = connect(member, stop);
         const Result<HostFacts> facts =
             transport ? gatherFacts(address, request, **transport, stop) : fail(transport.error());
+        if (!facts && stop.stop_requested())
+            break;
+        running.possibleBalancers.removeFirst();
         if (facts)
             takeBalancer(running, address, *facts, facts->file(request.files.first()));
         else
@@ -147,8 +149,6 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
     column->addWidget(result_, 1);
     column->addWidget(buttons);
 
-    balancers_->setDetail(tr("The cluster lets in load balancers and single clients alike. Howdah can look, as root "
-                             "over SSH; nothing is changed."));
     QPushButton *look = balancers_->addButton(tr("&Look there, too"));
     look->setAutoDefault(false);
 
@@ -235,7 +235,11 @@ void ConnectDialog::lookForBalancers()
     hint_->setText(tr("Asking %1…").arg(found_.possibleBalancers.join(QStringLiteral(", "))));
     work_.start([running = found_, factory = workspace_.access().connect, host = hostAddress()](
                     const std::stop_token &stop) { return askPossibleBalancers(running, factory, host, stop); },
-                [this](const Result<RunningCluster> &result) { showResult(result); });
+                [this](const Result<RunningCluster> &result) {
+                    showResult(result);
+                    if (!found_.possibleBalancers.isEmpty())
+                        balancers_->setDetail(tr("The look was stopped before that was known. Nothing was changed."));
+                });
 }
 
 void ConnectDialog::setPhase(Phase phase)
@@ -274,6 +278,8 @@ void ConnectDialog::showResult(const Result<RunningCluster> &result)
     found_ = *result;
     balancers_->setHeadline(
         tr("Does a load balancer run on %1?").arg(found_.possibleBalancers.join(QStringLiteral(", "))));
+    balancers_->setDetail(tr("The cluster lets in load balancers and single clients alike. Howdah can look, as root "
+                             "over SSH; nothing is changed."));
     summary_->setContent(result->project, result->notes);
     result_->setCurrentIndex(2);
     setPhase(Phase::Found);

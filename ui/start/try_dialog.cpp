@@ -22,6 +22,13 @@ constexpr int keptLines = 5000;
 constexpr int cannotRunHere = 3; // of tests/lab/lab
 constexpr int stopLimit = 3000;  // milliseconds
 
+/// The disk is what tests/lab/lib/check.sh asks for.
+QString labNeeds()
+{
+    return TryDialog::tr("The lab needs Debian 12 or 13, root or sudo without a password, 4 GB of free disk and 2 GB "
+                         "of memory.");
+}
+
 QString withoutColors(QString text)
 {
     static const QRegularExpression escape(QStringLiteral("\x1b\\[[0-9;?]*[A-Za-z]"));
@@ -108,9 +115,9 @@ void TryDialog::makeIntroduction(QVBoxLayout *column)
         auto *missing = new InlineQuestion(Tone::Accent);
         missing->setHeadline(tr("The local lab is not on this computer."));
         missing->setDetail(
-            tr("It comes with the sources of Howdah, and needs Debian 12 or 13, root or sudo without a password, 4 GB "
-               "of disk and 2 GB of memory. Get the sources, run tests/lab/install-deps in them once, and start "
-               "Howdah with the command above."));
+            tr("It comes with the sources of Howdah. Get them, run tests/lab/install-deps in them once, and start "
+               "Howdah with the command above.")
+            + QLatin1Char(' ') + labNeeds());
         missing->setEvidence(QStringLiteral("HOWDAH_LAB=…/howdah/tests/lab howdah"));
         missing->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
         column->addWidget(missing);
@@ -120,9 +127,9 @@ void TryDialog::makeIntroduction(QVBoxLayout *column)
     column->addWidget(titleLabel(tr("A cluster on this computer")));
     column->addWidget(textLabel(
         tr("Four small Debian systems are started in containers: three for PostgreSQL and one load balancer, with "
-           "an object store for backups. They use about 3 GiB of disk and 2 GiB of memory, reach nothing "
-           "outside, and need root, or sudo without a password. The first time takes several minutes; removing the lab "
-           "leaves only the downloaded systems, in /var/tmp/howdah-lab.")));
+           "an object store for backups. They reach nothing outside. The first time takes several minutes; removing "
+           "the lab leaves only the downloaded systems, in /var/tmp/howdah-lab.")
+        + QLatin1Char(' ') + labNeeds()));
     QLabel *place = mutedLabel(tr("Lab: %1 · project: %2").arg(lab_, folder_));
     place->setWordWrap(true);
     column->addWidget(place);

@@ -1,6 +1,7 @@
 #include "core/secrets/sealed_secret_store.h"
 #include "tests/support/source_path.h"
 #include "tests/support/ui/samples.h"
+#include "tests/unit/ui/start/recorded_member.h"
 #include "tests/unit/ui/start/scenes.h"
 #include "ui/document/file_cards.h"
 #include "ui/document/vault_card.h"
@@ -9,6 +10,8 @@
 #include "ui/start/summary_view.h"
 #include "ui/start/try_dialog.h"
 
+#include <QLineEdit>
+#include <QPushButton>
 #include <QThread>
 #include <QVBoxLayout>
 
@@ -60,6 +63,26 @@ Scene connectScene(const QString &name, bool asking)
             }};
 }
 
+/// A member has answered, and its cluster lets in an address that may be a load balancer.
+QWidget *possibleBalancer(std::shared_ptr<void> &keep)
+{
+    ui::Access access;
+    access.connect = [](const HostAddress &, const std::stop_token &) -> Result<std::unique_ptr<Transport>> {
+        return std::make_unique<RecordedMember>("debian13-leader.out");
+    };
+    const auto workspace = std::make_shared<ui::Workspace>(access);
+    keep = workspace;
+    auto *dialog = new ui::ConnectDialog(*workspace);
+    dialog->findChild<QLineEdit *>()->setText("192.0.2.11");
+    for (QPushButton *button : dialog->findChildren<QPushButton *>()) {
+        if (button->isDefault())
+            button->click();
+    }
+    const auto *summary = dialog->findChild<ui::SummaryView *>();
+    static_cast<void>(waitUntil([&] { return summary->isVisibleTo(dialog); }));
+    return dialog;
+}
+
 /// All cards about files and secrets, one below the other.
 QWidget *cards(std::shared_ptr<void> &keep)
 {
@@ -91,6 +114,7 @@ std::vector<Scene> startDialogScenes()
         importScene("import-taken", {playbook + "/hosts.cfg", playbook + "/vars.yml"}),
         connectScene("connect-empty", false),
         connectScene("connect-key", true),
+        {"connect-balancer", possibleBalancer},
         {"take-over",
          [](std::shared_ptr<void> &keep) -> QWidget * {
              const auto workspace = std::make_shared<ui::Workspace>(noAccess());

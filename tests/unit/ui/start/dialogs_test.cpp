@@ -1,6 +1,7 @@
 #include "core/project/project_file.h"
 #include "tests/support/source_path.h"
 #include "tests/support/ui/samples.h"
+#include "tests/unit/ui/start/recorded_member.h"
 #include "ui/document/question_stack.h"
 #include "ui/start/connect_dialog.h"
 #include "ui/start/import_dialog.h"
@@ -161,25 +162,6 @@ TEST(ImportSummary, NotesAreSplitFromTheirPlace)
     EXPECT_EQ(ui::splitNote("Nothing: to see"), (ui::ImportNote{"", "Nothing: to see"}));
 }
 
-/// Answers the fact script as a host of the lab did, but that its cluster lets in one single address.
-class RecordedHost final : public Transport {
-public:
-    explicit RecordedHost(const QString &file) : file_(file) {}
-    Result<CommandOutput> run(const Command &, std::stop_token, const OutputSink &) override
-    {
-        QFile file(sourcePath(QStringLiteral("/tests/cases/facts/hosts/") + file_));
-        if (!file.open(QIODevice::ReadOnly))
-            return fail(ErrorKind::Io, file.errorString());
-        const QByteArray rules =
-            R"("pg_hba": ["host all replicator,rewinder all reject", "host all all 192.0.2.20/32 scram-sha-256"])";
-        return CommandOutput{0, file.readAll().replace(R"("use_pg_rewind": true)", rules), {}};
-    }
-    Result<> reconnect(std::chrono::seconds, std::stop_token) override { return {}; }
-
-private:
-    QString file_;
-};
-
 class ConnectDialogTest : public testing::Test {
 protected:
     ui::ConnectDialog &dialog(const QString &recorded)
@@ -192,7 +174,7 @@ protected:
                 return fail(ErrorKind::HostKey, QStringLiteral("The host key of %1 was not accepted.").arg(host.name));
             if (recorded.isEmpty())
                 return fail(ErrorKind::Connect, QStringLiteral("No answer from %1").arg(host.name));
-            return std::make_unique<RecordedHost>(recorded);
+            return std::make_unique<RecordedMember>(recorded);
         };
         workspace_ = std::make_unique<ui::Workspace>(access);
         dialog_ = std::make_unique<ui::ConnectDialog>(*workspace_);
@@ -254,6 +236,22 @@ TEST_F(ConnectDialogTest, APossibleBalancerIsAskedOnlyWhenSomebodySaysSo)
         EXPECT_TRUE(wordsOf(*dialog_).contains(told)) << wordsOf(*dialog_).toStdString();
         EXPECT_FALSE(look->isVisible());
     }
+}
+
+TEST_F(ConnectDialogTest, ALookThatWasStoppedIsToldSoAndOfferedAgain)
+{
+    dialog("debian13-leader.out");
+    start();
+    QTest::mouseClick(buttonOf(*card(), "Trust this key"), Qt::LeftButton);
+    QPushButton *look = buttonOf(*dialog_, "Look there, too");
+    ASSERT_TRUE(waitUntil([look] { return look->isVisible(); }));
+    QTest::mouseClick(look, Qt::LeftButton);
+    ASSERT_TRUE(waitUntil([this] { return card()->isVisible(); }));
+    QTest::mouseClick(buttonOf(*dialog_, "Stop"), Qt::LeftButton);
+    ASSERT_TRUE(waitUntil([this] { return buttonOf(*dialog_, "Open read-only") != nullptr; }));
+    EXPECT_TRUE(wordsOf(*dialog_).contains("The look was stopped"));
+    EXPECT_FALSE(wordsOf(*dialog_).contains("did not tell"));
+    EXPECT_TRUE(look->isVisible());
 }
 
 TEST_F(ConnectDialogTest, ARefusedKeyAndASilentHostAreSaid)
@@ -322,6 +320,15 @@ TEST_F(TryDialogTest, WithoutALabItSaysHowToGetIt)
     EXPECT_TRUE(wordsOf(dialog).contains("not on this computer"));
     EXPECT_TRUE(wordsOf(dialog).contains("needs Debian 12 or 13"));
     EXPECT_FALSE(buttonOf(dialog, "Start the lab")->isVisibleTo(&dialog));
+}
+
+TEST_F(TryDialogTest, WithALabOrWithoutItAsksForTheRoomThatTheLabChecks)
+{
+    QFile check(sourcePath("/tests/lab/lib/check.sh"));
+    ASSERT_TRUE(check.open(QIODevice::ReadOnly));
+    EXPECT_TRUE(check.readAll().contains("less than 4 GB free"));
+    for (const QString &lab : {QString(), folder_.path()})
+        EXPECT_TRUE(wordsOf(ui::TryDialog(lab, folder_.path())).contains("4 GB of free disk and 2 GB of memory"));
 }
 
 TEST_F(TryDialogTest, ALabThatIsUpIsReadyWithItsFiles)
