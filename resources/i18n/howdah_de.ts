@@ -8907,10 +8907,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 zeigt einen anderen Host-Schlüssel als den in %2: jetzt %3 %4.</translation>
     </message>
     <message>
-        <source>Either the host was installed anew or somebody stands in between. Compare on the host&apos;s console: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Only when it is the same, remove the old key: `ssh-keygen -f %1 -R &apos;%2&apos;`.</source>
-        <translation>Entweder wurde der Host neu installiert, oder jemand steht dazwischen. Vergleichen Sie auf der Konsole des Hosts: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Nur wenn der Schlüssel derselbe ist, entfernen Sie den alten: `ssh-keygen -f %1 -R &apos;%2&apos;`.</translation>
-    </message>
-    <message>
         <source>%1 shows a host key that was revoked in %2: %3 %4.</source>
         <translation>%1 zeigt einen Host-Schlüssel, der in %2 gesperrt ist: %3 %4.</translation>
     </message>
@@ -9065,6 +9061,10 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>sudo password of %1</source>
         <translation>sudo-Passwort von %1</translation>
+    </message>
+    <message>
+        <source>Either the host was installed anew or somebody stands in between. Compare on the host&apos;s console: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. If that prints the new fingerprint, the host is genuine; only then remove the old key: `ssh-keygen -f %1 -R &apos;%2&apos;`.</source>
+        <translation>Entweder wurde der Host neu installiert, oder jemand steht dazwischen. Vergleichen Sie auf der Konsole des Hosts: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Zeigt das den neuen Fingerabdruck, ist der Host echt; nur dann entfernen Sie den alten Schlüssel: `ssh-keygen -f %1 -R &apos;%2&apos;`.</translation>
     </message>
 </context>
 <context>
@@ -10879,10 +10879,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>3 oder 5 behalten, höchstens 7.</translation>
     </message>
     <message>
-        <source>%1 etcd members survive no more failures than %2 do (%3), and have one more host that can fail</source>
-        <translation>%1 etcd-Mitglieder überstehen nur so viele Ausfälle wie %2, nämlich %3, und haben einen Host mehr, der ausfallen kann</translation>
-    </message>
-    <message>
         <source>Give the role to a third host, such as the HAProxy host.</source>
         <translation>Die Rolle einem dritten Host geben, etwa dem HAProxy-Host.</translation>
     </message>
@@ -11342,6 +11338,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Choose a bucket (s3) or a shared directory (posix) as backup.type.</source>
         <translation>Wählen Sie einen Bucket (s3) oder ein gemeinsames Verzeichnis (posix) als backup.type.</translation>
     </message>
+    <message>
+        <source>2 etcd members survive no failure, just like a single one, and have one more host that can fail</source>
+        <translation>2 etcd-Mitglieder überstehen keinen Ausfall, genau wie ein einzelnes, und haben einen Host mehr, der ausfallen kann</translation>
+    </message>
+    <message>
+        <source>%1 etcd members survive no more failures than %2 do, namely %3, and have one more host that can fail</source>
+        <translation>%1 etcd-Mitglieder überstehen nur so viele Ausfälle wie %2, nämlich %3, und haben einen Host mehr, der ausfallen kann</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ActivityWindow</name>
@@ -11654,6 +11658,17 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>The repository cannot be read now: which backups it has is not known.</source>
         <translation>Das Repository ist gerade nicht lesbar: Welche Backups es hat, ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Restorable only up to %1: WAL waits to be archived</source>
+        <translation>Wiederherstellbar nur bis %1: WAL wartet auf die Archivierung</translation>
+    </message>
+    <message numerus="yes">
+        <source>Since %1, with %n gap(s) left by a restore</source>
+        <translation>
+            <numerusform>Seit %1, mit %n Lücke durch eine Wiederherstellung</numerusform>
+            <numerusform>Seit %1, mit %n Lücken durch Wiederherstellungen</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12782,6 +12797,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Does a load balancer run on %1?</source>
         <translation>Läuft auf %1 ein Load-Balancer?</translation>
     </message>
+    <message>
+        <source>The look was stopped before that was known. Nothing was changed.</source>
+        <translation>Das Nachsehen wurde angehalten, bevor das feststand. Nichts wurde geändert.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ConnectionDialog</name>
@@ -12893,10 +12912,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Neu gestartete Dienste</translation>
     </message>
     <message>
-        <source>What is erased</source>
-        <translation>Was gelöscht wird</translation>
-    </message>
-    <message>
         <source>Host</source>
         <translation>Host</translation>
     </message>
@@ -12915,6 +12930,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>~ change</source>
         <translation>~ ändern</translation>
+    </message>
+    <message>
+        <source>What will be erased</source>
+        <translation>Was gelöscht wird</translation>
     </message>
 </context>
 <context>
@@ -13051,10 +13070,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Hosts entsprechen dem Entwurf; hier wird nur der Dienst erneut nachgewiesen.</translation>
     </message>
     <message>
-        <source>Deploy asks once more and names what is erased.</source>
-        <translation>„Ausrollen“ fragt noch einmal und nennt, was gelöscht wird.</translation>
-    </message>
-    <message>
         <source>Deploy asks once more before it starts.</source>
         <translation>„Ausrollen“ fragt vor dem Beginn noch einmal.</translation>
     </message>
@@ -13093,6 +13108,26 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Something was done on the hosts since they were compared.</source>
         <translation>Seit dem Vergleich wurde auf den Hosts etwas getan.</translation>
+    </message>
+    <message>
+        <source>The bucket refused the last test</source>
+        <translation>Das Bucket hat den letzten Test abgelehnt</translation>
+    </message>
+    <message>
+        <source>Deploying would fail at the first backup. See why on the Backups page, and test again there.</source>
+        <translation>Das Ausrollen würde am ersten Backup scheitern. Den Grund nennt die Seite Backups; testen Sie dort erneut.</translation>
+    </message>
+    <message>
+        <source>Things have changed since that was found: check again on the Hosts page.</source>
+        <translation>Seit diesem Befund hat sich etwas geändert: Prüfen Sie auf der Seite Hosts erneut.</translation>
+    </message>
+    <message>
+        <source>Found by the last check on the Hosts page.</source>
+        <translation>Ein Befund der letzten Prüfung auf der Seite Hosts.</translation>
+    </message>
+    <message>
+        <source>Deploy asks once more and names what will be erased.</source>
+        <translation>„Ausrollen“ fragt noch einmal und nennt, was gelöscht wird.</translation>
     </message>
 </context>
 <context>
@@ -13338,10 +13373,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Erlaub&amp;nis zurücknehmen</translation>
     </message>
     <message>
-        <source>Type the serial number to allow this:</source>
-        <translation>Zum Erlauben die Seriennummer eintippen:</translation>
-    </message>
-    <message>
         <source>Allow erasing</source>
         <translation>Löschen erlauben</translation>
     </message>
@@ -13462,16 +13493,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Diese Platte enthält Daten</translation>
     </message>
     <message>
-        <source>It will not be formatted: %1 is on it. Choose another one, or allow that it is erased.</source>
-        <translation>Sie wird nicht formatiert: %1 ist darauf. Eine andere wählen, oder das Löschen erlauben.</translation>
-    </message>
-    <message>
         <source>It may be erased, and nothing is to be put on it.</source>
         <translation>Sie darf gelöscht werden, und nichts soll darauf.</translation>
-    </message>
-    <message>
-        <source>It is erased in Deploy. All that is on it is lost: %1, %2.</source>
-        <translation>Sie wird beim Ausrollen gelöscht. Alles darauf geht verloren: %1, %2.</translation>
     </message>
     <message>
         <source>It is left alone.</source>
@@ -13480,14 +13503,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>This disk is blank</source>
         <translation>Diese Platte ist leer</translation>
-    </message>
-    <message>
-        <source>It is formatted in Deploy; nothing is lost.</source>
-        <translation>Sie wird beim Ausrollen formatiert; nichts geht verloren.</translation>
-    </message>
-    <message>
-        <source>Type the name it is known as to allow this:</source>
-        <translation>Zum Erlauben den Namen eintippen, unter dem sie bekannt ist:</translation>
     </message>
     <message>
         <source>Leave it alone</source>
@@ -13516,6 +13531,26 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>It is mounted at %1. Only the owner of that directory is set.</source>
         <translation>Sie ist auf %1 eingehängt. Nur der Besitzer dieses Verzeichnisses wird gesetzt.</translation>
+    </message>
+    <message>
+        <source>Type the serial number to allow erasing:</source>
+        <translation>Um das Löschen zu erlauben, die Seriennummer eintippen:</translation>
+    </message>
+    <message>
+        <source>It will not be formatted: %1 is on it. Choose another one, or allow erasing it.</source>
+        <translation>Sie wird nicht formatiert: %1 ist darauf. Eine andere wählen, oder das Löschen erlauben.</translation>
+    </message>
+    <message>
+        <source>It will be erased in Deploy. All that is on it will be lost: %1, %2.</source>
+        <translation>Sie wird beim Ausrollen gelöscht. Alles darauf geht verloren: %1, %2.</translation>
+    </message>
+    <message>
+        <source>It will be formatted in Deploy; nothing will be lost.</source>
+        <translation>Sie wird beim Ausrollen formatiert; nichts geht verloren.</translation>
+    </message>
+    <message>
+        <source>Type the name it is known as to allow erasing:</source>
+        <translation>Um das Löschen zu erlauben, den Namen eintippen, unter dem sie bekannt ist:</translation>
     </message>
 </context>
 <context>
@@ -13631,10 +13666,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>it could not be read</source>
         <translation>es war nicht lesbar</translation>
-    </message>
-    <message>
-        <source>%1, is erased</source>
-        <translation>%1, wird gelöscht</translation>
     </message>
     <message>
         <source>holds data: %1</source>
@@ -13844,6 +13875,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>There is no database host yet.</source>
         <translation>Es gibt noch keinen Datenbank-Host.</translation>
+    </message>
+    <message>
+        <source>%1, will be erased</source>
+        <translation>%1, wird gelöscht</translation>
     </message>
 </context>
 <context>
@@ -15860,7 +15895,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>&amp;Resume failover</source>
-        <translation>Failover &amp;fortsetzen</translation>
+        <translation>Automatischen Failover &amp;fortsetzen</translation>
     </message>
     <message>
         <source>&amp;Reload</source>
@@ -16065,7 +16100,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <name>howdah::ui::MonitorBanner</name>
     <message>
         <source>Re&amp;sume failover…</source>
-        <translation>Failover fort&amp;setzen…</translation>
+        <translation>Automatischen Failover fort&amp;setzen…</translation>
     </message>
     <message>
         <source>Healthy</source>
@@ -16857,7 +16892,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <name>howdah::ui::PauseDialog</name>
     <message>
         <source>&amp;Pause failover</source>
-        <translation>Failover an&amp;halten</translation>
+        <translation>Automatischen Failover an&amp;halten</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Resume after %n minute(s), if this window still watches the cluster then</source>
@@ -18650,6 +18685,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
             <numerusform>%1 auf %n Hosts</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The page Deploy shows how far it has come, and can stop it.</source>
+        <translation>Die Seite „Ausrollen“ zeigt, wie weit er ist, und kann ihn anhalten.</translation>
+    </message>
+    <message>
+        <source>Go to Deploy</source>
+        <translation>Zu „Ausrollen“</translation>
+    </message>
+    <message>
+        <source>The hosts are being changed. They can be compared again when that has ended.</source>
+        <translation>Die Hosts werden gerade geändert. Danach lassen sie sich wieder vergleichen.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RoleField</name>
@@ -19519,12 +19566,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Anhalten</translation>
     </message>
     <message>
-        <source>Four small Debian systems are started in containers: three for PostgreSQL and one load balancer, with an object store for backups. They use about 3 GiB of disk and 2 GiB of memory, reach nothing outside, and need root, or sudo without a password. The first time takes several minutes; removing the lab leaves only the downloaded systems, in /var/tmp/howdah-lab.</source>
-        <translation>Vier kleine Debian-Systeme laufen in Containern: drei für PostgreSQL und ein Load-Balancer, dazu ein Objektspeicher für Backups. Sie brauchen etwa 3 GiB Platte, 2 GiB Speicher und root oder sudo ohne Passwort und erreichen nichts außerhalb. Das erste Mal dauert einige Minuten; nach dem Entfernen bleiben nur die heruntergeladenen Systeme in /var/tmp/howdah-lab.</translation>
+        <source>The lab needs Debian 12 or 13, root or sudo without a password, 4 GB of free disk and 2 GB of memory.</source>
+        <translation>Das Lab braucht Debian 12 oder 13, root oder sudo ohne Passwort, 4 GB freie Platte und 2 GB Speicher.</translation>
     </message>
     <message>
-        <source>It comes with the sources of Howdah, and needs Debian 12 or 13, root or sudo without a password, 4 GB of disk and 2 GB of memory. Get the sources, run tests/lab/install-deps in them once, and start Howdah with the command above.</source>
-        <translation>Es gehört zu den Quellen von Howdah und braucht Debian 12 oder 13, root oder sudo ohne Passwort, 4 GB Platte und 2 GB Speicher. Die Quellen holen, darin einmal tests/lab/install-deps ausführen und Howdah mit dem Befehl oben starten.</translation>
+        <source>It comes with the sources of Howdah. Get them, run tests/lab/install-deps in them once, and start Howdah with the command above.</source>
+        <translation>Es gehört zu den Quellen von Howdah. Die Quellen holen, darin einmal tests/lab/install-deps ausführen und Howdah mit dem Befehl oben starten.</translation>
+    </message>
+    <message>
+        <source>Four small Debian systems are started in containers: three for PostgreSQL and one load balancer, with an object store for backups. They reach nothing outside. The first time takes several minutes; removing the lab leaves only the downloaded systems, in /var/tmp/howdah-lab.</source>
+        <translation>Vier kleine Debian-Systeme laufen in Containern: drei für PostgreSQL und ein Load-Balancer, dazu ein Objektspeicher für Backups. Sie erreichen nichts außerhalb. Das erste Mal dauert einige Minuten; nach dem Entfernen bleiben nur die heruntergeladenen Systeme in /var/tmp/howdah-lab.</translation>
     </message>
 </context>
 <context>
@@ -19733,7 +19784,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>Res&amp;ume failover…</source>
-        <translation>Failover &amp;fortsetzen…</translation>
+        <translation>Automatischen Failover &amp;fortsetzen…</translation>
     </message>
     <message>
         <source>Cancel the s&amp;witchover…</source>

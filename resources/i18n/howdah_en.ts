@@ -281,6 +281,16 @@
     </message>
 </context>
 <context>
+    <name>howdah::ui::BackupView</name>
+    <message numerus="yes">
+        <source>Since %1, with %n gap(s) left by a restore</source>
+        <translation>
+            <numerusform>Since %1, with %n gap left by a restore</numerusform>
+            <numerusform>Since %1, with %n gaps left by restores</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::BackupsPage</name>
     <message numerus="yes">
         <source>To any second of the last %n days, once so many have passed.</source>
