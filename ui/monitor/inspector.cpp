@@ -10,6 +10,7 @@
 #include "ui/monitor/lag_chart.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/scrolled.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
@@ -212,12 +213,7 @@ Inspector::Inspector(QWidget *parent)
     add({}, &versionSection_, nullptr)->addWidget(versions_);
     body->addStretch(1);
 
-    auto *scroll = new QScrollArea;
-    scroll->setWidget(inside);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    layout->addWidget(scroll, 1);
+    layout->addWidget(scrolled(inside), 1);
     layout->addWidget(rule());
     auto *foot = new QHBoxLayout;
     foot->setContentsMargins(14, 8, 14, 8);

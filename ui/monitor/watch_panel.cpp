@@ -8,6 +8,7 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/save_file.h"
+#include "ui/widgets/scrolled.h"
 #include "ui/widgets/text.h"
 
 #include <QClipboard>
@@ -163,12 +164,8 @@ QWidget *WatchPanel::makeAlerts()
 
 QWidget *WatchPanel::makeEvents()
 {
-    auto *scroll = new QScrollArea;
-    scroll->setWidget(lanes_);
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
+    QScrollArea *scroll = scrolled(lanes_);
     scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     return scroll;
 }
 

@@ -4,6 +4,7 @@
 #include "ui/start/emblem.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
+#include "ui/widgets/scrolled.h"
 #include "ui/widgets/text.h"
 
 #include <QKeySequence>
@@ -74,12 +75,8 @@ StartActions::StartActions(QWidget *parent)
     column->addWidget(promise);
 
     // Large text in a low window takes more room than there is.
-    auto *area = new QScrollArea;
-    area->setFrameShape(QFrame::NoFrame);
+    QScrollArea *area = scrolled(content);
     area->setFocusPolicy(Qt::NoFocus);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setWidgetResizable(true);
-    area->setWidget(content);
     content->setAutoFillBackground(false);
     area->viewport()->setAutoFillBackground(false);
     auto *whole = new QVBoxLayout(this);
