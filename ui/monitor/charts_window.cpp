@@ -5,6 +5,7 @@
 #include "ui/monitor/trouble_line.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 
 #include <QEvent>
@@ -58,7 +59,7 @@ ChartsWindow::ChartsWindow(const ClusterMonitor &monitor, const HistoryKeeper &k
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Charts of %1").arg(project_.cluster));
-    resize(1120, 660);
+    resizeWithinScreen(*this, 1120, 660);
     for (int i = 0; i < std::ssize(chartSpans); ++i)
         span_->addView(i, tr(chartSpans[i].title));
     span_->setCurrent(0);

@@ -6,6 +6,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/find_field.h"
+#include "ui/widgets/screen_room.h"
 #include "ui/widgets/syntax.h"
 #include "ui/widgets/text.h"
 
@@ -84,7 +85,7 @@ ConfigDialog::ConfigDialog(Workspace &workspace, QWidget *parent)
       take_(new QCheckBox(tr("Take it into the &project, too, or the next Deploy sets it back")))
 {
     setWindowTitle(tr("Configuration: %1").arg(workspace.monitor.project().cluster));
-    resize(940, 620);
+    resizeWithinScreen(*this, 940, 620);
     setHeadline(tr("Dynamic configuration of %1").arg(workspace.monitor.project().cluster),
                 tr("Patroni keeps it in etcd for all members. Nothing is sent before you press “Apply”."));
     for (QPlainTextEdit *text : {editor_, changes_}) {

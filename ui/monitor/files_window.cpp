@@ -6,6 +6,7 @@
 #include "ui/monitor/close_behind.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/code_view.h"
+#include "ui/widgets/screen_room.h"
 #include "ui/widgets/syntax.h"
 #include "ui/widgets/text.h"
 
@@ -29,7 +30,7 @@ FilesWindow::FilesWindow(Workspace &workspace, const QString &host, QWidget *par
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Configuration files of %1").arg(host));
-    resize(960, 620);
+    resizeWithinScreen(*this, 960, 620);
     file_->setMinimumWidth(340);
     file_->setAccessibleName(tr("File"));
     text_->setAccessibleName(tr("Content of the file"));

@@ -4,6 +4,7 @@
 #include "ui/monitor/close_behind.h"
 #include "ui/monitor/trouble_line.h"
 #include "ui/widgets/log_view.h"
+#include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 
 #include <QCheckBox>
@@ -44,7 +45,7 @@ JournalWindow::JournalWindow(Workspace &workspace, const QString &host, QWidget 
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Logs of %1").arg(project_.cluster));
-    resize(1120, 620);
+    resizeWithinScreen(*this, 1120, 620);
     log_->setAccessibleName(tr("Journal"));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 10, 12, 12);

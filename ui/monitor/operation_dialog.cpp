@@ -5,13 +5,18 @@
 #include "ui/monitor/operation_progress.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/inline_question.h"
+#include "ui/widgets/screen_room.h"
+#include "ui/widgets/scrolled.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/type_to_confirm.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QJsonDocument>
 #include <QLayout>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -20,6 +25,12 @@
 
 namespace howdah::ui {
 
+namespace {
+
+constexpr int sideMargin = 18;
+
+} // namespace
+
 OperationDialog::OperationDialog(Workspace &workspace, Operation operation, const QString &actionText, QWidget *parent)
     : QDialog(parent),
       workspace_(workspace),
@@ -27,6 +38,7 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
       run_(workspace),
       stack_(new QStackedWidget),
       top_(new QVBoxLayout),
+      inside_(new QVBoxLayout),
       headline_(textLabel()),
       line_(textLabel()),
       above_(new QVBoxLayout),
@@ -59,8 +71,8 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
     note_->setWordWrap(true);
     action_->setProperty("changesHosts", true);
 
-    auto *ask = new QWidget;
-    auto *column = new QVBoxLayout(ask);
+    auto *content = new QWidget;
+    auto *column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(10);
     column->addLayout(above_);
@@ -81,23 +93,31 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
     column->addWidget(refused_);
     column->addLayout(below_);
     column->addWidget(losses_);
-    column->addWidget(confirm_);
     column->addWidget(sent_);
     column->addStretch(1);
+    scroll_ = scrolled(content);
+    scroll_->setFocusPolicy(Qt::NoFocus);
+    scroll_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored); // growToFit() says what it needs
+    content->installEventFilter(this);
+    auto *ask = new QWidget;
+    auto *page = new QVBoxLayout(ask);
+    page->setContentsMargins(0, 0, 0, 0);
+    page->setSpacing(10);
+    page->addWidget(scroll_, 1);
+    page->addWidget(confirm_);
     stack_->addWidget(ask);
     stack_->addWidget(progress_);
 
-    auto *inside = new QVBoxLayout;
-    inside->setContentsMargins(18, 14, 18, 14);
-    inside->setSpacing(10);
+    inside_->setContentsMargins(sideMargin, 14, sideMargin, 14);
+    inside_->setSpacing(10);
     for (QLabel *label : {headline_, line_})
         label->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-    inside->addWidget(headline_);
-    inside->addWidget(line_);
-    inside->addWidget(new QuestionStack(workspace.interaction));
-    inside->addWidget(stack_, 1);
+    inside_->addWidget(headline_);
+    inside_->addWidget(line_);
+    inside_->addWidget(new QuestionStack(workspace.interaction));
+    inside_->addWidget(stack_, 1);
     auto *footer = new QHBoxLayout;
-    footer->setContentsMargins(18, 8, 18, 12);
+    footer->setContentsMargins(sideMargin, 8, sideMargin, 12);
     footer->setSpacing(8);
     footer->addWidget(show_);
     footer->addWidget(note_, 1);
@@ -107,7 +127,7 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addLayout(top_);
-    layout->addLayout(inside, 1);
+    layout->addLayout(inside_, 1);
     layout->addLayout(footer);
 
     connect(cancel_, &QPushButton::clicked, this, &QDialog::reject);
@@ -143,12 +163,30 @@ void OperationDialog::showEvent(QShowEvent *event)
     QDialog::showEvent(event);
 }
 
+bool OperationDialog::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched == scroll_->widget() && event->type() == QEvent::LayoutRequest && scroll_->isVisible())
+        growToFit();
+    return QDialog::eventFilter(watched, event);
+}
+
 void OperationDialog::growToFit()
 {
+    const QWidget *content = scroll_->widget();
+    scroll_->setMinimumWidth(content->minimumSizeHint().width() + scroll_->verticalScrollBar()->sizeHint().width());
     layout()->activate();
     // A dialog with a least width of its own does not follow its layout's, and texts that wrap are as high as the width makes them.
     const int wide = std::max(width(), layout()->totalMinimumSize().width());
-    resize(wide, std::max(height(), layout()->totalHeightForWidth(wide)));
+    const auto wholeWith = [&](int forecastHeight) {
+        scroll_->setMinimumHeight(forecastHeight);
+        scroll_->parentWidget()->layout()->activate();
+        stack_->updateGeometry();
+        inside_->invalidate(); // activated, the dialog's layout would give it this height at once
+        return layout()->totalHeightForWidth(wide);
+    };
+    const int wanted = content->heightForWidth(wide - 2 * sideMargin);
+    const int beyondScreen = std::max(0, wholeWith(wanted) - screenRoom(*this).height());
+    resize(wide, std::max(height(), wholeWith(std::max(0, wanted - beyondScreen))));
 }
 
 void OperationDialog::setOperation(const Operation &operation, const QString &actionText)

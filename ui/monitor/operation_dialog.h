@@ -6,6 +6,7 @@
 
 class QLabel;
 class QPushButton;
+class QScrollArea;
 class QStackedWidget;
 class QHBoxLayout;
 class QVBoxLayout;
@@ -31,6 +32,7 @@ public:
 
 protected:
     void showEvent(QShowEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
     void setOperation(const Operation &operation, const QString &actionText);
     [[nodiscard]] const Operation &operation() const { return operation_; }
@@ -60,7 +62,9 @@ private:
     Operation operation_;
     OperationRun run_;
     QStackedWidget *stack_;
+    QScrollArea *scroll_ = nullptr; ///< of the forecast
     QVBoxLayout *top_;
+    QVBoxLayout *inside_;
     QLabel *headline_;
     QLabel *line_;
     QVBoxLayout *above_;

@@ -3,6 +3,7 @@
 #include "ui/monitor/fact_grid.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/inline_question.h"
+#include "ui/widgets/scrolled.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
@@ -10,7 +11,11 @@
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace howdah::ui {
 
@@ -28,16 +33,27 @@ OperationProgress::OperationProgress(OperationRun &run, QWidget *parent)
     head->addWidget(icon_);
     head->addWidget(title_, 1);
     head->addWidget(clock_);
+    auto *content = new QWidget;
+    auto *column = new QVBoxLayout(content);
+    column->setContentsMargins(0, 0, 8, 0);
+    column->setSpacing(12);
+    column->addWidget(list_);
+    column->addWidget(end_);
+    column->addStretch(1);
+    scroll_ = scrolled(content);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(12);
     layout->addLayout(head);
-    layout->addWidget(list_);
-    layout->addWidget(end_);
-    layout->addStretch(1);
+    layout->addWidget(scroll_, 1);
     end_->hide();
     timer_.setInterval(200);
     connect(&timer_, &QTimer::timeout, this, &OperationProgress::tick);
+    const QScrollBar *bar = scroll_->verticalScrollBar();
+    connect(bar, &QScrollBar::actionTriggered, this,
+            [this, bar] { follows_ = bar->sliderPosition() == bar->maximum(); });
+    // Queued: the range changes before the content is laid out anew.
+    connect(bar, &QScrollBar::rangeChanged, this, &OperationProgress::showNewest, Qt::QueuedConnection);
     connect(&run, &OperationRun::noted, this, &OperationProgress::note);
     connect(&run, &OperationRun::endChanged, this, &OperationProgress::showEnd);
 }
@@ -49,6 +65,7 @@ void OperationProgress::setTitle(const QString &title)
     notes_.clear();
     list_->setRows({});
     end_->hide();
+    follows_ = true;
     icon_->setState(State::Running);
     timer_.start();
     tick();
@@ -66,6 +83,21 @@ void OperationProgress::note(qint64 milliseconds, const QString &text)
     for (const auto &[when, what] : notes_)
         rows.push_back({durationText(when), what});
     list_->setRows(rows);
+    askForRoom();
+}
+
+void OperationProgress::askForRoom()
+{
+    // A small dialog grows with its first lines, and stays within a laptop's screen.
+    constexpr int most = 360;
+    scroll_->setMinimumHeight(std::clamp(scroll_->widget()->heightForWidth(scroll_->viewport()->width()), 0, most));
+}
+
+void OperationProgress::showNewest()
+{
+    QScrollBar *bar = scroll_->verticalScrollBar();
+    if (follows_)
+        bar->setValue(end_->isHidden() ? bar->maximum() : end_->y()); // a long end is read from its headline on
 }
 
 void OperationProgress::showEnd()
@@ -90,6 +122,8 @@ void OperationProgress::showEnd()
         connect(end_->addButton(tr("Copy")), &QPushButton::clicked, this,
                 [text = end.evidence] { QGuiApplication::clipboard()->setText(text); });
     end_->show();
+    follows_ = true;
+    askForRoom();
 }
 
 } // namespace howdah::ui

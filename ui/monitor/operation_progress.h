@@ -6,6 +6,7 @@
 #include <QWidget>
 
 class QLabel;
+class QScrollArea;
 
 namespace howdah::ui {
 
@@ -26,6 +27,8 @@ private:
     void note(qint64 milliseconds, const QString &text);
     void showEnd();
     void tick();
+    void askForRoom();
+    void showNewest();
 
     OperationRun &run_;
     std::vector<std::pair<qint64, QString>> notes_;
@@ -34,6 +37,8 @@ private:
     QLabel *clock_;
     FactGrid *list_;
     InlineQuestion *end_;
+    QScrollArea *scroll_ = nullptr;
+    bool follows_ = true; ///< until the reader scrolls back
     QTimer timer_;
 };
 

@@ -10,6 +10,7 @@
 #include "ui/monitor/operation_progress.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/inline_question.h"
+#include "ui/widgets/scrolled.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/type_to_confirm.h"
 
@@ -60,23 +61,18 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
     column->setContentsMargins(0, 0, 8, 0);
     column->setSpacing(10);
     column->addWidget(refused_);
+    column->addWidget(meaning_); // what may be lost is read without scrolling, however many hosts and steps there are
     column->addWidget(boldLabel(tr("What was found")));
     column->addWidget(found_);
     column->addWidget(stepsTitle_);
     column->addWidget(steps_);
-    column->addWidget(meaning_);
     column->addStretch(1);
-    auto *scroll = new QScrollArea;
-    scroll->setWidgetResizable(true);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setWidget(content);
     auto *ask = new QWidget;
     ask->setLayout(page_);
     page_->setContentsMargins(0, 0, 0, 0);
     page_->setSpacing(10);
     page_->addWidget(summary_);
-    page_->addWidget(scroll, 1);
+    page_->addWidget(scrolled(content), 1);
     page_->addWidget(confirm_);
     stack_->addWidget(ask);
     stack_->addWidget(progress_);

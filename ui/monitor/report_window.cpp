@@ -3,6 +3,7 @@
 #include "ui/monitor/close_behind.h"
 #include "ui/monitor/report_pdf.h"
 #include "ui/widgets/save_file.h"
+#include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 
 #include <QComboBox>
@@ -24,7 +25,7 @@ ReportWindow::ReportWindow(Workspace &workspace, QWidget *parent)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Report on %1").arg(project_.cluster));
-    resize(860, 660);
+    resizeWithinScreen(*this, 860, 660);
     for (const int days : {30, 90, 365})
         period_->addItem(tr("The last %1 days").arg(days), days);
     period_->setCurrentIndex(1);

@@ -2,6 +2,7 @@
 
 #include "core/recovery/restore_picture.h"
 #include "ui/monitor/moment_field.h"
+#include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 
 #include <QCheckBox>
@@ -30,7 +31,7 @@ RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTim
       on_(new QComboBox),
       onlyCopy_(new QCheckBox(tr("&Only a copy beside the data; the cluster stays as it is")))
 {
-    resize(760, 680); // the form takes room from the steps
+    resizeWithinScreen(*this, 760, 680); // the form takes room from the steps
     const QDateTime now = QDateTime::currentDateTimeUtc();
     to_->setMoment(moment.isValid() ? moment
                                     : QDateTime(now.date(), QTime(now.time().hour(), now.time().minute()), Qt::UTC));

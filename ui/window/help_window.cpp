@@ -2,6 +2,7 @@
 
 #include "core/remote/ssh/ssh_transport.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/screen_room.h"
 
 #include <QApplication>
 #include <QFile>
@@ -93,7 +94,7 @@ HelpWindow::HelpWindow(QWidget *parent)
     : QWidget(parent, Qt::Window), words_(new QLineEdit), contents_(new QListWidget), text_(new QTextBrowser)
 {
     setWindowTitle(tr("Howdah's manual"));
-    resize(1200, 680); // with room for its pictures
+    resizeWithinScreen(*this, 1200, 680); // with room for its pictures
     words_->setPlaceholderText(tr("Search the manual"));
     words_->setAccessibleName(words_->placeholderText());
     words_->setClearButtonEnabled(true);

@@ -4,6 +4,7 @@
 #include "ui/theme/appearance.h"
 
 #include <QDialog>
+#include <QScreen>
 #include <QScrollArea>
 #include <QTest>
 #include <QTranslator>
@@ -20,7 +21,8 @@ inline constexpr QSize pageSizes[] = {{1200, 780}, {968, 560}};
 {
     QStringList found;
     for (const QScrollArea *area : widget.findChildren<QScrollArea *>()) {
-        if (area->widget() != nullptr && area->horizontalScrollBarPolicy() == Qt::ScrollBarAlwaysOff
+        if (area->widget() != nullptr && area->isVisibleTo(&widget)
+            && area->horizontalScrollBarPolicy() == Qt::ScrollBarAlwaysOff
             && area->widget()->width() > area->viewport()->width())
             found << QStringLiteral("a form is %1 wide in %2")
                          .arg(area->widget()->width())
@@ -59,7 +61,8 @@ inline constexpr QSize pageSizes[] = {{1200, 780}, {968, 560}};
                                          .arg(size.width());
                 for (const QString &text : here)
                     cut << name + QStringLiteral(": ") + text;
-                if (qobject_cast<QDialog *>(widget.get()) == nullptr && widget->size() != size) // dialogs grow
+                const bool grows = qobject_cast<QDialog *>(widget.get()) != nullptr;
+                if (grows ? widget->height() > widget->screen()->availableSize().height() : widget->size() != size)
                     cut << QStringLiteral("%1: takes %2×%3").arg(name).arg(widget->width()).arg(widget->height());
                 if (!folder.isEmpty())
                     static_cast<void>(widget->grab().save(QStringLiteral("%1/%2.png").arg(folder, name)));

@@ -2,13 +2,22 @@
 
 #include "tests/support/fake_transport.h"
 #include "tests/support/ui/samples.h"
+#include "tests/support/ui/scene.h"
 #include "tests/unit/ui/monitor/live_sample.h"
+#include "ui/monitor/operation_dialog.h"
+#include "ui/monitor/operation_progress.h"
+#include "ui/widgets/screen_room.h"
+#include "ui/widgets/text.h"
 
 #include <gtest/gtest.h>
 
 #include <QDialog>
+#include <QLabel>
 #include <QPointer>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QSignalSpy>
+#include <QVBoxLayout>
 
 namespace howdah::test {
 namespace {
@@ -135,6 +144,92 @@ TEST_F(Operations, ABackupThatFailsShowsTheEvidence)
     EXPECT_TRUE(waitUntil([&] { return run.end().has_value(); }));
     EXPECT_EQ(run.end()->kind, Kind::Failed);
     EXPECT_TRUE(run.end()->evidence.contains("082"));
+}
+
+class WordyDialog final : public ui::OperationDialog {
+public:
+    explicit WordyDialog(ui::Workspace &workspace) : OperationDialog(workspace, Reload{"pg2"}, "Reload")
+    {
+        setAttribute(Qt::WA_DeleteOnClose, false);
+        above()->addWidget(words_);
+    }
+    void say(int lines)
+    {
+        words_->setText(QStringLiteral("a line\n").repeated(lines));
+        settle();
+    }
+    [[nodiscard]] bool scrolls() const
+    {
+        const auto bars = findChildren<QScrollBar *>();
+        return std::any_of(bars.begin(), bars.end(), [](const QScrollBar *bar) { return bar->isVisible(); });
+    }
+
+private:
+    QLabel *words_ = ui::textLabel();
+};
+
+TEST_F(Operations, TheirDialogGrowsWithItsForecastAsFarAsTheScreenAllows)
+{
+    WordyDialog dialog(*workspace_);
+    dialog.show();
+    const int small = dialog.height();
+    dialog.say(12);
+    EXPECT_GT(dialog.height(), small);
+    EXPECT_FALSE(dialog.scrolls());
+    dialog.say(200);
+    EXPECT_EQ(dialog.height(), ui::screenRoom(dialog).height());
+    EXPECT_TRUE(dialog.scrolls());
+}
+
+/// The progress alone, in a window as small as the smallest dialog.
+class Progress : public Operations {
+protected:
+    Progress()
+    {
+        progress_.resize(560, 120);
+        progress_.setTitle("Restore cluster prod");
+        progress_.show();
+    }
+    void note(int from, int to)
+    {
+        for (int line = from; line <= to; ++line)
+            Q_EMIT run_.noted(line, QStringLiteral("line %1").arg(line));
+        settle();
+    }
+    [[nodiscard]] bool shows(const QString &text) const
+    {
+        const auto labels = progress_.findChildren<QLabel *>();
+        return std::any_of(labels.begin(), labels.end(), [&](const QLabel *label) {
+            return label->text() == text && label->visibleRegion().boundingRect() == label->rect();
+        });
+    }
+
+    ui::OperationRun run_{*workspace_};
+    ui::OperationProgress progress_{run_};
+};
+
+TEST_F(Progress, GrowsWithItsFirstLinesAndNeverBeyondALaptopsScreen)
+{
+    note(1, 8);
+    EXPECT_TRUE(shows("line 1"));
+    EXPECT_TRUE(shows("line 8"));
+    note(9, 80);
+    EXPECT_LT(progress_.height(), 500) << "its dialog has buttons, and may ask a question";
+    EXPECT_TRUE(shows("line 80"));
+}
+
+TEST_F(Progress, StaysWhereItsReaderWentUntilTheEndComes)
+{
+    note(1, 80);
+    progress_.findChild<QScrollArea *>()->verticalScrollBar()->triggerAction(QScrollBar::SliderToMinimum);
+    note(81, 82);
+    EXPECT_TRUE(shows("line 1"));
+
+    hosts_[1]->connectFailsOnce(
+        Error{ErrorKind::Connect, "pg2: no route to host", QStringLiteral("a long hint\n").repeated(60), {}});
+    run_.start(Reload{"pg2"});
+    EXPECT_TRUE(waitUntil([&] { return shows("pg2: no route to host"); }));
+    EXPECT_LT(progress_.height(), 500);
 }
 
 } // namespace
