@@ -1,6 +1,7 @@
 #include "core/cluster/running_balancer.h"
 
 #include "core/cluster/cluster_text.h"
+#include "core/project/file_marks.h"
 
 #include <QRegularExpression>
 
@@ -51,7 +52,7 @@ void takeBalancer(RunningCluster &running, const QString &address, const HostFac
 {
     Project &project = running.project;
     const QString config = haproxyFile.content ? QString::fromUtf8(haproxyFile.content->reveal()) : QString();
-    if (!config.contains(QStringLiteral("HAProxy of cluster %1.").arg(project.cluster))) {
+    if (!config.contains(QString::fromUtf8(haproxyMark(project.cluster)))) {
         running.notes
             << (haproxyFile.problem.isEmpty()
                     ? ClusterText::tr("%1 is no load balancer of this cluster: it stays a client.").arg(address)

@@ -3,6 +3,7 @@
 #include "core/facts/other_servers.h"
 #include "core/plan/context.h"
 #include "core/platform/platform.h"
+#include "core/project/file_marks.h"
 
 #include <algorithm>
 
@@ -16,9 +17,9 @@ bool collides(const Listener &listener, const NeededPort &port)
            && (port.bound.isEmpty() || isWildcard(listener.address) || port.bound.contains(listener.address));
 }
 
-bool holds(const FileFact &file, const QString &words)
+bool holds(const FileFact &file, const QByteArray &mark)
 {
-    return file.content && file.content->reveal().contains(words.toUtf8());
+    return file.content && file.content->reveal().contains(mark);
 }
 
 /// Do our files for this service lie on the host?
@@ -31,17 +32,13 @@ bool isDeployed(PortUser user, const Project &project, const HostFacts &facts)
     case PortUser::EtcdClients:
     case PortUser::EtcdPeers: {
         const Result<Platform> platform = platformFor(project, facts.os);
-        return platform
-               && holds(facts.file(platform->etcdEnvironmentFile),
-                        QStringLiteral("etcd of cluster %1.").arg(project.cluster));
+        return platform && holds(facts.file(platform->etcdEnvironmentFile), etcdMark(project.cluster));
     }
     case PortUser::HaproxyPrimary:
     case PortUser::HaproxyReplicas:
     case PortUser::HaproxyStats: {
         const Result<Platform> platform = platformFor(project, facts.os);
-        return platform
-               && holds(facts.file(platform->haproxyConfig),
-                        QStringLiteral("HAProxy of cluster %1.").arg(project.cluster));
+        return platform && holds(facts.file(platform->haproxyConfig), haproxyMark(project.cluster));
     }
     }
     return false;

@@ -2,6 +2,7 @@
 
 #include "core/plan/etcd_member_commands.h"
 #include "core/plan/plan_text.h"
+#include "core/project/file_marks.h"
 #include "core/resource/act.h"
 #include "core/resource/mounted_filesystem.h"
 #include "core/resource/service.h"
@@ -198,7 +199,7 @@ bool runsEtcd(const PlanContext &context, const Host &host)
 bool isOurEtcd(const PlanContext &context, const Host &host)
 {
     const FileFact &file = context.factsOf(host).file(context.platformOf(host).etcdEnvironmentFile);
-    return file.content && file.content->reveal().contains("etcd of cluster " + context.project.cluster.toUtf8() + '.');
+    return file.content && file.content->reveal().contains(etcdMark(context.project.cluster));
 }
 
 QString etcdSetting(const PlanContext &context, const Host &host, const QByteArray &key)

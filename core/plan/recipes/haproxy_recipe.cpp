@@ -4,6 +4,7 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
+#include "core/project/file_marks.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
@@ -89,8 +90,7 @@ bool isForeign(const HostFacts &facts, const QString &path, const QString &clust
     const FileFact &file = facts.file(path);
     static const QRegularExpression proxy(QStringLiteral("^[ \\t]*(?:frontend|listen|backend)[ \\t]"),
                                           QRegularExpression::MultilineOption);
-    if (!file.content || facts.untouched.contains(path)
-        || file.content->reveal().contains("HAProxy of cluster " + cluster.toUtf8() + '.'))
+    if (!file.content || facts.untouched.contains(path) || file.content->reveal().contains(haproxyMark(cluster)))
         return false;
     return QString::fromUtf8(file.content->reveal()).contains(proxy);
 }
