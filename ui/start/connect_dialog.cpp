@@ -10,6 +10,7 @@
 #include "ui/start/summary_view.h"
 #include "ui/widgets/form.h"
 #include "ui/widgets/inline_question.h"
+#include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 
 #include <QDialogButtonBox>
@@ -123,7 +124,7 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
 {
     setWindowTitle(takesOver_ ? tr("Take over PostgreSQL") : tr("Connect to a running cluster"));
     setWindowModality(Qt::WindowModal);
-    resize(860, 680);
+    resizeWithinScreen(*this, 860, 680);
     hint_->setAlignment(Qt::AlignCenter);
     hint_->setForegroundRole(QPalette::PlaceholderText);
     auto *failurePage = new QWidget;

@@ -10,6 +10,7 @@
 #include "ui/start/start_page.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/panes.h"
+#include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 #include "ui/window/deploy_flow.h"
 #include "ui/window/leave_flow.h"
@@ -38,7 +39,6 @@
 #include <QCloseEvent>
 #include <QFileInfo>
 #include <QMenuBar>
-#include <QScreen>
 #include <QSettings>
 #include <QShortcut>
 #include <QStackedWidget>
@@ -105,7 +105,7 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     makeSetup();
     connectWork();
     if (!restoreGeometry(QSettings().value(QLatin1String(geometryKey)).toByteArray()))
-        resize(QSize(1440, 900).boundedTo(screen()->availableSize() - QSize(12, 40))); // its frame has to fit, too
+        resize(QSize(1440, 900).boundedTo(screenRoom(*this)));
     showStart();
     files_->offerRecovery();
 }
