@@ -1,13 +1,15 @@
 #!/usr/bin/python3
-"""An object store that knows one key and one region: moto behind a check of every signature.
+"""An object store that knows its keys and one region: moto behind a check of every signature.
 
 moto answers whoever asks. Its own check of signatures rebuilds the request
 from decoded parts and refuses right ones, so this one reads the request as it
-came. s3-server.py BUCKET REGION KEY_FILE SECRET_FILE; listens on 127.0.0.1:5000.
+came. s3-server.py BUCKET REGION KEYS; listens on 127.0.0.1:5000. KEYS is a folder
+with a file for each key that holds its secret; they may come and go at any time.
 """
 # SPDX-License-Identifier: MIT
 import hashlib
 import hmac
+import pathlib
 import sys
 
 from moto.moto_server.werkzeug_app import create_backend_app
@@ -29,8 +31,8 @@ def canonical_query(query):
 
 
 class SignatureCheck:
-    def __init__(self, app, region, key, secret):
-        self.app, self.region, self.key, self.secret = app, region, key, secret
+    def __init__(self, app, region, keys):
+        self.app, self.region, self.keys = app, region, keys
 
     def __call__(self, environ, start_response):
         problem = self.problem(environ)
@@ -58,7 +60,8 @@ class SignatureCheck:
             signed, given = fields["SignedHeaders"], fields["Signature"]
         except (KeyError, ValueError):
             return "AuthorizationHeaderMalformed", "The authorization header is malformed."
-        if key != self.key:
+        secret = next((file.read_text("ascii").strip() for file in self.keys.iterdir() if file.name == key), None)
+        if secret is None:
             return "InvalidAccessKeyId", "The AWS Access Key Id you provided does not exist in our records."
         if region != self.region:
             return (
@@ -81,7 +84,7 @@ class SignatureCheck:
         scope = f"{day}/{region}/{service}/aws4_request"
         digest = hashlib.sha256(request.encode()).hexdigest()
         text = f"AWS4-HMAC-SHA256\n{environ.get('HTTP_X_AMZ_DATE', '')}\n{scope}\n{digest}"
-        step = mac(f"AWS4{self.secret}".encode(), day)
+        step = mac(f"AWS4{secret}".encode(), day)
         for part in (region, service, "aws4_request"):
             step = mac(step, part)
         if not hmac.compare_digest(mac(step, text).hex(), given):
@@ -99,14 +102,10 @@ class SignatureCheck:
 
 
 def main():
-    bucket, region, key_file, secret_file = sys.argv[1:]
-    with open(key_file, encoding="ascii") as file:
-        key = file.read().strip()
-    with open(secret_file, encoding="ascii") as file:
-        secret = file.read().strip()
+    bucket, region, keys = sys.argv[1:]
     s3_backends[ACCOUNT]["aws"].create_bucket(bucket, region)
     app = create_backend_app("s3")
-    run_simple("127.0.0.1", 5000, SignatureCheck(app, region, key, secret), threaded=True)
+    run_simple("127.0.0.1", 5000, SignatureCheck(app, region, pathlib.Path(keys)), threaded=True)
 
 
 main()

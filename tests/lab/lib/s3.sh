@@ -59,10 +59,9 @@ s3_key() { cat "$ACCESS/s3-key"; }
 # s3_write_files ROOT: what makes a host of the services tree the object store.
 s3_write_files() {
     local root=$1 units=$1/etc/systemd/system
-    mkdir -p "$root/opt/s3" "$units/multi-user.target.wants" "$root/etc/haproxy"
+    mkdir -p "$root/opt/s3/keys" "$units/multi-user.target.wants" "$root/etc/haproxy"
     cp "$LAB_SOURCE/files/s3-server.py" "$root/opt/s3/"
-    install -m 0600 "$ACCESS/s3-key" "$root/opt/s3/key"
-    install -m 0600 "$ACCESS/s3-secret" "$root/opt/s3/secret"
+    install -m 0600 "$ACCESS/s3-secret" "$root/opt/s3/keys/$(s3_key)"
     install -m 0600 "$CA/s3.pem" "$root/opt/s3/s3.pem"
     install -m 0600 "$CA/s3-expired.pem" "$root/opt/s3/s3-expired.pem"
     cat >"$units/s3-store.service" <<UNIT
@@ -71,7 +70,7 @@ Description=Object store in memory
 
 [Service]
 Environment=S3_IGNORE_SUBDOMAIN_BUCKETNAME=true PYTHONUNBUFFERED=1
-ExecStart=/usr/bin/python3 /opt/s3/s3-server.py $LAB_S3_BUCKET $LAB_S3_REGION /opt/s3/key /opt/s3/secret
+ExecStart=/usr/bin/python3 /opt/s3/s3-server.py $LAB_S3_BUCKET $LAB_S3_REGION /opt/s3/keys
 Restart=always
 RestartSec=1
 UNIT
