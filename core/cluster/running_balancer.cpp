@@ -11,12 +11,14 @@ namespace howdah {
 
 namespace {
 
-/// As templates/haproxy.cfg has them.
-void takeListeners(const QString &config, HaproxySettings &haproxy)
+/// As templates/haproxy.cfg has them. Returns the names of those that the file does not have in that form.
+QStringList takeListeners(const QString &config, HaproxySettings &haproxy)
 {
     static const QRegularExpression listener(QStringLiteral(R"(^listen (\w+)\n\s+bind \[?(\S+?)\]?:(\d+)(?: v4v6)?$)"),
                                              QRegularExpression::MultilineOption);
+    QStringList unread{QStringLiteral("primary"), QStringLiteral("replicas"), QStringLiteral("stats")};
     for (const QRegularExpressionMatch &match : listener.globalMatch(config)) {
+        unread.removeAll(match.captured(1));
         const int port = match.captured(3).toInt();
         if (match.captured(1) == QLatin1String("primary")) {
             haproxy.primaryPort = port;
@@ -30,6 +32,7 @@ void takeListeners(const QString &config, HaproxySettings &haproxy)
     static const QRegularExpression user(QStringLiteral(R"(^\s+stats auth ([^:\s]+):)"),
                                          QRegularExpression::MultilineOption);
     haproxy.statsUser = user.match(config).captured(1);
+    return unread;
 }
 
 Host &hostAt(const QStringList &addresses, const QString &hostname, Project &project)
@@ -62,7 +65,11 @@ void takeBalancer(RunningCluster &running, const QString &address, const HostFac
     hostAt(QStringList{address} + facts.addresses, facts.hostname, project).roles.insert(Role::Haproxy);
     project.postgres.clientNetworks.removeAll(
         address + (address.contains(QLatin1Char(':')) ? QLatin1String("/128") : QLatin1String("/32")));
-    takeListeners(config, project.haproxy);
+    if (const QStringList unread = takeListeners(config, project.haproxy); !unread.isEmpty())
+        running.notes << ClusterText::tr(
+                             "HAProxy's file on %1 was changed by hand, and these ports could not be read from it: %2. "
+                             "Set them on the Network page.")
+                             .arg(address, unread.join(QStringLiteral(", ")));
 }
 
 } // namespace howdah

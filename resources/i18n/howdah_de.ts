@@ -2590,6 +2590,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die Datei von HAProxy auf %1 ist nicht zu lesen: %2</translation>
     </message>
     <message>
+        <source>HAProxy&apos;s file on %1 was changed by hand, and these ports could not be read from it: %2. Set them on the Network page.</source>
+        <translation>Die Datei von HAProxy auf %1 wurde von Hand geändert, und diese Ports waren darin nicht zu lesen: %2. Tragen Sie sie auf der Seite Netzwerk ein.</translation>
+    </message>
+    <message>
         <source>Its databases could not be read: name them on the PostgreSQL page.</source>
         <translation>Seine Datenbanken waren nicht zu lesen: Tragen Sie sie auf der Seite PostgreSQL ein.</translation>
     </message>
@@ -5605,6 +5609,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>The cluster has no leader; %1 is newest and goes first.</source>
         <translation>Der Cluster hat keinen Leader; %1 ist am neuesten und startet zuerst.</translation>
+    </message>
+    <message>
+        <source>The cluster has no leader; %1 is the newest that could be read, and goes first.</source>
+        <translation>Der Cluster hat keinen Leader; %1 ist von den lesbaren Mitgliedern am neuesten und startet zuerst.</translation>
     </message>
     <message>
         <source>%1 leads; the others can be brought back.</source>
@@ -16643,6 +16651,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>These open it on its host, look into it, and close it again; then it can be removed.</source>
         <translation>Damit öffnen Sie sie auf ihrem Host, sehen hinein und schließen sie wieder; dann kann sie entfernt werden.</translation>
+    </message>
+    <message>
+        <source>the copy is ready beside the cluster</source>
+        <translation>die Kopie liegt neben dem Cluster bereit</translation>
     </message>
 </context>
 <context>

@@ -42,6 +42,15 @@ TEST_F(PossibleBalancer, BecomesAHostWithItsPorts)
     EXPECT_EQ(project.findHost("lb1")->roles, std::set{Role::Haproxy});
     EXPECT_EQ(project.haproxy, (HaproxySettings{6000, 6001, 7000, "10.1.0.20", "dba"}));
     EXPECT_EQ(project.postgres.clientNetworks, QStringList{"10.2.0.0/16"});
+    EXPECT_TRUE(running.notes.isEmpty());
+}
+
+TEST_F(PossibleBalancer, NamesThePortsThatAFileChangedByHandDoesNotTell)
+{
+    takeBalancer(running, "10.1.0.20", facts, written("haproxy.cfg", "listen primary", "frontend writers"));
+    EXPECT_NE(project.findHost("lb1"), nullptr);
+    ASSERT_EQ(running.notes.size(), 1);
+    EXPECT_TRUE(running.notes.first().contains("could not be read from it: primary."));
 }
 
 TEST_F(PossibleBalancer, MayListenOnIpv6)
