@@ -205,9 +205,12 @@ QString summaryOf(const RecoveryLook &look, const RecoveryPicture &picture)
         if (!look.leader.isEmpty())
             return Words::tr("%1 leads; the others can be brought back.").arg(look.leader);
         const MemberFound *newest = look.member(picture.newest);
-        return newest != nullptr && newest->recovering
-                   ? Words::tr("The cluster has no leader; %1 has restored data and goes first.").arg(picture.newest)
-                   : Words::tr("The cluster has no leader; %1 is newest and goes first.").arg(picture.newest);
+        if (newest != nullptr && newest->recovering)
+            return Words::tr("The cluster has no leader; %1 has restored data and goes first.").arg(picture.newest);
+        return (picture.unknown.isEmpty()
+                    ? Words::tr("The cluster has no leader; %1 is newest and goes first.")
+                    : Words::tr("The cluster has no leader; %1 is the newest that could be read, and goes first."))
+            .arg(picture.newest);
     }
     case RecoveryVerdict::EtcdLost:
         return picture.etcd.verdict == EtcdVerdict::AllLost

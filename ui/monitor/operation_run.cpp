@@ -169,7 +169,9 @@ void OperationRun::recover(const RecoveryPicture &picture, const Consent &consen
                 more << tr("kept: %1").arg(kept);
             if (!outcome->intoCopy.isEmpty())
                 more << tr("These open it on its host, look into it, and close it again; then it can be removed.");
-            const QString text = tr("%1 leads on timeline %2").arg(outcome->after.leader).arg(outcome->timeline);
+            const QString text = outcome->intoCopy.isEmpty()
+                                     ? tr("%1 leads on timeline %2").arg(outcome->after.leader).arg(outcome->timeline)
+                                     : tr("the copy is ready beside the cluster");
             return outcome->open.isEmpty()
                        ? OperationEnd{OperationEnd::Kind::Done, tr("Done: %1").arg(text), more.join(QLatin1Char('\n')),
                                       outcome->intoCopy.join(QLatin1Char('\n'))}

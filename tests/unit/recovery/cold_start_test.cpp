@@ -90,6 +90,7 @@ TEST(ColdStart, AMemberThatDoesNotAnswerMayBeNewer)
     EXPECT_EQ(picture.verdict, RecoveryVerdict::Start);
     EXPECT_EQ(picture.unknown, QStringList{"pg1"});
     EXPECT_EQ(picture.newest, "pg2");
+    EXPECT_EQ(picture.summary, "The cluster has no leader; pg2 is the newest that could be read, and goes first.");
     EXPECT_THAT(effectsOf(picture), HasSubstr("pg1 is unknown and may be newer than pg2"));
     EXPECT_EQ(picture.forecast.peril.name, "demo");
     EXPECT_FALSE(picture.forecast.peril.isNone());
