@@ -1,6 +1,7 @@
 #include "ui/monitor/candidate_table.h"
 
 #include "ui/widgets/cell_delegate.h"
+#include "ui/widgets/screen_room.h"
 
 #include <QHeaderView>
 #include <QPainter>
@@ -13,7 +14,13 @@ namespace howdah::ui {
 namespace {
 
 constexpr int mark = 15;
-constexpr int shownRows = 6;
+constexpr int memberRowHeight = 32;
+
+/// A quarter of the screen at most: what the choice means stands below the table, and must be seen with it.
+int shownRows(const QWidget &table)
+{
+    return std::clamp(screenRoom(table).height() / 4 / memberRowHeight, 3, 6);
+}
 constexpr int widest = 940; ///< fits into the smallest window
 constexpr int room = 24;    ///< of the mark, before the text
 
@@ -48,7 +55,7 @@ public:
         QSize size = CellDelegate::sizeHint(option, index);
         if (index.column() == CandidateModel::Name)
             size.rwidth() += room;
-        return {size.width(), std::max(32, size.height())};
+        return {size.width(), std::max(memberRowHeight, size.height())};
     }
 };
 
@@ -66,7 +73,7 @@ CandidateTable::CandidateTable(CandidateModel &model, QWidget *parent) : QTableV
     setTextElideMode(Qt::ElideMiddle);
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->hide();
-    verticalHeader()->setDefaultSectionSize(32);
+    verticalHeader()->setDefaultSectionSize(memberRowHeight);
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setStretchLastSection(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -91,7 +98,7 @@ void CandidateTable::fit()
         wanted += column + 1 < model_.columnCount()
                       ? columnWidth(column)
                       : std::max(sizeHintForColumn(column), horizontalHeader()->sectionSizeHint(column)) + 8;
-    if (model_.rowCount() > shownRows)
+    if (model_.rowCount() > shownRows(*this))
         wanted += verticalScrollBar()->sizeHint().width();
     setMinimumWidth(std::min(wanted, widest));
     updateGeometry();
@@ -105,8 +112,8 @@ void CandidateTable::showEvent(QShowEvent *event)
 
 QSize CandidateTable::sizeHint() const
 {
-    const int rows = std::clamp(model_.rowCount(), 1, shownRows);
-    return {640, horizontalHeader()->sizeHint().height() + rows * 32 + 2 * frameWidth() + 4};
+    const int rows = std::clamp(model_.rowCount(), 1, shownRows(*this));
+    return {640, horizontalHeader()->sizeHint().height() + rows * memberRowHeight + 2 * frameWidth() + 4};
 }
 
 void CandidateTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)
