@@ -31,6 +31,14 @@ inline constexpr QSize pageSizes[] = {{1200, 780}, {968, 560}};
     return found;
 }
 
+/// A page has to do with what it is given; a dialog may grow as far as its screen.
+[[nodiscard]] inline bool takesTooMuch(const QWidget &widget, QSize given)
+{
+    if (qobject_cast<const QDialog *>(&widget) != nullptr)
+        return widget.height() > widget.screen()->availableSize().height();
+    return widget.size() != given;
+}
+
 /// Renders every scene in both themes and the sizes, of which the smallest stands last and is what each page begins with. Returns what is cut
 /// or wants more room, with the scene's name. With HOWDAH_SCENES_DIR set, the pictures are saved there; with HOWDAH_SCENES_TRANSLATION naming
 /// a .qm file, they speak its language; HOWDAH_SCENES_IN_ONE_THEME leaves the dark one out.
@@ -61,8 +69,7 @@ inline constexpr QSize pageSizes[] = {{1200, 780}, {968, 560}};
                                          .arg(size.width());
                 for (const QString &text : here)
                     cut << name + QStringLiteral(": ") + text;
-                const bool grows = qobject_cast<QDialog *>(widget.get()) != nullptr;
-                if (grows ? widget->height() > widget->screen()->availableSize().height() : widget->size() != size)
+                if (takesTooMuch(*widget, size))
                     cut << QStringLiteral("%1: takes %2×%3").arg(name).arg(widget->width()).arg(widget->height());
                 if (!folder.isEmpty())
                     static_cast<void>(widget->grab().save(QStringLiteral("%1/%2.png").arg(folder, name)));
