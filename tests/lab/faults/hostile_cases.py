@@ -61,8 +61,9 @@ CASES = [
     Case("foreign data at the very place", state.foreign_data, DEPLOY, REFUSED, ("already holds a PostgreSQL", "system identifier [0-9]+", "move it aside")),
     Case("etcd data of another cluster", state.old_etcd, DEPLOY, REFUSED, ("holds the data of an etcd", "mv .*aside|move it aside")),
     Case("data lost, etcd remembers the cluster", state.lost_data(), DEPLOY, REFUSED, ("no member has data of cluster demo, but etcd remembers it", "system identifier [0-9]+", "bring the data back", "pc remove demo"), changes=True, afterwards=state.found_again),
-    Case("data lost, etcd off, backups there", state.lost_data("etcd"), DEPLOY, REFUSED, ("no member has data of cluster demo, but the repository has its backups", "pgbackrest restore", "backup.path"), changes=True, afterwards=state.found_again),
-    Case("data lost, etcd off and remembers the cluster", state.lost_data("etcd", without="/etc/pgbackrest.conf"), DEPLOY, FAILED, ("etcd remembers an earlier cluster", "bring the data back", "pc remove"), changes=True, afterwards=state.found_again),
+    Case("data lost, etcd off, backups there", state.lost_data("etcd"), DEPLOY, REFUSED, ("no member has data of cluster demo, but the repository has its backups", "backup.start_from_backup", "backup.path"), changes=True, afterwards=state.found_again),
+    Case("data lost, etcd off, backups unseen", state.lost_data("etcd", without="/etc/pgbackrest.conf"), DEPLOY, FAILED, ("the repository belongs to an earlier cluster demo", "backup.start_from_backup", "another backup.path"), changes=True, afterwards=state.found_again),
+    Case("data lost, etcd off and remembers the cluster", state.lost_data("etcd", without="/etc/pgbackrest.conf", backup_path="/anew"), DEPLOY, FAILED, ("etcd remembers an earlier cluster", "bring the data back", "pc remove"), changes=True, afterwards=state.found_again),
     # --- disks -------------------------------------------------------------------------------------------------------------
     Case("disk with a file system", state.device("mkfs.ext4 -q -L precious %(disk)s"), DEPLOY, REFUSED, ("precious|ext4", "wipefs|another|wipe"), afterwards=state.still("precious")),
     Case("disk with a swap area", state.device("mkswap -L hibernate %(disk)s"), DEPLOY, REFUSED, ("swap",), afterwards=state.still("swap")),
@@ -92,7 +93,8 @@ CASES = [
     Case("S3: name not known", state.nameless, CHECK, FAILED, ("does not know the name", "DNS|endpoint")),
     Case("S3: wrong port", state.s3(port=444), CHECK, FAILED, ("refuses the connection|444",)),
     Case("S3: no answer", lambda scene: scene.cut("s3"), CHECK, FAILED, ("no answer", "allow TCP")),
-    Case("S3: gone in the middle of a backup", state.cut_in_mid_backup, ("backup", "--type", "full"), FAILED, ("full backup of demo to bucket howdah at s3.howdah.test:443 failed", "Hint"), changes=True, afterwards=state.backs_up_again, limit=900),
+    Case("S3: gone in the middle of a backup", state.cut_in_mid_backup, ("backup", "--type", "full"), FAILED, ("full backup of demo to bucket howdah at s3.howdah.test:443 failed", "Hint"), changes=True, afterwards=state.backs_up_again),
+    Case("S3: away for 45 s in the middle of a backup", lambda scene: state.cut_in_mid_backup(scene, 45), ("backup", "--type", "full"), DONE, changes=True, afterwards=state.outlived_the_cut),
     # --- what a power cut leaves ---------------------------------------------------------------------------------------------
     Case("initdb cut short before the password", state.half_initdb("rm -r base/5", password=False), DEPLOY, DONE, changes=True, afterwards=state.made_anew("pg1")),
     Case("initdb cut short in its middle", state.half_initdb("rm global/pg_filenode.map"), DEPLOY, DONE, changes=True, afterwards=state.made_anew("pg1")),

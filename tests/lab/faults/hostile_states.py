@@ -224,11 +224,15 @@ def expired_certificate(scene):
     scene.on("s3", swap % ("s3", "s3-expired"), swap % ("s3-expired", "s3"))
 
 
-def cut_in_mid_backup(scene):
-    """A cluster with half a gigabyte that does not compress; S3 goes when pgBackRest's processes have begun to copy that."""
+def cut_in_mid_backup(scene, seconds=None):
+    """A cluster with half a gigabyte that hardly compresses; S3 goes when pgBackRest's processes have begun to copy that: for so
+    many seconds, or for good."""
     scene.deploy("before")
     leader = scene.cluster.status()["leader"]
-    on(leader, "runuser -u postgres -- psql -qX -d postgres -c 'create table heavy as select g, (select string_agg(sha512((g * 64 + n)::text::bytea), decode(md5(g::text), $$hex$$)) from generate_series(1, 64) n) from generate_series(1, 120000) g'")
+    on(leader, "head -c 380000000 /dev/urandom | base64 -w 1000 | runuser -u postgres -- psql -qX -d postgres -c 'create table heavy (noise text)' -c 'copy heavy from stdin'")
+    if seconds is None:  # pgBackRest's own patience lasts half an hour
+        scene.file(leader, "/run/systemd/system/pgbackrest_demo@.service.d/impatient.conf", "[Service]\nEnvironment=PGBACKREST_IO_TIMEOUT=5 PGBACKREST_JOB_RETRY=0")
+        on(leader, "systemctl daemon-reload")
 
     read_much = """for pid in $(pgrep -u postgres -f 'pgbackrest.* backup:local'); do awk '/^rchar/ && $2 > 40000000' /proc/$pid/io; done"""
 
@@ -236,6 +240,10 @@ def cut_in_mid_backup(scene):
         for _ in range(300):
             if on(leader, read_much, check=False).strip():
                 lab("cut", "s3")
+                scene.was_cut.set()
+                if seconds is not None:
+                    time.sleep(seconds)
+                    lab("heal", "--all")
                 return
             time.sleep(0.1)
 
@@ -243,6 +251,11 @@ def cut_in_mid_backup(scene):
     cutting = threading.Thread(target=cut_once_it_copies)
     scene.undoing.append(cutting.join)
     cutting.start()
+
+
+def outlived_the_cut(scene):
+    if not scene.was_cut.is_set():
+        raise Lost("the backup had ended before S3 went")
 
 
 def backs_up_again(scene):
@@ -272,8 +285,9 @@ def old_etcd(scene):
     scene.on("pg2", "install -d -o etcd -g etcd -m 700 /var/lib/etcd/demo.etcd /var/lib/etcd/demo.etcd/member; touch /var/lib/etcd/demo.etcd/member/snap", "rm -rf /var/lib/etcd/demo.etcd")
 
 
-def lost_data(*also, without=None):
-    """A cluster whose members have lost their data, while etcd remembers it; with the units `also` off, too, and a file missing."""
+def lost_data(*also, without=None, backup_path=None):
+    """A cluster whose members have lost their data, while etcd remembers it; with the units `also` off, too, a file missing, and backups that
+    begin anew elsewhere."""
 
     def set_up(scene):
         scene.deploy("before")
@@ -285,6 +299,8 @@ def lost_data(*also, without=None):
         if without:
             for member in MEMBERS:
                 on(member, f"rm {without}")
+        if backup_path:
+            scene.edit(lambda project: project["backup"].update(path=backup_path))
 
     return set_up
 

@@ -3,6 +3,7 @@
 import json
 import os
 import subprocess
+import threading
 import zlib
 
 from bench import HOSTS, ROOT, Lost, lab, on
@@ -18,6 +19,7 @@ class Scene:
         self.cluster = cluster
         self.environment = dict(os.environ)
         self.undoing = []
+        self.was_cut = threading.Event()  # for a cut that comes while the command runs
         self.lab_status = json.loads(lab("status", "-o", "json"))
 
     def on(self, host, command, back=None):
