@@ -127,6 +127,10 @@ constexpr FailurePattern ofServices[] = {
     {u"\\[049\\]: (.*)|HostConnectError",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the repository cannot be reached: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check endpoint, port, firewall and proxy from this host.")},
+    // It went away in the middle of a request.
+    {u"ERROR: \\[\\d{3}\\]: .*(timeout after \\d+ms waiting for (?:read from|write to) '[^']+:\\d+')",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the repository cannot be reached: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check endpoint, port, firewall and proxy from this host.")},
     {u"\\[050\\]: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "another pgBackRest command holds the lock"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Wait for its end (pgbackrest info shows it), then run again.")},
     {u"\\[056\\]: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "pgBackRest cannot connect to PostgreSQL: %1"),
