@@ -236,8 +236,10 @@ def cut_in_mid_backup(scene, seconds=None):
 
     read_much = """for pid in $(pgrep -u postgres -f 'pgbackrest.* backup:local'); do awk '/^rchar/ && $2 > 40000000' /proc/$pid/io; done"""
 
+    over = threading.Event()
+
     def cut_once_it_copies():
-        for _ in range(300):
+        while not over.wait(0.1):
             if on(leader, read_much, check=False).strip():
                 lab("cut", "s3")
                 scene.was_cut.set()
@@ -245,11 +247,10 @@ def cut_in_mid_backup(scene, seconds=None):
                     time.sleep(seconds)
                     lab("heal", "--all")
                 return
-            time.sleep(0.1)
 
     scene.undoing.append(lambda: lab("heal", "--all"))
     cutting = threading.Thread(target=cut_once_it_copies)
-    scene.undoing.append(cutting.join)
+    scene.undoing += [cutting.join, over.set]
     cutting.start()
 
 
