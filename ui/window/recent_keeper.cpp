@@ -43,6 +43,7 @@ void RecentKeeper::begin()
                       && std::any_of(entry->seen->members.begin(), entry->seen->members.end(),
                                      [](const SeenMember &member) { return !member.role.isEmpty(); });
     workspace_.setServed(seen || isMarkedAsServed(workspace_.document.project().id));
+    workspace_.setSeenFault(std::nullopt); // nothing else is known of it yet; the rail hears of both
 }
 
 void RecentKeeper::keep(const ClusterStatus &status, const ClusterFacts &facts, const std::vector<Alert> &alerts)

@@ -1,5 +1,6 @@
 #include "ui/window/start_flow.h"
 
+#include "core/cluster/served_mark.h"
 #include "ui/start/connect_dialog.h"
 #include "ui/start/import_dialog.h"
 #include "ui/start/local_lab.h"
@@ -48,6 +49,7 @@ void StartFlow::openConnect()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     // Howdah did not make this cluster: whoever wants to change it says so first.
     connect(dialog, &ConnectDialog::connected, this, [this](const Project &project) {
+        markAsServed(project.id);
         files_.begin(project, true, true);
         Q_EMIT clusterConnected();
     });

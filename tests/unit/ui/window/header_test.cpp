@@ -1,6 +1,8 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
 #include "ui/document/recent_projects.h"
+#include "ui/start/connect_dialog.h"
+#include "ui/start/start_page.h"
 #include "ui/window/main_window.h"
 #include "ui/window/mode_bar.h"
 #include "ui/wizard/step_rail.h"
@@ -38,6 +40,23 @@ TEST(Header, AndTheRailKeepInSetUpWhatMonitorFoundWrong)
     leaderless.noLeader();
     expectAfterSeeing(leaderless, "last seen: no leader");
     expectAfterSeeing(LiveSample(sampleProject()), "deployed earlier");
+}
+
+TEST(Header, CallsAClusterThatConnectFoundDeployedBeforeMonitorHasSeenIt)
+{
+    const QTemporaryDir folder;
+    ui::RecentProjects recent(folder.filePath("settings.ini"));
+    ui::MainWindow window(noAccess(), recent);
+    Project found = sampleProject();
+    found.id = newProject().id;
+    Q_EMIT window.findChild<ui::StartPage *>()->connectRequested();
+    auto *dialog = window.findChild<ui::ConnectDialog *>();
+    ASSERT_NE(dialog, nullptr);
+    Q_EMIT dialog->connected(found);
+    window.goTo(ui::Step::Hosts);
+    const QModelIndex deploy =
+        window.findChild<ui::StepRail *>()->model()->index(static_cast<int>(ui::Step::Deploy), 0);
+    EXPECT_THAT(deploy.data(Qt::ToolTipRole).toString().toStdString(), HasSubstr("deployed earlier"));
 }
 
 } // namespace
