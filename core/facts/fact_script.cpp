@@ -1,6 +1,7 @@
 #include "core/facts/fact_script.h"
 
 #include "core/base/sql_text.h"
+#include "core/facts/find_psql.h"
 #include "core/facts/firewall_parser.h"
 #include "core/remote/command.h"
 
@@ -112,6 +113,7 @@ QByteArray factScript(const FactRequest &request)
     head += variable(QStringLiteral("candidates"), request.candidates ? 1 : 0);
     head += variable(QStringLiteral("upgrades"), request.upgrades ? 1 : 0);
     head += variable(QStringLiteral("bin_dir"), request.binDir);
+    head += findPsql(request.binDir);
     head += variable(QStringLiteral("rest_port"), request.restPort);
     head += variable(QStringLiteral("etcd_port"), request.etcdClientPort);
     head += variable(QStringLiteral("postgres_port"), request.postgresPort);

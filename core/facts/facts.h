@@ -117,7 +117,7 @@ struct DatabaseFact {
     QString name;
     QString owner;
     QStringList extensions; ///< installed ones
-    QStringList outdated{}; ///< of those, which the host has in a newer version
+    QStringList outdated{}; ///< of those, which the host has in a newer version; asked for with `candidates`
 };
 
 /// What a local PostgreSQL answered over its socket; absent when none answers.

@@ -6,7 +6,7 @@
 # Howdah's fact script: what a host IS, in one round trip. It changes nothing; its one trace, a directory under /run for the
 # answers of slow services, is gone when it ends.
 #
-# fact_script.cpp puts a head before it: candidates, upgrades, bin_dir, rest_port, etcd_port, postgres_port, password_roles, stanza, tls, live,
+# fact_script.cpp puts a head before it: candidates, upgrades, bin_dir, psql, rest_port, etcd_port, postgres_port, password_roles, stanza, tls, live,
 # only_patroni, history, proxies, firewall, firewalld_policy, recovery, scope, etcd_data, and a function with_LIST for each list of the
 # request, which runs its arguments with the entries appended.
 #

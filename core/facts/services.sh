@@ -163,11 +163,13 @@ SELECT jsonb_build_object(
     'archived', last_archived_wal,
     'failed', CASE WHEN last_failed_time > coalesce(last_archived_time, '-infinity') THEN last_failed_wal END)
 FROM pg_stat_archiver"
-names_sql="SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND position(chr(10) IN datname) = 0"
+names_sql="
+SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND datname <> current_database() AND position(chr(10) IN datname) = 0"
+# To know what is outdated, the server reads the files of every extension that is installed on the host: only an update asks for it.
 database_sql="
 SELECT jsonb_build_object('name', current_database(),
     'extensions', (SELECT jsonb_agg(extname ORDER BY extname) FROM pg_extension),
-    'outdated', (SELECT jsonb_agg(name ORDER BY name) FROM pg_available_extensions WHERE installed_version <> default_version AND EXISTS (
+    'outdated', (SELECT jsonb_agg(name ORDER BY name) FROM pg_available_extensions WHERE $candidates = 1 AND installed_version <> default_version AND EXISTS (
         SELECT FROM pg_extension_update_paths(name) WHERE source = installed_version AND target = default_version AND path IS NOT NULL)))"
 
 # Queries run as superuser in databases of others, who may have functions in "public" that fit better than PostgreSQL's own, and whoever can
@@ -181,10 +183,11 @@ export PGHOST=$2 PGPORT=$3 PGUSER=postgres PGCONNECT_TIMEOUT=$7 PGCLIENTENCODING
 export PGOPTIONS="-c statement_timeout=${7}s -c default_transaction_read_only=on -c search_path=pg_catalog" PGREQUIREPEER=postgres
 PGOPTIONS="$PGOPTIONS -c timescaledb.disable_load=on" # its library may have gone with an update
 unset PGSERVICE PGSERVICEFILE PGPASSFILE PGPASSWORD PGSSLMODE PGTARGETSESSIONATTRS
-server=$("$1" -XAtq -d postgres -c "$4" -c "$5") || exit
-printf "%s\n" "$server" | {
-    IFS= read -r line
-    printf "%s\n" "$line"
+answers=$("$1" -XAtq -v ON_ERROR_STOP=1 -d postgres -c "$4" -c "$6" -c "$5") || exit
+printf "%s\n" "$answers" | {
+    IFS= read -r server
+    IFS= read -r database
+    printf "%s\n" "$server" "$database"
     while IFS= read -r PGDATABASE; do
         export PGDATABASE
         "$1" -XAtq -c "$6" </dev/null
@@ -363,9 +366,6 @@ services() {
             with_units job last-words-patroni last_words '(FATAL|PANIC):  |(Error|Exception): ' 'patroni*'
     fi
     [ "$postgres_port" -ne 0 ] && have runuser || return
-    # Debian's psql in the path is a Perl wrapper: slower by a factor of ten.
-    psql=$bin_dir/psql
-    [ -x "$psql" ] || psql=psql
     for dir in /var/run/postgresql /run/postgresql /tmp; do
         [ -S "$dir/.s.PGSQL.$postgres_port" ] && is_own_socket "$dir/.s.PGSQL.$postgres_port" || continue
         if [ "$settings" = 1 ]; then
