@@ -35,6 +35,11 @@ password=$(od -An -N24 -tx1 /dev/urandom | tr -d ' \n')
 here <<SQL || exit
 DROP ROLE IF EXISTS howdah_proof;
 SELECT format('CREATE ROLE howdah_proof LOGIN PASSWORD %L VALID UNTIL %L', '$password', now() + interval '2 minutes') \gexec
+-- A replica that has yet to replay the role would log a failed login. One that is far behind is not waited for.
+\set ON_ERROR_STOP off
+DO 'DECLARE made pg_lsn := pg_current_wal_lsn(); until timestamptz := clock_timestamp() + make_interval(secs => 5); BEGIN
+    WHILE clock_timestamp() < until AND EXISTS (SELECT FROM pg_stat_replication WHERE replay_lsn < made) LOOP PERFORM pg_sleep(0.01); END LOOP;
+END';
 SQL
 echo "*:*:*:howdah_proof:$password" >"$directory/pgpass"
 
@@ -51,17 +56,11 @@ retry() {
         sleep 0.2
     done
 }
-position=$(retry "$write_port" "SELECT pg_logical_emit_message(true, 'howdah', 'proof')") || exit 1
-retry "$write_port" "SELECT 'leader=' || host(inet_server_addr()), 'recovery=' || pg_is_in_recovery()" || exit 1
-echo "position=$position"
+written=$(retry "$write_port" "SELECT 'leader=' || host(inet_server_addr()), 'recovery=' || pg_is_in_recovery(),
+    'position=' || pg_logical_emit_message(true, 'howdah', 'proof')") || exit 1
+echo "$written"
+position=${written##*position=}
 if [ "$read_port" != 0 ]; then
-    # A replica that has yet to replay the role would log a failed login. One that is far behind is not waited for.
-    tries=0
-    while [ "$tries" -lt 50 ] &&
-        [ "$(echo "SELECT count(*) FROM pg_stat_replication WHERE replay_lsn < '$position'" | here)" != 0 ]; do
-        tries=$((tries + 1))
-        sleep 0.1
-    done
     while [ "$(date +%s)" -lt "$deadline" ]; do
         line=$(retry "$read_port" "SELECT pg_last_wal_replay_lsn() >= '$position'::pg_lsn, host(inet_server_addr())")
         case "$line" in
