@@ -3,6 +3,8 @@
 
 #include "core/run/detached.h"
 #include "core/run/reboot.h"
+#include "core/run/run_lock.h"
+#include "core/run/run_lock_script.h"
 
 #include "tests/unit/run/shell_transport.h"
 
@@ -25,6 +27,18 @@ protected:
         ShellTransport other(prefix);
         const Result<CommandOutput> answer = other.run(Command::script(script), {}, {});
         return answer ? answer->out.trimmed() : "failed";
+    }
+
+    /// What the next run is told when it takes the host.
+    QStringList stillRunning()
+    {
+        const QString folder = RunLockOptions().directory;
+        RunIdentity identity;
+        identity.token = QStringLiteral("labtest");
+        ShellTransport other(prefix);
+        const Result<CommandOutput> taken = other.run(takeRunLock(identity, {}, folder), {}, {});
+        EXPECT_TRUE(other.run(releaseRunLock(identity.token, folder), {}, {}));
+        return parseRunLockAnswer(taken ? taken->out : QByteArray()).units;
     }
 
     static Command job(const QString &script) { return Command::script(script).detached(QStringLiteral("labtest")); }
@@ -95,6 +109,7 @@ TEST_F(DetachedOnAHost, AttachesRefusesStopsAndTimesOut)
     transport.onReconnect = [] { return Result<>(fail(ErrorKind::Connect, QStringLiteral("no route"))); };
     EXPECT_EQ(runIt(slow).error().kind, ErrorKind::Connect);
     transport.cut = {};
+    EXPECT_EQ(stillRunning(), QStringList{"howdah-labtest.service"});
     EXPECT_EQ(runIt(job("true")).error().kind, ErrorKind::Blocked);
     std::cout << describe(runIt(job("true")).error()).toStdString() << '\n';
 

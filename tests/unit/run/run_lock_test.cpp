@@ -259,6 +259,8 @@ TEST_F(RunLockTest, DetachedCommandsOfADeadRunAreTold)
 {
     sshd.fakeProgram(QStringLiteral("systemctl"),
                      "#!/bin/sh\necho 'howdah-apt.service loaded active running Howdah: apt'\n");
+    ASSERT_TRUE(QDir(folder.path()).mkdir(QStringLiteral("host")));
+    ASSERT_TRUE(QFile(folder.filePath(QStringLiteral("host/apt.sh"))).open(QIODevice::WriteOnly));
     const Result<RunLock> lock = take(anna);
     ASSERT_TRUE(lock) << text(lock.error());
     ASSERT_EQ(notes.size(), 1);
