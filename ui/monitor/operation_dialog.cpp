@@ -69,6 +69,7 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
     confirm_->setProperty("changesHosts", true);
     show_->setAutoDefault(false);
     note_->setWordWrap(true);
+    note_->hide();
     action_->setProperty("changesHosts", true);
 
     auto *content = new QWidget;
@@ -116,11 +117,12 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
     inside_->addWidget(line_);
     inside_->addWidget(new QuestionStack(workspace.interaction));
     inside_->addWidget(stack_, 1);
+    inside_->addWidget(note_);
     auto *footer = new QHBoxLayout;
     footer->setContentsMargins(sideMargin, 8, sideMargin, 12);
     footer->setSpacing(8);
     footer->addWidget(show_);
-    footer->addWidget(note_, 1);
+    footer->addStretch(1);
     footer->addWidget(cancel_);
     footer->addWidget(action_);
     auto *layout = new QVBoxLayout(this);
@@ -147,7 +149,7 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
         cancel_->setText(tr("Close"));
         cancel_->setDefault(true);
         cancel_->setFocus();
-        note_->clear();
+        setNote({});
     });
 }
 
@@ -173,7 +175,8 @@ bool OperationDialog::eventFilter(QObject *watched, QEvent *event)
 void OperationDialog::growToFit()
 {
     const QWidget *content = scroll_->widget();
-    scroll_->setMinimumWidth(content->minimumSizeHint().width() + scroll_->verticalScrollBar()->sizeHint().width());
+    const int bar = scroll_->verticalScrollBar()->sizeHint().width();
+    scroll_->setMinimumWidth(content->minimumSizeHint().width() + bar);
     layout()->activate();
     // A dialog with a least width of its own does not follow its layout's, and texts that wrap are as high as the width makes them.
     const int wide = std::max(width(), layout()->totalMinimumSize().width());
@@ -184,7 +187,8 @@ void OperationDialog::growToFit()
         inside_->invalidate(); // activated, the dialog's layout would give it this height at once
         return layout()->totalHeightForWidth(wide);
     };
-    const int wanted = content->heightForWidth(wide - 2 * sideMargin);
+    // With room for the bar: one that is there for a moment would wrap a line, and stay because of that line.
+    const int wanted = content->heightForWidth(wide - 2 * sideMargin - bar);
     const int beyondScreen = std::max(0, wholeWith(wanted) - screenRoom(*this).height());
     resize(wide, std::max(height(), wholeWith(std::max(0, wanted - beyondScreen))));
 }
@@ -238,6 +242,7 @@ void OperationDialog::showPeril(const Peril &peril, const QString &why)
 void OperationDialog::setNote(const QString &note)
 {
     note_->setText(note);
+    note_->setVisible(!note.isEmpty());
 }
 
 void OperationDialog::refresh()
@@ -294,7 +299,7 @@ void OperationDialog::carryOut()
     action_->hide();
     show_->hide();
     cancel_->setText(tr("Close"));
-    note_->setText(tr("It goes on when this is closed; Events tells how it ends."));
+    setNote(tr("It goes on when this is closed; Events tells how it ends."));
     stack_->setCurrentIndex(1);
     run_.start(operation_, *consent);
 }

@@ -21,9 +21,12 @@ WhenField::WhenField(const QString &timeName, QWidget *parent)
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(14);
-    for (QWidget *part : std::initializer_list<QWidget *>{boldLabel(tr("When")), now_, at_})
+    QLabel *when = boldLabel(tr("When"));
+    when->setMinimumHeight(now_->sizeHint().height());
+    for (QWidget *part : std::initializer_list<QWidget *>{when, now_, at_})
         layout->addWidget(part, 0, Qt::AlignTop);
     layout->addWidget(time_, 1);
+    layout->addStretch();
     connect(at_, &QRadioButton::toggled, this, [this](bool later) {
         time_->setVisible(later);
         Q_EMIT changed();

@@ -153,11 +153,12 @@ public:
         setAttribute(Qt::WA_DeleteOnClose, false);
         above()->addWidget(words_);
     }
-    void say(int lines)
+    void say(const QString &words)
     {
-        words_->setText(QStringLiteral("a line\n").repeated(lines));
+        words_->setText(words);
         settle();
     }
+    void say(int lines) { say(QStringLiteral("a line\n").repeated(lines)); }
     [[nodiscard]] bool scrolls() const
     {
         const auto bars = findChildren<QScrollBar *>();
@@ -179,6 +180,18 @@ TEST_F(Operations, TheirDialogGrowsWithItsForecastAsFarAsTheScreenAllows)
     dialog.say(200);
     EXPECT_EQ(dialog.height(), ui::screenRoom(dialog).height());
     EXPECT_TRUE(dialog.scrolls());
+}
+
+TEST_F(Operations, TheirDialogDoesNotScrollForALineThatJustFits)
+{
+    // One of these ends where a scroll bar would stand.
+    for (int letters = 60; letters < 110; ++letters) {
+        WordyDialog dialog(*workspace_);
+        dialog.say(QStringLiteral("i ").repeated(letters));
+        dialog.show();
+        settle();
+        EXPECT_FALSE(dialog.scrolls()) << letters;
+    }
 }
 
 /// The progress alone, in a window as small as the smallest dialog.
