@@ -1,6 +1,7 @@
 #include "ui/run/proof_list.h"
 
 #include "core/base/moment.h"
+#include "core/cluster/await_healthy.h"
 #include "core/cluster/setting_text.h"
 #include "ui/widgets/text.h"
 
@@ -46,7 +47,8 @@ void addMembers(std::vector<ProofLine> &lines, const ClusterStatus &status)
     text += QStringLiteral(", ") + Words::tr("%1 of %2 members run").arg(running).arg(status.members.size());
     const bool votes = status.etcdHealthy == status.etcdVoters;
     lines.push_back({all && votes ? State::Ok : State::Problem, text,
-                     status.etcdVoters == 0
+                     !all ? unhealthyText(status)
+                     : status.etcdVoters == 0
                          ? QString()
                          : Words::tr("%1 of %2 etcd members vote").arg(status.etcdHealthy).arg(status.etcdVoters)});
 }
