@@ -17,8 +17,8 @@ RecentKeeper::RecentKeeper(Workspace &workspace, RecentProjects &recent, QObject
 {
     connect(&workspace.monitor, &ClusterMonitor::changed, this, [this] {
         const ClusterMonitor &monitor = workspace_.monitor;
-        const bool isNews = monitor.status().leader != leader_ || !kept_.isValid()
-                            || kept_.secsTo(QDateTime::currentDateTimeUtc()) >= often;
+        const bool isNews = monitor.status().leader != leader_ || !std::ranges::equal(monitor.alerts(), alerts_, isSame)
+                            || !kept_.isValid() || kept_.secsTo(QDateTime::currentDateTimeUtc()) >= often;
         const std::vector<Host> &hosts = monitor.project().hosts;
         const bool isWhole = std::all_of(hosts.begin(), hosts.end(), [&](const Host &host) {
             const MonitoredHost &seen = monitor.host(host.name);
@@ -52,6 +52,7 @@ void RecentKeeper::keep(const ClusterStatus &status, const ClusterFacts &facts, 
         return;
     kept_ = QDateTime::currentDateTimeUtc();
     leader_ = status.leader;
+    alerts_ = alerts;
     recent_.updateBehind(workspace_.document.path(),
                          [&](RecentProject &entry) { observe(entry, status, facts, kept_, alerts); });
 }

@@ -21,7 +21,8 @@ private:
     Workspace &workspace_;
     RecentProjects &recent_;
     QDateTime kept_;
-    QString leader_; ///< as it was kept
+    QString leader_;            ///< as it was kept
+    std::vector<Alert> alerts_; ///< likewise
 };
 
 } // namespace howdah::ui

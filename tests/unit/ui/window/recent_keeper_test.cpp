@@ -1,0 +1,35 @@
+#include "ui/window/recent_keeper.h"
+
+#include "tests/support/ui/samples.h"
+#include "tests/unit/ui/monitor/live_sample.h"
+
+#include <gtest/gtest.h>
+
+#include <QTemporaryDir>
+
+namespace howdah::test {
+namespace {
+
+TEST(RecentKeeper, ATroubleThatIsOverLeavesTheListAtOnce)
+{
+    const QTemporaryDir folder;
+    const Project project = sampleProject();
+    ui::Workspace workspace(noAccess());
+    furnish(workspace, project);
+    ASSERT_TRUE(workspace.document.save(folder.filePath("prod.howdah")));
+    ui::RecentProjects recent(folder.filePath("recent.ini"));
+    ui::RecentProject entry;
+    entry.path = workspace.document.path();
+    recent.add(entry);
+    const ui::RecentKeeper keeper(workspace, recent);
+
+    LiveSample troubled(project);
+    troubled.lose("pg3", "no route to host");
+    workspace.monitor.replay(project, troubled.samples());
+    EXPECT_NE(recent.find(entry.path)->state, ui::State::Ok);
+    workspace.monitor.replay(project, LiveSample(project).samples());
+    EXPECT_EQ(recent.find(entry.path)->state, ui::State::Ok) << recent.find(entry.path)->stateText.toStdString();
+}
+
+} // namespace
+} // namespace howdah::test
