@@ -174,7 +174,7 @@ VoterFound voterFrom(const Project &project, const Host &host, const ClusterFact
 
 QString text(const WalPosition &position)
 {
-    return QStringLiteral("timeline %1, %2").arg(position.timeline).arg(lsnText(position.lsn));
+    return RecoveryText::tr("timeline %1, %2").arg(position.timeline).arg(lsnText(position.lsn));
 }
 
 bool RecoveryLook::hasQuorum() const

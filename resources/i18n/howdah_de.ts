@@ -8731,6 +8731,10 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <source>start PostgreSQL once on %1 with recovery_target_action=promote</source>
         <translation>PostgreSQL einmal auf %1 mit recovery_target_action=promote starten</translation>
     </message>
+    <message>
+        <source>timeline %1, %2</source>
+        <translation>Timeline %1, %2</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Remote</name>
@@ -13885,8 +13889,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Es gibt noch keinen Datenbank-Host.</translation>
     </message>
     <message>
-        <source>%1, will be erased</source>
-        <translation>%1, wird gelöscht</translation>
+        <source>will be erased: %1</source>
+        <translation>wird gelöscht: %1</translation>
     </message>
 </context>
 <context>

@@ -102,7 +102,7 @@ void BalancerCard::paintInside(QPainter &painter, const Tokens &tokens)
             second.setLeft(second.left() + 16);
         }
         paintText(painter, second, target, captionFont(),
-                  state == State::Ok ? tokens.muted : tokens.of(toneOf(state)).text);
+                  state == State::Ok ? tokens.muted : tokens.of(toneOf(state)).text, Qt::ElideMiddle);
     };
     const bool known = balancer_.state == State::Ok;
     const bool leads = balancer_.primary.known ? !balancer_.primary.up().isEmpty() : !leader_.isEmpty();

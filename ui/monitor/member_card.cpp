@@ -137,7 +137,9 @@ void MemberCard::paintInside(QPainter &painter, const Tokens &tokens)
     paintText(painter, next(strong), stateLine(member_), strong, stateColor);
     const QRect second = next(font());
     if (!member_.reason.isEmpty() && (bad || !member_.reached)) {
-        paintText(painter, second, member_.reason, font(), stateColor);
+        // An error of the connection begins with the host, which the card names anyway, and ends with the cause.
+        paintText(painter, second, member_.reason, font(), stateColor,
+                  member_.reached ? Qt::ElideRight : Qt::ElideLeft);
     } else if (member_.position) {
         const int used = paintText(painter, second, tr("LSN "), font(), stateColor);
         paintText(painter, second.adjusted(used, 0, 0, 0), lsnText(*member_.position), codeFont(), stateColor);

@@ -172,6 +172,7 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
 QWidget *ConnectDialog::makeForm()
 {
     auto *form = new Form;
+    form->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // a question below it takes the room of the hint
     address_->setPlaceholderText(QStringLiteral("pg1.example.net"));
     user_->setPlaceholderText(tr("as ~/.ssh/config says"));
     jump_->setPlaceholderText(tr("none, or as ~/.ssh/config says"));

@@ -54,7 +54,7 @@ ChoiceStatus ofDevice(const BlockDevice &device, const Project &project, const H
     case DeviceClass::Unreadable: return {State::Problem, shortName(device), DisksPage::tr("it could not be read")};
     case DeviceClass::HoldsData:
         if (mayWipe(device, project, host))
-            return {State::Warning, shortName(device), DisksPage::tr("%1, will be erased").arg(contentText(device))};
+            return {State::Warning, shortName(device), DisksPage::tr("will be erased: %1").arg(contentText(device))};
         return {State::Problem, shortName(device), DisksPage::tr("holds data: %1").arg(contentText(device))};
     case DeviceClass::Blank: return {State::Ok, shortName(device), DisksPage::tr("%1, blank").arg(size)};
     }

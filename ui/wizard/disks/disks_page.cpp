@@ -226,11 +226,15 @@ void DisksPage::follow()
     mountCard_->setNote(project.disks.mode == DiskMode::None ? tr("the data stay on the system disk")
                                                              : tr("the same on every database host"));
     std::vector<std::pair<QString, FieldMessage>> messages;
+    std::vector<std::pair<QString, FieldMessage>> ofHosts;
     for (const auto &[field, message] : messagesOf(workspace_.document.project(), workspace_.document.openFindings())) {
-        const bool ofHosts = field.startsWith(QLatin1String("hosts[")) && field.contains(QLatin1String("].devices"));
-        if (field.startsWith(QLatin1String("disks")) || ofHosts || field == QLatin1String("postgres.data_parent"))
+        if (field.startsWith(QLatin1String("hosts[")) && field.contains(QLatin1String("].devices")))
+            ofHosts.emplace_back(messagesField, message);
+        else if (field.startsWith(QLatin1String("disks")) || field == QLatin1String("postgres.data_parent"))
             messages.emplace_back(messagesField, message);
     }
+    // Behind the others: one wrong mount point makes the devices of every host wrong.
+    messages.insert(messages.end(), ofHosts.begin(), ofHosts.end());
     // Beyond a few, more lines take the place of what they are about.
     constexpr std::size_t most = 3;
     if (messages.size() > most) {

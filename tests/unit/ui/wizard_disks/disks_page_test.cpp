@@ -348,6 +348,13 @@ TEST(ChooseAlike, BeginsWithTheGreatestBlankOne)
     EXPECT_TRUE(chosen[1].devices.isEmpty());
 }
 
+TEST(DisksPage, AWrongMountPointIsToldBeforeWhatFollowsFromIt)
+{
+    Project project = diskProject();
+    project.disks.mountPoints = {"data1"};
+    EXPECT_TRUE(Shown(project).says("is not a plain absolute path"));
+}
+
 TEST(DisksPage, SelectionOutlivesAnotherReading)
 {
     const Shown shown;
