@@ -9,6 +9,44 @@
 
 namespace howdah::ui {
 
+namespace {
+
+/// Sessions give way first, then the middle of a name: members differ by its end.
+void paintTarget(QPainter &painter, const QRect &where, const QString &target, const QColor &color)
+{
+    const bool fits = textWidth(target, captionFont()) <= where.width();
+    paintText(painter, where, fits ? target : target.left(target.lastIndexOf(QLatin1String(", "))), captionFont(),
+              color, Qt::ElideMiddle);
+}
+
+void paintPort(QPainter &painter, const Tokens &tokens, const QFont &font, const QRect &where, int port,
+               const QString &title, const QString &target, State state)
+{
+    if (!painter.clipBoundingRect().intersects(where))
+        return;
+    painter.setPen(QPen(state == State::Ok        ? tokens.strongLine
+                        : state == State::Problem ? tokens.problem.text
+                                                  : tokens.of(toneOf(state)).line,
+                        1, state == State::Unknown ? Qt::DashLine : Qt::SolidLine));
+    painter.setBrush(tokens.base);
+    painter.drawRoundedRect(QRectF(where).adjusted(0.5, 0.5, -0.5, -0.5), 2, 2);
+    const int lines = QFontMetrics(font).height() + QFontMetrics(captionFont()).height();
+    QRect text = where.adjusted(8, (where.height() - lines) / 2, -6, 0);
+    text.setHeight(QFontMetrics(font).height());
+    QFont code = codeFont();
+    code.setBold(true);
+    const int used = paintText(painter, text, QStringLiteral(":%1 ").arg(port), code, tokens.text);
+    paintText(painter, text.adjusted(used, 0, 0, 0), title, font, tokens.text);
+    QRect second(text.left(), text.bottom() + 1, text.width(), QFontMetrics(captionFont()).height());
+    if (state != State::Ok) {
+        paintState(&painter, QRectF(second.left(), second.top() + (second.height() - 12) / 2.0, 12, 12), state, tokens);
+        second.setLeft(second.left() + 16);
+    }
+    paintTarget(painter, second, target, state == State::Ok ? tokens.muted : tokens.of(toneOf(state)).text);
+}
+
+} // namespace
+
 void BalancerCard::setBalancer(const BalancerView &balancer, const QString &leader)
 {
     const bool aged = balancer.age != balancer_.age;
@@ -78,43 +116,19 @@ void BalancerCard::paintInside(QPainter &painter, const Tokens &tokens)
     paintText(painter, QRect(inside.left(), inside.top() + head, inside.width(), QFontMetrics(captionFont()).height()),
               foot, captionFont(), balancer_.state == State::Problem ? tokens.problem.text : tokens.muted);
 
-    const auto row = [&](int number, int port, const QString &title, const QString &target, State state) {
-        const QRect where = rowAt(number);
-        if (!painter.clipBoundingRect().intersects(where))
-            return;
-        painter.setPen(QPen(state == State::Ok        ? tokens.strongLine
-                            : state == State::Problem ? tokens.problem.text
-                                                      : tokens.of(toneOf(state)).line,
-                            1, state == State::Unknown ? Qt::DashLine : Qt::SolidLine));
-        painter.setBrush(tokens.base);
-        painter.drawRoundedRect(QRectF(where).adjusted(0.5, 0.5, -0.5, -0.5), 2, 2);
-        const int lines = QFontMetrics(font()).height() + QFontMetrics(captionFont()).height();
-        QRect text = where.adjusted(8, (where.height() - lines) / 2, -6, 0);
-        text.setHeight(QFontMetrics(font()).height());
-        QFont code = codeFont();
-        code.setBold(true);
-        const int used = paintText(painter, text, QStringLiteral(":%1 ").arg(port), code, tokens.text);
-        paintText(painter, text.adjusted(used, 0, 0, 0), title, font(), tokens.text);
-        QRect second(text.left(), text.bottom() + 1, text.width(), QFontMetrics(captionFont()).height());
-        if (state != State::Ok) {
-            paintState(&painter, QRectF(second.left(), second.top() + (second.height() - 12) / 2.0, 12, 12), state,
-                       tokens);
-            second.setLeft(second.left() + 16);
-        }
-        paintText(painter, second, target, captionFont(),
-                  state == State::Ok ? tokens.muted : tokens.of(toneOf(state)).text, Qt::ElideMiddle);
-    };
     const bool known = balancer_.state == State::Ok;
     const bool leads = balancer_.primary.known ? !balancer_.primary.up().isEmpty() : !leader_.isEmpty();
-    row(0, balancer_.primary.port, tr("read/write"), known ? primaryWords(balancer_, leader_) : tr("unknown"),
-        !known  ? State::Unknown
-        : leads ? State::Ok
-                : State::Problem);
+    paintPort(painter, tokens, font(), rowAt(0), balancer_.primary.port, tr("read/write"),
+              known ? primaryWords(balancer_, leader_) : tr("unknown"),
+              !known  ? State::Unknown
+              : leads ? State::Ok
+                      : State::Problem);
     const bool all = balancer_.replicasServing == balancer_.replicas;
-    row(1, balancer_.replica.port, tr("read-only"), known ? replicaWords(balancer_) : tr("unknown"),
-        !known ? State::Unknown
-        : all  ? State::Ok
-               : State::Warning);
+    paintPort(painter, tokens, font(), rowAt(1), balancer_.replica.port, tr("read-only"),
+              known ? replicaWords(balancer_) : tr("unknown"),
+              !known ? State::Unknown
+              : all  ? State::Ok
+                     : State::Warning);
 }
 
 } // namespace howdah::ui
