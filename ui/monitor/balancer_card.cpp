@@ -14,9 +14,8 @@ namespace {
 /// Sessions give way first, then the middle of a name: members differ by its end.
 void paintTarget(QPainter &painter, const QRect &where, const QString &target, const QColor &color)
 {
-    const bool fits = textWidth(target, captionFont()) <= where.width();
-    paintText(painter, where, fits ? target : target.left(target.lastIndexOf(QLatin1String(", "))), captionFont(),
-              color, Qt::ElideMiddle);
+    paintText(painter, where, fittingParts(target, captionFont(), where.width()), captionFont(), color,
+              Qt::ElideMiddle);
 }
 
 void paintPort(QPainter &painter, const Tokens &tokens, const QFont &font, const QRect &where, int port,

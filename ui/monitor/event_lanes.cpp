@@ -4,6 +4,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/text.h"
+#include "ui/widgets/text_line.h"
 
 #include <QHelpEvent>
 #include <QKeyEvent>
@@ -172,17 +173,6 @@ void EventLanes::paintTimes(QPainter &painter) const
     painter.drawLine(width() - rightMargin, 0, width() - rightMargin, bottom);
 }
 
-QString fittingLabel(QString text, const QFontMetrics &metrics, int width)
-{
-    while (metrics.horizontalAdvance(text) > width) {
-        const qsizetype last = std::max(text.lastIndexOf(u", "), text.lastIndexOf(u" · "));
-        if (last <= 0)
-            return metrics.elidedText(text, Qt::ElideRight, width);
-        text.truncate(last);
-    }
-    return text;
-}
-
 void EventLanes::paintBlock(QPainter &painter, const ClusterEvent &event, bool chosen, double room) const
 {
     const Tokens &tokens = tokensOf(palette());
@@ -195,17 +185,14 @@ void EventLanes::paintBlock(QPainter &painter, const ClusterEvent &event, bool c
     painter.setPen(QPen(chosen ? tokens.accent.text : tokens.of(tone).line, chosen ? 2 : 1));
     painter.setBrush(tokens.of(tone).soft);
     painter.drawRoundedRect(block.adjusted(0.5, 0.5, -0.5, -0.5), 2, 2);
-    painter.setFont(captionFont());
-    painter.setPen(tokens.of(tone).text);
-    const QFontMetrics metrics(captionFont());
-    if (block.width() >= 40) {
-        painter.drawText(block.adjusted(6, 0, -4, 0), Qt::AlignLeft | Qt::AlignVCenter,
-                         fittingLabel(event.text, metrics, static_cast<int>(block.width()) - 10));
-    } else if (room > 40) {
-        const QRectF beside(block.right() + 4, block.top(), room - 8, block.height());
-        painter.drawText(beside, Qt::AlignLeft | Qt::AlignVCenter,
-                         fittingLabel(event.text, metrics, static_cast<int>(beside.width())));
-    }
+    const bool isInside = block.width() >= 40;
+    if (!isInside && room <= 40)
+        return;
+    const QRect label =
+        (isInside ? block.adjusted(6, 0, -4, 0) : QRectF(block.right() + 4, block.top(), room - 8, block.height()))
+            .toRect();
+    paintText(painter, label, fittingParts(event.text, captionFont(), label.width()), captionFont(),
+              tokens.of(tone).text);
 }
 
 void EventLanes::paintEvent(QPaintEvent *)

@@ -6,9 +6,6 @@
 
 namespace howdah::ui {
 
-/// What of an event's text fits into this width. Its last parts go first, whole: "full, 16…" would be another size than 161 GiB.
-[[nodiscard]] QString fittingLabel(QString text, const QFontMetrics &metrics, int width);
-
 /// Events, each in the lane of its kind, on one time line that ends now. Arrow keys go from event to event.
 class EventLanes final : public QWidget {
     Q_OBJECT

@@ -5,6 +5,7 @@
 #include <QPainter>
 #include <QTextLayout>
 
+#include <algorithm>
 #include <limits>
 
 namespace howdah::ui {
@@ -61,6 +62,17 @@ QTextLine shaped(const Wanted &wanted)
 int textWidth(const QString &text, const QFont &font)
 {
     return qRound(shaped({text, font}).horizontalAdvance());
+}
+
+QString fittingParts(QString text, const QFont &font, int width)
+{
+    while (textWidth(text, font) > width) {
+        const qsizetype last = std::max(text.lastIndexOf(u", "), text.lastIndexOf(u" · "));
+        if (last <= 0)
+            break;
+        text.truncate(last);
+    }
+    return text;
 }
 
 int paintText(QPainter &painter, const QRect &where, const QString &text, const QFont &font, const QColor &color,

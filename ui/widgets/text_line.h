@@ -13,6 +13,9 @@ namespace howdah::ui {
 
 [[nodiscard]] int textWidth(const QString &text, const QFont &font);
 
+/// The text without as many of its last parts as do not fit; the first stays. They go whole: "full, 16…" would be another size than 161 GiB.
+[[nodiscard]] QString fittingParts(QString text, const QFont &font, int width);
+
 /// One line in the middle of the height of `where`, elided where it does not fit. Returns the width that it took.
 int paintText(QPainter &painter, const QRect &where, const QString &text, const QFont &font, const QColor &color,
               Qt::TextElideMode mode = Qt::ElideRight, Qt::Alignment across = Qt::AlignLeft);

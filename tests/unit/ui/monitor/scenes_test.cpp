@@ -1,7 +1,6 @@
 #include "tests/unit/ui/monitor/scenes.h"
 
 #include "tests/support/ui/scene_checks.h"
-#include "ui/monitor/event_lanes.h"
 #include "ui/widgets/chip.h"
 
 #include <gtest/gtest.h>
@@ -58,16 +57,6 @@ TEST(MonitorScenes, BackupsAreGreenOnlyWithoutAGap)
     EXPECT_TRUE(doubtsOf("backups-healthy").isEmpty());
     EXPECT_TRUE(doubtsOf("backups-two-weeks").join('|').contains("with 1 gap"));
     EXPECT_TRUE(doubtsOf("backups-waiting").join('|').contains("WAL waits to be archived"));
-}
-
-TEST(EventLabels, LoseWholePartsAndNeverHalfANumber)
-{
-    const QFontMetrics metrics{QFont()};
-    const QString text = "full, 161 GiB";
-    EXPECT_EQ(ui::fittingLabel(text, metrics, 1000), text);
-    EXPECT_EQ(ui::fittingLabel(text, metrics, metrics.horizontalAdvance("full, 161…")), "full");
-    EXPECT_EQ(ui::fittingLabel("pg2 · timeline 16", metrics, metrics.horizontalAdvance("pg2 · timeli…")), "pg2");
-    EXPECT_TRUE(ui::fittingLabel("to any moment", metrics, metrics.horizontalAdvance("to any")).endsWith(u'…'));
 }
 
 TEST(MonitorScenes, NoDialogClipsAnything)

@@ -46,6 +46,17 @@ TEST(TextLine, CountsTheSpaceAtItsEnd)
     EXPECT_EQ(ui::textWidth({}, QFont()), 0);
 }
 
+TEST(TextLine, LosesWholePartsAndNeverHalfANumber)
+{
+    const auto inRoomOf = [](const QString &text, const QString &other) {
+        return ui::fittingParts(text, QFont(), ui::textWidth(other, QFont()));
+    };
+    EXPECT_EQ(inRoomOf("full, 161 GiB", "full, 161 GiB"), "full, 161 GiB");
+    EXPECT_EQ(inRoomOf("full, 161 GiB", "full, 161…"), "full");
+    EXPECT_EQ(inRoomOf("pg2 · timeline 16", "pg2 · timeli…"), "pg2");
+    EXPECT_EQ(inRoomOf("to any moment", "to any"), "to any moment");
+}
+
 TEST(TextLine, IsOneLine)
 {
     EXPECT_EQ(ui::textWidth("no\nroute", QFont()), ui::textWidth("no route", QFont()));
