@@ -14,6 +14,7 @@
 #include <QPointer>
 #include <QPushButton>
 #include <QShortcut>
+#include <QTextBlock>
 #include <QTextBrowser>
 #include <QTextTable>
 #include <QVBoxLayout>
@@ -43,6 +44,17 @@ void padTables(const QTextDocument &document)
             QTextTableFormat format = table->format();
             format.setCellPadding(5);
             table->setFormat(format);
+        }
+    }
+}
+
+/// A long command would make its whole page scroll sideways. What is copied of it is one line all the same.
+void wrapCode(const QTextDocument &document)
+{
+    for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
+        if (QTextBlockFormat format = block.blockFormat(); format.nonBreakableLines()) {
+            format.setNonBreakableLines(false);
+            QTextCursor(block).setBlockFormat(format);
         }
     }
 }
@@ -109,7 +121,10 @@ HelpWindow::HelpWindow(QWidget *parent)
     forward->setEnabled(false);
     connect(text_, &QTextBrowser::backwardAvailable, back, &QWidget::setEnabled);
     connect(text_, &QTextBrowser::forwardAvailable, forward, &QWidget::setEnabled);
-    connect(text_, &QTextBrowser::sourceChanged, this, [this] { padTables(*text_->document()); });
+    connect(text_, &QTextBrowser::sourceChanged, this, [this] {
+        padTables(*text_->document());
+        wrapCode(*text_->document());
+    });
     connect(back, &QPushButton::clicked, text_, &QTextBrowser::backward);
     connect(forward, &QPushButton::clicked, text_, &QTextBrowser::forward);
     connect(contents_, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem *item) {

@@ -1,11 +1,13 @@
+#include "tests/support/ui/scene.h"
 #include "ui/window/help_window.h"
 
 #include <gtest/gtest.h>
 
+#include <QScrollBar>
 #include <QTextBrowser>
 #include <QTextFrame>
 
-namespace howdah::test::help_picture_test {
+namespace howdah::test::manual_test {
 namespace {
 
 TEST(Manual, FindsItsPictureFromEitherLanguage)
@@ -33,5 +35,16 @@ TEST(Manual, TablesHaveRoomAroundTheirText)
         EXPECT_GE(frame->frameFormat().toTableFormat().cellPadding(), 4);
 }
 
+TEST(Manual, NoPageScrollsSideways)
+{
+    ui::HelpWindow window;
+    window.QWidget::show();
+    for (const ui::HelpPage &page : ui::helpPages()) {
+        window.show(QLatin1String(page.name));
+        settle();
+        EXPECT_EQ(window.findChild<QTextBrowser *>()->horizontalScrollBar()->maximum(), 0) << page.name;
+    }
+}
+
 } // namespace
-} // namespace howdah::test::help_picture_test
+} // namespace howdah::test::manual_test
