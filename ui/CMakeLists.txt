@@ -21,6 +21,9 @@ howdah_ui_library(widgets howdah_ui_theme)
 target_link_libraries(howdah_ui_widgets PRIVATE howdah_base Howdah::SyntaxHighlighting)
 qt_add_resources(howdah_ui_widgets highlighting PREFIX /highlighting/syntax BASE "${CMAKE_SOURCE_DIR}/resources/syntax"
     FILES "${CMAKE_SOURCE_DIR}/resources/syntax/haproxy.xml")
+qt_add_lrelease(howdah_ui_widgets TS_FILES "${CMAKE_SOURCE_DIR}/resources/i18n/howdah_de.ts" "${CMAKE_SOURCE_DIR}/resources/i18n/howdah_en.ts"
+    QM_FILES_OUTPUT_VARIABLE translations)
+qt_add_resources(howdah_ui_widgets i18n PREFIX /i18n BASE "${CMAKE_CURRENT_BINARY_DIR}" FILES ${translations})
 howdah_ui_library(document howdah_ui_widgets howdah_core)
 foreach(page IN ITEMS hosts disks postgres backups network review)
     howdah_ui_library(wizard/${page} howdah_ui_document)
@@ -31,9 +34,6 @@ howdah_ui_library(monitor howdah_ui_document)
 howdah_ui_library(wizard howdah_ui_document)
 howdah_ui_library(window howdah_ui_wizard howdah_ui_wizard_hosts howdah_ui_wizard_disks howdah_ui_wizard_postgres howdah_ui_wizard_backups
     howdah_ui_wizard_network howdah_ui_wizard_review howdah_ui_run howdah_ui_start howdah_ui_monitor Qt6::DBus)
-qt_add_lrelease(howdah_ui_window TS_FILES "${CMAKE_SOURCE_DIR}/resources/i18n/howdah_de.ts" "${CMAKE_SOURCE_DIR}/resources/i18n/howdah_en.ts"
-    QM_FILES_OUTPUT_VARIABLE translations)
-qt_add_resources(howdah_ui_window i18n PREFIX /i18n BASE "${CMAKE_CURRENT_BINARY_DIR}" FILES ${translations})
 file(GLOB help CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/help/*.md" "${CMAKE_SOURCE_DIR}/resources/help/*/*.md")
 qt_add_resources(howdah_ui_window help PREFIX /help BASE "${CMAKE_SOURCE_DIR}/resources/help" FILES ${help})
 qt_add_resources(howdah_ui_window pictures PREFIX / BASE "${CMAKE_SOURCE_DIR}/resources" FILES "${CMAKE_SOURCE_DIR}/resources/pictures/activity.png")

@@ -11584,11 +11584,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zu welchen Zeitpunkten der Cluster zurückkehren kann, wie es sein Repository sagt.</translation>
     </message>
     <message>
-        <source>&amp;Backup now…</source>
+        <source>Backup &amp;now…</source>
         <translation>Jetzt &amp;sichern…</translation>
     </message>
     <message>
-        <source>S&amp;chedule and repository…</source>
+        <source>&amp;Schedule and repository…</source>
         <translation>&amp;Zeitplan und Repository…</translation>
     </message>
     <message>
@@ -11653,7 +11653,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>&amp;Restore…</source>
-        <translation>Wieder&amp;herstellen…</translation>
+        <translation>&amp;Wiederherstellen…</translation>
     </message>
     <message>
         <source>There is no leader</source>
@@ -12204,7 +12204,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Erneut prüfen</translation>
     </message>
     <message>
-        <source>Cop&amp;y as text</source>
+        <source>Copy as te&amp;xt</source>
         <translation>Als Te&amp;xt kopieren</translation>
     </message>
 </context>
@@ -12227,16 +12227,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Was sich unterscheidet: − in diesem Fenster, + in der Datei</translation>
     </message>
     <message>
-        <source>Com&amp;pare</source>
-        <translation>&amp;Vergleichen</translation>
+        <source>Compare</source>
+        <translation>Vergleichen</translation>
     </message>
     <message>
-        <source>Re&amp;load</source>
-        <translation>&amp;Neu laden</translation>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
     </message>
     <message>
-        <source>&amp;Keep mine as a copy…</source>
-        <translation>Meine als &amp;Kopie behalten…</translation>
+        <source>Keep mine as a copy…</source>
+        <translation>Meine als Kopie behalten…</translation>
     </message>
 </context>
 <context>
@@ -13222,7 +13222,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>&amp;Open Monitor</source>
-        <translation>&amp;Monitor öffnen</translation>
+        <translation>Mon&amp;itor öffnen</translation>
     </message>
     <message>
         <source>Save evi&amp;dence…</source>
@@ -13297,7 +13297,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>noch etwa %1</translation>
     </message>
     <message>
-        <source>&amp;Connect…</source>
+        <source>Connec&amp;t…</source>
         <translation>&amp;Verbinden …</translation>
     </message>
     <message>
@@ -14360,20 +14360,20 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::HostKeyCard</name>
     <message>
-        <source>Compare with a &amp;pasted fingerprint…</source>
-        <translation>Mit eingefügtem &amp;Fingerabdruck vergleichen…</translation>
+        <source>Compare with a pasted fingerprint…</source>
+        <translation>Mit eingefügtem Fingerabdruck vergleichen…</translation>
     </message>
     <message>
-        <source>Tru&amp;st this key</source>
-        <translation>Schlüssel &amp;vertrauen</translation>
+        <source>Trust this key</source>
+        <translation>Schlüssel vertrauen</translation>
     </message>
     <message>
-        <source>&amp;Leave out for now</source>
-        <translation>Vorerst aus&amp;lassen</translation>
+        <source>Leave out for now</source>
+        <translation>Vorerst auslassen</translation>
     </message>
     <message>
-        <source>Cop&amp;y</source>
-        <translation>&amp;Kopieren</translation>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
     </message>
     <message>
         <source>Copy the fingerprint</source>
@@ -14526,7 +14526,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>Add seve&amp;ral…</source>
-        <translation>Mehrere hin&amp;zufügen…</translation>
+        <translation>Mehrere hinzu&amp;fügen…</translation>
     </message>
     <message>
         <source>&amp;Import…</source>
@@ -14999,7 +14999,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>F&amp;iles</source>
-        <translation>Dateie&amp;n</translation>
+        <translation>Dateien</translation>
     </message>
     <message>
         <source>The configuration files on this host</source>
@@ -15010,8 +15010,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Diese Angaben kopieren</translation>
     </message>
     <message>
-        <source>SSH te&amp;rminal</source>
-        <translation>SSH-Term&amp;inal</translation>
+        <source>&amp;SSH terminal</source>
+        <translation>&amp;SSH-Terminal</translation>
     </message>
     <message>
         <source>Old copies, which stay until you remove them: %1</source>
@@ -15355,19 +15355,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 hat es geöffnet, zuletzt bekannt um %2 (Prozess %3). Wer zuletzt speichert, gewinnt; die Änderungen des anderen gehen verloren.</translation>
     </message>
     <message>
-        <source>Open &amp;read-only</source>
-        <translation>Nur &amp;lesend öffnen</translation>
+        <source>Open read-only</source>
+        <translation>Nur lesend öffnen</translation>
     </message>
     <message>
-        <source>&amp;Go on anyway</source>
-        <translation>&amp;Trotzdem weiter</translation>
+        <source>Go on anyway</source>
+        <translation>Trotzdem weiter</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::LogArea</name>
     <message>
         <source>Only &amp;warnings and errors</source>
-        <translation>Nur Warn&amp;ungen und Fehler</translation>
+        <translation>Nur Warnungen und Fehler</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -16111,8 +16111,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::MonitorBanner</name>
     <message>
-        <source>Re&amp;sume failover…</source>
-        <translation>Automatischen Failover fort&amp;setzen…</translation>
+        <source>Res&amp;ume failover…</source>
+        <translation>Automatischen Failover &amp;fortsetzen…</translation>
     </message>
     <message>
         <source>Healthy</source>
@@ -16188,15 +16188,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>&amp;Details</source>
-        <translation>De&amp;tails</translation>
+        <translation>Deta&amp;ils</translation>
     </message>
     <message>
         <source>%1 of %2 hosts answer</source>
         <translation>%1 von %2 Hosts antworten</translation>
     </message>
     <message>
-        <source>Al&amp;erts and events</source>
-        <translation>Al&amp;arme und Ereignisse</translation>
+        <source>Alerts and events</source>
+        <translation>Alarme und Ereignisse</translation>
     </message>
     <message>
         <source>More actions</source>
@@ -18380,7 +18380,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>&amp;Only if it waits for a restart then</source>
-        <translation>Nur, &amp;wenn dann ein Neustart aussteht</translation>
+        <translation>Nur, wenn &amp;dann ein Neustart aussteht</translation>
     </message>
     <message>
         <source>Restart: %1</source>
@@ -18789,8 +18789,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;etcd</translation>
     </message>
     <message>
-        <source>Load balance&amp;r</source>
-        <translation>Load-Bala&amp;ncer</translation>
+        <source>&amp;Load balancer</source>
+        <translation>&amp;Load-Balancer</translation>
     </message>
     <message>
         <source>Choose the first leader</source>
@@ -18801,7 +18801,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Rollen ändern</translation>
     </message>
     <message>
-        <source>&amp;Never leads</source>
+        <source>Never lead&amp;s</source>
         <translation>Führt &amp;nie</translation>
     </message>
     <message>
@@ -18871,8 +18871,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::SecretCard</name>
     <message>
-        <source>&amp;Use it</source>
-        <translation>V&amp;erwenden</translation>
+        <source>Use it</source>
+        <translation>Verwenden</translation>
     </message>
     <message>
         <source>Go on without</source>
@@ -19052,7 +19052,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>Text &amp;size</source>
-        <translation>Schri&amp;ftgröße</translation>
+        <translation>Schrift&amp;größe</translation>
     </message>
     <message>
         <source>T&amp;imes</source>
@@ -19101,14 +19101,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>&amp;User</source>
-        <translation>Benu&amp;tzer</translation>
+        <translation>B&amp;enutzer</translation>
     </message>
     <message>
-        <source>Po&amp;rt</source>
+        <source>&amp;Port</source>
         <translation>&amp;Port</translation>
     </message>
     <message>
-        <source>&amp;Key file</source>
+        <source>Ke&amp;y file</source>
         <translation>&amp;Schlüsseldatei</translation>
     </message>
     <message>
@@ -19116,7 +19116,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Sprun&amp;g-Host</translation>
     </message>
     <message>
-        <source>Address in the &amp;network</source>
+        <source>Address in &amp;the network</source>
         <translation>Adresse im &amp;Netzwerk</translation>
     </message>
     <message>
@@ -19741,8 +19741,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Dieselbe noch einmal</translation>
     </message>
     <message>
-        <source>Go on &amp;without secrets</source>
-        <translation>&amp;Ohne Geheimnisse fortfahren</translation>
+        <source>Go on without secrets</source>
+        <translation>Ohne Geheimnisse fortfahren</translation>
     </message>
     <message>
         <source>The passphrase does not open the secrets.</source>
@@ -19757,12 +19757,12 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Sie liegen in %1. Ohne sie lässt sich das Projekt ansehen, aber nicht vergleichen oder ausrollen.</translation>
     </message>
     <message>
-        <source>Try &amp;again</source>
-        <translation>Erneut &amp;versuchen</translation>
+        <source>Try again</source>
+        <translation>Erneut versuchen</translation>
     </message>
     <message>
-        <source>&amp;Open secrets</source>
-        <translation>&amp;Geheimnisse öffnen</translation>
+        <source>Open secrets</source>
+        <translation>Geheimnisse öffnen</translation>
     </message>
     <message>
         <source>Choose a passphrase for the secrets of this project.</source>
@@ -19773,12 +19773,12 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Auf diesem Rechner antwortet kein Schlüsselbund, daher werden sie in %1 versiegelt. Ohne die Passphrase kann sie niemand öffnen, und niemand kann sie für Sie herausfinden.</translation>
     </message>
     <message>
-        <source>&amp;Seal secrets</source>
-        <translation>&amp;Versiegeln</translation>
+        <source>Seal secrets</source>
+        <translation>Versiegeln</translation>
     </message>
     <message>
-        <source>Not &amp;now</source>
-        <translation>Nicht &amp;jetzt</translation>
+        <source>Not now</source>
+        <translation>Nicht jetzt</translation>
     </message>
     <message numerus="yes">
         <source>%n more character(s) are needed.</source>
@@ -19795,32 +19795,32 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::WatchPanel</name>
     <message>
-        <source>Fa&amp;il over…</source>
-        <translation>Fa&amp;ilover…</translation>
+        <source>Fail over…</source>
+        <translation>Failover…</translation>
     </message>
     <message>
-        <source>Res&amp;ume failover…</source>
-        <translation>Automatischen Failover &amp;fortsetzen…</translation>
+        <source>Resume failover…</source>
+        <translation>Automatischen Failover fortsetzen…</translation>
     </message>
     <message>
-        <source>Cancel the s&amp;witchover…</source>
-        <translation>S&amp;witchover absagen…</translation>
+        <source>Cancel the switchover…</source>
+        <translation>Switchover absagen…</translation>
     </message>
     <message>
-        <source>Restar&amp;t %1…</source>
-        <translation>%1 neu s&amp;tarten…</translation>
+        <source>Restart %1…</source>
+        <translation>%1 neu starten…</translation>
     </message>
     <message>
-        <source>&amp;Back up now…</source>
-        <translation>Jetzt &amp;sichern…</translation>
+        <source>Back up now…</source>
+        <translation>Jetzt sichern…</translation>
     </message>
     <message>
-        <source>Reinitiali&amp;ze %1…</source>
-        <translation>%1 neu au&amp;fbauen…</translation>
+        <source>Reinitialize %1…</source>
+        <translation>%1 neu aufbauen…</translation>
     </message>
     <message>
-        <source>L&amp;ogs of %1</source>
-        <translation>L&amp;ogs von %1</translation>
+        <source>Logs of %1</source>
+        <translation>Logs von %1</translation>
     </message>
     <message>
         <source>Alerts</source>
@@ -19831,8 +19831,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>An dem, was zu sehen ist, stimmt alles.</translation>
     </message>
     <message>
-        <source>Sho&amp;w the host</source>
-        <translation>Host &amp;zeigen</translation>
+        <source>Show the host</source>
+        <translation>Host zeigen</translation>
     </message>
     <message>
         <source>Cop&amp;y</source>
@@ -19892,15 +19892,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>Eve&amp;nts</source>
-        <translation>Ereigni&amp;sse</translation>
+        <translation>&amp;Ereignisse</translation>
     </message>
     <message>
-        <source>Li&amp;st</source>
+        <source>List</source>
         <translation>Liste</translation>
     </message>
     <message>
-        <source>Go to Re&amp;view</source>
-        <translation>Zu „Prüfe&amp;n“</translation>
+        <source>Go to Review</source>
+        <translation>Zu „Prüfen“</translation>
     </message>
     <message>
         <source>Last hour</source>

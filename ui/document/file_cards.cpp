@@ -34,8 +34,8 @@ LockedCard::LockedCard(const QString &projectName, const LockHolder &holder, QWi
         tr("%1 opened it, last known at %2 (process %3). Whoever saves last wins; the other's changes are lost.")
             .arg(who, momentText(holder.since))
             .arg(holder.process));
-    connect(question->addButton(tr("Open &read-only")), &QPushButton::clicked, this, &LockedCard::readOnlyRequested);
-    connect(question->addButton(tr("&Go on anyway")), &QPushButton::clicked, this, &LockedCard::goOnRequested);
+    connect(question->addButton(tr("Open read-only")), &QPushButton::clicked, this, &LockedCard::readOnlyRequested);
+    connect(question->addButton(tr("Go on anyway")), &QPushButton::clicked, this, &LockedCard::goOnRequested);
 }
 
 ChangedOnDiskCard::ChangedOnDiskCard(const QString &path, const QString &difference, bool modified, QWidget *parent)
@@ -50,10 +50,10 @@ ChangedOnDiskCard::ChangedOnDiskCard(const QString &path, const QString &differe
     difference_->setFixedHeight(200);
     difference_->hide();
     question_->addContent(difference_);
-    connect(question_->addButton(tr("Com&pare")), &QPushButton::clicked, this,
+    connect(question_->addButton(tr("Compare")), &QPushButton::clicked, this,
             [this, difference] { compare(difference); });
-    connect(question_->addButton(tr("Re&load")), &QPushButton::clicked, this, &ChangedOnDiskCard::reloadRequested);
-    connect(question_->addButton(tr("&Keep mine as a copy…")), &QPushButton::clicked, this,
+    connect(question_->addButton(tr("Reload")), &QPushButton::clicked, this, &ChangedOnDiskCard::reloadRequested);
+    connect(question_->addButton(tr("Keep mine as a copy…")), &QPushButton::clicked, this,
             &ChangedOnDiskCard::keepAsCopyRequested);
 }
 

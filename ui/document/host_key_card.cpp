@@ -50,9 +50,9 @@ HostKeyCard::HostKeyCard(QWidget *parent)
     card_->addContent(fingerprintRow());
     compareRow_ = compareRow();
     card_->addContent(compareRow_);
-    compareButton_ = card_->addButton(tr("Compare with a &pasted fingerprint…"));
-    QPushButton *trust = card_->addButton(tr("Tru&st this key"));
-    leaveOut_ = card_->addButton(tr("&Leave out for now"));
+    compareButton_ = card_->addButton(tr("Compare with a pasted fingerprint…"));
+    QPushButton *trust = card_->addButton(tr("Trust this key"));
+    leaveOut_ = card_->addButton(tr("Leave out for now"));
     leaveOut_->setProperty("tone", QStringLiteral("flat"));
     for (QPushButton *button : {compareButton_, trust, leaveOut_})
         button->setAutoDefault(true); // Enter presses the one that has the focus
@@ -76,7 +76,7 @@ HostKeyCard::HostKeyCard(QWidget *parent)
 QWidget *HostKeyCard::fingerprintRow()
 {
     auto *row = new QWidget;
-    auto *copy = new QPushButton(icon(QStringLiteral("edit-copy")), tr("Cop&y"));
+    auto *copy = new QPushButton(icon(QStringLiteral("edit-copy")), tr("Copy"));
     copy->setProperty("tone", QStringLiteral("flat"));
     copy->setAutoDefault(false);
     copy->setAccessibleName(tr("Copy the fingerprint"));

@@ -21,7 +21,7 @@ SecretCard::SecretCard(QWidget *parent)
     row->addWidget(field_, 2);
     row->addStretch(1);
     card_->addContent(line);
-    QPushButton *give = card_->addButton(tr("&Use it"));
+    QPushButton *give = card_->addButton(tr("Use it"));
     QPushButton *refuse = card_->addButton(tr("Go on without"));
     refuse->setProperty("tone", QStringLiteral("flat"));
     other_ = card_->addButton(tr("Another user or key…"));

@@ -119,7 +119,7 @@ void VaultCard::say(Case which)
     question_->clearButtons();
     question_->setTone(which == Case::Failed || tried_ ? Tone::Warn : Tone::Accent);
     QString go;
-    QString without = tr("Go on &without secrets");
+    QString without = tr("Go on without secrets");
     switch (which) {
     case Case::Passphrase:
         question_->setHeadline(tried_ ? tr("The passphrase does not open the secrets.")
@@ -127,20 +127,20 @@ void VaultCard::say(Case which)
         question_->setDetail(
             tr("They are in %1. Without them you can look at the project, but not compare or deploy it.")
                 .arg(vault_.storeName()));
-        go = tried_ ? tr("Try &again") : tr("&Open secrets");
+        go = tried_ ? tr("Try again") : tr("Open secrets");
         break;
     case Case::NewPassphrase:
         question_->setHeadline(tr("Choose a passphrase for the secrets of this project."));
         question_->setDetail(tr("No keychain answers on this computer, so they are sealed in %1. Nobody can open them "
                                 "without the passphrase, and nobody can find it out for you.")
                                  .arg(vault_.storeName()));
-        go = tr("&Seal secrets");
-        without = tr("Not &now");
+        go = tr("Seal secrets");
+        without = tr("Not now");
         break;
     case Case::Failed:
         question_->setHeadline(vault_.error().what);
         question_->setDetail(vault_.error().hint);
-        go = tr("Try &again");
+        go = tr("Try again");
         break;
     case Case::None: return;
     }

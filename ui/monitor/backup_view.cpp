@@ -49,9 +49,9 @@ Chip untilChip(const Restorable &found, const std::vector<Alert> &alerts, qint64
 BackupView::BackupView(Workspace &workspace, QWidget *parent)
     : Page(tr("Backups"), tr("To which moments the cluster can return, as its repository tells."), parent),
       workspace_(workspace),
-      backUp_(new QPushButton(icon(QStringLiteral("backup")), tr("&Backup now…"))),
+      backUp_(new QPushButton(icon(QStringLiteral("backup")), tr("Backup &now…"))),
       restore_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("&Restore…"))),
-      settings_(new QPushButton(icon(QStringLiteral("configure")), tr("S&chedule and repository…"))),
+      settings_(new QPushButton(icon(QStringLiteral("configure")), tr("&Schedule and repository…"))),
       until_(new ChipLabel),
       since_(new ChipLabel),
       count_(new ChipLabel),

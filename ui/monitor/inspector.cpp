@@ -135,7 +135,7 @@ Inspector::Inspector(QWidget *parent)
       copies_(textLabel()),
       versions_(new FactGrid),
       logs_(new QPushButton(icon(QStringLiteral("view-list-details")), tr("&Logs"))),
-      terminal_(new QPushButton(icon(QStringLiteral("dialog-scripts")), tr("SSH te&rminal"))),
+      terminal_(new QPushButton(icon(QStringLiteral("dialog-scripts")), tr("&SSH terminal"))),
       files_(new QPushButton(icon(QStringLiteral("document-open")), tr("F&iles"))),
       copy_(new QPushButton(icon(QStringLiteral("edit-copy")), QString()))
 {

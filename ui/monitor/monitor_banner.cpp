@@ -33,7 +33,7 @@ MonitorBanner::MonitorBanner(QWidget *parent)
       chip_(new ChipLabel),
       finding_(textLabel()),
       whatIf_(new ElidedLabel({}, Qt::ElideRight)),
-      resume_(new QPushButton(tr("Re&sume failover…"))),
+      resume_(new QPushButton(tr("Res&ume failover…"))),
       review_(new QPushButton(tr("Go to Review")))
 {
     // It wraps, as its end says what follows from it; and no long word of a host's widens the page.

@@ -72,7 +72,7 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     switch_->addView(Graph, tr("&Graph"));
     switch_->addView(Table, tr("&Table"));
     switch_->addView(Details, tr("&Details"));
-    switch_->addView(Watch, tr("Al&erts and events"));
+    switch_->addView(Watch, tr("Alerts and events"));
     switch_->setCurrent(Graph);
     banner_->addAtEnd(switch_);
     auto *main = new QWidget;

@@ -51,16 +51,16 @@ QTableView *tableOf(QAbstractItemModel *model, const QString &name)
 QString wayOutText(const Alert &alert)
 {
     switch (alert.kind) {
-    case AlertKind::NotDeployed: return WatchPanel::tr("Go to Re&view");
-    case AlertKind::NoLeader: return WatchPanel::tr("Fa&il over…");
-    case AlertKind::Paused: return WatchPanel::tr("Res&ume failover…");
-    case AlertKind::ScheduledSwitchover: return WatchPanel::tr("Cancel the s&witchover…");
+    case AlertKind::NotDeployed: return WatchPanel::tr("Go to Review");
+    case AlertKind::NoLeader: return WatchPanel::tr("Fail over…");
+    case AlertKind::Paused: return WatchPanel::tr("Resume failover…");
+    case AlertKind::ScheduledSwitchover: return WatchPanel::tr("Cancel the switchover…");
     case AlertKind::PendingRestart:
-    case AlertKind::OutdatedPostgres: return WatchPanel::tr("Restar&t %1…").arg(alert.host);
+    case AlertKind::OutdatedPostgres: return WatchPanel::tr("Restart %1…").arg(alert.host);
     case AlertKind::BackupMissing:
-    case AlertKind::BackupOverdue: return WatchPanel::tr("&Back up now…");
+    case AlertKind::BackupOverdue: return WatchPanel::tr("Back up now…");
     case AlertKind::Timeline:
-    case AlertKind::Ahead: return WatchPanel::tr("Reinitiali&ze %1…").arg(alert.host);
+    case AlertKind::Ahead: return WatchPanel::tr("Reinitialize %1…").arg(alert.host);
     case AlertKind::MemberMissing:
     case AlertKind::MemberState:
     case AlertKind::SecondWriter:
@@ -71,7 +71,7 @@ QString wayOutText(const Alert &alert)
     case AlertKind::Archiving:
     case AlertKind::Balancer:
     case AlertKind::OutOfRotation:
-    case AlertKind::Lag: return WatchPanel::tr("L&ogs of %1").arg(alert.host);
+    case AlertKind::Lag: return WatchPanel::tr("Logs of %1").arg(alert.host);
     default: return {};
     }
 }
@@ -86,7 +86,7 @@ WatchPanel::WatchPanel(QWidget *parent)
       fine_(textLabel({})),
       news_(new LeaderNews),
       wayOut_(new QPushButton),
-      host_(new QPushButton(tr("Sho&w the host"))),
+      host_(new QPushButton(tr("Show the host"))),
       copy_(new QPushButton(tr("Cop&y"))),
       range_(new QComboBox),
       export_(new QPushButton(tr("E&xport…"))),
@@ -102,7 +102,7 @@ WatchPanel::WatchPanel(QWidget *parent)
     head->setSpacing(8);
     switch_->addView(Alerts, tr("&Alerts"));
     switch_->addView(Lanes, tr("Eve&nts"));
-    switch_->addView(List, tr("Li&st"));
+    switch_->addView(List, tr("List"));
     head->addWidget(switch_);
     head->addWidget(note_);
     head->addStretch(1);

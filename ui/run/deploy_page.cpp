@@ -292,7 +292,7 @@ void DeployPage::showDone(const DeploymentEnd &end)
     QPushButton *monitor = result_->addButton(tr("&Open Monitor"));
     monitor->setDefault(true);
     connect(monitor, &QPushButton::clicked, this, &DeployPage::monitorRequested);
-    connect(result_->addButton(tr("&Connect…")), &QPushButton::clicked, this,
+    connect(result_->addButton(tr("Connec&t…")), &QPushButton::clicked, this,
             [this] { (new ConnectionDialog(workspace_, this))->open(); });
     connect(result_->addButton(tr("Save evi&dence…")), &QPushButton::clicked, this, &DeployPage::saveEvidence);
     result_->setVisible(true);

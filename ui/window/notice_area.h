@@ -10,6 +10,7 @@ class QVBoxLayout;
 namespace howdah::ui {
 
 /// Cards at the top of the window, above whatever it shows: what went wrong, what a person has to decide about the project's file.
+/// No letter is free on every page, so their buttons have no Alt keys.
 class NoticeArea final : public QWidget {
     Q_OBJECT
 

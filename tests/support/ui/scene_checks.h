@@ -1,6 +1,7 @@
 #pragma once
 
 #include "tests/support/ui/scene.h"
+#include "tests/support/ui/shared_keys.h"
 #include "ui/theme/appearance.h"
 
 #include <QDialog>
@@ -39,19 +40,32 @@ inline constexpr QSize pageSizes[] = {{1200, 780}, {968, 560}};
     return widget.size() != given;
 }
 
-/// Renders every scene in both themes and the sizes, of which the smallest stands last and is what each page begins with. Returns what is cut
-/// or wants more room, with the scene's name. With HOWDAH_SCENES_DIR set, the pictures are saved there; with HOWDAH_SCENES_TRANSLATION naming
-/// a .qm file, they speak its language; HOWDAH_SCENES_IN_ONE_THEME leaves the dark one out.
-[[nodiscard]] inline QStringList checkScenes(const std::vector<Scene> &scenes, std::span<const QSize> sizes = pageSizes)
+/// What has keys of its own beside a page. A dialog or a window, which has a title, has nothing beside it.
+enum class Around { Menus, MenusAndFooter };
+
+[[nodiscard]] inline QStringList textsAround(const QWidget &widget, Around around)
+{
+    if (!widget.windowTitle().isEmpty())
+        return {};
+    return around == Around::Menus ? menuTitles() : menuTitles() + footerTexts();
+}
+
+/// Renders every scene light in English and dark in German, in the sizes, of which the smallest stands last and is what each page begins with.
+/// Returns what is cut, wants more room or shares its key, with the scene's name. With HOWDAH_SCENES_DIR set, the pictures are saved there;
+/// HOWDAH_SCENES_IN_ONE_THEME leaves the dark ones out.
+[[nodiscard]] inline QStringList checkScenes(const std::vector<Scene> &scenes, std::span<const QSize> sizes = pageSizes,
+                                             Around around = Around::MenusAndFooter)
 {
     const QString folder = qEnvironmentVariable("HOWDAH_SCENES_DIR");
-    QTranslator translator;
-    if (translator.load(qEnvironmentVariable("HOWDAH_SCENES_TRANSLATION")))
-        QCoreApplication::installTranslator(&translator);
-    QStringList cut;
+    QTranslator german;
+    if (!german.load(QStringLiteral(":/i18n/howdah_de.qm")))
+        return {QStringLiteral("there is no German")};
+    QStringList found;
     for (const bool dark : {false, true}) {
         if (dark && qEnvironmentVariableIsSet("HOWDAH_SCENES_IN_ONE_THEME"))
             break;
+        if (dark)
+            QCoreApplication::installTranslator(&german); // until it ends
         ui::applyTheme(dark ? ui::ThemeChoice::Dark : ui::ThemeChoice::Light);
         for (const Scene &scene : scenes) {
             std::shared_ptr<void> keep;
@@ -63,21 +77,22 @@ inline constexpr QSize pageSizes[] = {{1200, 780}, {968, 560}};
                 static_cast<void>(QTest::qWaitForWindowExposed(widget.get()));
                 QTest::qWait(20); // timers that gather changes
                 settle();
-                const QStringList here = clippedTexts(*widget) + overflows(*widget);
+                const QStringList here =
+                    clippedTexts(*widget) + overflows(*widget) + sharedKeys(*widget, textsAround(*widget, around));
                 const QString name = QStringLiteral("%1-%2-%3")
                                          .arg(scene.name, QLatin1String(dark ? "dark" : "light"))
                                          .arg(size.width());
                 for (const QString &text : here)
-                    cut << name + QStringLiteral(": ") + text;
+                    found << name + QStringLiteral(": ") + text;
                 if (takesTooMuch(*widget, size))
-                    cut << QStringLiteral("%1: takes %2×%3").arg(name).arg(widget->width()).arg(widget->height());
+                    found << QStringLiteral("%1: takes %2×%3").arg(name).arg(widget->width()).arg(widget->height());
                 if (!folder.isEmpty())
                     static_cast<void>(widget->grab().save(QStringLiteral("%1/%2.png").arg(folder, name)));
             }
         }
     }
     ui::applyTheme(ui::ThemeChoice::Light);
-    return cut;
+    return found;
 }
 
 } // namespace howdah::test

@@ -2,6 +2,7 @@
 
 #include <QAbstractButton>
 #include <QAction>
+#include <QCoreApplication>
 #include <QGroupBox>
 #include <QKeySequence>
 #include <QLabel>
@@ -43,7 +44,9 @@ void addMnemonics(const QWidget &window, Keys &keys)
         for (const QAction *menu : bar->actions())
             keys.addMnemonic(menu->text());
     }
-    const auto isWanted = [&](const QWidget *widget) { return widget->isVisibleTo(&window) && widget->isEnabled(); };
+    const auto isWanted = [&](const QWidget *widget) {
+        return widget->window() == &window && widget->isVisibleTo(&window) && widget->isEnabled();
+    };
     for (const auto *button : window.findChildren<QAbstractButton *>()) {
         if (isWanted(button))
             keys.addMnemonic(button->text());
@@ -64,9 +67,25 @@ void addMnemonics(const QWidget &window, Keys &keys)
 
 } // namespace
 
-QStringList sharedKeys(const QWidget &window)
+QStringList menuTitles()
+{
+    QStringList titles;
+    for (const char *title : {"&File", "&Edit", "&View", "&Cluster", "&Member", "&Backups", "&Help"})
+        titles << QCoreApplication::translate("howdah::ui::MainMenu", title);
+    return titles;
+}
+
+QStringList footerTexts()
+{
+    return {QCoreApplication::translate("howdah::ui::SetupView", "Bac&k: %1"),
+            QCoreApplication::translate("howdah::ui::SetupView", "&Next: %1")};
+}
+
+QStringList sharedKeys(const QWidget &window, const QStringList &around)
 {
     Keys mnemonics;
+    for (const QString &text : around)
+        mnemonics.addMnemonic(text);
     addMnemonics(window, mnemonics);
     QStringList found = mnemonics.shared();
     Keys shortcuts;

@@ -16,7 +16,7 @@ ChangedKeyCard::ChangedKeyCard(Workspace &workspace, QWidget *parent)
     : QWidget(parent), workspace_(workspace), card_(new InlineQuestion(Tone::Problem))
 {
     again_ = card_->addButton(tr("Check again"));
-    QPushButton *copy = card_->addButton(tr("Cop&y as text"));
+    QPushButton *copy = card_->addButton(tr("Copy as te&xt"));
     copy->setProperty("tone", QStringLiteral("flat"));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

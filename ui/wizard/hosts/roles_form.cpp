@@ -15,7 +15,7 @@ RolesForm::RolesForm(ProjectDocument &document, int row, QWidget *parent)
       document_(document),
       row_(row),
       leader_(new QCheckBox(tr("First leader"))),
-      never_(new QCheckBox(tr("&Never leads")))
+      never_(new QCheckBox(tr("Never lead&s")))
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -29,7 +29,7 @@ RolesForm::RolesForm(ProjectDocument &document, int row, QWidget *parent)
     indented->addWidget(mutedLabel(tr("For reports, or a far site.")));
     layout->addLayout(indented);
     addRole(tr("etc&d"), Role::Etcd, QStringLiteral("etcd"));
-    addRole(tr("Load balance&r"), Role::Haproxy, QStringLiteral("haproxy"));
+    addRole(tr("&Load balancer"), Role::Haproxy, QStringLiteral("haproxy"));
     leader_->setObjectName(QStringLiteral("leader"));
     connect(leader_, &QCheckBox::toggled, this, [this](bool on) {
         if (on)

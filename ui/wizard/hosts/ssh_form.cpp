@@ -31,10 +31,10 @@ void SshForm::labelFields()
 {
     const QString place = tr("Hosts, column SSH");
     labelField(QStringLiteral("ssh.user"), tr("&User"), place);
-    labelField(QStringLiteral("ssh.port"), tr("Po&rt"), place);
-    labelField(QStringLiteral("ssh.key"), tr("&Key file"), place);
+    labelField(QStringLiteral("ssh.port"), tr("&Port"), place);
+    labelField(QStringLiteral("ssh.key"), tr("Ke&y file"), place);
     labelField(QStringLiteral("ssh.jump_host"), tr("&Jump host"), place);
-    labelField(QStringLiteral("hosts[].") + clusterAddress, tr("Address in the &network"), place);
+    labelField(QStringLiteral("hosts[].") + clusterAddress, tr("Address in &the network"), place);
 }
 
 SshForm::SshForm(ProjectDocument &document, int row, QWidget *parent)
@@ -54,17 +54,17 @@ SshForm::SshForm(ProjectDocument &document, int row, QWidget *parent)
         QStringLiteral("ssh.user"), tr("&User"), [this](const Project &p) { return access(p).user; },
         [this](Project &p, const QString &text) { access(p).user = text; });
     QLineEdit *port = addLine(
-        QStringLiteral("ssh.port"), tr("Po&rt"), [this](const Project &p) { return portText(access(p).port); },
+        QStringLiteral("ssh.port"), tr("&Port"), [this](const Project &p) { return portText(access(p).port); },
         [this](Project &p, const QString &text) { access(p).port = text.toInt(); });
     port->setValidator(new QIntValidator(0, 99999, port));
     addLine(
-        QStringLiteral("ssh.key"), tr("&Key file"), [this](const Project &p) { return access(p).key; },
+        QStringLiteral("ssh.key"), tr("Ke&y file"), [this](const Project &p) { return access(p).key; },
         [this](Project &p, const QString &text) { access(p).key = text; });
     addLine(
         QStringLiteral("ssh.jump_host"), tr("&Jump host"), [this](const Project &p) { return access(p).jumpHost; },
         [this](Project &p, const QString &text) { access(p).jumpHost = text; });
     addLine(
-        clusterAddress, tr("Address in the &network"),
+        clusterAddress, tr("Address in &the network"),
         [this](const Project &p) { return p.hosts[static_cast<std::size_t>(row_)].clusterAddress; },
         [this](Project &p, const QString &text) { p.hosts[static_cast<std::size_t>(row_)].clusterAddress = text; });
     setFocusProxy(user);

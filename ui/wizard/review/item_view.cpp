@@ -87,6 +87,12 @@ ItemView::ItemView(QWidget *parent)
     setItem({});
 }
 
+void ItemView::leaveKeysToAnother()
+{
+    for (QAbstractButton *button : group_->buttons())
+        button->setText(button->text().remove(QLatin1Char('&')));
+}
+
 void ItemView::setMode(DiffView::Mode mode)
 {
     group_->button(static_cast<int>(mode))->setChecked(true);

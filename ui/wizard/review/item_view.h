@@ -20,6 +20,7 @@ class ItemView final : public QWidget {
 
 public:
     explicit ItemView(QWidget *parent = nullptr);
+    void leaveKeysToAnother(); ///< for the second of two on one page
 
     void setItem(const std::optional<PlanItem> &item);
     /// Instead of an item: what there is to say when none is there.

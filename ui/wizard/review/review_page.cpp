@@ -63,6 +63,7 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
     views->addWidget(first_);
     views->addWidget(second_);
     second_->setVisible(false);
+    second_->leaveKeysToAnother();
     tabs_->setDocumentMode(true);
     tabs_->addTab(views, tr("Changes"));
     splitter_->setChildrenCollapsible(false);

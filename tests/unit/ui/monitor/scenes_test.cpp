@@ -16,7 +16,7 @@ constexpr QSize dialogSizes[] = {{780, 430}}; ///< they grow to what their texts
 
 TEST(MonitorScenes, NothingIsClippedInAnyThemeAndSize)
 {
-    EXPECT_EQ(checkScenes(monitorScenes(), monitorSizes).join('\n').toStdString(), "");
+    EXPECT_EQ(checkScenes(monitorScenes(), monitorSizes, Around::Menus).join('\n').toStdString(), "");
 }
 
 TEST(MonitorScenes, BackupsShortenNoCauseInANarrowWindow)

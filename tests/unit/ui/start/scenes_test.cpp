@@ -11,7 +11,7 @@ TEST(StartScenes, FitAtBothSizesInBothThemes)
 {
     // It has the whole window: there is no rail beside it.
     constexpr QSize sizes[] = {{1440, 790}, {1024, 600}};
-    EXPECT_EQ(checkScenes(startScenes(), sizes).join('\n').toStdString(), "");
+    EXPECT_EQ(checkScenes(startScenes(), sizes, Around::Menus).join('\n').toStdString(), "");
 }
 
 TEST(StartDialogScenes, FitInBothThemes)

@@ -1,14 +1,18 @@
 #include "tests/support/ui/shared_keys.h"
 
 #include "tests/support/ui/samples.h"
+#include "ui/document/file_cards.h"
 #include "ui/document/recent_projects.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/window/main_window.h"
+#include "ui/window/notice_area.h"
 
 #include <gtest/gtest.h>
 
+#include <QAbstractButton>
 #include <QCoreApplication>
+#include <QMenuBar>
 #include <QTemporaryDir>
 #include <QTranslator>
 
@@ -47,6 +51,36 @@ TEST_P(SharedKeys, ThereAreNoneOnAnyPage)
     window.showMonitor();
     QCoreApplication::processEvents();
     EXPECT_EQ(sharedKeys(window).join("; ").toStdString(), "") << "in Monitor";
+}
+
+// The scenes of each page are held against these, without a window.
+TEST_P(SharedKeys, WhatStandsAroundAPageIsKnownToItsScenes)
+{
+    ui::RecentProjects recent(folder_.filePath("settings.ini"));
+    ui::MainWindow window(noAccess(), recent);
+    window.begin(sampleProject());
+    window.goTo(ui::Step::Disks);
+    QStringList titles;
+    for (const QAction *menu : window.menuBar()->actions())
+        titles << menu->text();
+    EXPECT_EQ(titles, menuTitles());
+    EXPECT_EQ(sharedKeys(window, footerTexts()).size(), footerTexts().size());
+}
+
+// They come up above whichever page there is, and no letter is free on all of them. F6 leads there.
+TEST_P(SharedKeys, CardsAboveThePagesWantNone)
+{
+    ui::RecentProjects recent(folder_.filePath("settings.ini"));
+    const ui::MainWindow window(noAccess(), recent);
+    const ui::LockedCard locked(QStringLiteral("orders.howdah"), {});
+    const ui::ChangedOnDiskCard changed(QStringLiteral("orders.howdah"), QStringLiteral("a line"), true);
+    for (const QWidget *cards :
+         std::initializer_list<const QWidget *>{window.findChild<ui::NoticeArea *>(), &locked, &changed}) {
+        const QList<QAbstractButton *> buttons = cards->findChildren<QAbstractButton *>();
+        EXPECT_FALSE(buttons.isEmpty());
+        for (const QAbstractButton *button : buttons)
+            EXPECT_TRUE(QKeySequence::mnemonic(button->text()).isEmpty()) << button->text().toStdString();
+    }
 }
 
 INSTANTIATE_TEST_SUITE_P(Languages, SharedKeys, testing::Values("en", "de"));
