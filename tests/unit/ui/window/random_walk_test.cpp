@@ -7,6 +7,7 @@
 
 #include "core/project/project_file.h"
 #include "tests/support/ui/samples.h"
+#include "tests/support/ui/shared_keys.h"
 #include "ui/document/recent_projects.h"
 #include "ui/theme/appearance.h"
 #include "ui/window/main_window.h"
@@ -23,6 +24,10 @@
 #include <QRandomGenerator>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTimer>
+#include <QTranslator>
+
+#include <set>
 
 namespace howdah::test {
 namespace {
@@ -70,12 +75,23 @@ protected:
         random_.seed(seed);
         SCOPED_TRACE("seed " + std::to_string(seed));
         note(QStringLiteral("--- seed %1").arg(seed));
+        QTranslator language;
+        ASSERT_TRUE(language.load(QLatin1String(seed % 2 == 0 ? ":/i18n/howdah_de.qm" : ":/i18n/howdah_en.qm")));
+        QCoreApplication::installTranslator(&language); // until it ends
+        // A button with a menu returns only when that is closed.
+        QTimer escape;
+        escape.callOnTimeout([] {
+            if (auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget()))
+                menu->close();
+        });
+        escape.start(100);
         for (int step = 0; step < steps; ++step) {
             closeWhatLeavesTheProgram();
             if (windows_.empty() || !windows_.back()->isVisible())
                 start();
             takeStep();
             QCoreApplication::processEvents(QEventLoop::AllEvents, 20);
+            lookForSharedKeys();
         }
         windows_.clear();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
@@ -91,6 +107,19 @@ private:
             return;
         log_.write(what.toUtf8() + '\n');
         log_.flush(); // the next step may be the last
+    }
+
+    /// Also among what no scene has side by side. Each is told once.
+    void lookForSharedKeys()
+    {
+        for (const QWidget *window : QApplication::topLevelWidgets()) {
+            if (!window->isVisible() || qobject_cast<const QFileDialog *>(window) != nullptr)
+                continue;
+            for (const QString &shared : sharedKeys(*window)) {
+                if (told_.insert(shared).second)
+                    ADD_FAILURE() << window->metaObject()->className() << ": " << shared.toStdString();
+            }
+        }
     }
 
     /// A person could delete any file there.
@@ -224,6 +253,7 @@ private:
     std::vector<std::pair<const char *, QByteArray>> before_;
     ui::RecentProjects recent_{folder_.filePath(QStringLiteral("settings.ini"))};
     QStringList paths_;
+    std::set<QString> told_;
     QRandomGenerator random_;
     QFile log_{qEnvironmentVariable("HOWDAH_WALK_STEPS")};
     std::vector<std::unique_ptr<ui::MainWindow>> windows_;
