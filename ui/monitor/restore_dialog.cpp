@@ -8,6 +8,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFormLayout>
+#include <QLabel>
 
 namespace howdah::ui {
 
@@ -40,7 +41,9 @@ RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTim
         on_->addItem(host->name, host->name);
     onlyCopy_->setChecked(true); // what changes nothing comes first
     auto *form = new QFormLayout;
-    form->addRow(tr("&Moment"), to_);
+    auto *label = new QLabel(tr("&Moment"));
+    label->setBuddy(to_->focusProxy());
+    form->addRow(label, to_);
     form->addRow(tr("Copy o&n"), on_);
     form->addRow(QString(), onlyCopy_);
     addForm(form);

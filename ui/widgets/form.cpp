@@ -98,7 +98,7 @@ void Form::addField(const QString &field, const QString &label, QWidget *editor,
 {
     Row row;
     row.label = new QLabel(label);
-    row.label->setBuddy(editor);
+    row.label->setBuddy(typedInto(editor)); // its key does not follow a focus proxy
     row.label->setMinimumHeight(28);
     row.editor = editor;
     QString name = label;

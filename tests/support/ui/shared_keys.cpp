@@ -65,6 +65,18 @@ void addMnemonics(const QWidget &window, Keys &keys)
     }
 }
 
+/// A label hands the keyboard only to a field that takes it itself, whatever its focus proxy would do.
+QStringList keysToNowhere(const QWidget &window)
+{
+    QStringList found;
+    for (const auto *label : window.findChildren<QLabel *>()) {
+        const QKeySequence key = QKeySequence::mnemonic(label->text());
+        if (!key.isEmpty() && label->buddy() != nullptr && label->buddy()->focusPolicy() == Qt::NoFocus)
+            found << QStringLiteral("%1: %2 leads nowhere").arg(key.toString(), label->text());
+    }
+    return found;
+}
+
 } // namespace
 
 QStringList menuTitles()
@@ -87,7 +99,7 @@ QStringList sharedKeys(const QWidget &window, const QStringList &around)
     for (const QString &text : around)
         mnemonics.addMnemonic(text);
     addMnemonics(window, mnemonics);
-    QStringList found = mnemonics.shared();
+    QStringList found = mnemonics.shared() + keysToNowhere(window);
     Keys shortcuts;
     for (const auto *action : window.findChildren<QAction *>()) {
         for (const QKeySequence &key : action->shortcuts())

@@ -5,6 +5,8 @@
 #include "ui/document/recent_projects.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
+#include "ui/widgets/file_field.h"
+#include "ui/widgets/form.h"
 #include "ui/window/main_window.h"
 #include "ui/window/notice_area.h"
 
@@ -12,8 +14,10 @@
 
 #include <QAbstractButton>
 #include <QCoreApplication>
+#include <QLineEdit>
 #include <QMenuBar>
 #include <QTemporaryDir>
+#include <QTest>
 #include <QTranslator>
 
 namespace howdah::test {
@@ -65,6 +69,19 @@ TEST_P(SharedKeys, WhatStandsAroundAPageIsKnownToItsScenes)
         titles << menu->text();
     EXPECT_EQ(titles, menuTitles());
     EXPECT_EQ(sharedKeys(window, footerTexts()).size(), footerTexts().size());
+}
+
+TEST(LabelKeys, LeadIntoAFieldThatHasAButtonBesideIt)
+{
+    ui::Form form;
+    auto *first = new QLineEdit;
+    auto *file = new ui::FileField(QStringLiteral("A certificate"), QStringLiteral("*"));
+    form.addField(QStringLiteral("name"), QStringLiteral("&Name"), first);
+    form.addField(QStringLiteral("ca"), QStringLiteral("&Own CA"), file);
+    form.show();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&form));
+    QTest::keyClick(first, Qt::Key_O, Qt::AltModifier);
+    EXPECT_TRUE(file->hasFocus());
 }
 
 // They come up above whichever page there is, and no letter is free on all of them. F6 leads there.
