@@ -50,6 +50,14 @@ enum class Around { Menus, MenusAndFooter };
     return around == Around::Menus ? menuTitles() : menuTitles() + footerTexts();
 }
 
+[[nodiscard]] inline QStringList faultsOf(const QWidget &widget, QSize given, Around around)
+{
+    QStringList found = clippedTexts(widget) + overflows(widget) + sharedKeys(widget, textsAround(widget, around));
+    if (takesTooMuch(widget, given))
+        found << QStringLiteral("takes %1×%2").arg(widget.width()).arg(widget.height());
+    return found;
+}
+
 /// Renders every scene light in English and dark in German, in the sizes, of which the smallest stands last and is what each page begins with.
 /// Returns what is cut, wants more room or shares its key, with the scene's name. With HOWDAH_SCENES_DIR set, the pictures are saved there;
 /// HOWDAH_SCENES_IN_ONE_THEME leaves the dark ones out.
@@ -77,15 +85,11 @@ enum class Around { Menus, MenusAndFooter };
                 static_cast<void>(QTest::qWaitForWindowExposed(widget.get()));
                 QTest::qWait(20); // timers that gather changes
                 settle();
-                const QStringList here =
-                    clippedTexts(*widget) + overflows(*widget) + sharedKeys(*widget, textsAround(*widget, around));
                 const QString name = QStringLiteral("%1-%2-%3")
                                          .arg(scene.name, QLatin1String(dark ? "dark" : "light"))
                                          .arg(size.width());
-                for (const QString &text : here)
-                    found << name + QStringLiteral(": ") + text;
-                if (takesTooMuch(*widget, size))
-                    found << QStringLiteral("%1: takes %2×%3").arg(name).arg(widget->width()).arg(widget->height());
+                for (const QString &fault : faultsOf(*widget, size, around))
+                    found << name + QStringLiteral(": ") + fault;
                 if (!folder.isEmpty())
                     static_cast<void>(widget->grab().save(QStringLiteral("%1/%2.png").arg(folder, name)));
             }
