@@ -1,7 +1,7 @@
 #include "app/howdahctl/console.h"
 
 #include "app/howdahctl/exit_code.h"
-#include "core/run/line_splitter.h"
+#include "core/base/line_splitter.h"
 
 #include <QRegularExpression>
 

@@ -5,13 +5,13 @@
 #include "app/howdahctl/console.h"
 #include "app/howdahctl/exit_code.h"
 
+#include "core/base/line_splitter.h"
 #include "core/cluster/back_up.h"
 #include "core/cluster/events.h"
 #include "core/cluster/steer.h"
 #include "core/facts/lsn.h"
 #include "core/project/required_secrets.h"
 #include "core/run/diagnosis.h"
-#include "core/run/line_splitter.h"
 
 #include <QFileInfo>
 #include <QJsonArray>

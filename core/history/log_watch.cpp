@@ -1,8 +1,8 @@
 #include "core/history/log_watch.h"
 
+#include "core/base/line_splitter.h"
 #include "core/base/pause.h"
 #include "core/history/history_text.h"
-#include "core/run/line_splitter.h"
 #include "core/run/survey.h"
 
 #include <thread>

@@ -1,11 +1,11 @@
 #include "core/recovery/recovery_reach.h"
 
+#include "core/base/line_splitter.h"
 #include "core/base/pause.h"
 #include "core/recovery/recovery_text.h"
 #include "core/run/command_runner.h"
 #include "core/run/diagnosis.h"
 #include "core/run/host_note.h"
-#include "core/run/line_splitter.h"
 
 #include <QRegularExpression>
 

@@ -1,10 +1,10 @@
 #pragma once
 
+#include "core/base/line_splitter.h"
 #include "core/plan/plan.h"
 #include "core/remote/transport.h"
 #include "core/run/diagnosis.h"
 #include "core/run/event_stream.h"
-#include "core/run/line_splitter.h"
 
 #include <deque>
 

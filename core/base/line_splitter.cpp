@@ -1,4 +1,4 @@
-#include "core/run/line_splitter.h"
+#include "core/base/line_splitter.h"
 
 #include <QRegularExpression>
 
