@@ -32,6 +32,11 @@ QString name(Answered answered)
     return QStringLiteral("unsure");
 }
 
+void tellOnTheWay(const QString &text)
+{
+    tell(QStringLiteral("  %1").arg(text));
+}
+
 int tellOutcome(const CommonOptions &common, const Operation &operation, const OperationForecast &seen,
                 const SteerOutcome &outcome)
 {
@@ -124,8 +129,7 @@ int operate(const CommonOptions &common, const Operation &wanted, const QString 
     Result<SteerOutcome> outcome =
         steer(operation,
               {project, asked->status, *consent, secrets->value(QLatin1String(secret_name::restApi)),
-               [&](const QString &member) { return transports.value(member); }, look,
-               [](const QString &text) { tell(QStringLiteral("  %1").arg(text)); }},
+               [&](const QString &member) { return transports.value(member); }, look, tellOnTheWay},
               asked->session.stop());
     record(project, seen.title, began,
            outcome ? outcome->settled ? QStringLiteral("done") : name(outcome->answer.answered) : outcome.error().what);
@@ -182,7 +186,7 @@ int makeBackup(const CommonOptions &common, const QString &type)
         return report(Error{ErrorKind::Connect, QStringLiteral("there is no leader to back up"), {}, {}});
     tell(QStringLiteral("%1 backup on %2").arg(type, asked->status.leader));
     const QDateTime began = QDateTime::currentDateTimeUtc();
-    const Result<> done = backUp(project, type, *leader, asked->session.stop());
+    const Result<> done = backUp(project, type, *leader, tellOnTheWay, asked->session.stop());
     record(project, QStringLiteral("%1 backup").arg(type), began, done ? QStringLiteral("done") : done.error().what);
     if (!done)
         return report(explained(done.error()));

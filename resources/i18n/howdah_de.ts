@@ -2597,6 +2597,38 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Its databases could not be read: name them on the PostgreSQL page.</source>
         <translation>Seine Datenbanken waren nicht zu lesen: Tragen Sie sie auf der Seite PostgreSQL ein.</translation>
     </message>
+    <message>
+        <source>waiting for a backup that runs already: %1</source>
+        <translation>wartet auf ein Backup, das schon läuft: %1</translation>
+    </message>
+    <message>
+        <source>waiting for a checkpoint</source>
+        <translation>wartet auf einen Checkpoint</translation>
+    </message>
+    <message>
+        <source>copying the data, as soon as the WAL before them is archived</source>
+        <translation>kopiert die Daten, sobald das WAL davor archiviert ist</translation>
+    </message>
+    <message>
+        <source>waiting until the backup&apos;s own WAL is archived</source>
+        <translation>wartet, bis das WAL des Backups archiviert ist</translation>
+    </message>
+    <message>
+        <source>removing what is older than the retention allows</source>
+        <translation>entfernt, was älter ist, als die Aufbewahrung erlaubt</translation>
+    </message>
+    <message>
+        <source>no backup was begun: %1 does not answer</source>
+        <translation>kein Backup wurde begonnen: %1 antwortet nicht</translation>
+    </message>
+    <message>
+        <source>look at its server, and at the network from the leader to it</source>
+        <translation>sehen Sie nach seinem Server und nach dem Netz vom Leader dorthin</translation>
+    </message>
+    <message>
+        <source>asking %1</source>
+        <translation>fragt %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Diagnosis</name>
@@ -16617,10 +16649,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>es gibt keinen Leader zum Sichern</translation>
     </message>
     <message>
-        <source>starting %1 on %2</source>
-        <translation>startet %1 auf %2</translation>
-    </message>
-    <message>
         <source>Backed up</source>
         <translation>Gesichert</translation>
     </message>
@@ -16659,6 +16687,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>the copy is ready beside the cluster</source>
         <translation>die Kopie liegt neben dem Cluster bereit</translation>
+    </message>
+    <message>
+        <source>%1 backup on %2</source>
+        <translation>Backup (%1) auf %2</translation>
     </message>
 </context>
 <context>

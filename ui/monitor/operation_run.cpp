@@ -133,8 +133,9 @@ void OperationRun::backUp(const QString &type)
             if (!transport)
                 return failure(
                     link.why(leader).value_or(Error{ErrorKind::Connect, tr("there is no leader to back up"), {}, {}}));
-            tell(tr("starting %1 on %2").arg(backupUnit(project, type), leader));
-            const Result<> done = howdah::backUp(project, type, *transport, stop);
+            tell(tr("%1 backup on %2").arg(type, leader));
+            const Result<> done = howdah::backUp(
+                project, type, *transport, [this](const QString &text) { tell(text); }, stop);
             if (!done)
                 return failure(explained(done.error()));
             return OperationEnd{OperationEnd::Kind::Done, tr("Backed up"), {}, {}};

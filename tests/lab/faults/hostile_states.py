@@ -224,6 +224,11 @@ def expired_certificate(scene):
     scene.on("s3", swap % ("s3", "s3-expired"), swap % ("s3-expired", "s3"))
 
 
+def deployed_without_bucket(scene):
+    scene.deploy("before")
+    scene.cut("s3")
+
+
 def cut_in_mid_backup(scene, seconds=None):
     """A cluster with half a gigabyte that hardly compresses; S3 goes when pgBackRest's processes have begun to copy that: for so
     many seconds, or for good."""

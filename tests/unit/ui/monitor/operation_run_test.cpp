@@ -131,6 +131,7 @@ TEST_F(Operations, GoesOnWhenItsDialogIsClosed)
 TEST_F(Operations, ABackupThatFailsShowsTheEvidence)
 {
     auto failing = std::make_shared<FakeHost>("pg1", FakeHost::Order::Listed);
+    failing->expect({.contains = "repo-ls"});
     failing->expect({.display = "systemctl start pgbackrest_prod@full.service", .status = 1});
     failing->expect({.contains = "journalctl", .out = "ERROR: [082]: WAL segment was not archived"});
     ui::Access access;
