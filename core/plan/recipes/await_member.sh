@@ -5,7 +5,7 @@
 # UNIT PORT PATH CA DATA SCOPE BIN ANEW MEMBER: see awaitMember(). CA is empty without TLS. ANEW says what may be moved aside: what a cut-off
 # bootstrap or copy left, only a copy that was recovered since, or nothing. MEMBER is this one's name if somebody has to lead, too.
 unit=$1 port=$2 path=$3 ca=$4 data=$5 scope=$6 bin=$7 anew=$8 member=$9
-# Asked three times a second beside a server that starts: as few processes as can be.
+# Asked often, beside a server that starts: as few processes as can be.
 ask() {
     if [ -n "$ca" ]; then
         answer=$(timeout 3 openssl s_client -quiet -verify_quiet -verify_return_error -CAfile "$ca" -connect "127.0.0.1:$port" <<<"GET $1 HTTP/1.0"$'\r\n\r')
@@ -173,14 +173,16 @@ give_up_if_certain() {
     fi
 }
 cut_off="Patroni was cut off from etcd while it made the cluster"
-# The one question often, the others once a second: the host has better things to do meanwhile.
+# The eighth line of PostgreSQL's lock file. Reading it starts no process, and troubles no Patroni.
+server_is_up() { mapfile -t lock <"$data/postmaster.pid" && [[ ${lock[7]:-} == ready* ]]; } 2>/dev/null
+# Once a second, as the host has better things to do meanwhile; but the one question often as soon as the answer may be yes.
 refused=0 starting=0 looked=-5 checked=0 led=0 spoke=0 restarted='' began=$(date +%s) before=$(restarts)
 until ask "$path" 2>/dev/null && [[ $answer == *" 200 "* ]]; do
-    if [ $((SECONDS - checked)) -ge 1 ]; then
+    if [ "$SECONDS" -gt "$checked" ]; then
         checked=$SECONDS
         give_up_if_certain
     fi
-    sleep 0.3
+    while sleep 0.1 && [ "$SECONDS" -eq "$checked" ] && ! server_is_up; do :; done
 done
 [ -n "$member$restarted" ] || [ "$path" = /primary ] || exit 0
 # It runs as a replica before it is promoted, and has the lead before that is done.
