@@ -70,6 +70,25 @@ TEST_F(CopyLeader, starts_the_copy_once_before_it_is_anybodys_data)
     EXPECT_TRUE(test::contentOf(path("started")).contains("max_prepared_transactions=7 -c shared_preload_libraries= "));
 }
 
+TEST_F(CopyLeader, does_not_start_the_copy_of_a_standby)
+{
+    test::writeProgram(host_.path(), "pg_basebackup",
+                       "cd \"${1#--pgdata=}\"; echo 'in archive recovery' >state; touch standby.signal\n");
+    const ScriptRun run = copy();
+    EXPECT_EQ(run.status, 0) << run.err.toStdString();
+    EXPECT_EQ(left(), QStringList({"standby.signal", "state"}));
+    EXPECT_FALSE(QFile::exists(path("started")));
+}
+
+TEST_F(CopyLeader, never_starts_a_copy_as_a_standby_which_would_wait_for_more_wal)
+{
+    test::writeProgram(host_.path(), "pg_basebackup",
+                       "cd \"${1#--pgdata=}\"; echo 'in production' >state; touch standby.signal\n");
+    play("[ ! -e \"$2/standby.signal\" ] && echo 'shut down in recovery' >\"$2/state\"");
+    const ScriptRun run = copy();
+    EXPECT_EQ(run.status, 0) << run.err.toStdString();
+}
+
 TEST_F(CopyLeader, takes_the_place_of_an_empty_directory_alone)
 {
     QDir().mkpath(data());
