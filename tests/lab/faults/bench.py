@@ -53,9 +53,9 @@ def await_that(what, holds):
 
 
 def keep_journals(folder, name):
-    """What the members have said since their last boot, for whoever looks into a case that was lost."""
+    """What the members have said since their last boot, and what runs there, for whoever looks into a case that was lost."""
     for member in MEMBERS:
-        journal = on(member, "journalctl -b --no-pager -o short-precise", check=False)
+        journal = on(member, "journalctl -b --no-pager -o short-precise; ps -eo pid,etimes,args --forest", check=False)
         (folder / f"{name}-{member}.journal").write_text(journal)
 
 
