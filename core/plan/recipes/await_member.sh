@@ -148,16 +148,31 @@ judge_by_journal() {
         begin_anew "the data directory is incomplete"
     fi
 }
+# In words of its own: a line of the journal may be any client's, and would be taken for this step's cause.
+what_is_awaited() {
+    state=''
+    if ask /patroni 2>/dev/null && [[ $answer =~ \"state\":\ \"([^\"]*)\" ]]; then state=${BASH_REMATCH[1]}; fi
+    case $state in
+        '') echo "Patroni to answer" ;;
+        'creating replica')
+            size=$(timeout 2 du -smc "$data" "$data.copying" 2>/dev/null | sed -n '$s/\t.*//p')
+            echo "the copy of the cluster's data${size:+, of which $size MiB are here}" ;;
+        starting) echo "PostgreSQL to replay its WAL and let clients in" ;;
+        running) echo "PostgreSQL, which runs, to take its role in the cluster" ;;
+        *) echo "Patroni, which calls PostgreSQL \"$state\"" ;;
+    esac
+}
+# COMMAND…, which prints for what. For people; and who is alone ends here, because whoever started this may be gone.
+tell_now_and_then() {
+    [ $((SECONDS - spoke)) -ge 10 ] || return 0
+    spoke=$SECONDS
+    echo "waiting for $("$@") ($SECONDS s)" || exit
+}
 give_up_if_certain() {
     now=$(restarts)
     [ "$now" -ge "$before" ] || before=0
     if [ "$(systemctl is-failed "$unit" || true)" = failed ] || [ $((now - before)) -ge 3 ]; then
         fail "$unit keeps failing"
-    fi
-    # For people; and who is alone ends here, because whoever started this may be gone.
-    if [ $((SECONDS - spoke)) -ge 600 ]; then
-        spoke=$SECONDS
-        echo "this member is not there after $((SECONDS / 60)) min; it is waited for" || exit
     fi
     judge_by_journal
     if ask /patroni 2>/dev/null; then
@@ -181,6 +196,7 @@ until ask "$path" 2>/dev/null && [[ $answer == *" 200 "* ]]; do
     if [ "$SECONDS" -gt "$checked" ]; then
         checked=$SECONDS
         give_up_if_certain
+        tell_now_and_then what_is_awaited
     fi
     while sleep 0.1 && [ "$SECONDS" -eq "$checked" ] && ! server_is_up; do :; done
 done
@@ -194,6 +210,7 @@ another_leads() {
 runs=$SECONDS
 until leads || { [ -n "$member" ] && another_leads; }; do
     [ $((SECONDS - runs)) -lt 180 ] || fail "PostgreSQL runs here, but for 180 s no member has taken the lead"
+    tell_now_and_then echo "a member to take the lead"
     sleep 0.3
 done
 # A run that began with this state makes the roles next.

@@ -12,6 +12,7 @@
 #include <QTemporaryDir>
 
 #include <string>
+#include <utility>
 
 namespace howdah::test::await_member_test {
 namespace {
@@ -273,6 +274,26 @@ TEST_F(AwaitMember, nobody_waits_for_ever_for_a_leader_to_copy_from)
     write("answer-cluster", "HTTP/1.0 200 OK\n\n{\"members\": [{\"name\": \"pg1\", \"role\": \"replica\"}]}");
     qputenv("SECONDS", "300"); // bash goes on counting there
     expectLeftAlone(await(MemberStart::Election), "nobody leads the cluster, so there is no data to copy");
+    qunsetenv("SECONDS");
+}
+
+TEST_F(AwaitMember, a_long_wait_says_what_it_is_for)
+{
+    write("journal", "FATAL:  password authentication failed for user \"somebody\"\n");
+    // As soon as it has spoken, the member is there.
+    test::writeProgram(host_.path(), "sleep", "echo 'HTTP/1.0 200 OK' >" + answer("/health") + "\n");
+    qputenv("SECONDS", "10"); // bash goes on counting there
+    for (const auto &[state, said] : {std::pair{"", "waiting for Patroni to answer (1"},
+                                      {"creating replica", "the cluster's data, of which 1 MiB are here"},
+                                      {"starting", "to replay its WAL"},
+                                      {"stopped", "which calls PostgreSQL \"stopped\""}}) {
+        write("answer-health", "HTTP/1.0 503 no\n");
+        write("answer-patroni", *state == '\0' ? "" : R"(HTTP/1.0 503 no {"state": ")" + QByteArray(state) + "\"}");
+        const ScriptRun run = await(MemberStart::Rejoin);
+        EXPECT_EQ(run.status, 0) << run.err.toStdString();
+        EXPECT_TRUE(run.out.contains(said)) << run.out.toStdString();
+        EXPECT_FALSE(run.out.contains("somebody"));
+    }
     qunsetenv("SECONDS");
 }
 
