@@ -396,7 +396,7 @@ def half_initdb(damage, password=True):
     def set_up(scene):
         scene.edit(lambda p: p.update(backup={"type": "none"}))
         scene.deploy("before")
-        for name in MEMBERS:
+        for name in reversed(MEMBERS):  # the leader last: a successor that is stopped while it is promoted leaves its key
             on(name, f"systemctl stop patroni_demo; mv {DATA} /data1/away")
         on("pg1", "printf 'demo\\nYes I am aware\\n' | timeout 30 patronictl -c /etc/patroni_demo.yml remove demo >/dev/null")
         on("pg1", f'umask 077; python3 -c "{SUPERUSER}" >/run/superuser; chown postgres /run/superuser')
