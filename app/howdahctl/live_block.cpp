@@ -67,6 +67,9 @@ void LiveBlock::apply(const RunEvent &event)
     } else if (const auto *started = std::get_if<StepStarted>(&event.what)) {
         lanes_[started->host].title = started->title;
         lanes_[started->host].since.start();
+    } else if (const auto *log = std::get_if<StepLog>(&event.what)) {
+        if (log->level == LogLevel::Wait || log->level == LogLevel::Command)
+            lanes_[log->host].wait = log->level == LogLevel::Wait ? log->line : QString();
     } else if (const auto *finished = std::get_if<StepFinished>(&event.what)) {
         rests(finished->host);
     } else if (const auto *failed = std::get_if<StepFailed>(&event.what)) {
@@ -99,9 +102,10 @@ void LiveBlock::draw()
     const int width = columns() - 1;
     put(plain(QStringLiteral("%1 of %2 steps").arg(ended_).arg(planned_).left(width)) + '\n');
     for (auto lane = lanes_.cbegin(); lane != lanes_.cend(); ++lane) {
-        const QString now = lane->title.isEmpty()
-                                ? QStringLiteral("waits")
-                                : QStringLiteral("%1  %2").arg(lane->title, elapsed(lane->since.elapsed()));
+        const QString now =
+            lane->title.isEmpty()
+                ? QStringLiteral("waits")
+                : QStringLiteral("%1  %2  %3").arg(lane->title, elapsed(lane->since.elapsed()), lane->wait).trimmed();
         put(plain(QStringLiteral("  %1  %2").arg(lane.key().leftJustified(12), now).left(width)) + '\n');
     }
     drawn_ = static_cast<int>(lanes_.size()) + 1;

@@ -25,6 +25,7 @@ public:
 private:
     struct Lane {
         QString title; ///< "" = waits
+        QString wait;  ///< what it is at, once it takes long
         QElapsedTimer since;
     };
 

@@ -47,8 +47,7 @@ void Progress::apply(const RunEvent &event)
                     line(step.host, QStringLiteral("… %1").arg(step.title));
             },
             [this](const StepLog &log) {
-                // A script that takes long says in these words for what.
-                if (verbose_ || (log.level == LogLevel::Output && log.line.startsWith(QLatin1String("waiting for "))))
+                if (verbose_ || (log.level == LogLevel::Wait && !live_))
                     line(log.host, QStringLiteral("  | %1").arg(log.line));
             },
             [this](const StepFinished &step) {

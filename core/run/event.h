@@ -12,8 +12,8 @@ namespace howdah {
 /// What happens during a run, in the order in which it happens per host. Times are milliseconds since the epoch (UTC).
 /// All text is redacted before it becomes an event.
 
-/// Note: what a step's diagnose command found, and remarks of Howdah itself.
-enum class LogLevel { Output, ErrorOutput, Command, Note };
+/// Note: what a step's diagnose command found, and remarks of Howdah itself. Wait: what a step that takes long is at.
+enum class LogLevel { Output, ErrorOutput, Command, Note, Wait };
 
 struct RunStarted {
     int steps = 0;

@@ -10,7 +10,8 @@ namespace howdah {
 namespace {
 
 constexpr std::array allOutcomes{RunOutcome::Succeeded, RunOutcome::Failed, RunOutcome::Cancelled};
-constexpr std::array allLevels{LogLevel::Output, LogLevel::ErrorOutput, LogLevel::Command, LogLevel::Note};
+constexpr std::array allLevels{LogLevel::Output, LogLevel::ErrorOutput, LogLevel::Command, LogLevel::Note,
+                               LogLevel::Wait};
 constexpr std::array allKinds{ErrorKind::Usage,        ErrorKind::Connect,    ErrorKind::HostKey, ErrorKind::KeyChanged,
                               ErrorKind::Auth,         ErrorKind::RemoteExit, ErrorKind::Timeout, ErrorKind::Parse,
                               ErrorKind::NotConverged, ErrorKind::Blocked,    ErrorKind::Io,      ErrorKind::Cancelled};
@@ -160,6 +161,7 @@ QString name(LogLevel level)
     case LogLevel::ErrorOutput: return QStringLiteral("error-output");
     case LogLevel::Command: return QStringLiteral("command");
     case LogLevel::Note: return QStringLiteral("note");
+    case LogLevel::Wait: return QStringLiteral("wait");
     }
     return {};
 }

@@ -17,7 +17,7 @@ namespace howdah {
 
 /// "succeeded", "failed", "cancelled"
 [[nodiscard]] QString name(RunOutcome outcome);
-/// "output", "error-output", "command", "note"
+/// "output", "error-output", "command", "note", "wait"
 [[nodiscard]] QString name(LogLevel level);
 
 } // namespace howdah

@@ -15,6 +15,7 @@ struct ExecutorOptions {
     int repeats = 2;                             ///< how often a command is run again whose connection was lost
     std::chrono::seconds diagnoseLimit{15};      ///< for a failed step's diagnose command
     std::chrono::milliseconds rebootPause{1000}; ///< between two looks at a host that restarts
+    std::chrono::milliseconds tellEvery{10'000}; ///< a step that takes longer says what it is at
     /// Asked before each step. After a no, none begins any more, and those under way come to their end. Absent = always.
     std::function<bool()> mayBegin{};
 };

@@ -18,9 +18,10 @@ void keep(QStringList &lines, const QString &line)
 
 } // namespace
 
-StepLogWriter::StepLogWriter(const Step &step, EventStream &events)
+StepLogWriter::StepLogWriter(const Step &step, EventStream &events, WaitTeller &waits)
     : step_(step),
       events_(events),
+      waits_(waits),
       out_{LogLevel::Output, LineSplitter(rawLineCap)},
       err_{LogLevel::ErrorOutput, LineSplitter(rawLineCap)}
 {}
@@ -67,6 +68,8 @@ void StepLogWriter::note(const QString &text)
 void StepLogWriter::takeLine(Channel &channel, const QString &line)
 {
     const QString text = masked(channel, line);
+    if (waits_.takes(text))
+        return;
     keep(kept_.lines, text);
     if (channel.level == LogLevel::ErrorOutput)
         keep(kept_.errorLines, text);

@@ -5,6 +5,7 @@
 #include "core/remote/transport.h"
 #include "core/run/diagnosis.h"
 #include "core/run/event_stream.h"
+#include "core/run/wait_teller.h"
 
 #include <deque>
 
@@ -13,7 +14,7 @@ namespace howdah {
 /// Turns the output of a step's commands into redacted StepLog events, and keeps the end of it for the diagnosis. One thread.
 class StepLogWriter {
 public:
-    StepLogWriter(const Step &step, EventStream &events);
+    StepLogWriter(const Step &step, EventStream &events, WaitTeller &waits);
 
     /// A new command begins: its text is shown and the kept output forgotten.
     void begin(const Command &command);
@@ -40,6 +41,7 @@ private:
 
     const Step &step_;
     EventStream &events_;
+    WaitTeller &waits_;
     Channel out_;
     Channel err_;
     FailureOutput kept_;

@@ -37,7 +37,8 @@ public:
           transport_(transport),
           events_(events),
           stop_(stop),
-          log_(step, events),
+          waits_(step, events, options.tellEvery),
+          log_(step, events, waits_),
           run_{step.host, [this](Stream stream, const QByteArray &bytes) { log_.take(stream, bytes); },
                [this](const QString &text) {
                    events_.emitEvent(HostNote{step_.host, events_.redacted(text)});
@@ -48,6 +49,7 @@ public:
     Result<> runAll()
     {
         for (const Change &change : step_.changes) {
+            waits_.begin(change);
             for (const Command &command : change.commands) {
                 if (const Result<> done = runOne(command); !done)
                     return done;
@@ -117,6 +119,7 @@ private:
     Transport &transport_;
     EventStream &events_;
     const std::stop_token &stop_;
+    WaitTeller waits_;
     StepLogWriter log_;
     CommandRun run_;
 };

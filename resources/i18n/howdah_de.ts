@@ -3676,6 +3676,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>No further host was touched. howdahctl status says more; when that is settled, update again.</source>
         <translation>Kein weiterer Host wurde berührt. howdahctl status sagt mehr; ist das behoben, aktualisieren Sie erneut.</translation>
     </message>
+    <message>
+        <source>what answers at %1 shows a certificate for other addresses</source>
+        <translation>was unter %1 antwortet, zeigt ein Zertifikat für andere Adressen</translation>
+    </message>
+    <message>
+        <source>A Patroni reads its certificate anew with systemctl reload of its unit on that host. Then run again.</source>
+        <translation>Ein Patroni liest sein Zertifikat mit systemctl reload seiner Unit auf jenem Host neu. Starten Sie den Lauf dann erneut.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Events</name>
@@ -6330,8 +6338,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die übrigen Stimmen in etcd erreichen %1 unter %2, das Projekt verlangt aber %3</translation>
     </message>
     <message>
-        <source>set etcd.peer_port and the cluster_address of %1 back: a running etcd keeps the addresses of its voters</source>
-        <translation>setzen Sie etcd.peer_port und die cluster_address von %1 zurück: Ein laufendes etcd behält die Adressen seiner Stimmen</translation>
+        <source>a voter gets another address while a majority of at least three keeps theirs: set the addresses and etcd.peer_port back, then change one host and deploy, and so on</source>
+        <translation>eine Stimme bekommt eine andere Adresse, während die Mehrheit von mindestens dreien ihre behält: Setzen Sie die Adressen und etcd.peer_port zurück, ändern Sie dann einen Host, rollen Sie aus, und so fort</translation>
     </message>
     <message>
         <source>etcd on %1 runs with TLS, and the project wants it without</source>
@@ -6496,6 +6504,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Switch on the repository with libraries for developers, which extensions need</source>
         <translation>Das Repository mit den Entwicklerbibliotheken einschalten, die Erweiterungen brauchen</translation>
+    </message>
+    <message>
+        <source>Restart PostgreSQL for its new address</source>
+        <translation>PostgreSQL für die neue Adresse neu starten</translation>
+    </message>
+    <message>
+        <source>Listen at %1</source>
+        <translation>Verbindungen unter %1 annehmen</translation>
     </message>
     <message>
         <source>Restart PostgreSQL for new libraries</source>
@@ -7318,8 +7334,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die Überwachung von %1 beenden</translation>
     </message>
     <message>
-        <source>patronictl restart %1 %2, when Patroni has read the new libraries</source>
-        <translation>patronictl restart %1 %2, sobald Patroni die neuen Bibliotheken gelesen hat</translation>
+        <source>patronictl restart %1 %2, when Patroni has read the new %3</source>
+        <translation>patronictl restart %1 %2, sobald Patroni den neuen Wert von %3 gelesen hat</translation>
     </message>
     <message>
         <source>add %1 to /etc/locale.gen
@@ -7390,6 +7406,14 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>where this member leads: ALTER EXTENSION … UPDATE, in every database</source>
         <translation>falls dieses Mitglied führt: ALTER EXTENSION … UPDATE, in jeder Datenbank</translation>
+    </message>
+    <message>
+        <source>systemctl reload %1, until its REST API shows the certificate of the file</source>
+        <translation>systemctl reload %1, bis seine REST-API das Zertifikat der Datei zeigt</translation>
+    </message>
+    <message>
+        <source>Wait until Patroni shows its certificate</source>
+        <translation>Warten, bis Patroni sein Zertifikat zeigt</translation>
     </message>
 </context>
 <context>
@@ -9754,6 +9778,38 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>it said nothing</source>
         <translation>keine Antwort</translation>
+    </message>
+    <message>
+        <source>Patroni has yet to answer</source>
+        <translation>Patroni antwortet noch nicht</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s data are being copied</source>
+        <translation>Die Daten des Clusters werden kopiert</translation>
+    </message>
+    <message>
+        <source>%1 MiB of the cluster&apos;s data are copied</source>
+        <translation>%1 MiB der Daten des Clusters sind kopiert</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is being initialized</source>
+        <translation>PostgreSQL wird initialisiert</translation>
+    </message>
+    <message>
+        <source>PostgreSQL starts, and lets no clients in yet</source>
+        <translation>PostgreSQL startet und lässt noch keine Clients ein</translation>
+    </message>
+    <message>
+        <source>PostgreSQL runs, and has yet to take its role</source>
+        <translation>PostgreSQL läuft und hat seine Rolle noch nicht übernommen</translation>
+    </message>
+    <message>
+        <source>No member has taken the lead yet</source>
+        <translation>Noch führt kein Mitglied</translation>
+    </message>
+    <message>
+        <source>PostgreSQL&apos;s state is “%1”</source>
+        <translation>PostgreSQL hat den Zustand „%1“</translation>
     </message>
 </context>
 <context>

@@ -45,7 +45,10 @@ LaneText nowOf(const RunTimeline &timeline, const Lane &lane)
     if (lane.lostSince != 0)
         return {State::Unknown, {}, Words::tr("Not reached"), lane.note};
     if (const LaneBlock *running = lane.running())
-        return {State::Running, {}, running->title, numberText(timeline, lane, running->step)};
+        return {State::Running,
+                {},
+                running->title,
+                running->wait.isEmpty() ? numberText(timeline, lane, running->step) : running->wait};
     if (lane.planned == 0)
         return {State::Ok, {}, Words::tr("Nothing to do"), {}};
     if (lane.done == lane.planned)

@@ -67,6 +67,7 @@ struct LineMaker {
         switch (event.level) {
         case LogLevel::Command: return line(event.host, event.line, LineMark::Command);
         case LogLevel::Note: return line(event.host, event.line, LineMark::Note, levelOf(event.line));
+        case LogLevel::Wait: return line(event.host, event.line, LineMark::Note);
         case LogLevel::Output:
         case LogLevel::ErrorOutput: break; // programs write much to stderr that is no error
         }

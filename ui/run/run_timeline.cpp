@@ -85,6 +85,16 @@ void RunTimeline::end(const QString &host, const QString &step, StepState state,
     }
 }
 
+void RunTimeline::hear(const StepLog &log, qint64 time)
+{
+    const bool waits = log.level == LogLevel::Wait;
+    if (LaneBlock *running = waits || log.level == LogLevel::Command ? block(log.host, log.step) : nullptr)
+        running->wait = waits ? log.line : QString();
+    // A wait is told by the clock, also of a host that is lost.
+    if (Lane *lane = find(log.host); lane != nullptr && !waits)
+        found(*lane, time);
+}
+
 void RunTimeline::apply(const RunEvent &event)
 {
     last_ = std::max(last_, event.time);
@@ -99,8 +109,7 @@ void RunTimeline::apply(const RunEvent &event)
                                     step != nullptr && step->startsFirstLeader});
         }
     } else if (const auto *log = std::get_if<StepLog>(&event.what)) {
-        if (Lane *lane = find(log->host); lane != nullptr && lane->lostSince != 0)
-            found(*lane, event.time);
+        hear(*log, event.time);
     } else if (const auto *finished = std::get_if<StepFinished>(&event.what)) {
         end(finished->host, finished->step, StepState::Finished, event.time);
     } else if (const auto *failed = std::get_if<StepFailed>(&event.what)) {

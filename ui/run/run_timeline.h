@@ -18,6 +18,7 @@ struct LaneBlock {
     qint64 end = 0; ///< 0 = it runs
     StepState state = StepState::Running;
     bool leads = false; ///< it starts the cluster's first leader
+    QString wait{};     ///< what it is at, while a command of it takes long
 };
 
 /// A host as a row of the time line.
@@ -68,6 +69,7 @@ private:
     Lane *find(const QString &host);
     LaneBlock *block(const QString &host, const QString &step);
     void end(const QString &host, const QString &step, StepState state, qint64 time);
+    void hear(const StepLog &log, qint64 time);
     void found(Lane &lane, qint64 time);
 
     Plan plan_;

@@ -148,25 +148,24 @@ judge_by_journal() {
         begin_anew "the data directory is incomplete"
     fi
 }
-# In words of its own: a line of the journal may be any client's, and would be taken for this step's cause.
+# As WaitTeller takes it. Not from the journal: a line there may be any client's.
 what_is_awaited() {
     state=''
     if ask /patroni 2>/dev/null && [[ $answer =~ \"state\":\ \"([^\"]*)\" ]]; then state=${BASH_REMATCH[1]}; fi
     case $state in
-        '') echo "Patroni to answer" ;;
-        'creating replica')
-            size=$(timeout 2 du -smc "$data" "$data.copying" 2>/dev/null | sed -n '$s/\t.*//p')
-            echo "the copy of the cluster's data${size:+, of which $size MiB are here}" ;;
-        starting) echo "PostgreSQL to replay its WAL and let clients in" ;;
-        running) echo "PostgreSQL, which runs, to take its role in the cluster" ;;
-        *) echo "Patroni, which calls PostgreSQL \"$state\"" ;;
+        '') echo answer ;;
+        'creating replica') echo "copy $(timeout 2 du -smc "$data" "$data.copying" 2>/dev/null | sed -n '$s/\t.*//p')" ;;
+        'initializing new cluster') echo initdb ;;
+        starting) echo start ;;
+        running) echo role ;;
+        *) echo "state $state" ;;
     esac
 }
 # COMMAND…, which prints for what. For people; and who is alone ends here, because whoever started this may be gone.
 tell_now_and_then() {
     [ $((SECONDS - spoke)) -ge 10 ] || return 0
     spoke=$SECONDS
-    echo "waiting for $("$@") ($SECONDS s)" || exit
+    echo "howdah-waits $("$@")" || exit
 }
 give_up_if_certain() {
     now=$(restarts)
@@ -210,7 +209,7 @@ another_leads() {
 runs=$SECONDS
 until leads || { [ -n "$member" ] && another_leads; }; do
     [ $((SECONDS - runs)) -lt 180 ] || fail "PostgreSQL runs here, but for 180 s no member has taken the lead"
-    tell_now_and_then echo "a member to take the lead"
+    tell_now_and_then echo leader
     sleep 0.3
 done
 # A run that began with this state makes the roles next.

@@ -283,10 +283,10 @@ TEST_F(AwaitMember, a_long_wait_says_what_it_is_for)
     // As soon as it has spoken, the member is there.
     test::writeProgram(host_.path(), "sleep", "echo 'HTTP/1.0 200 OK' >" + answer("/health") + "\n");
     qputenv("SECONDS", "10"); // bash goes on counting there
-    for (const auto &[state, said] : {std::pair{"", "waiting for Patroni to answer (1"},
-                                      {"creating replica", "the cluster's data, of which 1 MiB are here"},
-                                      {"starting", "to replay its WAL"},
-                                      {"stopped", "which calls PostgreSQL \"stopped\""}}) {
+    for (const auto &[state, said] : {std::pair{"", "howdah-waits answer\n"},
+                                      {"creating replica", "howdah-waits copy 1\n"},
+                                      {"starting", "howdah-waits start\n"},
+                                      {"stopped", "howdah-waits state stopped\n"}}) {
         write("answer-health", "HTTP/1.0 503 no\n");
         write("answer-patroni", *state == '\0' ? "" : R"(HTTP/1.0 503 no {"state": ")" + QByteArray(state) + "\"}");
         const ScriptRun run = await(MemberStart::Rejoin);

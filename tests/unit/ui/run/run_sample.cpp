@@ -101,6 +101,15 @@ void SampleRun::startNext()
     static_cast<void>(begin());
 }
 
+void SampleRun::takeLong()
+{
+    const auto begins = [](const RunEvent &event) { return std::holds_alternative<StepStarted>(event.what); };
+    const RunEvent last = *std::find_if(events.rbegin(), events.rend(), begins);
+    const auto &started = std::get<StepStarted>(last.what);
+    const QString summary = compared->plan.find(started.step)->changes.front().summary;
+    add(StepLog{started.step, started.host, LogLevel::Wait, summary + " (10 s)"}, last.time + 10'000);
+}
+
 void SampleRun::failNext(const Error &error)
 {
     fail({}, error);

@@ -16,6 +16,8 @@ public:
     void runSteps(int count);
     /// The next step begins and says something.
     void startNext();
+    /// The step that began last says what it is at.
+    void takeLong();
     void failNext(const Error &error);
     void fail(const QString &step, const Error &error);
     void lose(const QString &host);

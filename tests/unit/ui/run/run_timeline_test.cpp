@@ -96,6 +96,22 @@ TEST(RunTimeline, AFailureIsSaidBeforeAnythingElse)
               "pg1: " + word(State::Problem) + ", 0 of 12 steps, Failed: Install packages");
 }
 
+TEST(RunTimeline, ALaneSaysWhatALongCommandIsAtAndALostHostStaysLost)
+{
+    RunTimeline timeline(sampleProject(), {});
+    const auto detail = [&] { return laneText(timeline, *timeline.lane("pg1")).detail; };
+    timeline.apply({1, StepStarted{"pg1/a", "pg1", "Start Patroni"}});
+    timeline.apply({2, StepLog{"pg1/a", "pg1", LogLevel::Wait, "Patroni has yet to answer (10 s)"}});
+    timeline.apply({3, StepLog{"pg1/a", "pg1", LogLevel::Output, "anything"}});
+    EXPECT_EQ(detail(), "Patroni has yet to answer (10 s)");
+    timeline.apply({4, StepLog{"pg1/a", "pg1", LogLevel::Command, "the next one"}});
+    EXPECT_EQ(detail(), "");
+
+    timeline.apply({5, HostNote{"pg1", "connection lost, reconnecting (1)"}});
+    timeline.apply({6, StepLog{"pg1/a", "pg1", LogLevel::Wait, "Start Patroni (10 s)"}});
+    EXPECT_EQ(timeline.lane("pg1")->lostSince, 5);
+}
+
 TEST(RunTimeline, EventsOfHostsThatItDoesNotKnowAreHarmless)
 {
     RunTimeline timeline(sampleProject(), {});

@@ -50,6 +50,7 @@ std::vector<Scene> deployScenes()
                   run.runSteps(14);
                   run.startNext();
                   run.startNext();
+                  run.takeLong();
                   workspace.deployment.replay(run.compared, run.events, {});
               }),
         scene("deploy-lost-host", sampleProject,
