@@ -86,6 +86,10 @@ constexpr FailurePattern ofServices[] = {
     {u"unable to verify certificate presented by '([^']+)': \\[\\d+\\] certificate has expired",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the certificate of %1 has expired"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Renew it; or is the host's clock wrong?")},
+    {u"certificate verify failed: .*certificate is not valid for '([^']+)'",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "what answers at %1 shows a certificate for other addresses"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "A Patroni reads its certificate anew with systemctl reload of its unit on "
+                                            "that host. Then run again.")},
     {u"certificate verify failed|unable to verify certificate presented by '([^']+)'|unable to get local issuer",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the TLS certificate of the other side is not trusted"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",

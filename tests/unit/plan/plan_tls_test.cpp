@@ -1,5 +1,6 @@
 // TLS in the plan: renewal is a difference like any other and interrupts nobody; a running etcd is never switched.
 
+#include "tests/support/local_script.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
@@ -8,6 +9,8 @@
 #include "core/tls/certificate.h"
 
 #include <gtest/gtest.h>
+
+#include <QTemporaryDir>
 
 namespace howdah::test::plan_tls_test {
 namespace {
@@ -52,6 +55,38 @@ TEST(PlanTls, a_renewed_certificate_restarts_nothing)
     EXPECT_EQ(ids, (QStringList{"pg2/etcd", "pg2/etcd-health", "pg2/patroni"}));
     simulation.run();
     EXPECT_TRUE(simulation.plan().isEmpty());
+}
+
+TEST(PlanTls, patroni_is_reloaded_until_it_shows_a_new_certificate)
+{
+    Simulation simulation(fullProject());
+    simulation.run();
+    simulation.inputs.secrets.insert(secret_name::hostCertificate("pg2"), Secret(QByteArray("renewed\n")));
+    const std::vector<Change> changes = simulation.plan().find("pg2/patroni")->changes;
+    const auto wait = std::ranges::find(changes, "Wait until Patroni shows its certificate", &Change::summary);
+    ASSERT_NE(wait, changes.end());
+
+    struct Case {
+        const char *first, *afterReload;
+        int status;
+        QByteArray reloads;
+    };
+    for (const Case &given : {Case{"new", "new", 0, ""},
+                              {"old", "new", 0, "reload\n"},
+                              {"connect: Connection refused", "", 0, ""},
+                              {"old", "old", 1, "reload\nreload\n"}}) {
+        const QTemporaryDir host;
+        const QByteArray here = "cd " + host.path().toUtf8() + '\n';
+        test::writeProgram(host.path(), "openssl",
+                           here + "case $*$(head -c 1 log) in\n*' -in '*) echo new;;\nx509*) cat;;\n*r) echo "
+                               + given.afterReload + ";;\n*) echo " + given.first + ";;\nesac\n");
+        test::writeProgram(host.path(), "systemctl", here + "echo $1 >>log\n");
+        test::writeProgram(host.path(), "date", here + "touch log; echo $(($(wc -l <log) * 30))\n");
+        test::writeProgram(host.path(), "sleep", "");
+        const test::ScriptRun run = test::runHere(wait->commands.front(), {}, host.path());
+        EXPECT_EQ(run.status, given.status) << given.first << run.err.toStdString();
+        EXPECT_EQ(test::contentOf(host.filePath("log")), given.reloads) << given.first;
+    }
 }
 
 /// A CA's list with so many certificates on it.

@@ -297,7 +297,9 @@ TEST(Planner, what_a_service_has_yet_to_read_it_is_told_by_the_next_run)
     };
     EXPECT_EQ(commandsOf("lb1/haproxy"), "systemctl reload haproxy.service\nrm -f /run/howdah/unread/haproxy.service");
     EXPECT_EQ(commandsOf("pg2/patroni"),
-              "systemctl reload patroni_prod.service\nrm -f /run/howdah/unread/patroni_prod.service");
+              "systemctl reload patroni_prod.service\n"
+              "systemctl reload patroni_prod.service, until its REST API shows the certificate of the file\n"
+              "rm -f /run/howdah/unread/patroni_prod.service");
     EXPECT_EQ(commandsOf("pg3/etcd"), "systemctl restart etcd.service\nrm -f /run/howdah/unread/etcd.service");
     simulation.run();
     EXPECT_TRUE(simulation.plan().isEmpty());
