@@ -150,11 +150,13 @@ struct HostFacts {
     bool packageManagerBusy = false; ///< another process holds its lock
     QString packageManagerHolder;    ///< that process: "unattended-upgr (process 812)"
     QStringList addresses;           ///< of the host's interfaces, without loopback
-    QStringList locales;             ///< as `locale -a` writes them: "de_DE.utf8"
-    QString libc{};                  ///< "glibc 2.36"
-    bool selinux = false;            ///< it is there, enforcing or not
-    bool haproxyIsConfined = false;  ///< SELinux lets HAProxy use only the ports that it knows
-    QStringList untouched{};         ///< configuration that is as its package brought it, where rpm knows
+    QMap<QString, QString>
+        firstOfSubnet;              ///< by a further IPv4 address of a subnet: the one from which connections come
+    QStringList locales;            ///< as `locale -a` writes them: "de_DE.utf8"
+    QString libc{};                 ///< "glibc 2.36"
+    bool selinux = false;           ///< it is there, enforcing or not
+    bool haproxyIsConfined = false; ///< SELinux lets HAProxy use only the ports that it knows
+    QStringList untouched{};        ///< configuration that is as its package brought it, where rpm knows
 
     QMap<QString, QString> installed;  ///< package → version, of those asked for (and any server or extension)
     QStringList held{};                ///< of those, which are to stay at their version

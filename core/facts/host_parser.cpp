@@ -3,6 +3,7 @@
 #include "core/facts/sections.h"
 
 #include <algorithm>
+#include <arpa/inet.h>
 
 namespace howdah {
 
@@ -123,6 +124,28 @@ QStringList parseAddresses(const QByteArray &body)
         }
     }
     return addresses;
+}
+
+QMap<QString, QString> parseFirstOfSubnet(const QByteArray &body)
+{
+    QMap<QByteArray, QString> primaries; // by interface and subnet; the kernel lists them first
+    QMap<QString, QString> firsts;
+    for (const QByteArray &line : lines(body)) {
+        const QByteArrayList words = line.simplified().split(' ');
+        const QByteArrayList cidr = words.value(3).split('/');
+        const int prefix = cidr.value(1).toInt();
+        in_addr address{};
+        if (words.value(2) != "inet" || prefix < 1 || prefix > 32
+            || inet_pton(AF_INET, cidr[0].constData(), &address) != 1)
+            continue;
+        const QByteArray subnet =
+            words[1] + ' ' + QByteArray::number(ntohl(address.s_addr) >> (32 - prefix)) + '/' + cidr[1];
+        if (!words.contains("secondary"))
+            primaries.insert(subnet, text(cidr[0]));
+        else if (primaries.contains(subnet))
+            firsts.insert(text(cidr[0]), primaries[subnet]);
+    }
+    return firsts;
 }
 
 QMap<QString, QString> parseUsers(const QByteArray &body)

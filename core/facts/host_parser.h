@@ -16,6 +16,8 @@ void parseOsRelease(const QByteArray &body, OsFacts &os);
 
 /// `ip -o addr show`, or `hostname -I`: global addresses without prefix length.
 [[nodiscard]] QStringList parseAddresses(const QByteArray &body);
+/// Of the same: each address that the kernel calls "secondary", with its primary one.
+[[nodiscard]] QMap<QString, QString> parseFirstOfSubnet(const QByteArray &body);
 
 /// `getent passwd`: user → home.
 [[nodiscard]] QMap<QString, QString> parseUsers(const QByteArray &body);

@@ -76,9 +76,14 @@ std::set<Role> rolesThatConnect(const NeededPort &port)
 
 QStringList sourcesOf(const Host &host, const ClusterFacts &facts)
 {
-    if (const std::optional<IpAddress> address = parseIpAddress(host.memberAddress()))
-        return {shortest(*address)};
     QStringList sources;
+    if (const std::optional<IpAddress> address = parseIpAddress(host.memberAddress())) {
+        sources << shortest(*address);
+        if (const auto found = facts.constFind(host.name);
+            found != facts.cend() && found->firstOfSubnet.contains(sources[0]))
+            sources << found->firstOfSubnet[sources[0]];
+        return sources;
+    }
     for (const QString &own : facts.value(host.name).addresses) {
         const std::optional<IpAddress> address = parseIpAddress(own);
         if (address && !address->isLoopback() && !own.startsWith(QLatin1String("fe80:"), Qt::CaseInsensitive))

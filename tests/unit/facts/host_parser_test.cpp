@@ -90,6 +90,19 @@ TEST(Addresses, only_global_ones)
     EXPECT_EQ(parseAddresses(" \n"), QStringList());
 }
 
+TEST(Addresses, a_secondary_one_has_the_primary_of_its_own_subnet_and_interface)
+{
+    const QByteArray ip = "2: eth0    inet 10.1.0.11/24 brd 10.1.0.255 scope global eth0\\   valid_lft forever\n"
+                          "2: eth0    inet 10.2.0.11/24 scope global eth0\\   valid_lft forever\n"
+                          "2: eth0    inet 10.1.0.50/32 scope global eth0\\   valid_lft forever\n"
+                          "2: eth0    inet 10.1.0.111/24 scope global secondary eth0:1\\   valid_lft forever\n"
+                          "2: eth0    inet6 fd00::2/64 scope global secondary dynamic \\   valid_lft forever\n"
+                          "3: eth1    inet 10.1.0.12/24 scope global secondary eth1\\   valid_lft forever\n"
+                          "3: eth1    inet 10.1.0.13/0 scope global secondary\n4: tun0 inet\n";
+    EXPECT_EQ(parseFirstOfSubnet(ip), (QMap<QString, QString>{{"10.1.0.111", "10.1.0.11"}}));
+    EXPECT_TRUE(parseFirstOfSubnet("10.97.0.11 fd00::2 \n").isEmpty());
+}
+
 TEST(Users, with_their_homes)
 {
     const auto users =
