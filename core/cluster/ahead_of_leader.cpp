@@ -38,6 +38,17 @@ bool followsNobody(const ClusterStatus &status, const MemberStatus &member, cons
     return !member.started.isValid() || asked - started >= connectsWithin;
 }
 
+bool onlySeemsToStream(const ClusterStatus &status, const MemberStatus &member, const ClusterFacts &facts)
+{
+    // One that does not tell may be its source.
+    const bool mayBeServed = std::any_of(status.members.begin(), status.members.end(), [&](const MemberStatus &other) {
+        const std::optional<LivePostgres> live = facts.value(other.name).live;
+        return !live
+               || std::ranges::find(live->replication, member.name, &ReplicationFact::name) != live->replication.end();
+    });
+    return member.state == QLatin1String("streaming") && !mayBeServed && followsNobody(status, member, facts);
+}
+
 std::optional<qint64> aheadOfLeader(const ClusterStatus &status, const MemberStatus &member, const ClusterFacts &facts)
 {
     const auto leader = std::find_if(status.members.begin(), status.members.end(),

@@ -8,6 +8,10 @@ namespace howdah {
 /// data that went another way. Pure.
 [[nodiscard]] bool followsNobody(const ClusterStatus &status, const MemberStatus &member, const ClusterFacts &facts);
 
+/// Does it say that it streams, while no server has a connection of it? It notices by itself a minute after its last reload. Pure.
+[[nodiscard]] bool onlySeemsToStream(const ClusterStatus &status, const MemberStatus &member,
+                                     const ClusterFacts &facts);
+
 /// By how many bytes a member's WAL ends beyond its leader's, on the same timeline. Then it wrote some of its own: it cannot follow, and wins the
 /// next election without what the leader wrote since. Absent when it is not so, or not certain. Pure.
 ///

@@ -50,6 +50,13 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
     const qint64 limit = status.patroni.maximumLagOnFailover;
     const qint64 behind = member.behind().value_or(0);
     const std::optional<LivePostgres> live = sight.input.facts.value(member.name).live;
+    if (behind <= limit && !member.ahead && onlySeemsToStream(status, member, sight.input.facts))
+        found.push_back(alertOn(member.name, AlertKind::Lag, AlertLevel::Warning,
+                                AlertText::tr("%1 gets no WAL, although it says that it streams.").arg(member.name),
+                                AlertText::tr("no member has a connection of it; its readers see old data"),
+                                AlertText::tr("It connects anew within a minute. If not, look at its network and at "
+                                              "PostgreSQL’s log on %1.")
+                                    .arg(member.name)));
     if (behind <= limit || member.name == status.leader
         || (live && live->replayPaused)) // which has an alert of its own
         return;

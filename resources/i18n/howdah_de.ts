@@ -2282,6 +2282,18 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Somebody has run “pgbackrest stop” on %1. If that is over, remove its stop file: %2</source>
         <translation>Jemand hat auf %1 „pgbackrest stop“ ausgeführt. Ist das erledigt, entfernen Sie die Stoppdatei: %2</translation>
     </message>
+    <message>
+        <source>%1 gets no WAL, although it says that it streams.</source>
+        <translation>%1 bekommt kein WAL, obwohl es Streaming meldet.</translation>
+    </message>
+    <message>
+        <source>no member has a connection of it; its readers see old data</source>
+        <translation>kein Mitglied hat eine Verbindung von ihm; seine Leser sehen alte Daten</translation>
+    </message>
+    <message>
+        <source>It connects anew within a minute. If not, look at its network and at PostgreSQL’s log on %1.</source>
+        <translation>Es verbindet sich binnen einer Minute neu. Sehen Sie sonst nach seinem Netz und in das Log von PostgreSQL auf %1.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>

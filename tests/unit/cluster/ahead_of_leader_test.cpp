@@ -78,6 +78,20 @@ TEST_F(Ahead, IsLateForAReasonLater)
     EXPECT_TRUE(alert->cause.contains("nobody streams WAL to it")) << alert->cause.toStdString();
 }
 
+/// Its connection has died without a word, and little was written since.
+TEST_F(Ahead, AReplicaThatNobodyServesIsNamedBeforeItIsFarBehind)
+{
+    at("pg3", written);
+    EXPECT_FALSE(cluster_.alert(AlertKind::Lag)) << "it is connecting";
+    cluster_.facts["pg1"].live->replication.pop_back();
+    const std::optional<Alert> alert = cluster_.alert(AlertKind::Lag);
+    ASSERT_TRUE(alert);
+    EXPECT_EQ(alert->host, "pg3");
+    EXPECT_TRUE(alert->next.contains("connects anew"));
+    cluster_.facts["pg2"].live.reset();
+    EXPECT_FALSE(cluster_.alert(AlertKind::Lag)) << "pg2 may serve it";
+}
+
 /// The leader wrote on between the two answers.
 TEST_F(Ahead, IsNobodyWhoStreams)
 {

@@ -249,7 +249,7 @@ TEST(Alerts, AMemberThatAnswersAndIsNotListedIsAProblemOneThatDoesNotIsUnknown)
 TEST(Alerts, TheLeadersOwnFigureOfLagCountsAndALongTransactionIsNamed)
 {
     LiveCluster cluster;
-    cluster.facts["pg1"].live->replication = {{"pg3", "streaming", "async", 0, 212LL << 20, 5000}};
+    cluster.facts["pg1"].live->replication[1] = {"pg3", "streaming", "async", 0, 212LL << 20, 5000};
     cluster.facts["pg3"].live->oldest = OldestTransaction{31877, "reporting", 34 * 60};
     const auto alert = cluster.alert(Kind::Lag);
     ASSERT_TRUE(alert);

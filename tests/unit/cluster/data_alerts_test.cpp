@@ -44,7 +44,7 @@ TEST(DataAlerts, AReplicaThatStandsStillByOrderIsNotCalledSlow)
 {
     LiveCluster cluster;
     cluster.facts["pg2"].live->replayPaused = true;
-    cluster.facts["pg1"].live->replication = {{"pg2", "streaming", "async", 0, 9LL << 30, 1000}};
+    cluster.facts["pg1"].live->replication[0] = {"pg2", "streaming", "async", 0, 9LL << 30, 1000};
     const auto alert = cluster.alert(Kind::ReplayPaused);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Warning);

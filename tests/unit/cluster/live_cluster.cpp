@@ -48,8 +48,10 @@ LiveCluster::LiveCluster()
         live.inRecovery = !leads;
         live.connections = 200;
         live.reserved = 3;
-        if (leads)
+        if (leads) {
             live.waitingToArchive = 0;
+            live.replication = {{"pg2", "streaming", "async", {}, {}, {}}, {"pg3", "streaming", "async", {}, {}, {}}};
+        }
         found.live = live;
         const qint64 stop = now.toSecsSinceEpoch() - 10 * 3600;
         found.backupInfo =
