@@ -247,7 +247,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planPatroni(context, builder);
     planHaproxy(context, builder);
     planBackups(context, builder);
-    planLibraries(context, builder);
+    planRestarts(context, builder);
     planDatabases(context, builder);
     planDynamicConfig(context, builder);
     planOwnSettings(context, builder);

@@ -178,24 +178,6 @@ void refuseFullEtcd(const PlanContext &context, PlanBuilder &plan)
                           {}});
 }
 
-/// etcd keeps the addresses of its members itself. One that listens elsewhere would be looked for at the old place.
-void refuseOtherPeerAddress(const PlanContext &context, const Host &host, const QJsonArray &voters, StepBuilder &step)
-{
-    const auto address = [](const QString &url) { return url.section(QLatin1String("//"), -1); };
-    const QString wanted = address(etcdPeerUrl(context.project, host));
-    for (const QJsonValue voter : voters) {
-        const QString known = address(voter[QLatin1String("peerURLs")][0].toString());
-        if (voter[QLatin1String("name")].toString() == host.name && !known.isEmpty() && known != wanted)
-            step.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("the other voters of etcd reach %1 at %2, and the project wants %3")
-                                  .arg(host.name, known, wanted),
-                              PlanText::tr("set etcd.peer_port and the cluster_address of %1 back: a running etcd "
-                                           "keeps the addresses of its voters")
-                                  .arg(host.name),
-                              {}});
-    }
-}
-
 /// A running etcd is not taken from plain connections to TLS or back: halfway its members would not understand each other.
 void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuilder &step)
 {
@@ -235,7 +217,7 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
                           {}});
 }
 
-void refuseUnfit(const PlanContext &context, const Host &host, const EtcdVoters &members, StepBuilder &step)
+void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step)
 {
     const HostFacts &facts = context.factsOf(host);
     const Platform &platform = context.platformOf(host);
@@ -278,8 +260,6 @@ void refuseUnfit(const PlanContext &context, const Host &host, const EtcdVoters 
                                     .arg(host.name, facts.addresses.join(QStringLiteral(", "))),
                           {}});
     refuseOtherTransport(context, host, step);
-    if (!members.isJoining(host))
-        refuseOtherPeerAddress(context, host, members.running, step);
 }
 
 } // namespace
@@ -318,7 +298,7 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
 
         StepBuilder step(stepId(*host, "etcd"), facts, PlanText::tr("Configure and start etcd"));
         step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
-        refuseUnfit(context, *host, members, step);
+        refuseUnfit(context, *host, step);
         const bool joins = members.isJoining(*host);
         addEtcdDirectories(context, *host, step);
         const Files settings{

@@ -35,6 +35,22 @@ bool isOf(const PlanContext &context, const QJsonValue &member, const Host &host
     return nameOf(member) == host.name || urlOf(member) == etcdPeerUrl(context.project, host);
 }
 
+/// "10.1.0.11:2380"
+QString placeOf(const QString &url)
+{
+    return url.section(QLatin1String("//"), -1);
+}
+
+/// Where the list has the host, if the project has it elsewhere; else "". Such a one leaves and joins anew, through one that stays.
+QString formerPlace(const PlanContext &context, const QJsonArray &list, const Host &host)
+{
+    for (const QJsonValue member : list) {
+        if (nameOf(member) == host.name && placeOf(urlOf(member)) != placeOf(etcdPeerUrl(context.project, host)))
+            return placeOf(urlOf(member));
+    }
+    return {};
+}
+
 bool hasLog(const PlanContext &context, const Host &host)
 {
     const QString data = context.paths.etcdData(context.platformOf(host).etcdDataParent);
@@ -189,6 +205,26 @@ void planRetired(const PlanContext &context, const EtcdVoters &voters, PlanBuild
     }
 }
 
+/// For when the others could not keep the quorum meanwhile. False = no voter has another address.
+bool refuseToMove(const PlanContext &context, const EtcdVoters &voters, PlanBuilder &plan)
+{
+    bool refused = false;
+    for (const Host *host : context.project.withRole(Role::Etcd)) {
+        const QString known = formerPlace(context, voters.running, *host);
+        if (known.isEmpty())
+            continue;
+        plan.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("the other voters of etcd reach %1 at %2, and the project wants %3")
+                              .arg(host->name, known, placeOf(etcdPeerUrl(context.project, *host))),
+                          PlanText::tr("a voter gets another address while a majority of at least three keeps theirs: "
+                                       "set the addresses and etcd.peer_port back, then change one host and deploy, "
+                                       "and so on"),
+                          {}});
+        refused = true;
+    }
+    return refused;
+}
+
 } // namespace
 
 bool runsEtcd(const PlanContext &context, const Host &host)
@@ -230,9 +266,11 @@ EtcdVoters etcdVoters(const PlanContext &context)
             continue;
         const QJsonArray &list = *facts.etcdMembers;
         const auto votes = [&](const QJsonValue &member) { return nameOf(member) == host->name && !isLearner(member); };
-        if (std::any_of(list.begin(), list.end(), votes)) {
+        if (!std::any_of(list.begin(), list.end(), votes))
+            continue;
+        voters.running = list;
+        if (formerPlace(context, list, *host).isEmpty()) {
             voters.server = host;
-            voters.running = list;
             break;
         }
     }
@@ -250,7 +288,7 @@ EtcdVoters etcdVoters(const PlanContext &context)
             isKnown
             && (hasCome(*member) ? hasData
                                  : (hasData ? beganWith(context, *host, list) : awaitsFounders(context, list)));
-        if (!comesByItself)
+        if (!comesByItself || !formerPlace(context, list, *host).isEmpty())
             voters.joining.push_back(host);
         else if (isLearner(*member))
             voters.learners.push_back(host);
@@ -276,7 +314,7 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
                       {}});
     }
     for (const Host *host : voters.joining) {
-        if (context.factsOf(*host).hasQuorum())
+        if (context.factsOf(*host).hasQuorum() && formerPlace(context, voters.running, *host).isEmpty())
             plan.refuse(Error{ErrorKind::Blocked,
                               PlanText::tr("etcd on %1 serves, and is no member of the one on %2")
                                   .arg(host->name, voters.server->name),
@@ -287,6 +325,8 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
     const qsizetype leaving =
         votesOf(voters.running, [&](const QJsonValue &member) { return voters.leaving.contains(urlOf(member)); });
     const qsizetype spare = (votes - 1) / 2;
+    if ((voters.server == nullptr || leaving > spare) && refuseToMove(context, voters, plan))
+        return;
     if (!voters.joining.empty() && leaving > spare)
         plan.refuse(
             Error{ErrorKind::Blocked,

@@ -7,10 +7,11 @@ namespace howdah {
 
 /// What becomes of the voters of an etcd that runs. Each change goes through one that serves, so that the quorum is never given up.
 struct EtcdVoters {
-    QJsonArray running;                 ///< as etcd lists them; empty when none answers
-    const Host *server = nullptr;       ///< serves with the quorum and stays; null: the list cannot be changed now
-    std::vector<const Host *> joining;  ///< of the project, and no member yet, or one whose data are gone
-    QStringList leaving;                ///< peer URLs of members that the project does not have, or whose data are gone
+    QJsonArray running;           ///< as etcd lists them; empty when none answers
+    const Host *server = nullptr; ///< serves with the quorum and stays; null: the list cannot be changed now
+    std::vector<const Host *>
+        joining;         ///< of the project, and no member yet, or one whose data are gone, or that has a new address
+    QStringList leaving; ///< peer URLs of members that the project does not have, or that join anew
     std::vector<const Host *> learners; ///< that a cut run left without a vote
 
     [[nodiscard]] bool isJoining(const Host &host) const;

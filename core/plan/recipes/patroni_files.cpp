@@ -160,6 +160,19 @@ Map permanentSlots(const std::vector<LogicalSlot> &logicalSlots)
 
 } // namespace
 
+bool listensElsewhere(const Host &host, const HostFacts &facts)
+{
+    const std::optional<IpAddress> own = parseIpAddress(host.memberAddress());
+    if (!own || !facts.settings)
+        return false;
+    const QStringList bound =
+        facts.settings->inForce.value(QStringLiteral("listen_addresses")).value.split(QLatin1Char(','));
+    return std::ranges::all_of(bound, [&](const QString &entry) {
+        const std::optional<IpAddress> address = parseIpAddress(entry.trimmed());
+        return address && !address->isUnspecified() && address != own;
+    });
+}
+
 QString postgresListen(const Project &project, const Host &host, const HostFacts &facts)
 {
     // Bound to the member's own address where the host has it; behind a NAT there is only "all".

@@ -11,5 +11,7 @@ namespace howdah {
 [[nodiscard]] QString restoreReplicaCommand(const QString &cluster, const QString &data);
 /// Where its PostgreSQL shall listen: "127.0.0.1,10.1.0.11:5432"
 [[nodiscard]] QString postgresListen(const Project &project, const Host &host, const HostFacts &facts);
+/// Does its running PostgreSQL listen at addresses of which the member's is none? Then the host has got a new one.
+[[nodiscard]] bool listensElsewhere(const Host &host, const HostFacts &facts);
 
 } // namespace howdah

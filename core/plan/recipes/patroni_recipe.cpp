@@ -109,7 +109,7 @@ std::vector<Note> consequences(const PlanContext &context, const Host &host)
     const YamlValue *server = config.find(QStringLiteral("postgresql"));
     const YamlValue *found = server != nullptr ? server->find(QStringLiteral("listen")) : nullptr;
     const QString listen = postgresListen(context.project, host, facts);
-    if (found != nullptr && saysRunning(facts) && found->text != listen)
+    if (found != nullptr && saysRunning(facts) && found->text != listen && !listensElsewhere(host, facts))
         notes.push_back(
             {PlanText::tr("lets PostgreSQL on %1 listen at %2, from its next restart on").arg(host.name, listen),
              PlanText::tr("then restart the members, one after the other: in Monitor, or howdahctl restart --role any "

@@ -28,7 +28,7 @@ void planBackups(const PlanContext &context,
 void planPasswords(const PlanContext &context, PlanBuilder &plan);     ///< <leader>/passwords
 void planDatabases(const PlanContext &context, PlanBuilder &plan);     ///< <leader>/databases
 void planDynamicConfig(const PlanContext &context, PlanBuilder &plan); ///< <leader>/settings, <leader>/dynamic-config
-void planLibraries(const PlanContext &context, PlanBuilder &plan);     ///< <host>/libraries
+void planRestarts(const PlanContext &context, PlanBuilder &plan);      ///< <host>/address, <host>/libraries
 void planOwnSettings(const PlanContext &context, PlanBuilder &plan);   ///< <host>/own-settings
 void planHaproxy(const PlanContext &context, PlanBuilder &plan);       ///< <host>/haproxy
 

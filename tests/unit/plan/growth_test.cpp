@@ -248,6 +248,61 @@ TEST(Growth, a_voter_comes_back_under_another_address)
     expectConverges(simulation);
 }
 
+TEST(Growth, a_host_with_a_new_address_keeps_its_data_and_renews_its_vote)
+{
+    for (const size_t which : {0U, 1U}) { // the leader, through whom the list would be changed, and a replica
+        Simulation simulation = converged(plainProject());
+        Host &moved = simulation.project.hosts[which];
+        const QString former = moved.address;
+        moved.address = "10.1.0.99";
+        HostFacts &facts = simulation.facts[moved.name];
+        facts.addresses << moved.address;
+        facts.settings.emplace().inForce["listen_addresses"].value = "127.0.0.1," + former;
+
+        const Plan plan = simulation.plan();
+        ASSERT_EQ(plan.blocked.size(), 0U) << test::textOf(plan).toStdString();
+        const QString stays = which == 0 ? "pg2" : "pg1";
+        EXPECT_TRUE(test::summariesOf(plan, stays + "/etcd-members").contains(former + ":2380"));
+        expectOrder(plan, stays + "/etcd-add-" + moved.name, moved.name + "/etcd");
+        expectOrder(plan, moved.name + "/patroni", moved.name + "/address");
+        EXPECT_EQ(plan.find(moved.name + "/address")->restarts(), QStringList{"PostgreSQL"});
+        EXPECT_FALSE(test::textOf(plan).contains("from its next restart on"));
+
+        facts.settings.reset(); // the simulation has no server that would tell its new ones
+        expectConverges(simulation);
+    }
+}
+
+TEST(Growth, a_host_at_a_secondary_address_is_let_in_from_its_primary_one_too)
+{
+    Simulation simulation = converged(plainProject());
+    simulation.facts["pg2"].firstOfSubnet.insert("10.1.0.12", "10.1.0.2");
+    const QString plan = test::textOf(simulation.plan());
+    EXPECT_TRUE(plan.contains("replication replicator 10.1.0.2/32")) << plan.toStdString();
+    EXPECT_FALSE(plan.contains("takes a line out"));
+    expectConverges(simulation);
+}
+
+TEST(Growth, a_server_that_listens_everywhere_or_at_a_name_is_not_restarted_for_an_address)
+{
+    for (const char *bound : {"*", "0.0.0.0", "localhost", "", "127.0.0.1, 10.1.0.12"}) {
+        Simulation simulation = converged(plainProject());
+        simulation.facts["pg2"].settings.emplace().inForce["listen_addresses"].value = bound;
+        EXPECT_EQ(simulation.plan().find("pg2/address"), nullptr) << bound;
+    }
+}
+
+TEST(Growth, a_majority_of_the_voters_keeps_its_addresses)
+{
+    Simulation simulation = converged(plainProject());
+    simulation.project.hosts[1].address = "10.1.0.98";
+    simulation.project.hosts[2].address = "10.1.0.99";
+    const Plan plan = simulation.plan();
+    ASSERT_EQ(plan.blocked.size(), 2U) << test::textOf(plan).toStdString();
+    EXPECT_TRUE(plan.blocked.front().what.contains("reach pg2 at 10.1.0.12:2380"));
+    EXPECT_TRUE(plan.blocked.front().hint.contains("change one host and deploy"));
+}
+
 TEST(Growth, a_voter_whose_disk_is_not_mounted_has_not_lost_its_data)
 {
     Simulation simulation = converged(externalEtcdProject());
