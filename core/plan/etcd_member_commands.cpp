@@ -85,11 +85,18 @@ if ! until_so 60 promote; then
 fi
 )sh";
 
-/// Once the list is as it should be, there is nothing to remove.
-constexpr auto removeScript = R"sh(for url in "$@"; do
+/// Once the list is as it should be, there is nothing to remove. One that leads etcd hands that over to this voter first, if it can be reached:
+/// once removed it answers "not a primary lessor" for a moment, and a Patroni that hears this stops its leader at once.
+constexpr auto removeScript =
+    R"sh(id_of() { printf '%x' "$(printf '%s\n' "$status" | sed -n "s/^\"$1\" : //p" | head -n 1)"; }
+for url in "$@"; do
     members=$(etcdctl --command-timeout=5s member list)
-    printf '%s\n' "$members" | awk -F', ' -v url="$url" '$4 == url { print $1 }' |
-        while read -r id; do etcdctl --command-timeout=10s member remove "$id"; done
+    printf '%s\n' "$members" | awk -F', ' -v url="$url" '$4 == url { print $1, $5 }' | while read -r id at; do
+        if status=$(etcdctl --command-timeout=5s endpoint status -w fields) && [ "$(id_of Leader)" = "$id" ]; then
+            ETCDCTL_ENDPOINTS=$at etcdctl --command-timeout=10s move-leader "$(id_of MemberID)" || :
+        fi
+        etcdctl --command-timeout=10s member remove "$id"
+    done
 done
 )sh";
 
