@@ -43,6 +43,7 @@ void WaitTeller::begin(const Change &change)
     summary_ = change.summary;
     began_ = Clock::now();
     due_ = began_ + interval_;
+    wakes_.notify_one();
 }
 
 bool WaitTeller::takes(const QString &redactedLine)
@@ -62,8 +63,9 @@ bool WaitTeller::takes(const QString &redactedLine)
 void WaitTeller::tick(const std::stop_token &stop)
 {
     std::unique_lock lock(mutex_);
-    while (!wakes_.wait_until(lock, stop, Clock::time_point(due_), [&] { return stop.stop_requested(); })) {
-        if (Clock::now() < due_)
+    while (!stop.stop_requested()) {
+        const Clock::time_point due = due_;
+        if (wakes_.wait_until(lock, stop, due, [&] { return due_ != due || stop.stop_requested(); }))
             continue;
         say(events_.redacted(summary_));
         due_ = Clock::now() + interval_;
