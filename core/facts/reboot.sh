@@ -4,8 +4,7 @@
 # A kernel that came after the host booted is none that runs. A container has its machine's.
 reboot_required() {
     [ ! -e /run/reboot-required ] && [ ! -e /var/run/reboot-required ] || return 0
-    ! systemd-detect-virt -cq || return 1
-    find /boot -maxdepth 1 -name 'vmlinuz-*' -newerct "@$(sed -n 's/^btime //p' /proc/stat)" -print -quit | grep -q .
+    find /boot -maxdepth 1 -name 'vmlinuz-*' -newerct "@$(sed -n 's/^btime //p' /proc/stat)" -print -quit | grep -q . && ! systemd-detect-virt -cq
 } 2>/dev/null
 
 # Likewise, by what dnf knows of libraries that came since the boot. It ends with 1 for yes, and also where it knows no such command.
