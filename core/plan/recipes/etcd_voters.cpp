@@ -205,6 +205,27 @@ void planRetired(const PlanContext &context, const EtcdVoters &voters, PlanBuild
     }
 }
 
+/// The list as a voter has it that serves, and the first of those that stays where it is.
+EtcdVoters listedVoters(const PlanContext &context)
+{
+    EtcdVoters voters;
+    for (const Host *host : context.project.withRole(Role::Etcd)) {
+        const HostFacts &facts = context.factsOf(*host);
+        if (!isOurEtcd(context, *host) || !facts.hasQuorum() || !facts.etcdMembers || facts.etcdMembers->isEmpty())
+            continue;
+        const QJsonArray &list = *facts.etcdMembers;
+        const auto votes = [&](const QJsonValue &member) { return nameOf(member) == host->name && !isLearner(member); };
+        if (!std::any_of(list.begin(), list.end(), votes))
+            continue;
+        voters.running = list;
+        if (formerPlace(context, list, *host).isEmpty()) {
+            voters.server = host;
+            break;
+        }
+    }
+    return voters;
+}
+
 /// For when the others could not keep the quorum meanwhile. False = no voter has another address.
 bool refuseToMove(const PlanContext &context, const EtcdVoters &voters, PlanBuilder &plan)
 {
@@ -258,22 +279,8 @@ bool EtcdVoters::isToBePromoted(const Host &host) const
 
 EtcdVoters etcdVoters(const PlanContext &context)
 {
-    EtcdVoters voters;
+    EtcdVoters voters = listedVoters(context);
     const std::vector<const Host *> wanted = context.project.withRole(Role::Etcd);
-    for (const Host *host : wanted) {
-        const HostFacts &facts = context.factsOf(*host);
-        if (!isOurEtcd(context, *host) || !facts.hasQuorum() || !facts.etcdMembers || facts.etcdMembers->isEmpty())
-            continue;
-        const QJsonArray &list = *facts.etcdMembers;
-        const auto votes = [&](const QJsonValue &member) { return nameOf(member) == host->name && !isLearner(member); };
-        if (!std::any_of(list.begin(), list.end(), votes))
-            continue;
-        voters.running = list;
-        if (formerPlace(context, list, *host).isEmpty()) {
-            voters.server = host;
-            break;
-        }
-    }
     if (voters.server == nullptr)
         return voters;
 

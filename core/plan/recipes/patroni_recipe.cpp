@@ -6,6 +6,7 @@
 #include "core/plan/recipes/member_tags.h"
 #include "core/plan/recipes/patroni_files.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/shown_certificate.h"
 #include "core/plan/recipes/start_from_backup.h"
 #include "core/plan/recipes/take_over.h"
 #include "core/plan/recipes/tls_files.h"
@@ -234,42 +235,6 @@ Act waitUntilItRuns(const PlanContext &context, const Host &host)
                {}};
 }
 
-/// Patroni looks at its certificate only in a reload that finds its own file unchanged, and reloads once in a round of its loop. One that does not
-/// listen yet reads the certificate when it begins to.
-constexpr auto showCertificateScript = R"sh(unit=$1 port=$2 file=$3 seconds=$4
-wanted=$(openssl x509 -in "$file" -noout -serial) || exit
-end=$(($(date +%s) + seconds))
-while :; do
-    answer=$(LC_ALL=C timeout 3 openssl s_client -connect "127.0.0.1:$port" </dev/null 2>&1) || true
-    case $answer in *'Connection refused'*) exit 0 ;; esac
-    [ "$(printf '%s\n' "$answer" | openssl x509 -noout -serial 2>/dev/null)" != "$wanted" ] || exit 0
-    if [ "$(date +%s)" -ge "$end" ]; then
-        echo "Patroni does not show the certificate of $file" >&2
-        exit 1
-    fi
-    systemctl reload "$unit" || exit
-    sleep 1
-done
-)sh";
-
-Command showCertificate(const PlanContext &context)
-{
-    const Project &project = context.project;
-    const int seconds = 2 * project.patroni.loopWait + project.patroni.ttl;
-    return Command::script(QString::fromLatin1(showCertificateScript),
-                           {context.paths.patroniUnit(), QString::number(project.patroni.restPort),
-                            tlsCertificateFile(project.cluster, QStringLiteral("postgres")), QString::number(seconds)})
-        .within(std::chrono::seconds(seconds + 30))
-        .shownAs(PlanText::tr("systemctl reload %1, until its REST API shows the certificate of the file")
-                     .arg(context.paths.patroniUnit()));
-}
-
-bool getsCertificate(const PlanContext &context, const Host &host)
-{
-    const Files certificate{{tlsFiles(context, host, QStringLiteral("postgres")).back()}};
-    return std::holds_alternative<Change>(certificate.check(context.factsOf(host)));
-}
-
 void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
@@ -341,8 +306,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
                               : isLockedOut(facts) ? OnChange::Restart
                                                    : OnChange::Reload;
     const bool starts = step.add(Service{context.paths.patroniUnit(), takeOver, unitChanges, true, 60s});
-    if (runs && context.project.security.tls && (settings.isMarked() || getsCertificate(context, host)))
-        step.follow(PlanText::tr("Wait until Patroni shows its certificate"), showCertificate(context));
+    awaitShownCertificate(context, host, settings, step);
     settings.settle(step);
     // Who is to make the cluster may run, and never come to lead it.
     if ((starts && !runs) || !saysRunning(facts) || (leads && !context.initialized && !saysLeader(facts)))
