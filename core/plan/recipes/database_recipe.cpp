@@ -117,17 +117,14 @@ void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
             return;
         const Secret create =
             createRoleSql(context, role, context.inputs.secrets.value(QLatin1String(secret)), attributes);
-        step.add(Act{
+        step.add(Act::always(
             (serverAnswers ? PlanText::tr("Create role %1, which Patroni could not")
                            : PlanText::tr("Create role %1, if Patroni could not"))
                 .arg(role),
-            [](const HostFacts &) { return false; },
             {psqlOn(context, *context.leader, QStringLiteral("postgres"))
                  .withSecretInput(create)
                  .withInput(more.toUtf8())
-                 .shownAs(QStringLiteral("CREATE ROLE %1 LOGIN %2PASSWORD …").arg(sqlIdentifier(role), attributes))},
-            {},
-            {}});
+                 .shownAs(QStringLiteral("CREATE ROLE %1 LOGIN %2PASSWORD …").arg(sqlIdentifier(role), attributes))}));
     };
     add(QStringLiteral("replicator"), secret_name::replication, QStringLiteral("REPLICATION "), {});
     add(QStringLiteral("rewinder"), secret_name::rewind, {}, rewindGrants(QStringLiteral("rewinder")));
@@ -162,16 +159,12 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
             continue;
         const Secret create =
             createRoleSql(context, owner, context.inputs.secrets.value(secret_name::databaseOwner(owner)));
-        step.add(Act{PlanText::tr("Create role %1").arg(owner),
-                     [](const HostFacts &) { return false; },
-                     {ask(postgres,
-                          [&](const Command &psql) {
-                              return psql.withInput(guard.toUtf8())
-                                  .withSecretInput(create)
-                                  .shownAs(QStringLiteral("CREATE ROLE %1 LOGIN PASSWORD …").arg(sqlIdentifier(owner)));
-                          })},
-                     {},
-                     {}});
+        step.add(Act::always(PlanText::tr("Create role %1").arg(owner), {ask(postgres, [&](const Command &psql) {
+                                 return psql.withInput(guard.toUtf8())
+                                     .withSecretInput(create)
+                                     .shownAs(
+                                         QStringLiteral("CREATE ROLE %1 LOGIN PASSWORD …").arg(sqlIdentifier(owner)));
+                             })}));
     }
     for (const Database &database : context.project.postgres.databases) {
         std::vector<Command> commands = {ask(postgres, [&](const Command &psql) {

@@ -132,12 +132,6 @@ QString namesOf(const std::vector<const Host *> &hosts)
     return names.join(QStringLiteral(", "));
 }
 
-/// For an Act that the running list asks for: the plan has it only then.
-bool isNeverDone(const HostFacts &)
-{
-    return false;
-}
-
 void planList(const PlanContext &context, const EtcdVoters &voters, PlanBuilder &plan)
 {
     StepBuilder step(stepId(*voters.server, "etcd-members"), context.factsOf(*voters.server),
@@ -148,12 +142,9 @@ void planList(const PlanContext &context, const EtcdVoters &voters, PlanBuilder 
             step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
     }
     if (!voters.leaving.isEmpty())
-        step.add(
-            Act{PlanText::tr("Take %1 off the list of etcd's members").arg(voters.leaving.join(QStringLiteral(", "))),
-                isNeverDone,
-                {removeEtcdMembers(context.project, voters.leaving)},
-                {},
-                {}});
+        step.add(Act::always(
+            PlanText::tr("Take %1 off the list of etcd's members").arg(voters.leaving.join(QStringLiteral(", "))),
+            {removeEtcdMembers(context.project, voters.leaving)}));
     plan.add(std::move(step));
 }
 
@@ -162,11 +153,8 @@ void planPromotion(const PlanContext &context, const EtcdVoters &voters, const H
     StepBuilder step(promotingStep(voters, host), context.factsOf(*voters.server),
                      PlanText::tr("Give the new voter its vote"));
     step.needs(stepId(host, "etcd"));
-    step.add(Act{PlanText::tr("Give %1 its vote in etcd, as soon as it has caught up").arg(host.name),
-                 isNeverDone,
-                 {promoteEtcdLearner(context.project, host)},
-                 {},
-                 {}});
+    step.add(Act::always(PlanText::tr("Give %1 its vote in etcd, as soon as it has caught up").arg(host.name),
+                         {promoteEtcdLearner(context.project, host)}));
     plan.add(std::move(step));
 }
 
@@ -182,11 +170,8 @@ void planComing(const PlanContext &context, const EtcdVoters &voters, PlanBuilde
         StepBuilder add(addingStep(voters, *host), context.factsOf(*voters.server),
                         PlanText::tr("Add a voter to etcd"));
         add.needs(before);
-        add.add(Act{PlanText::tr("List %1 among etcd's members, without a vote").arg(host->name),
-                    isNeverDone,
-                    {addEtcdLearner(context.project, *host)},
-                    {},
-                    {}});
+        add.add(Act::always(PlanText::tr("List %1 among etcd's members, without a vote").arg(host->name),
+                            {addEtcdLearner(context.project, *host)}));
         plan.add(std::move(add));
         planPromotion(context, voters, *host, plan);
         before = QStringList{promotingStep(voters, *host)};
@@ -370,12 +355,9 @@ void joinEtcd(const PlanContext &context, const EtcdVoters &voters, const Host &
 {
     const QString data = context.paths.etcdData(context.platformOf(host).etcdDataParent);
     // etcd lets nobody come back with the data of a member that was taken off the list.
-    step.add(Act{PlanText::tr("Join the etcd that runs"),
-                 isNeverDone,
-                 {putOldEtcdMemberAside(context.project, data),
-                  joinRunningEtcd(context.project, membersWith(context, voters, host))},
-                 {},
-                 {}});
+    step.add(Act::always(PlanText::tr("Join the etcd that runs"),
+                         {putOldEtcdMemberAside(context.project, data),
+                          joinRunningEtcd(context.project, membersWith(context, voters, host))}));
 }
 
 } // namespace howdah

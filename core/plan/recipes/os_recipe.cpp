@@ -73,11 +73,8 @@ void planUpgrade(const PlanContext &context, const Host &host, PlanBuilder &plan
     reboot.needs(stepId(host, "os"));
     if (context.project.os.allowReboot && (upgrades || facts.rebootRequired)) {
         reboot.needs(before); // the host may need a reboot alone
-        reboot.add(Act{PlanText::tr("Reboot, only if that is needed then"),
-                       [](const HostFacts &) { return false; },
-                       {rebootIfNeeded()},
-                       {},
-                       {PlanText::tr("the whole host")}});
+        reboot.add(Act::always(PlanText::tr("Reboot, only if that is needed then"), {rebootIfNeeded()},
+                               {PlanText::tr("the whole host")}));
         awaitItsPart(context, host, reboot);
     }
     plan.add(std::move(reboot));

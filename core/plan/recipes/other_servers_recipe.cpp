@@ -59,13 +59,12 @@ void makeWay(const PlanContext &context, const Host &host, const PackagedCluster
     // Status 2: it does not run any more.
     const QString version = cluster.name.section(QLatin1Char('/'), 0, 0);
     const QString name = cluster.name.section(QLatin1Char('/'), 1);
-    step.add(Act{PlanText::tr("Stop %1; its data stay there").arg(describe(cluster)),
-                 [](const HostFacts &) { return false; },
-                 {Command::script(QStringLiteral("pg_ctlcluster \"$1\" \"$2\" stop || [ $? -eq 2 ]\n"), {version, name})
-                      .within(300s)
-                      .shownAs(QStringLiteral("pg_ctlcluster %1 %2 stop").arg(version, name))},
-                 {},
-                 {QStringLiteral("postgresql@%1-%2.service").arg(version, name)}});
+    step.add(Act::always(
+        PlanText::tr("Stop %1; its data stay there").arg(describe(cluster)),
+        {Command::script(QStringLiteral("pg_ctlcluster \"$1\" \"$2\" stop || [ $? -eq 2 ]\n"), {version, name})
+             .within(300s)
+             .shownAs(QStringLiteral("pg_ctlcluster %1 %2 stop").arg(version, name))},
+        {QStringLiteral("postgresql@%1-%2.service").arg(version, name)}));
 }
 
 /// What is no cluster of Debian's cannot be kept from starting by anybody but who set it up.

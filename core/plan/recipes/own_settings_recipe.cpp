@@ -32,12 +32,9 @@ void planOwnSettings(const PlanContext &context, PlanBuilder &plan)
             if (setting.why != UnmetSetting::Why::Overridden)
                 continue;
             const QString own = setting.next.isEmpty() ? setting.inForce : setting.next;
-            step.add(Act{PlanText::tr("Reset %1, which is %2 on %3 alone; the cluster has %4")
-                             .arg(setting.name, own, host->name, setting.wanted),
-                         [](const HostFacts &) { return false; },
-                         {resetSetting(context, *host, setting.name)},
-                         {},
-                         {}});
+            step.add(Act::always(PlanText::tr("Reset %1, which is %2 on %3 alone; the cluster has %4")
+                                     .arg(setting.name, own, host->name, setting.wanted),
+                                 {resetSetting(context, *host, setting.name)}));
         }
         plan.add(std::move(step));
     }

@@ -63,15 +63,13 @@ void planPasswords(const PlanContext &context, PlanBuilder &plan)
             continue;
         if (!account.isOwner && !isAscii(password))
             refuseUnfitPassword(account, plan);
-        step.add(Act{(fits ? PlanText::tr("Store the password of role %1 anew; it stays the same")
-                           : PlanText::tr("Give role %1 the password that the secrets have for it"))
-                         .arg(account.role),
-                     [](const HostFacts &) { return false; },
-                     {psqlOn(context, *context.leader, QStringLiteral("postgres"))
-                          .withSecretInput(setPasswordSql(context, account.role, password))
-                          .shownAs(QStringLiteral("ALTER ROLE %1 PASSWORD …").arg(sqlIdentifier(account.role)))},
-                     {},
-                     {}});
+        step.add(
+            Act::always((fits ? PlanText::tr("Store the password of role %1 anew; it stays the same")
+                              : PlanText::tr("Give role %1 the password that the secrets have for it"))
+                            .arg(account.role),
+                        {psqlOn(context, *context.leader, QStringLiteral("postgres"))
+                             .withSecretInput(setPasswordSql(context, account.role, password))
+                             .shownAs(QStringLiteral("ALTER ROLE %1 PASSWORD …").arg(sqlIdentifier(account.role)))}));
     }
     // Right before Patroni learns of them on every member that runs, and not while packages are still being installed there.
     for (const Host *member : context.project.withRole(Role::Postgres)) {

@@ -226,13 +226,10 @@ Act waitUntilItRuns(const PlanContext &context, const Host &host)
                               : context.initialized ? MemberStart::Rejoin
                               : leads               ? MemberStart::Bootstrap
                                                     : MemberStart::Replica;
-    return Act{start == MemberStart::Bootstrap  ? PlanText::tr("Wait until PostgreSQL is initialized and leads")
-               : start == MemberStart::Election ? PlanText::tr("Wait until PostgreSQL runs and somebody leads")
-                                                : PlanText::tr("Wait until PostgreSQL runs"),
-               [](const HostFacts &) { return false; },
-               {awaitMember(context, host, start, mayBeginAnew(context, host, start))},
-               {},
-               {}};
+    return Act::always(start == MemberStart::Bootstrap  ? PlanText::tr("Wait until PostgreSQL is initialized and leads")
+                       : start == MemberStart::Election ? PlanText::tr("Wait until PostgreSQL runs and somebody leads")
+                                                        : PlanText::tr("Wait until PostgreSQL runs"),
+                       {awaitMember(context, host, start, mayBeginAnew(context, host, start))});
 }
 
 void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)

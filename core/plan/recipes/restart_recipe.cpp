@@ -121,11 +121,7 @@ void planRestarts(const PlanContext &context, PlanBuilder &plan)
         StepBuilder step(stepId(host, restart.step), context.factsOf(host), restart.title);
         step.needs(before);
         step.needs({stepId(host, "patroni"), stepId(host, "own-settings")});
-        step.add(Act{restart.summary,
-                     [](const HostFacts &) { return false; },
-                     {restartCommand(context, restart)},
-                     {},
-                     {QStringLiteral("PostgreSQL")}});
+        step.add(Act::always(restart.summary, {restartCommand(context, restart)}, {QStringLiteral("PostgreSQL")}));
         before = QStringList{step.id()}; // one after another
         plan.add(std::move(step));
     }

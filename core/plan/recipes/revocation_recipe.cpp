@@ -36,11 +36,8 @@ void planRevocation(const PlanContext &context, PlanBuilder &plan)
         // It reads the list with each connection, and a connection outlives its certificate.
         step.add(Service{unit, OnChange::Restart, false, true, 60s});
         unread.settle(step);
-        step.add(Act{PlanText::tr("Wait until etcd on %1 serves with its quorum").arg(host->name),
-                     [](const HostFacts &) { return false; },
-                     {awaitEtcd(context.project)},
-                     {},
-                     {}});
+        step.add(Act::always(PlanText::tr("Wait until etcd on %1 serves with its quorum").arg(host->name),
+                             {awaitEtcd(context.project)}));
         plan.add(std::move(step));
         previous = host;
     }

@@ -55,16 +55,14 @@ void refuseOldBackups(const PlanContext &context, StepBuilder &step)
     if (context.project.backup.type == RepositoryType::None || context.initialized || !hasNoData(context)
         || startsFromBackup(context))
         return;
-    step.add(Act{
+    step.add(Act::always(
         PlanText::tr("Make sure that the repository has no backups of an earlier cluster %1")
             .arg(context.project.cluster),
-        [](const HostFacts &) { return false; },
         {Command::script(recipeScript(QStringLiteral("refuse_old_backups.sh")), {context.project.cluster})
              .as(QStringLiteral("postgres"))
              .within(120s)
-             .shownAs(PlanText::tr("pgbackrest repo-ls backup/%1, which must be empty").arg(context.project.cluster))},
-        {},
-        {}});
+             .shownAs(
+                 PlanText::tr("pgbackrest repo-ls backup/%1, which must be empty").arg(context.project.cluster))}));
 }
 
 void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
@@ -86,11 +84,8 @@ void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
             .shownAs(PlanText::tr("pgbackrest --pg1-path=%1.from-backup restore, replay the log to its end, give "
                                   "Patroni's roles their passwords, and mv %1.from-backup %1")
                          .arg(data));
-    step.add(Act{PlanText::tr("Restore the newest backup of %1, and the log after it").arg(context.project.cluster),
-                 [](const HostFacts &) { return false; },
-                 {restore},
-                 {},
-                 {}});
+    step.add(Act::always(
+        PlanText::tr("Restore the newest backup of %1, and the log after it").arg(context.project.cluster), {restore}));
     step.diagnoseWith(Command::script(QStringLiteral("tail -n 40 -- \"$1\"/*.log 2>/dev/null"),
                                       {context.paths.backupLogs(context.dataParent(leader))}));
     plan.add(std::move(step));

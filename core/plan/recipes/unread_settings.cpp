@@ -23,13 +23,11 @@ UnreadSettings::UnreadSettings(const HostFacts &facts, QString unit, Of what)
 void UnreadSettings::expect(StepBuilder &step, bool changes)
 {
     if (runs_ && changes && !any_)
-        step.add(Act{(what_ == Of::Settings ? PlanText::tr("Note that %1 has yet to read its settings")
-                                            : PlanText::tr("Note that %1 has yet to start with its new program"))
-                         .arg(unit_),
-                     [](const HostFacts &) { return false; },
-                     {writeFilesCommand({{markOf(unit_, what_), Secret(QByteArray("its settings were changed\n"))}})},
-                     {},
-                     {}});
+        step.add(Act::always(
+            (what_ == Of::Settings ? PlanText::tr("Note that %1 has yet to read its settings")
+                                   : PlanText::tr("Note that %1 has yet to start with its new program"))
+                .arg(unit_),
+            {writeFilesCommand({{markOf(unit_, what_), Secret(QByteArray("its settings were changed\n"))}})}));
     any_ = any_ || changes;
 }
 
