@@ -41,7 +41,7 @@ Command showCertificate(const PlanContext &context)
 
 bool getsCertificate(const PlanContext &context, const Host &host)
 {
-    const Files certificate{{tlsFiles(context, host, QStringLiteral("postgres")).back()}};
+    const Files certificate{{tlsCertificate(context, host, QStringLiteral("postgres"))}};
     return std::holds_alternative<Change>(certificate.check(context.factsOf(host)));
 }
 

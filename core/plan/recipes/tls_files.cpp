@@ -19,6 +19,12 @@ std::vector<ManagedFile> tlsRevoked(const PlanContext &context)
     return {{tlsRevokedFile(context.project.cluster), Secret(list)}};
 }
 
+ManagedFile tlsCertificate(const PlanContext &context, const Host &host, const QString &service)
+{
+    return {tlsCertificateFile(context.project.cluster, service),
+            context.inputs.secrets.value(secret_name::hostCertificate(host.name)), service, service, 0644};
+}
+
 std::vector<ManagedFile> tlsFiles(const PlanContext &context, const Host &host, const QString &service)
 {
     const QString &cluster = context.project.cluster;
@@ -26,8 +32,7 @@ std::vector<ManagedFile> tlsFiles(const PlanContext &context, const Host &host, 
     // The key first: it outlives its certificates, so whoever looks in between finds an old certificate that fits.
     return {tlsAuthority(context),
             {tlsKeyFile(cluster, service), secrets.value(secret_name::hostKey(host.name)), service, service, 0600},
-            {tlsCertificateFile(cluster, service), secrets.value(secret_name::hostCertificate(host.name)), service,
-             service, 0644}};
+            tlsCertificate(context, host, service)};
 }
 
 } // namespace howdah

@@ -8,6 +8,9 @@ namespace howdah {
 /// The CA's certificate, and the host's own with its key as `service` (postgres, etcd) reads them: the key is for its user alone.
 [[nodiscard]] std::vector<ManagedFile> tlsFiles(const PlanContext &context, const Host &host, const QString &service);
 
+/// The host's own certificate alone.
+[[nodiscard]] ManagedFile tlsCertificate(const PlanContext &context, const Host &host, const QString &service);
+
 /// What etcd is to refuse; nothing for secrets that have no list yet.
 [[nodiscard]] std::vector<ManagedFile> tlsRevoked(const PlanContext &context);
 
