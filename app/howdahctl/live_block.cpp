@@ -68,8 +68,8 @@ void LiveBlock::apply(const RunEvent &event)
         lanes_[started->host].title = started->title;
         lanes_[started->host].since.start();
     } else if (const auto *log = std::get_if<StepLog>(&event.what)) {
-        if (log->level == LogLevel::Wait || log->level == LogLevel::Command)
-            lanes_[log->host].wait = log->level == LogLevel::Wait ? log->line : QString();
+        if (const std::optional<QString> wait = log->waitFromNow())
+            lanes_[log->host].wait = *wait;
     } else if (const auto *finished = std::get_if<StepFinished>(&event.what)) {
         rests(finished->host);
     } else if (const auto *failed = std::get_if<StepFailed>(&event.what)) {

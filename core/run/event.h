@@ -5,6 +5,7 @@
 #include <QString>
 
 #include <functional>
+#include <optional>
 #include <variant>
 
 namespace howdah {
@@ -34,6 +35,14 @@ struct StepLog {
     LogLevel level = LogLevel::Output;
     QString line; ///< without line feed and control characters, at most maxLogLine characters
     bool operator==(const StepLog &) const = default;
+
+    /// What its step waits for from now on: "" once the next command begins; absent = the same as before.
+    [[nodiscard]] std::optional<QString> waitFromNow() const
+    {
+        if (level == LogLevel::Wait)
+            return line;
+        return level == LogLevel::Command ? std::optional(QString()) : std::nullopt;
+    }
 };
 
 struct StepFinished {

@@ -87,11 +87,12 @@ void RunTimeline::end(const QString &host, const QString &step, StepState state,
 
 void RunTimeline::hear(const StepLog &log, qint64 time)
 {
-    const bool waits = log.level == LogLevel::Wait;
-    if (LaneBlock *running = waits || log.level == LogLevel::Command ? block(log.host, log.step) : nullptr)
-        running->wait = waits ? log.line : QString();
+    if (const std::optional<QString> wait = log.waitFromNow()) {
+        if (LaneBlock *running = block(log.host, log.step))
+            running->wait = *wait;
+    }
     // A wait is told by the clock, also of a host that is lost.
-    if (Lane *lane = find(log.host); lane != nullptr && !waits)
+    if (Lane *lane = find(log.host); lane != nullptr && log.level != LogLevel::Wait)
         found(*lane, time);
 }
 
