@@ -6350,10 +6350,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die übrigen Stimmen in etcd erreichen %1 unter %2, das Projekt verlangt aber %3</translation>
     </message>
     <message>
-        <source>a voter gets another address while a majority of at least three keeps theirs: set the addresses and etcd.peer_port back, then change one host and deploy, and so on</source>
-        <translation>eine Stimme bekommt eine andere Adresse, während die Mehrheit von mindestens dreien ihre behält: Setzen Sie die Adressen und etcd.peer_port zurück, ändern Sie dann einen Host, rollen Sie aus, und so fort</translation>
-    </message>
-    <message>
         <source>etcd on %1 runs with TLS, and the project wants it without</source>
         <translation>etcd auf %1 läuft mit TLS, das Projekt verlangt es aber ohne</translation>
     </message>
@@ -7426,6 +7422,14 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>Wait until Patroni shows its certificate</source>
         <translation>Warten, bis Patroni sein Zertifikat zeigt</translation>
+    </message>
+    <message>
+        <source>most voters have to stay where they are meanwhile: set the addresses and etcd.peer_port back, then change one host and deploy, and so on</source>
+        <translation>die meisten Stimmen müssen derweil bleiben, wo sie sind: Setzen Sie die Adressen und etcd.peer_port zurück, ändern Sie dann einen Host, rollen Sie aus, und so fort</translation>
+    </message>
+    <message>
+        <source>an etcd of fewer than three voters cannot spare one: set the address and etcd.peer_port back, give three hosts the role etcd and deploy; then change the address, and deploy again</source>
+        <translation>ein etcd mit weniger als drei Stimmen kann keine entbehren: Setzen Sie die Adresse und etcd.peer_port zurück, geben Sie drei Hosts die Rolle etcd und rollen Sie aus; ändern Sie dann die Adresse, und rollen Sie erneut aus</translation>
     </message>
 </context>
 <context>

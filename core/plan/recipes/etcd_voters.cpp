@@ -212,8 +212,14 @@ EtcdVoters listedVoters(const PlanContext &context)
 }
 
 /// For when the others could not keep the quorum meanwhile. False = no voter has another address.
-bool refuseToMove(const PlanContext &context, const EtcdVoters &voters, PlanBuilder &plan)
+bool refuseToMove(const PlanContext &context, const EtcdVoters &voters, qsizetype spare, PlanBuilder &plan)
 {
+    const QString hint =
+        spare > 0 ? PlanText::tr("most voters have to stay where they are meanwhile: set the addresses and "
+                                 "etcd.peer_port back, then change one host and deploy, and so on")
+                  : PlanText::tr("an etcd of fewer than three voters cannot spare one: set the address and "
+                                 "etcd.peer_port back, give three hosts the role etcd and deploy; then change "
+                                 "the address, and deploy again");
     bool refused = false;
     for (const Host *host : context.project.withRole(Role::Etcd)) {
         const QString known = formerPlace(context, voters.running, *host);
@@ -222,9 +228,7 @@ bool refuseToMove(const PlanContext &context, const EtcdVoters &voters, PlanBuil
         plan.refuse(Error{ErrorKind::Blocked,
                           PlanText::tr("the other voters of etcd reach %1 at %2, and the project wants %3")
                               .arg(host->name, known, placeOf(etcdPeerUrl(context.project, *host))),
-                          PlanText::tr("a voter gets another address while a majority of at least three keeps theirs: "
-                                       "set the addresses and etcd.peer_port back, then change one host and deploy, "
-                                       "and so on"),
+                          hint,
                           {}});
         refused = true;
     }
@@ -317,7 +321,7 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
     const qsizetype leaving =
         votesOf(voters.running, [&](const QJsonValue &member) { return voters.leaving.contains(urlOf(member)); });
     const qsizetype spare = (votes - 1) / 2;
-    if ((voters.server == nullptr || leaving > spare) && refuseToMove(context, voters, plan))
+    if ((voters.server == nullptr || leaving > spare) && refuseToMove(context, voters, spare, plan))
         return;
     if (!voters.joining.empty() && leaving > spare)
         plan.refuse(

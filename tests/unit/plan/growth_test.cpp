@@ -303,6 +303,26 @@ TEST(Growth, a_majority_of_the_voters_keeps_its_addresses)
     EXPECT_TRUE(plan.blocked.front().hint.contains("change one host and deploy"));
 }
 
+TEST(Growth, a_single_voter_gets_its_new_address_by_way_of_three)
+{
+    Project project = externalEtcdProject();
+    project.hosts.erase(project.hosts.end() - 2, project.hosts.end());
+    Simulation simulation = converged(project);
+    const std::size_t voter = project.hosts.size() - 1;
+    simulation.project.hosts[voter].address = "10.1.0.99";
+    const Plan plan = simulation.plan();
+    ASSERT_FALSE(plan.blocked.empty());
+    EXPECT_TRUE(plan.blocked.back().hint.contains("give three hosts the role etcd"));
+
+    simulation.project = project;
+    add(simulation, planHost("etcd2", "10.1.0.32", {Role::Etcd}));
+    add(simulation, planHost("etcd3", "10.1.0.33", {Role::Etcd}));
+    expectConverges(simulation);
+    simulation.project.hosts[voter].address = "10.1.0.99";
+    simulation.facts["etcd1"].addresses << "10.1.0.99";
+    expectConverges(simulation);
+}
+
 TEST(Growth, a_voter_whose_disk_is_not_mounted_has_not_lost_its_data)
 {
     Simulation simulation = converged(externalEtcdProject());
