@@ -20,6 +20,7 @@ QString memberLine(const MemberStatus &member)
 {
     const QString lag = member.takesWrites ? QStringLiteral("TAKES WRITES, TOO")
                         : member.ahead     ? size(*member.ahead) + QStringLiteral(" AHEAD of the leader")
+                        : member.cutOff    ? QStringLiteral("GETS NO WAL")
                         : member.behind()  ? size(*member.behind()) + QStringLiteral(" behind")
                                            : QString();
     return QStringLiteral("  %1  %2  %3  %4  timeline %5  %6%7%8\n")

@@ -1,7 +1,7 @@
 #include "core/cluster/alert_rules.h"
 
 #include "core/base/amount.h"
-#include "core/cluster/ahead_of_leader.h"
+#include "core/cluster/following.h"
 #include "core/cluster/member_detail.h"
 #include "core/facts/lsn.h"
 #include "core/facts/other_servers.h"
@@ -50,7 +50,7 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
     const qint64 limit = status.patroni.maximumLagOnFailover;
     const qint64 behind = member.behind().value_or(0);
     const std::optional<LivePostgres> live = sight.input.facts.value(member.name).live;
-    if (behind <= limit && !member.ahead && onlySeemsToStream(status, member, sight.input.facts))
+    if (behind <= limit && member.cutOff)
         found.push_back(alertOn(member.name, AlertKind::Lag, AlertLevel::Warning,
                                 AlertText::tr("%1 gets no WAL, although it says that it streams.").arg(member.name),
                                 AlertText::tr("no member has a connection of it; its readers see old data"),

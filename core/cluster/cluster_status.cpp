@@ -1,6 +1,6 @@
 #include "core/cluster/cluster_status.h"
 
-#include "core/cluster/ahead_of_leader.h"
+#include "core/cluster/following.h"
 #include "core/cluster/live_settings.h"
 #include "core/cluster/member_detail.h"
 #include "core/project/tls_names.h"
@@ -325,7 +325,8 @@ std::optional<bool> MemberStatus::takesClients() const
 bool ClusterStatus::isHealthy() const
 {
     const bool allRun = std::all_of(members.begin(), members.end(), [](const MemberStatus &member) {
-        return !member.ahead && !member.takesWrites && member.takesClients().value_or(!member.loginFault)
+        return !member.ahead && !member.cutOff && !member.takesWrites
+               && member.takesClients().value_or(!member.loginFault)
                && (member.state == QLatin1String("running") || member.state == QLatin1String("streaming"));
     });
     // Patroni 3.0 says running also of a replica that could not follow the last failover.
@@ -383,6 +384,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
         member.ownSlots = ownSlots(facts.value(member.name), permanentSlots);
         member.takesWrites = writesBeside(status.leader, member, facts);
         member.ahead = aheadOfLeader(status, member, facts);
+        member.cutOff = !member.ahead && onlySeemsToStream(status, member, facts);
         if (member.ahead) {
             member.lag.reset();
             member.receiveBehind.reset();

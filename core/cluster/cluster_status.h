@@ -38,6 +38,8 @@ struct MemberStatus {
     std::optional<qint64> replayBehind{};  ///< bytes that it has not replayed
     /// Bytes that its WAL ends beyond the leader's, which it cannot have from there; then it is not behind, whatever Patroni says.
     std::optional<qint64> ahead{};
+    /// It says that it streams, and no server has a connection of it: what it tells of its lag is old.
+    bool cutOff = false;
     /// Its PostgreSQL takes writes although another member leads: what is written there is lost when it follows again.
     bool takesWrites = false;
     std::optional<qint64> replayDelay{}; ///< milliseconds
@@ -119,7 +121,7 @@ struct ClusterStatus {
     std::vector<CertificateStatus> certificates; ///< of those that were looked at; which ends first stands first
     QStringList unreachable;                     ///< hosts that did not answer
 
-    /// A leader, every member running and taking clients, none ahead or writing beside it, every voter healthy, every host answered. Alerts may
+    /// A leader, every member running and taking clients, none ahead, cut off or writing beside it, every voter healthy, every host answered. Alerts may
     /// tell more: see isHealthy() in alerts.h.
     [[nodiscard]] bool isHealthy() const;
 };

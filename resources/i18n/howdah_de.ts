@@ -12735,6 +12735,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Not deployed yet, as far as this computer knows.</source>
         <translation>Noch nicht ausgerollt, soweit dieser Rechner weiß.</translation>
     </message>
+    <message>
+        <source>gets no WAL</source>
+        <translation>bekommt kein WAL</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ConfigDialog</name>

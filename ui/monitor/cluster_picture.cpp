@@ -79,6 +79,9 @@ void judgeMember(MemberView &member, const MonitoredHost &host, const QString &w
     } else if (member.ahead) {
         member.state = State::Problem;
         member.reason = Words::tr("%1 ahead of the leader: its data went another way").arg(sizeText(*member.ahead));
+    } else if (member.cutOff) {
+        member.state = State::Warning;
+        member.reason = Words::tr("gets no WAL");
     } else if (member.lagOverLimit) {
         member.state = State::Warning;
         member.reason = Words::tr("more than the limit behind");
@@ -124,6 +127,7 @@ MemberView memberOf(const ClusterMonitor &monitor, const MemberStatus &status, q
     view.timeline = status.timeline;
     view.lag = status.behind();
     view.ahead = status.ahead;
+    view.cutOff = status.cutOff;
     view.takesWrites = status.takesWrites;
     view.receiveLag = status.receiveBehind;
     view.lagTime = status.replayDelay;

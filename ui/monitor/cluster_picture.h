@@ -43,6 +43,7 @@ struct MemberView {
     std::optional<qint64> position; ///< WAL written or replayed, of its last sample
     std::optional<qint64> lag;
     std::optional<qint64> ahead;      ///< bytes of WAL that its leader does not have
+    bool cutOff = false;              ///< it says that it streams, and nobody serves it
     bool takesWrites = false;         ///< although another leads
     std::optional<qint64> lagTime;    ///< milliseconds from the leader's write to its replay
     std::optional<qint64> receiveLag; ///< bytes that it has not made durable, as the leader sees it

@@ -1,4 +1,4 @@
-#include "core/cluster/ahead_of_leader.h"
+#include "core/cluster/following.h"
 
 #include "core/cluster/member_detail.h"
 

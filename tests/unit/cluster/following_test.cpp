@@ -1,10 +1,10 @@
-// A replica whose WAL ends beyond its leader's, and those that only look so.
+// Replicas that do not follow: one whose WAL ends beyond its leader's, one that nobody serves, and those that only look so.
 
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>
 
-namespace howdah::test::ahead_of_leader_test {
+namespace howdah::test::following_test {
 namespace {
 
 constexpr qint64 written = 0xD000060;
@@ -83,11 +83,14 @@ TEST_F(Ahead, AReplicaThatNobodyServesIsNamedBeforeItIsFarBehind)
 {
     at("pg3", written);
     EXPECT_FALSE(cluster_.alert(AlertKind::Lag)) << "it is connecting";
+    EXPECT_TRUE(cluster_.status().isHealthy());
     cluster_.facts["pg1"].live->replication.pop_back();
     const std::optional<Alert> alert = cluster_.alert(AlertKind::Lag);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->host, "pg3");
     EXPECT_TRUE(alert->next.contains("connects anew"));
+    EXPECT_TRUE(cluster_.status().members[2].cutOff);
+    EXPECT_FALSE(cluster_.status().isHealthy());
     cluster_.facts["pg2"].live.reset();
     EXPECT_FALSE(cluster_.alert(AlertKind::Lag)) << "pg2 may serve it";
 }
@@ -125,4 +128,4 @@ TEST_F(Ahead, IsNobodyOnAnotherTimelineOrWithoutALeaderThatAnswers)
     EXPECT_FALSE(ahead());
 }
 
-} // namespace howdah::test::ahead_of_leader_test
+} // namespace howdah::test::following_test
