@@ -54,6 +54,7 @@ struct ClusterPaths {
     static constexpr auto pgbackrestConfig = "/etc/pgbackrest.conf";
     static constexpr auto pgbackrestCa = "/etc/pgbackrest-ca.pem";
     static constexpr auto pgbackrestHere = "/usr/local/lib/howdah/pgbackrest-here";
+    static constexpr auto spareWal = "/usr/local/lib/howdah/spare-wal";
     static constexpr auto leadsHere = "/usr/local/lib/howdah/leads-here";
     static constexpr auto copyLeader = "/usr/local/lib/howdah/copy-leader";
     static constexpr auto pc = "/usr/local/bin/pc";

@@ -194,8 +194,9 @@ FactRequest factRequest(const Project &project, const Host &host)
         }
         if (project.backup.type != RepositoryType::None) {
             request.files << QLatin1String(ClusterPaths::pgbackrestConfig) << QLatin1String(ClusterPaths::pgbackrestCa)
-                          << QLatin1String(ClusterPaths::pgbackrestHere) << QLatin1String(ClusterPaths::leadsHere)
-                          << ClusterPaths::unitFile(paths.backupService()) << paths.backupLogRotation();
+                          << QLatin1String(ClusterPaths::pgbackrestHere) << QLatin1String(ClusterPaths::spareWal)
+                          << QLatin1String(ClusterPaths::leadsHere) << ClusterPaths::unitFile(paths.backupService())
+                          << paths.backupLogRotation();
             if (project.backup.type == RepositoryType::Posix)
                 request.directories << project.backup.path;
             request.stanza = project.cluster;

@@ -119,8 +119,7 @@ bool isArchivingUnknown(const PlanContext &context)
 /// Is a running cluster archived into the repository for the first time, or again?
 bool beginsToArchive(const PlanContext &context)
 {
-    const Project &project = context.project;
-    return project.backup.type != RepositoryType::None && presentArchiveCommand(context) != archiveCommand(project);
+    return context.project.backup.type != RepositoryType::None && !archivesToRepository(context);
 }
 
 struct Difference {

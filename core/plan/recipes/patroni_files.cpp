@@ -27,13 +27,18 @@ constexpr int bootstrapLoopWait = 2;
 
 constexpr auto archivesNothing = "/bin/true";
 
+QString pushCommand(const Project &project)
+{
+    return QStringLiteral("pgbackrest --stanza=%1 archive-push %p").arg(project.cluster);
+}
+
 /// Without backups of ours, somebody else may see to them: their archive is not touched.
 bool othersArchive(const PlanContext &context)
 {
     const QString present = presentArchiveCommand(context);
     // That of a server which was taken over stands in its postgresql.base.conf.
     return context.project.backup.type == RepositoryType::None && (!present.isEmpty() || isAdopted(context.project))
-           && present != QLatin1String(archivesNothing) && !present.startsWith(archiveCommand(context.project));
+           && present != QLatin1String(archivesNothing) && !present.startsWith(pushCommand(context.project));
 }
 
 HostSize smallestMember(const PlanContext &context)
@@ -185,7 +190,7 @@ QString postgresListen(const Project &project, const Host &host, const HostFacts
 
 QString archiveCommand(const Project &project)
 {
-    return QStringLiteral("pgbackrest --stanza=%1 archive-push %p").arg(project.cluster);
+    return pushCommand(project) + QStringLiteral(" || %1 $? %p").arg(QLatin1String(ClusterPaths::spareWal));
 }
 
 QString beginningArchiveCommand(const Project &project)
@@ -201,6 +206,12 @@ QString presentArchiveCommand(const PlanContext &context)
                 .toString();
     }
     return {};
+}
+
+bool archivesToRepository(const PlanContext &context)
+{
+    const QString present = presentArchiveCommand(context);
+    return present == archiveCommand(context.project) || present == pushCommand(context.project);
 }
 
 QMap<QString, QString> wantedParameters(const PlanContext &context)

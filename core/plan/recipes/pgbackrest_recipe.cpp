@@ -37,8 +37,7 @@ bool hasFullBackup(const QJsonObject &stanza)
 /// Does the archive go on from what the repository holds? Not when PostgreSQL archived elsewhere, or nowhere, and has made no full backup since.
 bool isArchivedTo(const PlanContext &context)
 {
-    const QString present = presentArchiveCommand(context);
-    return present.isEmpty() || present == archiveCommand(context.project);
+    return presentArchiveCommand(context).isEmpty() || archivesToRepository(context);
 }
 
 using Sees = bool (*)(const QJsonObject &stanza);
@@ -319,6 +318,8 @@ std::vector<ManagedFile> backupFiles(const PlanContext &context, const Host &hos
     const QString postgres = QStringLiteral("postgres");
     std::vector<ManagedFile> files = {
         {QLatin1String(ClusterPaths::pgbackrestHere), Secret(renderTemplate(QStringLiteral("pgbackrest-here"), {})),
+         QStringLiteral("root"), QStringLiteral("root"), 0755},
+        {QLatin1String(ClusterPaths::spareWal), Secret(renderTemplate(QStringLiteral("spare-wal"), {})),
          QStringLiteral("root"), QStringLiteral("root"), 0755},
         {context.paths.backupLogRotation(),
          Secret(renderTemplate(

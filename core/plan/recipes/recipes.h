@@ -52,6 +52,8 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan);       ///< <hos
 [[nodiscard]] QString beginningArchiveCommand(const Project &project);
 /// What the DCS says that the cluster archives with; "" = not known, or nothing.
 [[nodiscard]] QString presentArchiveCommand(const PlanContext &context);
+/// Is that `archiveCommand`, or what earlier releases had for it?
+[[nodiscard]] bool archivesToRepository(const PlanContext &context);
 
 /// Does a running cluster get other parameters or access rules? Then these come before what builds on them: a new member is let in by them, the
 /// repository is archived to, an extension finds its library. Else a deployment ends with the dynamic configuration.

@@ -38,7 +38,7 @@ bootstrap:
       use_pg_rewind: true
       use_slots: true
       parameters:
-        archive_command: pgbackrest --stanza=prod archive-push %p
+        archive_command: pgbackrest --stanza=prod archive-push %p || /usr/local/lib/howdah/spare-wal $? %p
         archive_mode: "on"
         archive_timeout: 60s
         autovacuum_max_workers: "4"

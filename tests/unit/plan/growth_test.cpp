@@ -47,6 +47,19 @@ void remove(Simulation &simulation, const QString &name)
     simulation.facts.remove(name);
 }
 
+void archiveWith(Simulation &simulation, const QString &command)
+{
+    for (HostFacts &host : simulation.facts) {
+        if (!host.patroniConfig)
+            continue;
+        QJsonObject server = host.patroniConfig->value("postgresql").toObject();
+        QJsonObject parameters = server["parameters"].toObject();
+        parameters.insert("archive_command", command);
+        server.insert("parameters", parameters);
+        host.patroniConfig->insert("postgresql", server);
+    }
+}
+
 TEST(Growth, a_member_is_let_in_before_it_comes)
 {
     Simulation simulation = converged(plainProject());
@@ -96,18 +109,20 @@ TEST(Growth, a_run_that_is_cut_owes_the_first_backup)
     expectConverges(simulation);
 }
 
+TEST(Growth, the_archive_of_an_earlier_release_goes_on)
+{
+    Simulation simulation = converged(fullProject());
+    archiveWith(simulation, "pgbackrest --stanza=prod archive-push %p");
+    const Plan plan = simulation.plan();
+    EXPECT_NE(plan.find("pg1/settings"), nullptr);
+    EXPECT_EQ(plan.find("pg1/first-backup"), nullptr) << "there is no gap";
+    expectConverges(simulation);
+}
+
 TEST(Growth, without_backups_another_archive_is_left_alone)
 {
     Simulation simulation = converged(plainProject());
-    for (HostFacts &host : simulation.facts) {
-        if (!host.patroniConfig)
-            continue;
-        QJsonObject server = host.patroniConfig->value("postgresql").toObject();
-        QJsonObject parameters = server["parameters"].toObject();
-        parameters.insert("archive_command", "wal-g wal-push %p");
-        server.insert("parameters", parameters);
-        host.patroniConfig->insert("postgresql", server);
-    }
+    archiveWith(simulation, "wal-g wal-push %p");
     simulation.run();
     EXPECT_EQ(test::textOf(simulation.plan()).toStdString(), "nothing to do\n");
     EXPECT_EQ(simulation.facts["pg1"].patroniConfig->value("postgresql")["parameters"]["archive_command"].toString(),

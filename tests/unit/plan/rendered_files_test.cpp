@@ -61,6 +61,7 @@ constexpr Rendered all[] = {
     {"hba_proto.txt", fullProject, "pg1", "/var/lib/postgresql/hba_proto.txt"},
     {"leads-here", fullProject, "pg1", "/usr/local/lib/howdah/leads-here"},
     {"pgbackrest-here", fullProject, "pg1", "/usr/local/lib/howdah/pgbackrest-here"},
+    {"spare-wal", fullProject, "pg1", "/usr/local/lib/howdah/spare-wal"},
     {"copy-leader", fullProject, "pg1", "/usr/local/lib/howdah/copy-leader"},
     {"pc", fullProject, "pg1", "/usr/local/bin/pc"},
 };
