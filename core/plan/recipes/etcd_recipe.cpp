@@ -15,6 +15,7 @@
 #include "core/tls/certificate.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace howdah {
 
@@ -290,7 +291,7 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
                             ? 0 // whoever comes, comes to a quorum
                             : majority - static_cast<int>(static_cast<qsizetype>(voters.size()) - starts.size());
 
-    const Host *previous = nullptr;
+    QStringList beforeRestart = completingSteps(context, members);
     for (const Host *host : voters) {
         const HostFacts &facts = context.factsOf(*host);
         const Platform &platform = context.platformOf(*host);
@@ -326,8 +327,9 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
             joinEtcd(context, members, *host, step);
         }
         const bool runs = runsEtcd(context, *host);
-        if (runs && unread.any() && previous != nullptr && !members.isToBePromoted(*host))
-            step.needs(stepId(*previous, "etcd-health")); // a running quorum is restarted one voter at a time
+        if (runs && unread.any() && !members.isToBePromoted(*host))
+            step.needs(std::exchange(beforeRestart, {})); // a running quorum is restarted one voter at a time
+        beforeRestart << stepId(*host, "etcd-health");
         step.add(Service{platform.etcdUnit, unread.any() && !joins ? OnChange::Restart : OnChange::Nothing, unitChanges,
                          runs, 60s});
         unread.settle(step);
@@ -349,7 +351,6 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
                        {},
                        {}});
         plan.add(std::move(health));
-        previous = host;
     }
     planEtcdVoters(context, members, plan);
 }

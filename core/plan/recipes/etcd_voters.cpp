@@ -136,11 +136,9 @@ void planList(const PlanContext &context, const EtcdVoters &voters, PlanBuilder 
 {
     StepBuilder step(stepId(*voters.server, "etcd-members"), context.factsOf(*voters.server),
                      PlanText::tr("Take voters off etcd's list"));
-    // Whoever comes can come at once then, and is let in: fewer voters than before are there for seconds only.
-    if (!voters.joining.empty()) {
-        for (const Host *host : context.project.withRole(Role::Etcd))
-            step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
-    }
+    // No voter reboots any more then. Whoever comes can come at once, and is let in: fewer voters than before are there for seconds only.
+    for (const Host *host : context.project.withRole(Role::Etcd))
+        step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
     if (!voters.leaving.isEmpty())
         step.add(Act::always(
             PlanText::tr("Take %1 off the list of etcd's members").arg(voters.leaving.join(QStringLiteral(", "))),
@@ -353,6 +351,32 @@ QString addingStep(const EtcdVoters &voters, const Host &joining)
 QString promotingStep(const EtcdVoters &voters, const Host &joining)
 {
     return stepId(*voters.server, "etcd-promote-") + joining.name;
+}
+
+QStringList completingSteps(const PlanContext &context, const EtcdVoters &voters)
+{
+    if (voters.server == nullptr)
+        return {};
+    QStringList steps{stepId(*voters.server, "etcd-members")};
+    for (const Host *host : context.project.withRole(Role::Etcd)) {
+        steps << stepId(*host, "packages"); // and so its upgrade and reboot
+        if (!runsEtcd(context, *host) || voters.isToBePromoted(*host))
+            steps << stepId(*host, "etcd-health");
+    }
+    return steps;
+}
+
+QStringList settlingSteps(const PlanContext &context)
+{
+    const EtcdVoters voters = etcdVoters(context);
+    QStringList steps;
+    if (voters.server != nullptr)
+        steps << stepId(*voters.server, "etcd-members");
+    for (const Host *host : context.project.withRole(Role::Etcd)) {
+        if (runsEtcd(context, *host) || voters.isToBePromoted(*host))
+            steps << stepId(*host, "etcd-health");
+    }
+    return steps;
 }
 
 void joinEtcd(const PlanContext &context, const EtcdVoters &voters, const Host &host, StepBuilder &step)

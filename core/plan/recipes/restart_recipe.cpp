@@ -1,4 +1,5 @@
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/etcd_voters.h"
 #include "core/plan/recipes/patroni_files.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/take_over.h"
@@ -115,7 +116,8 @@ void planRestarts(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr || !context.initialized || nobodyLeads(context))
         return;
-    QStringList before{stepId(*context.leader, "settings")};
+    QStringList before = settlingSteps(context) + revokingSteps(context);
+    before << stepId(*context.leader, "settings");
     for (const NeededRestart &restart : neededRestarts(context)) {
         const Host &host = *restart.member;
         StepBuilder step(stepId(host, restart.step), context.factsOf(host), restart.title);

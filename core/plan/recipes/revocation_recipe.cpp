@@ -1,6 +1,7 @@
 #include "core/plan/recipes/recipes.h"
 
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/etcd_voters.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/tls_names.h"
@@ -9,6 +10,14 @@
 #include "core/resource/service.h"
 
 namespace howdah {
+
+QStringList revokingSteps(const PlanContext &context)
+{
+    QStringList steps;
+    for (const Host *host : context.project.withRole(Role::Etcd))
+        steps << stepId(*host, "etcd-revoked");
+    return steps;
+}
 
 void planRevocation(const PlanContext &context, PlanBuilder &plan)
 {
@@ -25,8 +34,11 @@ void planRevocation(const PlanContext &context, PlanBuilder &plan)
                          PlanText::tr("Let nobody in with a certificate that was replaced"));
         for (const Host *voter : voters)
             step.needs(stepId(*voter, "etcd-health"));
+        step.needs(settlingSteps(context));
         for (const Host *member : context.project.withRole(Role::Postgres))
             step.needs(stepId(*member, "patroni"));
+        if (context.leader != nullptr) // not the other way round: a new member waits for the settings
+            step.needs(stepId(*context.leader, "settings"));
         if (previous != nullptr)
             step.needs(stepId(*previous, "etcd-revoked"));
         const QString unit = context.platformOf(*host).etcdUnit;

@@ -3,6 +3,7 @@
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 #include "core/secrets/stored_password.h"
+#include "core/tls/certificate.h"
 
 #include <QCryptographicHash>
 
@@ -135,6 +136,16 @@ PlanInputs markedInputs(const Project &project)
                               Secret(QStringLiteral("certificate of %1\n").arg(host.name)));
     }
     return inputs;
+}
+
+Secret revokedList(int size)
+{
+    const QDateTime now(QDate(2026, 11, 23), QTime(12, 0), Qt::UTC);
+    const Result<Identity> authority = makeAuthority({"CA", {}, now, 1000});
+    QList<QByteArray> certificates;
+    for (int i = 0; i < size; ++i)
+        certificates << issueCertificate(*authority, {"pg1", {"pg1"}, now, 1000})->certificate;
+    return Secret(revoke(*authority, {}, certificates, now).value());
 }
 
 Secret seenOf(const Secret &stored, const QString &role)

@@ -25,6 +25,9 @@ enum class Release { Debian12, Debian13, Ubuntu2404, Rocky8, Rocky9 };
 [[nodiscard]] PlanInputs markedInputs(const Project &project);
 inline constexpr auto secretMarker = "MARKER-";
 
+/// A CA's list with so many certificates on it.
+[[nodiscard]] Secret revokedList(int size);
+
 /// What the facts tell of a password that PostgreSQL has stored: all but the last key. It hashes a plain one itself; here as old ones were.
 [[nodiscard]] Secret seenOf(const Secret &stored, const QString &role = {});
 [[nodiscard]] Secret storedPassword(const Secret &password, const QByteArray &salt);

@@ -6,7 +6,6 @@
 
 #include "core/plan/recipes/access_rules.h"
 #include "core/project/tls_names.h"
-#include "core/tls/certificate.h"
 
 #include <gtest/gtest.h>
 
@@ -87,17 +86,6 @@ TEST(PlanTls, patroni_is_reloaded_until_it_shows_a_new_certificate)
         EXPECT_EQ(run.status, given.status) << given.first << run.err.toStdString();
         EXPECT_EQ(test::contentOf(host.filePath("log")), given.reloads) << given.first;
     }
-}
-
-/// A CA's list with so many certificates on it.
-Secret revokedList(int size)
-{
-    const QDateTime now(QDate(2026, 11, 23), QTime(12, 0), Qt::UTC);
-    const Result<Identity> authority = makeAuthority({"CA", {}, now, 1000});
-    QList<QByteArray> certificates;
-    for (int i = 0; i < size; ++i)
-        certificates << issueCertificate(*authority, {"pg1", {"pg1"}, now, 1000})->certificate;
-    return Secret(revoke(*authority, {}, certificates, now).value());
 }
 
 TEST(PlanTls, what_was_replaced_is_refused_when_no_host_shows_it_any_more)
