@@ -1,6 +1,6 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/access_rules.h"
-#include "core/plan/recipes/etcd_voters.h"
+#include "core/plan/recipes/etcd_order.h"
 #include "core/plan/recipes/recipes.h"
 
 #include "core/base/text_diff.h"
@@ -181,7 +181,7 @@ void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &p
     StepBuilder step(stepId(*context.leader, "settings"), facts,
                      PlanText::tr("Set PostgreSQL's parameters and access rules"));
     step.needs({stepId(*context.leader, "patroni"), stepId(*context.leader, "repository")});
-    step.needs(settlingSteps(context));
+    step.needs(etcdIsSettled(context));
     // A member that is restarted must find the libraries that are named in them.
     for (const Host *host : context.project.withRole(Role::Postgres))
         step.needs(stepId(*host, "packages"));
@@ -223,7 +223,7 @@ void planDynamicConfig(const PlanContext &context, PlanBuilder &plan)
     for (const Host *host : context.project.withRole(Role::Postgres))
         step.needs(stepId(*host, "patroni"));
     step.needs(stepId(*context.leader, "first-backup"));
-    step.needs(settlingSteps(context) + revokingSteps(context));
+    step.needs(etcdIsAtRest(context));
     if (step.add(setConfig(context, differenceOf(wanted, facts))) && !settingsComeFirst(context))
         step.note(lostRules(context));
     plan.add(std::move(step));

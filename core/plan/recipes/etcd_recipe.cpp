@@ -2,6 +2,7 @@
 
 #include "core/plan/etcd_member_commands.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/etcd_order.h"
 #include "core/plan/recipes/etcd_voters.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
@@ -291,7 +292,8 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
                             ? 0 // whoever comes, comes to a quorum
                             : majority - static_cast<int>(static_cast<qsizetype>(voters.size()) - starts.size());
 
-    QStringList beforeRestart = completingSteps(context, members);
+    // Without a quorum there is none to lose, and those that are down may need the restart to have one.
+    QStringList beforeRestart = members.server != nullptr ? etcdIsComplete(context) : QStringList();
     for (const Host *host : voters) {
         const HostFacts &facts = context.factsOf(*host);
         const Platform &platform = context.platformOf(*host);

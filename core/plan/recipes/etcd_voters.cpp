@@ -353,32 +353,6 @@ QString promotingStep(const EtcdVoters &voters, const Host &joining)
     return stepId(*voters.server, "etcd-promote-") + joining.name;
 }
 
-QStringList completingSteps(const PlanContext &context, const EtcdVoters &voters)
-{
-    if (voters.server == nullptr)
-        return {};
-    QStringList steps{stepId(*voters.server, "etcd-members")};
-    for (const Host *host : context.project.withRole(Role::Etcd)) {
-        steps << stepId(*host, "packages"); // and so its upgrade and reboot
-        if (!runsEtcd(context, *host) || voters.isToBePromoted(*host))
-            steps << stepId(*host, "etcd-health");
-    }
-    return steps;
-}
-
-QStringList settlingSteps(const PlanContext &context)
-{
-    const EtcdVoters voters = etcdVoters(context);
-    QStringList steps;
-    if (voters.server != nullptr)
-        steps << stepId(*voters.server, "etcd-members");
-    for (const Host *host : context.project.withRole(Role::Etcd)) {
-        if (runsEtcd(context, *host) || voters.isToBePromoted(*host))
-            steps << stepId(*host, "etcd-health");
-    }
-    return steps;
-}
-
 void joinEtcd(const PlanContext &context, const EtcdVoters &voters, const Host &host, StepBuilder &step)
 {
     const QString data = context.paths.etcdData(context.platformOf(host).etcdDataParent);

@@ -29,12 +29,6 @@ void planEtcdVoters(const PlanContext &context, const EtcdVoters &voters, PlanBu
 [[nodiscard]] QString addingStep(const EtcdVoters &voters, const Host &joining);
 [[nodiscard]] QString promotingStep(const EtcdVoters &voters, const Host &joining);
 
-/// Behind these steps an etcd that serves has all its voters, and no others. A restart before could cost the quorum, or meet a change of the list.
-[[nodiscard]] QStringList completingSteps(const PlanContext &context, const EtcdVoters &voters);
-/// Behind these no voter comes, leaves or is restarted for its settings. patronictl writes through the voter that it has just read from, and gives up if
-/// that is gone by then; one that has been down all along does it no harm.
-[[nodiscard]] QStringList settlingSteps(const PlanContext &context);
-
 /// What the host does to join, before it runs as a service.
 void joinEtcd(const PlanContext &context, const EtcdVoters &voters, const Host &host, StepBuilder &step);
 

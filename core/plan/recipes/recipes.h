@@ -32,9 +32,6 @@ void planRestarts(const PlanContext &context, PlanBuilder &plan);      ///< <hos
 void planOwnSettings(const PlanContext &context, PlanBuilder &plan);   ///< <host>/own-settings
 void planHaproxy(const PlanContext &context, PlanBuilder &plan);       ///< <host>/haproxy
 
-/// The steps of `planRevocation`, each a restart of a voter. They follow <leader>/settings; whatever else runs patronictl follows them.
-[[nodiscard]] QStringList revokingSteps(const PlanContext &context);
-
 /// Restarts the host, unless nothing on it asks for that when the time has come.
 [[nodiscard]] Command rebootIfNeeded();
 

@@ -1,5 +1,5 @@
 #include "core/plan/plan_text.h"
-#include "core/plan/recipes/etcd_voters.h"
+#include "core/plan/recipes/etcd_order.h"
 #include "core/plan/recipes/patroni_files.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/take_over.h"
@@ -116,7 +116,7 @@ void planRestarts(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr || !context.initialized || nobodyLeads(context))
         return;
-    QStringList before = settlingSteps(context) + revokingSteps(context);
+    QStringList before = etcdIsAtRest(context);
     before << stepId(*context.leader, "settings");
     for (const NeededRestart &restart : neededRestarts(context)) {
         const Host &host = *restart.member;

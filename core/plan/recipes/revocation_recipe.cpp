@@ -1,7 +1,7 @@
 #include "core/plan/recipes/recipes.h"
 
 #include "core/plan/plan_text.h"
-#include "core/plan/recipes/etcd_voters.h"
+#include "core/plan/recipes/etcd_order.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/tls_names.h"
@@ -10,14 +10,6 @@
 #include "core/resource/service.h"
 
 namespace howdah {
-
-QStringList revokingSteps(const PlanContext &context)
-{
-    QStringList steps;
-    for (const Host *host : context.project.withRole(Role::Etcd))
-        steps << stepId(*host, "etcd-revoked");
-    return steps;
-}
 
 void planRevocation(const PlanContext &context, PlanBuilder &plan)
 {
@@ -32,9 +24,7 @@ void planRevocation(const PlanContext &context, PlanBuilder &plan)
             continue;
         StepBuilder step(stepId(*host, "etcd-revoked"), facts,
                          PlanText::tr("Let nobody in with a certificate that was replaced"));
-        for (const Host *voter : voters)
-            step.needs(stepId(*voter, "etcd-health"));
-        step.needs(settlingSteps(context));
+        step.needs(etcdIsComplete(context) + etcdIsSettled(context));
         for (const Host *member : context.project.withRole(Role::Postgres))
             step.needs(stepId(*member, "patroni"));
         if (context.leader != nullptr) // not the other way round: a new member waits for the settings

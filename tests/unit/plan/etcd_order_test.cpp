@@ -12,16 +12,6 @@
 namespace howdah::test::etcd_order_test {
 namespace {
 
-bool precedes(const Plan &plan, const QString &first, const QString &second)
-{
-    QStringList behind{second};
-    for (qsizetype next = 0; next < behind.size(); ++next) {
-        behind += plan.find(behind[next])->needs;
-        behind.removeDuplicates();
-    }
-    return behind.contains(first);
-}
-
 bool shows(const Step &step, const QStringList &texts)
 {
     QString commands;
@@ -48,13 +38,12 @@ void expectOrder(const Plan &plan)
 {
     ASSERT_TRUE(plan.blocked.empty()) << describe(plan.blocked.front()).toStdString();
     for (const Step &one : plan.steps) {
-        EXPECT_FALSE(std::ranges::any_of(one.needs, [&](const QString &need) { return precedes(plan, one.id, need); }))
-            << one.id.toStdString() << " waits for itself";
+        EXPECT_FALSE(waitsFor(plan, one.id, one.id)) << one.id.toStdString() << " waits for itself";
         if (!disturbsEtcd(one))
             continue;
         for (const Step &other : plan.steps) {
-            if (disturbsEtcd(other) || writesThroughEtcd(other))
-                EXPECT_TRUE(precedes(plan, one.id, other.id) || precedes(plan, other.id, one.id))
+            if (&other != &one && (disturbsEtcd(other) || writesThroughEtcd(other)))
+                EXPECT_TRUE(waitsFor(plan, one.id, other.id) || waitsFor(plan, other.id, one.id))
                     << one.id.toStdString() << " may run beside " << other.id.toStdString();
         }
     }
@@ -158,11 +147,11 @@ TEST(EtcdOrder, a_voter_that_is_down_holds_back_a_restart_and_no_setting)
     simulation.facts["pg3"].etcdHealth.reset();
     simulation.project.postgres.parameters.insert("work_mem", "64MB");
     ASSERT_NE(simulation.plan().find("pg1/settings"), nullptr);
-    EXPECT_FALSE(precedes(simulation.plan(), "pg3/etcd-health", "pg1/settings"));
+    EXPECT_FALSE(waitsFor(simulation.plan(), "pg1/settings", "pg3/etcd-health"));
 
     editEtcdSettings(simulation, "pg1");
     ASSERT_NE(simulation.plan().find("pg1/etcd"), nullptr);
-    EXPECT_TRUE(precedes(simulation.plan(), "pg3/etcd-health", "pg1/etcd")) << "else two are missing";
+    EXPECT_TRUE(waitsFor(simulation.plan(), "pg1/etcd", "pg3/etcd-health")) << "else two are missing";
 }
 
 } // namespace

@@ -169,6 +169,16 @@ bool canBe(const QString &secret, const char *password)
     return isAscii(Secret(QByteArray(password))) || !secret.startsWith(QLatin1String("postgres/"));
 }
 
+bool waitsFor(const Plan &plan, const QString &later, const QString &earlier)
+{
+    QStringList before = plan.find(later) != nullptr ? plan.find(later)->needs : QStringList();
+    for (qsizetype next = 0; next < before.size(); ++next) {
+        before += plan.find(before[next])->needs;
+        before.removeDuplicates();
+    }
+    return before.contains(earlier);
+}
+
 QByteArray contentIn(const HostFacts &facts, const QString &path)
 {
     const FileFact &file = facts.file(path);

@@ -35,6 +35,9 @@ inline constexpr auto secretMarker = "MARKER-";
 /// Patroni's own roles take ASCII alone.
 [[nodiscard]] bool canBe(const QString &secret, const char *password);
 
+/// Does the later step need the earlier one, itself or through others?
+[[nodiscard]] bool waitsFor(const Plan &plan, const QString &later, const QString &earlier);
+
 /// Facts that lack what only a running cluster has: the plan's own file contents as they lie on the host.
 [[nodiscard]] QByteArray contentIn(const HostFacts &facts, const QString &path);
 

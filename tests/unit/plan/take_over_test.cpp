@@ -77,14 +77,6 @@ protected:
     ClusterFacts facts;
 };
 
-bool waitsFor(const Plan &plan, const QString &later, const QString &earlier)
-{
-    const Step *step = plan.find(later);
-    return step != nullptr && std::any_of(step->needs.begin(), step->needs.end(), [&](const QString &need) {
-               return need == earlier || waitsFor(plan, need, earlier);
-           });
-}
-
 TEST_F(TakeOver, the_project_says_what_the_server_does_and_tunes_nothing)
 {
     EXPECT_EQ(obstacle(), "");
