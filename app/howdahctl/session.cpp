@@ -258,7 +258,9 @@ Result<Survey> Session::look(const Transports &known) const
 
 Result<Survey> Session::ask(bool mustAll, const Transports &known, bool candidates) const
 {
-    return checked(survey(project_, connect_, known, {candidates, common_.knownHostsFile, false}, {}, stop()), mustAll);
+    const SurveyOptions options{
+        .candidates = candidates, .knownHostsFile = common_.knownHostsFile, .timeSync = candidates};
+    return checked(survey(project_, connect_, known, options, {}, stop()), mustAll);
 }
 
 Result<Survey> Session::lookForRecovery() const
@@ -270,8 +272,8 @@ Result<Survey> Session::lookForRecovery() const
 Result<Survey> Session::askSettled(const Transports &known) const
 {
     const auto waiting = [](const QString &what) { tell(QStringLiteral("waiting for %1").arg(what)); };
-    return checked(settledSurvey(project_, connect_, known, {false, common_.knownHostsFile, false}, waiting, stop()),
-                   true);
+    const SurveyOptions options{.knownHostsFile = common_.knownHostsFile, .timeSync = false};
+    return checked(settledSurvey(project_, connect_, known, options, waiting, stop()), true);
 }
 
 Result<Survey> Session::askAgain(const Transports &known) const

@@ -25,7 +25,8 @@ public:
     [[nodiscard]] Result<PlanInputs> planInputs() const;
     /// What the store holds already: nothing is generated, asked for or stored.
     [[nodiscard]] Result<Secrets> knownSecrets() const;
-    /// Asks every host. `mustAll`: a host that does not answer is an error that names all of them.
+    /// Asks every host. `mustAll`: a host that does not answer is an error that names all of them. `candidates`: also what is slow to tell,
+    /// the offers of its package sources and whether its clock is synchronized.
     [[nodiscard]] Result<Survey> ask(bool mustAll, const Transports &known = {}, bool candidates = false) const;
 
     /// Makes new keys and certificates for these hosts, for all with an empty list; they are not stored yet.

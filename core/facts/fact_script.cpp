@@ -125,6 +125,7 @@ QByteArray factScript(const FactRequest &request)
     head += variable(QStringLiteral("history"), request.history ? 1 : 0);
     head += variable(QStringLiteral("proxies"), request.proxies ? 1 : 0);
     head += variable(QStringLiteral("settings"), request.settings ? 1 : 0);
+    head += variable(QStringLiteral("time_sync"), request.timeSync ? 1 : 0);
     head += variable(QStringLiteral("firewall"), request.firewall);
     head += variable(QStringLiteral("firewalld_policy"), firewalldPolicyName(request.firewall));
     head += variable(QStringLiteral("recovery"), request.recovery ? 1 : 0);

@@ -244,6 +244,7 @@ struct FactRequest {
     bool recovery = false;
     QString scope{};             ///< Patroni's: also its keys in etcd; with etcdClientPort, "" = do not ask
     QString etcdDataDirectory{}; ///< with `recovery`; "" = none
+    bool timeSync = true;        ///< whether the clock is synchronized: the host may have to start a service to tell
     bool operator==(const FactRequest &) const = default;
 };
 

@@ -7,7 +7,7 @@
 # answers of slow services, is gone when it ends.
 #
 # fact_script.cpp puts a head before it: candidates, upgrades, bin_dir, psql, rest_port, etcd_port, postgres_port, password_roles, stanza, tls, live,
-# only_patroni, history, proxies, firewall, firewalld_policy, recovery, scope, etcd_data, and a function with_LIST for each list of the
+# only_patroni, history, proxies, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, and a function with_LIST for each list of the
 # request, which runs its arguments with the entries appended.
 #
 # Output: noise, then "howdah-facts 1 MARK", then sections "== MARK NAME" with bytes up to the next one, "== MARK end" last.
@@ -196,6 +196,7 @@ count_upgrades() {
     fi
 }
 
+# Whoever keeps the time, by patterns: they match what is loaded, and for a name systemd searches its disks.
 units() {
     list unit-names "$@"
     [ -d /run/systemd/system ] && have systemctl || return
@@ -204,8 +205,7 @@ units() {
         errors=$(
             TZ=UTC bounded 20 systemctl show --no-pager \
                 -p Names,LoadState,ActiveState,SubState,UnitFileState,FragmentPath,NeedDaemonReload,ActiveEnterTimestamp -- "$@" \
-                systemd-timesyncd.service chrony.service chronyd.service ntpsec.service ntp.service ntpd.service \
-                openntpd.service 2>&1 >&3
+                '*timesyncd.service' 'chrony*.service' '*ntp*.service' 2>&1 >&3
         )
         case $? in 124 | 137) errors='no answer within 20 s' ;; esac
     } 3>&1
@@ -298,23 +298,28 @@ mounts() {
     bounded 2 df --local --output=itotal,iavail,target
 } 2>/dev/null
 
-# SECTION TEST PATHS…: metadata, and the content of those that pass the test, as records of nine entries.
+# SECTION TEST PATHS…: metadata as records of nine entries, and the content of those that pass the test: all by one process, line by line.
 look_at() {
     section=$1
-    with_content=$2
+    wanted="$2 -size -1048577c -readable"
     shift 2
     list "$section-asked" "$@"
     [ $# -gt 0 ] || return
     frame "$section"
-    limit=$((patience * 3)) # each content takes a process
-    # shellcheck disable=SC2086 # with_content is a list of words
+    limit=$((patience * 3)) # without its files nothing is known of a host
+    # shellcheck disable=SC2086 # wanted is a list of words
     {
         errors=$(
             bounded "$limit" find "$@" -maxdepth 0 -printf '%p\0%y\0%m\0%u\0%g\0%s\0%l\0' \
-                \( -empty -printf 'empty\0' -o -printf '\0' \) \
-                \( $with_content -size -1048577c -readable -exec base64 {} \; -printf '.\0' -o -printf '!\0' \) 2>&1 >&3
+                \( -empty -printf 'empty\0' -o -printf '\0' \) \( $wanted -printf '.\0' -o -printf '!\0' \) 2>&1 >&3
         )
-        case $? in 124 | 137) errors="no answer within $limit s" ;; esac
+        status=$?
+        if [ "$status" -le 1 ] && [ "${wanted%% *}" != -false ]; then
+            frame "$section-content"
+            bounded "$limit" find "$@" -maxdepth 0 $wanted -exec grep -abHZ '' {} + 2>/dev/null
+            status=$?
+        fi
+        case $status in 124 | 137) errors="no answer within $limit s" ;; esac
     } 3>&1
     frame "$section-errors"
     printf '%s\n' "$errors"
@@ -380,7 +385,7 @@ the_rest() {
     services
     other_servers
     replaced_code
-    time_synchronized
+    [ "$time_sync" = 0 ] || time_synchronized
     firewalls
     with_units units
     with_users users

@@ -106,8 +106,9 @@ Result<> addDisks(const Sections &sections, HostFacts &facts)
 Result<> addFiles(const Sections &sections, HostFacts &facts)
 {
     for (const QByteArray name : {"files", "directories"}) {
-        const Result<> parsed = parseFiles(name, entries(sections.body(name + "-asked")), sections.body(name),
-                                           sections.body(name + "-errors"), facts.files);
+        const Result<> parsed =
+            parseFiles(name, entries(sections.body(name + "-asked")), sections.body(name),
+                       sections.body(name + "-content"), sections.body(name + "-errors"), facts.files);
         if (!parsed)
             return parsed;
     }

@@ -22,7 +22,28 @@ FileKind kindOf(const QByteArray &letter)
     return FileKind::Other;
 }
 
-Result<FileFact> parseRecord(const QByteArray &section, const QByteArrayList &record)
+using Contents = QMap<QByteArray, QByteArray>;
+
+/// No path holds a NUL, and no line a line end: so nothing in a file can pass for the content of another.
+Contents contentsByPath(const QByteArray &lines)
+{
+    Contents contents;
+    for (qsizetype at = 0; at < lines.size();) {
+        const qsizetype nul = lines.indexOf('\0', at);
+        const qsizetype colon = nul < 0 ? -1 : lines.indexOf(':', nul);
+        const qsizetype end = colon < 0 ? -1 : lines.indexOf('\n', colon);
+        if (end < 0)
+            break;
+        QByteArray &content = contents[lines.mid(at, nul - at)];
+        if (lines.mid(nul + 1, colon - nul - 1) == "0") // a path may be asked for twice
+            content.clear();
+        content += lines.mid(colon + 1, end - colon);
+        at = end + 1;
+    }
+    return contents;
+}
+
+Result<FileFact> parseRecord(const QByteArray &section, const QByteArrayList &record, const Contents &contents)
 {
     bool modeIsNumber = false;
     bool sizeIsNumber = false;
@@ -34,15 +55,11 @@ Result<FileFact> parseRecord(const QByteArray &section, const QByteArrayList &re
     file.size = record[5].toLongLong(&sizeIsNumber);
     file.linkTarget = text(record[6]);
     file.empty = record[7] == "empty";
-    if (!modeIsNumber || !sizeIsNumber || (!record[8].endsWith('.') && !record[8].endsWith('!')))
+    if (!modeIsNumber || !sizeIsNumber || (record[8] != "." && record[8] != "!"))
         return brokenSection(section, QStringLiteral("a broken record"), record[0]);
-    if (record[8].endsWith('.')) {
-        const auto content = QByteArray::fromBase64Encoding(record[8].chopped(1).replace('\n', ""),
-                                                            QByteArray::AbortOnBase64DecodingErrors);
-        if (!content)
-            return brokenSection(section, QStringLiteral("content that is no base64"), record[0]);
-        file.content = Secret(*content);
-    }
+    const QByteArray content = contents.value(record[0]);
+    if (record[8] == "." && (content.size() == file.size || content.size() - 1 == file.size))
+        file.content = Secret(content.left(file.size));
     return file;
 }
 
@@ -54,7 +71,7 @@ bool saysAbsent(const QByteArray &error)
 } // namespace
 
 Result<> parseFiles(const QByteArray &section, const QByteArrayList &asked, const QByteArray &records,
-                    const QByteArray &errors, QMap<QString, FileFact> &files)
+                    const QByteArray &content, const QByteArray &errors, QMap<QString, FileFact> &files)
 {
     if (const QByteArray said = errors.trimmed(); said.startsWith("no answer within"))
         return fail(ErrorKind::Parse, FactsText::tr("its files could not be read: %1").arg(text(said)),
@@ -62,10 +79,11 @@ Result<> parseFiles(const QByteArray &section, const QByteArrayList &asked, cons
     const QByteArrayList found = entries(records);
     if (found.size() % entriesOfARecord != 0)
         return brokenSection(section, QStringLiteral("an incomplete record"), found.isEmpty() ? "" : found.last());
+    const Contents contents = contentsByPath(content);
     QByteArrayList missing = asked;
     for (qsizetype i = 0; i < found.size(); i += entriesOfARecord) {
         const QByteArrayList record = found.mid(i, entriesOfARecord);
-        const Result<FileFact> file = parseRecord(section, record);
+        const Result<FileFact> file = parseRecord(section, record, contents);
         if (!file)
             return fail(file.error());
         if (!missing.removeOne(record[0]))

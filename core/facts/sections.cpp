@@ -8,11 +8,6 @@ namespace {
 
 const QByteArray opening = QByteArrayLiteral("\nhowdah-facts 1 ");
 
-QString lastLines(const QByteArray &output)
-{
-    return text(output.right(200)).trimmed();
-}
-
 } // namespace
 
 Result<Sections> Sections::split(const QByteArray &output)
@@ -21,13 +16,14 @@ Result<Sections> Sections::split(const QByteArray &output)
     if (start < 0)
         return fail(ErrorKind::Parse, FactsText::tr("the fact script did not start"),
                     FactsText::tr("Log in by hand and run `sudo sh -s`: it should wait for input and print nothing."),
-                    lastLines(output));
+                    text(output.right(200)).trimmed());
     const qsizetype markStart = start + opening.size();
     const qsizetype markEnd = output.indexOf('\n', markStart);
     const QByteArray mark = markEnd < 0 ? QByteArray() : output.mid(markStart, markEnd - markStart).trimmed();
-    const auto cut = [&output] {
+    QByteArray name; // of the last section: its bytes may be those of a file with passwords
+    const auto cut = [&name] {
         return fail(ErrorKind::Parse, FactsText::tr("the output of the fact script is cut off"),
-                    FactsText::tr("Try again; when it stays so, the host ended the script."), lastLines(output));
+                    FactsText::tr("Try again; when it stays so, the host ended the script."), text(name));
     };
     if (mark.isEmpty())
         return cut();
@@ -40,7 +36,7 @@ Result<Sections> Sections::split(const QByteArray &output)
         const qsizetype nameEnd = output.indexOf('\n', nameStart);
         if (nameEnd < 0)
             return cut();
-        const QByteArray name = output.mid(nameStart, nameEnd - nameStart);
+        name = output.mid(nameStart, nameEnd - nameStart);
         if (name == "end")
             return result;
         const qsizetype next = output.indexOf(frame, nameEnd + 1);

@@ -274,8 +274,8 @@ proxy_statistics() {
             printf 'show stat\n' | bounded "$patience" socat - "UNIX-CONNECT:$at"
         elif have perl; then
             # shellcheck disable=SC2016 # they are of Perl
-            bounded "$patience" perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(Peer => shift) or exit 1;
-                print $s "show stat\n"; $s->flush; print while <$s>' "$at"
+            bounded "$patience" perl -MSocket -e 'socket(S, AF_UNIX, SOCK_STREAM, 0) and connect(S, pack_sockaddr_un(shift)) or exit 1;
+                syswrite(S, "show stat\n"); print while <S>' "$at"
         elif have python3; then
             bounded "$patience" python3 -c 'import socket, sys
 link = socket.socket(socket.AF_UNIX)

@@ -13,7 +13,7 @@ const QString &prelude()
     static const QString text = QStringLiteral(R"sh(
 umask 077
 dir=$1 token=$2
-mkdir -p "$dir"
+[ -d "$dir" ] || mkdir -p "$dir"
 record=$dir/run.holder
 exec 8>"$dir/run.guard" 9>>"$dir/run.lock"
 flock 8
@@ -37,7 +37,7 @@ shift 3
 # The connection is this: the first process above that is sshd's.
 sshd=$$
 while [ "$sshd" -gt 1 ]; do
-    stat=$(cat "/proc/$sshd/stat")
+    IFS= read -r stat <"/proc/$sshd/stat"
     name=${stat#*\(}
     case ${name%\)*} in sshd* | dropbear*) break ;; esac
     stat=${stat##*\) ?}

@@ -68,6 +68,7 @@ Survey survey(const Project &project, const TransportFactory &connect, const Tra
                               : options.live  ? watchRequest(project, host, Look::Repository)
                                               : factRequest(project, host);
         request.candidates = options.candidates;
+        request.timeSync = options.timeSync;
         request.upgrades = request.upgrades || options.candidates;
         Result<HostFacts> facts =
             transport ? gatherFacts(host.name, request, **transport, stop) : Result<HostFacts>(fail(transport.error()));

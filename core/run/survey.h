@@ -24,6 +24,7 @@ struct SurveyOptions {
     QString knownHostsFile;  ///< "" = ~/.ssh/known_hosts
     bool live = false;       ///< ask what the services do now (watchRequest()) instead of what is on the hosts
     std::function<FactRequest(const Project &, const Host &)> request{}; ///< something else than these two
+    bool timeSync = true;                                                ///< see FactRequest; no plan depends on it
 };
 
 /// Where the host's SSH server is, by the project.

@@ -310,10 +310,10 @@ TEST_F(Script, runs_in_every_shell_that_is_here)
 
 TEST_F(Script, needs_few_tools)
 {
-    // A path of its own with find alone: every other section is left out, and nothing fails.
+    // A path of its own with find and grep alone: every other section is left out, and nothing fails.
     const QString bin = path(QStringLiteral("bin"));
     ASSERT_TRUE(QDir().mkpath(bin));
-    for (const char *tool : {"sh", "find", "base64", "date", "rm", "cat"}) {
+    for (const char *tool : {"sh", "find", "grep", "date", "rm", "cat"}) {
         const QString name = QString::fromLatin1(tool);
         QFile::link(QStandardPaths::findExecutable(name), bin + QLatin1Char('/') + name);
     }

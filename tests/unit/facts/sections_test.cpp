@@ -54,6 +54,14 @@ TEST(Sections, every_cut_is_seen)
     EXPECT_TRUE(Sections::split(whole));
 }
 
+TEST(Sections, a_cut_names_its_section_and_shows_nothing_of_it)
+{
+    const QByteArray whole = scriptOutput({{"a", "1"}, {"files-content", "password: s3cret\n"}});
+    const auto sections = Sections::split(whole.left(whole.indexOf("s3cret") + 6));
+    ASSERT_FALSE(sections);
+    EXPECT_EQ(sections.error().evidence, QStringLiteral("files-content"));
+}
+
 TEST(Sections, a_shell_that_refuses_is_quoted)
 {
     const auto sections = Sections::split("This account is currently not available.\n");
