@@ -33,8 +33,10 @@ patiently() {
     return "$status"
 }
 sources=
+# The long descriptions are two fifths of the lists, and nobody reads them here. Those that the host has stay.
+lean='-o Acquire::Languages=none -o APT::Get::List-Cleanup=0'
 # shellcheck disable=SC2086 # a list of options
-apt() { patiently apt-get $sources -q -o Acquire::Retries=3 -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confold "$@"; }
+apt() { patiently apt-get $sources $lean -q -o Acquire::Retries=3 -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confold "$@"; }
 )sh";
 
 // A policy-rc.d of somebody else is left as it is. Ours holds services back only while the file in /run is there: one that a power cut
@@ -76,7 +78,7 @@ shift
     done >Packages
     echo "deb [trusted=yes] file:$directory ./" >sources.list
 )
-sources="-o Dir::Etc::SourceList=$directory/sources.list -o Dir::Etc::SourceParts=/dev/null -o APT::Get::List-Cleanup=0"
+sources="-o Dir::Etc::SourceList=$directory/sources.list -o Dir::Etc::SourceParts=/dev/null"
 )sh";
 
 Command aptInstall(const QStringList &names, const QString &directory)
