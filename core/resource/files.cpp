@@ -12,7 +12,7 @@ constexpr auto writeScript = R"sh(umask 077
 while [ $# -gt 0 ]; do
     path=$1 owner=$2 mode=$3 size=$4 check=$5
     shift 5
-    parent=$(dirname -- "$path")
+    parent=${path%/*}/
     # Each level of it: not every "install -d" gives the mode to more than the last one.
     [ -d "$parent" ] || (umask 022 && mkdir -p -- "$parent")
     head -c "$size" >"$path.howdah-new"
@@ -30,7 +30,7 @@ while [ $# -gt 0 ]; do
     fi
     sync -- "$path.howdah-new"
     mv -f -- "$path.howdah-new" "$path"
-    sync -- "$parent"
+    [ $# -gt 0 ] && [ "${1%/*}/" = "$parent" ] || sync -- "$parent"
 done
 )sh";
 
