@@ -6,61 +6,107 @@ namespace howdah {
 
 namespace {
 
-/// The words for systemctl that make the unit run with the settings that it has now.
-QStringList startWords(const Service &wanted, bool restarts)
+/// The units that each verb of systemctl is for.
+struct Due {
+    bool daemonReload = false;
+    QStringList enable;
+    QStringList resetFailed;
+    QStringList start;
+    QStringList restart;
+    QStringList reload;
+    QStringList stopped; ///< by a restart
+    bool wasUnderWay = false;
+
+    void add(const Service &wanted, const QString &unit, const UnitFact &found);
+};
+
+void Due::add(const Service &wanted, const QString &unit, const UnitFact &found)
 {
-    QStringList words{restarts ? QStringLiteral("restart") : QStringLiteral("start")};
-    if (!wanted.await)
-        words << QStringLiteral("--no-block");
-    return words << wanted.unit;
+    const bool runs = found.active == QLatin1String("active") || found.active == QLatin1String("reloading");
+    const bool starting = found.active == QLatin1String("activating");
+    daemonReload = daemonReload || wanted.unitFileChanged || found.needsReload;
+    if (found.enabled != QLatin1String("enabled") && found.enabled != QLatin1String("static"))
+        enable << unit;
+    if (runs && wanted.onChange != OnChange::Restart) {
+        if (wanted.onChange == OnChange::Reload)
+            reload << unit;
+        return;
+    }
+    if (found.active == QLatin1String("failed") || starting) // also sets the count of its restarts back
+        resetFailed << unit;
+    // One that is still starting, or that its package has started meanwhile, has read the settings of before: a start would do nothing.
+    const bool again = wanted.onChange == OnChange::Restart || (starting && wanted.onChange != OnChange::Nothing);
+    (again ? restart : start) << unit;
+    wasUnderWay = wasUnderWay || (again && (runs || starting));
+    if (runs)
+        stopped << unit;
+}
+
+Command systemctl(const QString &words, const QStringList &units = {})
+{
+    return Command::program(QStringList{QStringLiteral("systemctl")} + words.split(QLatin1Char(' ')) + units);
+}
+
+/// Ends with a reload of its own. Debian's links for a start without systemd are left alone: they would cost two more.
+Command enabling(const QStringList &units)
+{
+    const Command plain = systemctl(QStringLiteral("enable"), units);
+    return Command::program(QStringList{QStringLiteral("env"), QStringLiteral("SYSTEMCTL_SKIP_SYSV=1")} + plain.argv())
+        .shownAs(plain.display());
+}
+
+std::vector<Command> commandsFor(const Due &due, const Service &wanted)
+{
+    std::vector<Command> commands;
+    if (!due.enable.isEmpty())
+        commands.push_back(enabling(due.enable).within(wanted.limit));
+    else if (due.daemonReload)
+        commands.push_back(systemctl(QStringLiteral("daemon-reload")).within(wanted.limit));
+    const QString how = wanted.await ? QString() : QStringLiteral(" --no-block");
+    for (const auto &[words, units] :
+         {std::pair{QStringLiteral("reset-failed"), due.resetFailed},
+          std::pair{QStringLiteral("start") + how, due.start}, std::pair{QStringLiteral("restart") + how, due.restart},
+          std::pair{QStringLiteral("reload"), due.reload}}) {
+        if (!units.isEmpty())
+            commands.push_back(systemctl(words, units).within(wanted.limit));
+    }
+    return commands;
+}
+
+QString inWords(const Due &due)
+{
+    QStringList done;
+    if (!due.enable.isEmpty())
+        done << ResourceText::tr("enable");
+    if (!due.start.isEmpty() || !due.restart.isEmpty())
+        done << (due.wasUnderWay ? ResourceText::tr("restart") : ResourceText::tr("start"));
+    if (!due.reload.isEmpty())
+        done << ResourceText::tr("reload");
+    return done.isEmpty() ? ResourceText::tr("read again") : done.join(QStringLiteral(", "));
 }
 
 } // namespace
 
 Check Service::check(const HostFacts &facts) const
 {
-    const UnitFact found = facts.unit(unit);
-    const bool runs = found.active == QLatin1String("active") || found.active == QLatin1String("reloading");
-    const bool starting = found.active == QLatin1String("activating");
-    const bool enabled = found.enabled == QLatin1String("enabled") || found.enabled == QLatin1String("static");
-
+    const QStringList all = QStringList{unit} + alike;
+    Due due;
+    for (const QString &one : all) {
+        const UnitFact found = facts.unit(one);
+        if (found.enabled.startsWith(QLatin1String("masked")))
+            return Blocked{Error{
+                ErrorKind::Blocked,
+                ResourceText::tr("%1 on %2 is masked: somebody decided that it must not run").arg(one, facts.host),
+                ResourceText::tr("systemctl unmask %1, if that is no longer so").arg(one),
+                {}}};
+        due.add(*this, one, found);
+    }
     Change change;
-    QStringList done;
-    const auto systemctl = [&](const QStringList &words) {
-        change.commands.push_back(Command::program(QStringList{QStringLiteral("systemctl")} + words).within(limit));
-    };
-
-    // Enabling ends with a reload of its own.
-    if ((unitFileChanged || found.needsReload) && enabled)
-        systemctl({QStringLiteral("daemon-reload")});
-    if (found.enabled.startsWith(QLatin1String("masked")))
-        return Blocked{
-            Error{ErrorKind::Blocked,
-                  ResourceText::tr("%1 on %2 is masked: somebody decided that it must not run").arg(unit, facts.host),
-                  ResourceText::tr("systemctl unmask %1, if that is no longer so").arg(unit),
-                  {}}};
-    if (!enabled) {
-        systemctl({QStringLiteral("enable"), unit});
-        done << ResourceText::tr("enable");
-    }
-    if (!runs || onChange == OnChange::Restart) {
-        // One that is still starting, or that its package has started meanwhile, has read the settings of before: a start would do nothing.
-        const bool again = runs || onChange == OnChange::Restart || (starting && onChange != OnChange::Nothing);
-        if (found.active == QLatin1String("failed") || starting) // also sets the count of its restarts back
-            systemctl({QStringLiteral("reset-failed"), unit});
-        systemctl(startWords(*this, again));
-        done << (again && (runs || starting) ? ResourceText::tr("restart") : ResourceText::tr("start"));
-        if (runs)
-            change.restarts << unit;
-    } else if (onChange == OnChange::Reload) {
-        systemctl({QStringLiteral("reload"), unit});
-        done << ResourceText::tr("reload");
-    }
+    change.commands = commandsFor(due, *this);
     if (change.commands.empty())
         return Unchanged{QStringLiteral("%1 is enabled and runs").arg(unit)};
-    if (done.isEmpty())
-        done << ResourceText::tr("read again");
-    change.summary = QStringLiteral("%1: %2").arg(unit, done.join(QStringLiteral(", ")));
+    change.summary = QStringLiteral("%1: %2").arg(all.join(QStringLiteral(", ")), inWords(due));
+    change.restarts = due.stopped;
     return change;
 }
 

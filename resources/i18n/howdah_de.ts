@@ -6834,8 +6834,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die Stanza für Backups anlegen</translation>
     </message>
     <message>
-        <source>Create the backup stanza and check archiving</source>
-        <translation>Backup-Stanza anlegen und Archivierung prüfen</translation>
+        <source>Check archiving</source>
+        <translation>Archivierung prüfen</translation>
     </message>
     <message>
         <source>%1 leads, and does not see the backups that other members have in %2</source>
@@ -6852,10 +6852,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Archive one WAL segment to prove it</source>
         <translation>Zur Probe ein WAL-Segment archivieren</translation>
-    </message>
-    <message>
-        <source>Create stanza %1 in the repository, and archive one WAL segment to prove it</source>
-        <translation>Stanza %1 im Repository anlegen und zur Probe ein WAL-Segment archivieren</translation>
     </message>
     <message>
         <source>Make the first full backup</source>

@@ -266,7 +266,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
         step.needs(stepId(*context.leader, "patroni"));
     if (isNewReplica) // without a stanza, each restore_command would wait a minute for it
         step.needs({stepId(*context.leader, "patroni"), stepId(*context.leader, "roles"),
-                    stepId(*context.leader, "settings"), stepId(*context.leader, "stanza")});
+                    stepId(*context.leader, "settings"), stepId(*context.leader, "repository")});
     if (leads)
         step.needs(stepId(host, "restore"));
 

@@ -181,7 +181,7 @@ done
         .shownAs(PlanText::tr("SHOW archive_command, until it is pgBackRest's"));
 }
 
-/// The repository, and the proof that it is archived to. Where PostgreSQL is yet to be told so, the first comes before that and the second after.
+/// The repository, and the proof that it is archived to. Between the two, PostgreSQL is told to where it has yet to be, and new replicas start.
 void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &plan)
 {
     const BackupSettings &backup = context.project.backup;
@@ -193,7 +193,7 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     const Command check = pgbackrest(context, {QStringLiteral("check")}).within(120s);
 
     StepBuilder repository(stepId(leader, "repository"), facts, PlanText::tr("Create the backup stanza"));
-    StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Create the backup stanza and check archiving"));
+    StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Check archiving"));
     repository.needs(stepId(leader, "patroni"));
     step.needs({stepId(leader, "patroni"), stepId(leader, "repository"), stepId(leader, "settings")});
     const FileFact &settings = facts.file(QLatin1String(ClusterPaths::pgbackrestConfig));
@@ -207,21 +207,11 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
                       "mount the shared directory there on %1: a second repository would split the cluster's backups")
                       .arg(leader.name),
                   {}});
-    if (settingsComeFirst(context)) {
-        repository.add(Act{PlanText::tr("Create stanza %1 in the repository").arg(cluster), isDone, {create}, {}, {}});
-        step.add(Act{PlanText::tr("Archive one WAL segment to prove it"),
-                     isDone,
-                     {awaitArchiving(context, leader), check},
-                     {},
-                     {}});
-    } else {
-        step.add(Act{
-            PlanText::tr("Create stanza %1 in the repository, and archive one WAL segment to prove it").arg(cluster),
-            isDone,
-            {create, check},
-            {},
-            {}});
-    }
+    repository.add(Act{PlanText::tr("Create stanza %1 in the repository").arg(cluster), isDone, {create}, {}, {}});
+    std::vector<Command> proof{check};
+    if (settingsComeFirst(context))
+        proof.insert(proof.begin(), awaitArchiving(context, leader));
+    step.add(Act{PlanText::tr("Archive one WAL segment to prove it"), isDone, proof, {}, {}});
     repository.diagnoseWith(diagnoseBackup(context, leader));
     step.diagnoseWith(diagnoseBackup(context, leader));
     plan.add(std::move(repository));
@@ -291,9 +281,11 @@ void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &pla
         timers << timer;
     }
     const bool filesChange = step.add(Files{files});
-    for (const QString &timer : timers)
-        step.add(Service{timer, filesChange ? OnChange::Restart : OnChange::Nothing,
-                         filesChange && timer == timers.first()});
+    if (!timers.isEmpty())
+        step.add(Service{.unit = timers.first(),
+                         .onChange = filesChange ? OnChange::Restart : OnChange::Nothing,
+                         .unitFileChanged = filesChange,
+                         .alike = timers.mid(1)});
     for (const QString &timer : without)
         step.add(StoppedService{timer, PlanText::tr("the project has no such schedule")});
     plan.add(std::move(step));

@@ -175,8 +175,8 @@ STAGES = [
     "pg1/etcd pg2/disks pg3/disks pg1/etcd-health pg2/etcd-health pg3/etcd-health",
     "pg1/patroni-files pg2/patroni-files pg3/patroni-files",
     "pg1/patroni pg2/backup-schedule pg3/backup-schedule",
-    "pg1/stanza",
-    "pg1/databases pg1/first-backup pg2/patroni pg3/patroni",
+    "pg1/repository",
+    "pg1/stanza pg1/databases pg1/first-backup pg2/patroni pg3/patroni",
     "pg1/backup-schedule pg1/dynamic-config",
 ]
 # After these, the deploy may go on to its end.

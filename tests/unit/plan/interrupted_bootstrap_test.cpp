@@ -38,10 +38,11 @@ HostFacts &withoutServer(Simulation &simulation, const char *host, const char *c
 TEST(InterruptedBootstrap, a_replica_waits_for_the_stanza_of_a_leader_that_was_left_alone)
 {
     Simulation simulation(fullProject());
-    simulation.run([](const Step &step) { return step.host == QLatin1String("pg1") && !step.id.endsWith("/stanza"); });
+    simulation.run(
+        [](const Step &step) { return step.host == QLatin1String("pg1") && !step.id.endsWith("/repository"); });
     simulation.facts["pg1"].backupInfo.reset();
     const Plan plan = simulation.plan();
-    EXPECT_TRUE(plan.find("pg2/patroni")->needs.contains("pg1/stanza")) << test::textOf(plan).toStdString();
+    EXPECT_TRUE(plan.find("pg2/patroni")->needs.contains("pg1/repository")) << test::textOf(plan).toStdString();
 }
 
 TEST(InterruptedBootstrap, a_bootstrap_that_lost_its_power_is_finished)

@@ -178,7 +178,7 @@ void Simulation::aptInstall(HostFacts &host, const QString &shown, const QString
 void Simulation::runProgram(const Step &step, const Command &command)
 {
     HostFacts &host = facts[step.host];
-    const QStringList argv = command.argv();
+    const QStringList argv = command.argv().mid(command.argv().first() == QLatin1String("env") ? 2 : 0);
     const QString &program = argv.first();
     if (program == QLatin1String("install"))
         makeDirectory(host, command);
@@ -266,24 +266,28 @@ void Simulation::systemctl(HostFacts &host, const QStringList &words)
         for (UnitFact &unit : host.units)
             unit.needsReload = false;
     }
-    if (words.first() == QLatin1String("daemon-reload"))
-        return;
-    UnitFact &unit = host.units[words.last()];
+    for (const QString &word : words.mid(1)) {
+        if (!word.startsWith('-'))
+            changeUnit(host, words.first(), word);
+    }
+}
+
+void Simulation::changeUnit(HostFacts &host, const QString &verb, const QString &name)
+{
+    UnitFact &unit = host.units[name];
     unit.load = "loaded";
-    const QString &verb = words.first();
     if (verb == QLatin1String("enable")) {
         unit.enabled = "enabled";
     } else if (verb == QLatin1String("start") || verb == QLatin1String("restart")) {
         unit.active = "active";
-        if (words.last() == QLatin1String("systemd-timesyncd.service")
-            || words.last() == QLatin1String("chronyd.service"))
-            host.timeService = words.last();
-        if (words.last() == project.etcdUnit())
+        if (name == QLatin1String("systemd-timesyncd.service") || name == QLatin1String("chronyd.service"))
+            host.timeService = name;
+        if (name == project.etcdUnit())
             startEtcd(host);
     } else if (verb == QLatin1String("disable")) {
         unit.enabled = "disabled";
         unit.active = "inactive";
-        if (words.last() == project.etcdUnit()) {
+        if (name == project.etcdUnit()) {
             host.etcdHealth.reset();
             host.etcdMembers.reset();
         }

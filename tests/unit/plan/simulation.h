@@ -36,6 +36,7 @@ private:
     void writeFiles(HostFacts &host, const Command &command);
     void makeDirectory(HostFacts &host, const Command &command);
     void systemctl(HostFacts &host, const QStringList &words);
+    void changeUnit(HostFacts &host, const QString &verb, const QString &name);
     void format(HostFacts &host, const QStringList &args);
     void mount(HostFacts &host, const QStringList &args);
     void memberRuns(const Host &host);

@@ -50,9 +50,10 @@ Service serviceFrom(const QJsonObject &wanted)
 {
     static const QMap<QString, OnChange> words{
         {"nothing", OnChange::Nothing}, {"reload", OnChange::Reload}, {"restart", OnChange::Restart}};
-    expectKnownKeys(wanted, {"type", "unit", "onChange", "unitFileChanged", "await"});
-    return Service{wanted["unit"].toString(), words.value(wanted["onChange"].toString("nothing")),
-                   wanted["unitFileChanged"].toBool(), wanted["await"].toBool(true), std::chrono::seconds(60)};
+    expectKnownKeys(wanted, {"type", "unit", "onChange", "unitFileChanged", "await", "alike"});
+    return Service{wanted["unit"].toString(),          words.value(wanted["onChange"].toString("nothing")),
+                   wanted["unitFileChanged"].toBool(), wanted["await"].toBool(true),
+                   std::chrono::seconds(60),           strings(wanted["alike"])};
 }
 
 MountedFilesystem filesystemFrom(const QJsonObject &wanted)
