@@ -196,7 +196,8 @@ count_upgrades() {
     fi
 }
 
-# Whoever keeps the time, by patterns: they match what is loaded, and for a name systemd searches its disks.
+# Whoever keeps the time, by patterns: they match what is loaded, and for a name systemd searches its disks. One is a name all the same, which
+# always gets an answer: silence means a systemd that hangs.
 units() {
     list unit-names "$@"
     [ -d /run/systemd/system ] && have systemctl || return
@@ -205,7 +206,7 @@ units() {
         errors=$(
             TZ=UTC bounded 20 systemctl show --no-pager \
                 -p Names,LoadState,ActiveState,SubState,UnitFileState,FragmentPath,NeedDaemonReload,ActiveEnterTimestamp -- "$@" \
-                '*timesyncd.service' 'chrony*.service' '*ntp*.service' 2>&1 >&3
+                systemd-timesyncd.service 'chrony*.service' '*ntp*.service' 2>&1 >&3
         )
         case $? in 124 | 137) errors='no answer within 20 s' ;; esac
     } 3>&1

@@ -1,5 +1,6 @@
 #include "core/facts/fact_script.h"
 #include "core/facts/gather.h"
+#include "tests/support/local_script.h"
 
 #include <gtest/gtest.h>
 
@@ -306,6 +307,20 @@ TEST_F(Script, runs_in_every_shell_that_is_here)
         EXPECT_EQ(errors, "") << shell.first().toStdString();
         EXPECT_FALSE(facts->hostname.isEmpty());
     }
+}
+
+TEST_F(Script, a_host_without_a_time_service_tells_of_its_units_though_none_is_asked_for)
+{
+    writeProgram(directory.path(), QStringLiteral("systemctl"),
+                 "for word; do case $word in *'*'*) ;; *.service) printf 'Names=%s\\n\\n' \"$word\" ;; esac; done\n");
+    QByteArray script = factScript({});
+    script.replace("PATH=/usr/local/sbin", "PATH='" + directory.path().toUtf8() + '\'');
+    script.replace("-d /run/systemd/system", "-d /");
+    const QByteArray said = runHere(Command::program({QStringLiteral("sh"), QStringLiteral("-s")}), script).out;
+    ASSERT_TRUE(said.contains(" units\n"));
+    const auto facts = parseFacts(QStringLiteral("here"), said);
+    ASSERT_TRUE(facts) << describe(facts.error()).toStdString();
+    EXPECT_EQ(facts->timeService, QString());
 }
 
 TEST_F(Script, needs_few_tools)
