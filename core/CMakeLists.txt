@@ -51,7 +51,7 @@ qt_add_resources(howdah_plan recipe_scripts PREFIX /recipes BASE "${CMAKE_CURREN
     FILES "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/await_member.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/refuse_old_backups.sh"
           "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/start_from_backup.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/old_server.sh"
           "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/take_over.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/read_server.sh"
-          "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/old_patroni.sh")
+          "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/old_patroni.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/create_stanza.sh")
 
 add_library(howdah_core INTERFACE)
 target_link_libraries(howdah_core INTERFACE howdah_adopt howdah_import howdah_run howdah_preflight howdah_cluster howdah_recovery howdah_history)

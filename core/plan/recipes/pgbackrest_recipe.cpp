@@ -1,5 +1,6 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/configured_repository.h"
+#include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/take_over.h"
 
@@ -147,21 +148,6 @@ Command pgbackrest(const PlanContext &context, const QStringList &words)
         .as(QStringLiteral("postgres"));
 }
 
-/// The archiver of a server that is written to holds the stanza's lock now and then, and pgBackRest waits for none: it ends with 50.
-Command whenUnlocked(const Command &command)
-{
-    return Command::script(QString::fromLatin1(R"sh(tries=0
-until "$@"; do
-    status=$? tries=$((tries + 1))
-    [ "$status" -eq 50 ] && [ "$tries" -lt 60 ] || exit "$status"
-    sleep 1
-done
-)sh"),
-                           command.argv())
-        .as(command.user())
-        .shownAs(command.display());
-}
-
 /// Patroni hands new settings over in its next round. Where archive_mode is off, the check says so.
 Command awaitArchiving(const PlanContext &context, const Host &leader)
 {
@@ -189,7 +175,7 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     const HostFacts &facts = context.factsOf(leader);
     const bool isThere = repositoryHas(context, leader, isUsable);
     const auto isDone = [isThere](const HostFacts &) { return isThere; };
-    const Command create = whenUnlocked(pgbackrest(context, {QStringLiteral("stanza-create")})).within(120s);
+    const Command create = createStanza(context.project);
     const Command check = pgbackrest(context, {QStringLiteral("check")}).within(120s);
 
     StepBuilder repository(stepId(leader, "repository"), facts, PlanText::tr("Create the backup stanza"));
@@ -302,6 +288,17 @@ void planNoSchedule(const PlanContext &context, const Host &host, PlanBuilder &p
 }
 
 } // namespace
+
+Command createStanza(const Project &project, const QStringList &options)
+{
+    const Command plain =
+        Command::program(QStringList{QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + project.cluster}
+                         + options + QStringList{QStringLiteral("stanza-create")});
+    return Command::script(recipeScript(QStringLiteral("create_stanza.sh")), QStringList{project.cluster} + options)
+        .as(QStringLiteral("postgres"))
+        .within(120s)
+        .shownAs(plain.display());
+}
 
 std::vector<ManagedFile> backupFiles(const PlanContext &context, const Host &host)
 {

@@ -38,6 +38,9 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan);       ///< <hos
 /// Ends when the host's etcd serves with its quorum, or keeps failing.
 [[nodiscard]] Command awaitEtcd(const Project &project);
 
+/// `pgbackrest stanza-create`, such that it can be cut at any point and repeated.
+[[nodiscard]] Command createStanza(const Project &project, const QStringList &options = {});
+
 /// pgBackRest's own configuration of a member; empty when the project has no backups.
 [[nodiscard]] std::vector<struct ManagedFile> backupFiles(const PlanContext &context, const Host &host);
 

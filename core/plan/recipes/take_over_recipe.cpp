@@ -1,5 +1,6 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipe_script.h"
+#include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/take_over.h"
 
@@ -72,12 +73,8 @@ void addStanza(const PlanContext &context, const Host &primary, StepBuilder &ste
 {
     if (context.project.backup.type == RepositoryType::None)
         return;
-    step.add(Act::always(
-        PlanText::tr("Create stanza %1 in the repository").arg(context.project.cluster),
-        {Command::program({QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + context.project.cluster,
-                           QStringLiteral("--pg1-path=") + primary.adopt, QStringLiteral("stanza-create")})
-             .as(QStringLiteral("postgres"))
-             .within(120s)}));
+    step.add(Act::always(PlanText::tr("Create stanza %1 in the repository").arg(context.project.cluster),
+                         {createStanza(context.project, {QStringLiteral("--pg1-path=") + primary.adopt})}));
     const std::optional<ServerSettings> &settings = context.factsOf(primary).settings;
     if (settings && settings->inForce.value(QStringLiteral("archive_mode")).value != QLatin1String("off"))
         step.note(

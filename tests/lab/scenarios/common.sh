@@ -40,6 +40,9 @@ project() {
     secrets=$work/$cluster.secrets
 }
 
+# edit PYTHON: changes the project (the name p) as JSON
+edit() { python3 -c 'import json,sys; f=sys.argv[1]; p=json.load(open(f)); exec(sys.argv[2]); json.dump(p, open(f, "w"))' "$project" "$1"; }
+
 # goes_on_with CLUSTER OPTIONS…: the cluster that `deploy` (demo) or `debian-12` (twelve) made. On a second try (see tests/lab/tries) it may be
 # what the first one broke: then one like it is made on fresh hosts.
 goes_on_with() {

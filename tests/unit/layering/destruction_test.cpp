@@ -109,6 +109,7 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
 {
     expectOnlyIn(QStringLiteral(R"(\brm -(r|rf|fr|R)\b)"),
                  {QStringLiteral("core/facts/facts.sh"), QStringLiteral("core/cluster/proof.cpp"),
+                  QStringLiteral("core/plan/recipes/create_stanza.sh"),
                   QStringLiteral("core/plan/recipes/patroni_files.cpp"),
                   QStringLiteral("core/recovery/ways_into_copy.cpp")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"), {QStringLiteral("core/plan/recipes/patroni_files.cpp")});

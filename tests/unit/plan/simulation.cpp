@@ -145,7 +145,7 @@ void Simulation::runScript(const Step &step, const Command &command)
                || shown.contains(QLatin1String("/member "))) {
         changeVoters(step, shown, args);
     } else if (shown.endsWith(QLatin1String("stanza-create"))) {
-        pgbackrest(args);
+        pgbackrest(shown.split(' '));
     } else if (shown.contains(QLatin1String("howdah-kept")) || shown.startsWith(QLatin1String("end the watch"))) {
         EXPECT_FALSE(host.control.isEmpty()) << "without data, nothing names a library";
     } else if (shown.startsWith(QLatin1String("pgbackrest repo-ls"))) {

@@ -1,0 +1,29 @@
+# shellcheck shell=sh
+# Makes pgBackRest's stanza, or the rest of one that was cut off.
+#
+# STANZA OPTIONS…, which are those of stanza-create
+stanza=$1
+shift
+# The archiver of a server that is written to holds the stanza's lock now and then, and pgBackRest waits for none: it ends with 50.
+create() {
+    tries=0
+    until pgbackrest --stanza="$stanza" "$@" stanza-create; do
+        status=$? tries=$((tries + 1))
+        [ "$status" -eq 50 ] && [ "$tries" -lt 60 ] || return "$status"
+        sleep 1
+    done
+}
+repository() { pgbackrest --log-level-console=off --log-level-stderr=error "$@"; }
+has() { listed=$(repository repo-ls "$1/$stanza") || exit && printf '%s\n' "$listed" | grep -qvE '^$|\.tmp$'; }
+
+create "$@" && exit
+status=$?
+# It writes archive.info and then backup.info, and takes the one without the other for a damage that it will not touch: 55. WAL may have been
+# archived since, so nothing is removed: backup.info is taken from a stanza made aside. Never where there is a trace of a backup.
+[ "$status" -eq 55 ] && has archive && ! has backup || exit "$status"
+echo "the making of stanza $stanza was cut off, and is brought to its end"
+aside=$(mktemp -d)
+trap 'rm -rf "$aside"' EXIT
+create "$@" --repo1-type=posix --repo1-path="$aside"
+repository --raw repo-put "backup/$stanza/backup.info" <"$aside/backup/$stanza/backup.info"
+create "$@"
