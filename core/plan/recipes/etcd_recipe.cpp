@@ -264,6 +264,20 @@ void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step
     refuseOtherTransport(context, host, step);
 }
 
+/// In one stream.
+Files withCertificates(const PlanContext &context, const Host &host, Files files)
+{
+    if (!context.project.security.tls)
+        return files;
+    const std::vector<ManagedFile> tls = tlsFiles(context, host, QStringLiteral("etcd"));
+    files.files.insert(files.files.begin(), tls.begin(), tls.end());
+    // A list that is there changes in a step of its own, when no host shows what it names any more.
+    const std::vector<ManagedFile> revoked = tlsRevoked(context);
+    if (context.factsOf(host).file(tlsRevokedFile(context.project.cluster)).kind == FileKind::Absent)
+        files.files.insert(files.files.begin(), revoked.begin(), revoked.end());
+    return files;
+}
+
 } // namespace
 
 Command awaitEtcd(const Project &project)
@@ -307,22 +321,13 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
         const Files settings{
             {{platform.etcdEnvironmentFile,
               Secret(environmentFile(context, *host, data, beginningOf(context, *host, data, joins)))}}};
-        Files files = settings; // in one stream with the certificates
-        if (project.security.tls) {
-            const std::vector<ManagedFile> tls = tlsFiles(context, *host, QStringLiteral("etcd"));
-            files.files.insert(files.files.begin(), tls.begin(), tls.end());
-            // A list that is there changes in a step of its own, when no host shows what it names any more.
-            const std::vector<ManagedFile> revoked = tlsRevoked(context);
-            if (facts.file(tlsRevokedFile(project.cluster)).kind == FileKind::Absent)
-                files.files.insert(files.files.begin(), revoked.begin(), revoked.end());
-        }
         // etcd reads its certificate anew with each connection: one that is renewed needs no restart. Its CA it reads once.
         const bool settingsChange =
             std::holds_alternative<Change>(settings.check(facts))
             || (project.security.tls && std::holds_alternative<Change>(Files{{tlsAuthority(context)}}.check(facts)));
         UnreadSettings unread(facts, platform.etcdUnit);
         unread.expect(step, settingsChange);
-        step.add(files);
+        step.add(withCertificates(context, *host, settings));
         const bool unitChanges = step.add(etcdUnitFile(project, platform, data));
         if (joins) {
             step.needs(addingStep(members, *host));
