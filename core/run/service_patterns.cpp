@@ -125,6 +125,10 @@ constexpr FailurePattern ofServices[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Stop it (through Patroni) and run again.")},
     {u"\\[040\\]: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the directory is not empty: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Move its contents away; Howdah deletes no data.")},
+    {u"\\[055\\]: \\w+\\.info exists but (\\w+\\.info) is missing",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the stanza in the repository has lost its %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Put that file back from a copy of the repository. Or name another "
+                                            "backup.path and deploy again: backups begin anew, and the old ones stay.")},
     {u"\\[041\\]: (.*)|\\[055\\]: (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "pgBackRest could not read a file: %1%2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Was stanza-create run, and may postgres read the path?")},

@@ -3229,6 +3229,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Wurde stanza-create ausgeführt, und darf postgres den Pfad lesen?</translation>
     </message>
     <message>
+        <source>the stanza in the repository has lost its %1</source>
+        <translation>der Stanza im Repository fehlt ihre %1</translation>
+    </message>
+    <message>
+        <source>Put that file back from a copy of the repository. Or name another backup.path and deploy again: backups begin anew, and the old ones stay.</source>
+        <translation>Die Datei aus einer Kopie des Repositorys zurücklegen. Oder einen anderen backup.path nennen und erneut ausrollen: Die Backups beginnen neu, die alten bleiben.</translation>
+    </message>
+    <message>
         <source>the repository cannot be reached: %1</source>
         <translation>das Repository ist nicht erreichbar: %1</translation>
     </message>
@@ -6848,6 +6856,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Create stanza %1 in the repository</source>
         <translation>Stanza %1 im Repository anlegen</translation>
+    </message>
+    <message>
+        <source>%1 (adds backup.info where that was cut off)</source>
+        <translation>%1 (ergänzt backup.info, wo das abgebrochen wurde)</translation>
     </message>
     <message>
         <source>Archive one WAL segment to prove it</source>

@@ -15,15 +15,22 @@ create() {
 }
 repository() { pgbackrest --log-level-console=off --log-level-stderr=error "$@"; }
 has() { listed=$(repository repo-ls "$1/$stanza") || exit && printf '%s\n' "$listed" | grep -qvE '^$|\.tmp$'; }
+whose() { repository "$@" repo-get "archive/$stanza/archive.info" | grep -E '^db-(id|system-id|version)='; }
 
 create "$@" && exit
 status=$?
 # It writes archive.info and then backup.info, and takes the one without the other for a damage that it will not touch: 55. WAL may have been
 # archived since, so nothing is removed: backup.info is taken from a stanza made aside. Never where there is a trace of a backup.
 [ "$status" -eq 55 ] && has archive && ! has backup || exit "$status"
-echo "the making of stanza $stanza was cut off, and is brought to its end"
 aside=$(mktemp -d)
 trap 'rm -rf "$aside"' EXIT
 create "$@" --repo1-type=posix --repo1-path="$aside"
+ours=$(whose --repo1-type=posix --repo1-path="$aside")
+found=$(whose)
+[ "$found" = "$ours" ] || {
+    echo "the archive of stanza $stanza is not this cluster's" >&2
+    exit "$status"
+}
+echo "the making of stanza $stanza was cut off, and is brought to its end"
 repository --raw repo-put "backup/$stanza/backup.info" <"$aside/backup/$stanza/backup.info"
 create "$@"

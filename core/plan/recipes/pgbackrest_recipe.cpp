@@ -141,10 +141,10 @@ Command diagnoseBackup(const PlanContext &context, const Host &host)
         {context.paths.patroniUnit(), context.paths.backupLogs(context.dataParent(host))});
 }
 
-Command pgbackrest(const PlanContext &context, const QStringList &words)
+Command pgbackrest(const Project &project, const QStringList &words)
 {
     return Command::program(
-               QStringList{QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + context.project.cluster} + words)
+               QStringList{QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + project.cluster} + words)
         .as(QStringLiteral("postgres"));
 }
 
@@ -176,7 +176,7 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     const bool isThere = repositoryHas(context, leader, isUsable);
     const auto isDone = [isThere](const HostFacts &) { return isThere; };
     const Command create = createStanza(context.project);
-    const Command check = pgbackrest(context, {QStringLiteral("check")}).within(120s);
+    const Command check = pgbackrest(context.project, {QStringLiteral("check")}).within(120s);
 
     StepBuilder repository(stepId(leader, "repository"), facts, PlanText::tr("Create the backup stanza"));
     StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Check archiving"));
@@ -223,7 +223,7 @@ void planFirstBackup(const PlanContext &context, const Host &leader, PlanBuilder
     step.needs({stepId(leader, "stanza"), stepId(leader, "databases")});
     step.add(Act{PlanText::tr("Make the first full backup"),
                  [isThere](const HostFacts &) { return isThere; },
-                 {pgbackrest(context, firstBackupWords(context.project.backup))
+                 {pgbackrest(context.project, firstBackupWords(context.project.backup))
                       .detached(QStringLiteral("first-backup"))
                       .within(24h)},
                  {},
@@ -291,13 +291,11 @@ void planNoSchedule(const PlanContext &context, const Host &host, PlanBuilder &p
 
 Command createStanza(const Project &project, const QStringList &options)
 {
-    const Command plain =
-        Command::program(QStringList{QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + project.cluster}
-                         + options + QStringList{QStringLiteral("stanza-create")});
+    const Command plain = pgbackrest(project, options + QStringList{QStringLiteral("stanza-create")});
     return Command::script(recipeScript(QStringLiteral("create_stanza.sh")), QStringList{project.cluster} + options)
         .as(QStringLiteral("postgres"))
         .within(120s)
-        .shownAs(plain.display());
+        .shownAs(PlanText::tr("%1 (adds backup.info where that was cut off)").arg(plain.display()));
 }
 
 std::vector<ManagedFile> backupFiles(const PlanContext &context, const Host &host)

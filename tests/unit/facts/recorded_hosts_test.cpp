@@ -8,7 +8,7 @@
 
 #include <random>
 
-// tests/cases/facts/hosts/*.out: what the script printed on hosts of the lab, byte for byte.
+// tests/cases/facts/hosts/*.out: what hosts of the lab printed, converted to the form that the script has today.
 
 namespace howdah::test::recorded_hosts_test {
 namespace {

@@ -14,6 +14,7 @@ namespace howdah::test::create_stanza_test {
 namespace {
 
 constexpr int damaged = 55;
+constexpr auto ours = "db-system-id=1\nwas there\n";
 
 constexpr auto pgbackrest = R"sh(cd "$(dirname "$0")/repository"
 for word; do
@@ -21,6 +22,7 @@ for word; do
 done
 case "$*" in
 *' repo-ls '*) [ ! -e ../unreachable ] || exit 49; ls "$word" 2>/dev/null; exit 0 ;;
+*' repo-get '*) cat "$word"; exit ;;
 *' --raw repo-put '*) mkdir -p "${word%/*}"; cat >"$word"; exit ;;
 esac
 ! rm ../locked 2>/dev/null || exit 50
@@ -28,7 +30,8 @@ archive=archive/prod/archive.info backup=backup/prod/backup.info
 [ ! -e $archive ] || [ ! -e $backup ] || exit 0
 [ ! -e $archive ] && [ ! -e $backup ] || exit 55
 mkdir -p archive/prod backup/prod
-echo made | tee $archive >$backup
+echo db-system-id=1 >$archive
+echo made >$backup
 )sh";
 
 class CreateStanza : public testing::Test {
@@ -40,12 +43,12 @@ protected:
         EXPECT_TRUE(QDir(host_.path()).mkdir("repository"));
     }
 
-    void put(const QString &name) const
+    void put(const QString &name, const char *text = ours) const
     {
         QFile file(host_.filePath("repository/" + name));
         ASSERT_TRUE(QDir().mkpath(file.fileName().section('/', 0, -2)));
         ASSERT_TRUE(file.open(QIODevice::WriteOnly));
-        file.write("was there\n");
+        file.write(text);
     }
 
     [[nodiscard]] QByteArray in(const QString &name) const { return contentOf(host_.filePath("repository/" + name)); }
@@ -68,8 +71,8 @@ TEST_F(CreateStanza, one_that_was_cut_off_is_finished_and_keeps_its_wal)
     put("backup/prod/backup.info.pgbackrest.tmp");
     EXPECT_EQ(create(), 0);
     EXPECT_EQ(in("backup/prod/backup.info"), "made\n");
-    EXPECT_EQ(in("archive/prod/archive.info"), "was there\n");
-    EXPECT_EQ(in("archive/prod/17-1/wal"), "was there\n");
+    EXPECT_EQ(in("archive/prod/archive.info"), ours);
+    EXPECT_EQ(in("archive/prod/17-1/wal"), ours);
 }
 
 /// A new one would have another key than they are encrypted with, and pass for a repository without backups.
@@ -81,11 +84,18 @@ TEST_F(CreateStanza, backups_that_lost_their_list_get_no_new_one)
     EXPECT_EQ(in("backup/prod/backup.info"), "<absent>");
 }
 
+TEST_F(CreateStanza, the_archive_of_another_cluster_gets_no_list_of_ours)
+{
+    put("archive/prod/archive.info", "db-system-id=2\n");
+    EXPECT_EQ(create(), damaged);
+    EXPECT_EQ(in("backup/prod/backup.info"), "<absent>");
+}
+
 TEST_F(CreateStanza, a_list_of_backups_without_an_archive_stays)
 {
     put("backup/prod/backup.info");
     EXPECT_EQ(create(), damaged);
-    EXPECT_EQ(in("backup/prod/backup.info"), "was there\n");
+    EXPECT_EQ(in("backup/prod/backup.info"), ours);
 }
 
 TEST_F(CreateStanza, what_cannot_be_listed_is_not_taken_for_empty)

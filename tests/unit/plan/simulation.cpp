@@ -144,8 +144,8 @@ void Simulation::runScript(const Step &step, const Command &command)
     } else if (shown.startsWith(QLatin1String("etcdctl member ")) || shown.startsWith(QLatin1String("start etcd once"))
                || shown.contains(QLatin1String("/member "))) {
         changeVoters(step, shown, args);
-    } else if (shown.endsWith(QLatin1String("stanza-create"))) {
-        pgbackrest(shown.split(' '));
+    } else if (shown.contains(QLatin1String(" stanza-create ("))) {
+        pgbackrest(shown.section(" (", 0, 0).split(' '));
     } else if (shown.contains(QLatin1String("howdah-kept")) || shown.startsWith(QLatin1String("end the watch"))) {
         EXPECT_FALSE(host.control.isEmpty()) << "without data, nothing names a library";
     } else if (shown.startsWith(QLatin1String("pgbackrest repo-ls"))) {
