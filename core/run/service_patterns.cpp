@@ -110,7 +110,7 @@ constexpr FailurePattern ofServices[] = {
     {u"\\[027\\]: (.*)|\\[03[127]\\]: (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "pgBackRest's settings are not accepted: %1%2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the options in pgbackrest.conf.")},
-    {u"\\[028\\]: (.*)|\\[051\\]: (.*)",
+    {u"\\[028\\]: (.*)|\\[051\\]: (.*)|the archive of stanza \\S+ is not this cluster's",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the stanza in the repository belongs to another cluster"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Never delete it unseen: another cluster may need it. Use another stanza "
                                             "name or repository path, or run stanza-upgrade after a major upgrade.")},
@@ -127,8 +127,9 @@ constexpr FailurePattern ofServices[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Move its contents away; Howdah deletes no data.")},
     {u"\\[055\\]: \\w+\\.info exists but (\\w+\\.info) is missing",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the stanza in the repository has lost its %1"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Put that file back from a copy of the repository. Or name another "
-                                            "backup.path and deploy again: backups begin anew, and the old ones stay.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Put that file back from a copy of the repository. Or name another "
+                       "backup.path and deploy again: backups begin anew, and the old ones stay.")},
     {u"\\[041\\]: (.*)|\\[055\\]: (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "pgBackRest could not read a file: %1%2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Was stanza-create run, and may postgres read the path?")},

@@ -143,8 +143,8 @@ Command diagnoseBackup(const PlanContext &context, const Host &host)
 
 Command pgbackrest(const Project &project, const QStringList &words)
 {
-    return Command::program(
-               QStringList{QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + project.cluster} + words)
+    return Command::program(QStringList{QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + project.cluster}
+                            + words)
         .as(QStringLiteral("postgres"));
 }
 
