@@ -154,6 +154,34 @@
         <source>Taking over a PostgreSQL</source>
         <translation>Ein PostgreSQL übernehmen</translation>
     </message>
+    <message>
+        <source>Requirements and limitations</source>
+        <translation>Voraussetzungen und Einschränkungen</translation>
+    </message>
+    <message>
+        <source>Installation</source>
+        <translation>Installation</translation>
+    </message>
+    <message>
+        <source>Quick start</source>
+        <translation>Schnellstart</translation>
+    </message>
+    <message>
+        <source>Connecting applications</source>
+        <translation>Anwendungen verbinden</translation>
+    </message>
+    <message>
+        <source>Command line</source>
+        <translation>Kommandozeile</translation>
+    </message>
+    <message>
+        <source>Host layout</source>
+        <translation>Dateien auf den Hosts</translation>
+    </message>
+    <message>
+        <source>Performance</source>
+        <translation>Leistung</translation>
+    </message>
 </context>
 <context>
     <name>HostCells</name>

@@ -80,6 +80,9 @@ const std::vector<HelpPage> &helpPages()
 {
     static const std::vector<HelpPage> pages{
         {"index", QT_TRANSLATE_NOOP("Help", "What Howdah does")},
+        {"requirements", QT_TRANSLATE_NOOP("Help", "Requirements and limitations")},
+        {"install", QT_TRANSLATE_NOOP("Help", "Installation")},
+        {"quickstart", QT_TRANSLATE_NOOP("Help", "Quick start")},
         {"hosts", QT_TRANSLATE_NOOP("Help", "Hosts and SSH")},
         {"disks", QT_TRANSLATE_NOOP("Help", "Disks")},
         {"postgresql", QT_TRANSLATE_NOOP("Help", "PostgreSQL and Patroni")},
@@ -87,11 +90,15 @@ const std::vector<HelpPage> &helpPages()
         {"network", QT_TRANSLATE_NOOP("Help", "Network, etcd, load balancers")},
         {"take-over", QT_TRANSLATE_NOOP("Help", "Taking over a PostgreSQL")},
         {"deploy", QT_TRANSLATE_NOOP("Help", "Review, deploy, resume")},
+        {"connecting", QT_TRANSLATE_NOOP("Help", "Connecting applications")},
         {"monitor", QT_TRANSLATE_NOOP("Help", "Monitor")},
         {"updates", QT_TRANSLATE_NOOP("Help", "Updates")},
         {"recovery", QT_TRANSLATE_NOOP("Help", "When the whole cluster is down")},
+        {"cli", QT_TRANSLATE_NOOP("Help", "Command line")},
         {"project-file", QT_TRANSLATE_NOOP("Help", "The project file")},
         {"secrets", QT_TRANSLATE_NOOP("Help", "Passwords and project files")},
+        {"host-layout", QT_TRANSLATE_NOOP("Help", "Host layout")},
+        {"performance", QT_TRANSLATE_NOOP("Help", "Performance")},
         {"keyboard", QT_TRANSLATE_NOOP("Help", "Keyboard")},
     };
     return pages;
