@@ -2,6 +2,7 @@
 
 #include <QJsonValue>
 #include <QStringList>
+#include <QTemporaryDir>
 
 #include <vector>
 
@@ -12,10 +13,10 @@ namespace howdah::test {
 ///     members[].lag_bytes    number | null
 ///
 /// The samples together must show exactly these types: a `null` that never comes any more surprises a script, too. "absent" is a field
-/// that is not always there. A field that the file does not name is nobody's concern: there may be new ones.
-void expectPromised(const QString &file, const std::vector<QJsonValue> &samples);
+/// that is not always there. The file must name every field of the samples, except those inside the objects of `elsewhere`.
+void expectPromised(const QString &file, const std::vector<QJsonValue> &samples, const QStringList &elsewhere = {});
 
-/// What words.txt says that this field may say must still be among these.
+/// words.txt must list exactly these values for the field.
 void expectWords(const QString &field, const QStringList &now);
 
 /// The same for an enumeration whose words name() gives: from its first value on, far beyond its last.
@@ -29,5 +30,20 @@ template <typename Enum> void expectWords(const QString &field)
 
 /// Lines of a file below tests/cases/promises, without comments and empty ones. None is a failure.
 [[nodiscard]] QStringList promisedLines(const QString &file);
+
+/// A private copy of tests/cases/promises/stored/RELEASE. It is XDG_DATA_HOME while this object exists.
+class StoredFiles {
+public:
+    static constexpr auto projectId = "3e5f0f5a-0a4c-4bb0-9a53-5b1c3a4d6e70";
+
+    explicit StoredFiles(const QString &release);
+    ~StoredFiles();
+
+    [[nodiscard]] QString path(const QString &name) const { return copy_.filePath(name); }
+
+private:
+    QTemporaryDir copy_;
+    QByteArray previous_ = qgetenv("XDG_DATA_HOME");
+};
 
 } // namespace howdah::test

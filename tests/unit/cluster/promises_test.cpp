@@ -1,5 +1,7 @@
-// What `howdahctl status -o json` consists of: scripts and monitoring read it.
+// Compatibility of `howdahctl status -o json`, of the top queries and of the cluster journal.
 
+#include "core/cluster/cluster_journal.h"
+#include "core/cluster/served_mark.h"
 #include "core/cluster/top_queries.h"
 #include "core/tls/cluster_certificates.h"
 #include "tests/support/promised_fields.h"
@@ -59,6 +61,46 @@ TEST(Promises, WordsOfTheAlerts)
 TEST(Promises, TopQueries)
 {
     expectPromised("queries.txt", {toJson("pg1", TopQueries{{{"app", "shop", "SELECT $1", 4, 4, 0.5, 1}}, 1})});
+}
+
+/// The content of the stored sample.
+std::vector<JournalEntry> storedEntries(const QString &release)
+{
+    using Kind = JournalEntry::Kind;
+    const QDateTime start = QDateTime::fromString("2026-01-01T00:00:00.250Z", Qt::ISODateWithMs);
+    std::vector<JournalEntry> all{{Kind::Watched, start, start.addSecs(3600), {}, {}, {}},
+                                  {Kind::Asked, start.addSecs(60), start.addSecs(65), {}, "Switchover to pg2", "done"},
+                                  {Kind::Seen, start.addSecs(64), {}, "pg2", "replica → leader", {}},
+                                  {Kind::Raised, start.addSecs(90), {}, "pg3", "pg3 is not reachable", {}}};
+    if (release != "9ff8885")
+        all.push_back(
+            {Kind::Asked, start.addSecs(120), start.addSecs(300), {}, "Restore a copy", "done", "dba@desk", true});
+    return all;
+}
+
+TEST(Promises, OfTheClusterJournal)
+{
+    std::vector<QJsonValue> samples;
+    QStringList kinds;
+    for (const JournalEntry &entry : storedEntries("a35936f")) {
+        samples.emplace_back(toJson(entry));
+        kinds << toJson(entry)["kind"].toString();
+    }
+    expectPromised("cluster-journal.txt", samples);
+    expectWords("cluster-journal.kind", kinds);
+}
+
+TEST(Promises, StoredClusterJournalsOpen)
+{
+    for (const QString release : {"9ff8885", "a35936f"}) {
+        SCOPED_TRACE(release.toStdString());
+        const StoredFiles files(release);
+        QStringList lacks;
+        EXPECT_TRUE(ClusterJournal::of(StoredFiles::projectId).read(QDateTime::fromSecsSinceEpoch(0), &lacks)
+                    == storedEntries(release));
+        EXPECT_EQ(lacks.join('\n').toStdString(), "");
+        EXPECT_EQ(isMarkedAsServed(StoredFiles::projectId), release != "9ff8885");
+    }
 }
 
 } // namespace

@@ -8,7 +8,9 @@
 
 #include <gtest/gtest.h>
 
+#include <QDateTime>
 #include <QFile>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -24,8 +26,9 @@ if [ "$1" = -s ]; then
 fi
 case ${*:3} in
 *run.guard*) echo taken ;;
-*/dev/tcp/*) cat >/dev/null && printf 'HTTP/1.0 202 Accepted\r\n\r\nreload scheduled\n' ;;
+*/dev/tcp/*) cat >/dev/null && cat "$HOME/facts-rest" ;;
 *'--no-block start'*etcd*) cat "$HOME/facts-later" >"$HOME/facts-$address" ;;
+*psql*) if [ -e "$HOME/facts-sql" ]; then cat >/dev/null && cat "$HOME/facts-sql"; fi ;;
 esac
 )sh";
 
@@ -51,9 +54,12 @@ protected:
         ASSERT_EQ(sshd_.problem(), QString());
         sshd_.fakeProgram("sudo",
                           "#!/bin/bash\nwhile [ $# -gt 0 ] && [ \"$1\" != -- ]; do shift; done\nshift\nexec \"$@\"\n");
+        // Used instead of sudo when the test runs as root. The real one resets PATH and so bypasses these programs.
+        sshd_.fakeProgram("runuser", "#!/bin/bash\nexec /bin/sh -c \"$5\"\n");
         sshd_.fakeProgram("sh", answers);
         sshd_.fakeProgram("bash", "#!/bin/false\n"); // tries the ways to other hosts and to package sources
         write(sshd_.path("secrets"), "{}");
+        answer("rest", "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled\n");
         QFile key(sshd_.path("host_key.pub"));
         ASSERT_TRUE(key.open(QIODevice::ReadOnly));
         const QByteArray known = key.readAll();
@@ -79,15 +85,15 @@ protected:
     }
 
     /// What the command prints, with this exit code.
-    QJsonObject ask(int code, const QStringList &arguments) const
+    QJsonValue ask(int code, const QStringList &arguments) const
     {
         const QStringList common{"asked.howdah", "-o",      "json",          "--no-input",
                                  "--secrets",    "secrets", "--known-hosts", sshd_.knownHostsFile()};
         const Ended ended = runHowdahctl(sshd_.path({}), arguments.mid(0, 1) + common + arguments.mid(1));
         EXPECT_EQ(ended.code, code) << arguments.join(' ').toStdString() << '\n' << ended.said;
         const QJsonDocument document = QJsonDocument::fromJson(ended.out);
-        EXPECT_TRUE(document.isObject()) << ended.out.toStdString();
-        return document.object();
+        EXPECT_FALSE(document.isNull()) << ended.out.toStdString();
+        return document.isArray() ? QJsonValue(document.array()) : QJsonValue(document.object());
     }
 
 private:
@@ -100,11 +106,12 @@ TEST_F(PromisedOutput, OfPlan)
     answer("127.0.0.1", QByteArray(fresh).replace("\"fstype\": null", "\"fstype\": \"LVM2_member\""));
     project("shop", 1,
             "    devices: {/data1: /dev/loop4}\n"
+            "    tags: {failover_priority: 2}\n" // causes a note: this Patroni ignores the tag
             "disks: {mode: format, mount_points: [/data1], allow_wipe: [{host: pg1, device: 'path:/dev/loop4'}]}\n");
-    const QJsonObject steps = ask(6, {"plan", "--check"});
+    const QJsonValue steps = ask(6, {"plan", "--check"});
     answer("127.0.0.1", QByteArray(fresh).replace("Names=etcd.service\nLoadState=loaded\nActiveState=inactive",
                                                   "Names=etcd.service\nLoadState=loaded\nActiveState=active"));
-    const QJsonObject blocked = ask(4, {"plan"});
+    const QJsonValue blocked = ask(4, {"plan"});
     expectPromised("plan.txt", {steps, blocked});
 }
 
@@ -114,13 +121,18 @@ TEST_F(PromisedOutput, OfCheck)
         answer(address, recorded("hosts/debian12-fresh"));
     project("shop", 3);
     expectPromised("check.txt", {ask(1, {"check"}), ask(0, {"check", "--offline"})});
+    project("''", 1);
+    QStringList severities;
+    for (const QJsonValue finding : ask(2, {"check", "--offline"})["findings"].toArray())
+        severities << finding["severity"].toString();
+    expectWords("check.findings.severity", severities);
 }
 
 TEST_F(PromisedOutput, OfStatusAndOperations)
 {
     answer("127.0.0.1", recorded("hosts/debian13-leader"));
     project("demo", 1);
-    const QJsonObject status = ask(0, {"status"});
+    const QJsonValue status = ask(0, {"status"});
     EXPECT_TRUE(status["members"].isArray() && status["alerts"].isArray()) << "more of them: status.txt, alerts.txt";
     expectPromised("operation.txt", {ask(0, {"reload", "pg1", "--yes"})});
 }
@@ -130,7 +142,46 @@ TEST_F(PromisedOutput, OfRecover)
     answer("127.0.0.1", recorded("recovery/debian13-leader-power-cut"));
     answer("later", recorded("hosts/debian13-leader"));
     project("cold", 1);
-    expectPromised("recover-command.txt", {ask(6, {"recover"}), ask(0, {"recover", "--yes"})});
+    expectPromised("recover-command.txt", {ask(6, {"recover"}), ask(0, {"recover", "--yes"})},
+                   {"picture", "outcome.status"});
+}
+
+TEST_F(PromisedOutput, OfTheAnswersToOperations)
+{
+    answer("127.0.0.1", recorded("hosts/debian13-leader"));
+    project("demo", 1);
+    QStringList words{ask(0, {"reload", "pg1", "--yes"})["answer"].toString()};
+    words << ask(0, {"restart", "pg1", "--yes", "--at",
+                     QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate)})["answer"]
+                 .toString();
+    answer("rest", "HTTP/1.0 400 Bad Request\r\n\r\nrefused\n");
+    words << ask(4, {"reload", "pg1", "--yes"})["answer"].toString();
+    answer("rest", "");
+    words << ask(5, {"reload", "pg1", "--yes"})["answer"].toString();
+    expectWords("operation.answer", words);
+}
+
+TEST_F(PromisedOutput, OfActivity)
+{
+    answer("127.0.0.1", recorded("hosts/debian13-leader"));
+    answer(
+        "sql",
+        R"({"states": {"active": 2}, "busy": 2, "sessions": [{"pid": 7, "transaction_seconds": 12, "waits_for": [9]}, {"pid": 9}]})");
+    project("demo", 1);
+    expectPromised("activity.txt", {ask(0, {"activity"})});
+}
+
+TEST_F(PromisedOutput, OfConfigAndHistoryIsThatOfPatroni)
+{
+    answer("127.0.0.1", recorded("hosts/debian13-leader"));
+    project("demo", 1);
+    const QJsonObject config{{"ttl", 30}, {"postgresql", QJsonObject{{"use_slots", true}}}};
+    answer("rest", "HTTP/1.0 200 OK\r\n\r\n" + QJsonDocument(config).toJson());
+    EXPECT_TRUE(ask(0, {"config"}) == config);
+    const QJsonArray history{
+        QJsonValue(QJsonArray{1, 4096, "no recovery target specified", "2026-01-01T00:00:00+00:00", "pg1"})};
+    answer("rest", "HTTP/1.0 200 OK\r\n\r\n" + QJsonDocument(history).toJson());
+    EXPECT_TRUE(ask(0, {"history"}) == history);
 }
 
 } // namespace

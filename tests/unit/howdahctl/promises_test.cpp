@@ -1,5 +1,4 @@
-// What scripts rely on when they call howdahctl: its commands, their options, and what it ends with. The cases are those of the first release,
-// and there may be more by now.
+// What scripts rely on when they call howdahctl: its commands, their options, and what it ends with. See tests/cases/promises/README.md.
 
 #include "app/howdahctl/exit_code.h"
 #include "tests/support/promised_fields.h"
@@ -100,6 +99,48 @@ TEST(Promises, CommandsAndTheirOptions)
         command = line;
         options.clear();
     }
+}
+
+/// The arguments and options in commands.txt, by command. A command may have several entries.
+QMap<QString, QStringList> promisedArguments()
+{
+    QMap<QString, QStringList> promised;
+    QString command;
+    for (QString line : promisedLines("commands.txt")) {
+        QStringList words = line.remove('[').remove(']').split(' ', Qt::SkipEmptyParts);
+        if (!line.startsWith(' '))
+            command = words.takeFirst();
+        promised[command] << words;
+    }
+    return promised;
+}
+
+void expectListed(const QString &command, const Known &known, const QStringList &promised)
+{
+    Known listed;
+    for (QString argument : promised) {
+        Argument &entry = listed[argument.section('=', 0, 0)];
+        entry.words << argument.remove('{').remove('}').section('=', 1).split(',');
+    }
+    for (auto argument = known.begin(); argument != known.end(); ++argument) {
+        const std::string advice = "add to commands.txt: " + (command + ' ' + argument.key()).toStdString();
+        EXPECT_TRUE(listed.contains(argument.key())) << advice;
+        for (const QString &word : argument->words)
+            EXPECT_TRUE(listed.value(argument.key()).words.contains(word)) << advice << '=' << word.toStdString();
+    }
+}
+
+TEST(Promises, NameEveryCommandAndEveryOption)
+{
+    const QTemporaryDir folder;
+    const QString help = QString::fromUtf8(runHowdahctl(folder.path(), {"--help"}).out);
+    EXPECT_EQ(argumentsIn(help.section("Subcommands:", 0, 0)).keys(), (QStringList{"--help", "--version", "-h"}));
+    const QMap<QString, QStringList> promised = promisedArguments();
+    const QStringList commands = argumentsIn(help.section("Subcommands:", 1)).keys();
+    EXPECT_EQ(commands.join(' ').toStdString(), promised.keys().join(' ').toStdString()) << "see commands.txt";
+    for (const QString &command : commands)
+        expectListed(command, argumentsIn(QString::fromUtf8(runHowdahctl(folder.path(), {command, "--help"}).out)),
+                     promised.value(command));
 }
 
 void write(const QTemporaryDir &folder, const QString &name, const QByteArray &text)

@@ -1,8 +1,9 @@
-// Project files of the first release, each with a key or a word that somebody may have in a file of theirs. Beside each lies what it meant:
+// Project files of earlier releases, each with a key or a word that somebody may have in a file of theirs. Beside each lies what it meant:
 // NAME.means, as the writer of that release wrote it. Nothing updates these: a file that is read otherwise changes a running cluster.
 
 #include "core/project/project_file.h"
 #include "core/project/required_secrets.h"
+#include "core/project/tls_names.h"
 #include "core/project/validation.h"
 #include "core/project/yaml_parser.h"
 #include "tests/support/case_files.h"
@@ -146,15 +147,42 @@ TEST(Promises, NameEveryKeyAndEveryWord)
         EXPECT_TRUE(said.contains(one)) << "no file of " << folder().toStdString() << " has " << one.toStdString();
 }
 
+TEST(Promises, EveryKeyKeepsItsDefault)
+{
+    QStringList stated;
+    collect(yamlOf(readAll(folder() + "defaults.howdah"), "defaults.howdah"), {}, stated);
+    for (const std::string &release : caseNames("promises/defaults", ".howdah")) {
+        const QString base = caseFolder("promises/defaults/") + QString::fromStdString(release);
+        const Result<Project> full = loadProject(base + ".howdah");
+        const Result<Project> omitted = loadProject(base + ".omitted");
+        ASSERT_TRUE(full && omitted) << describe(full ? omitted.error() : full.error()).toStdString();
+        EXPECT_TRUE(*full == *omitted) << "a default differs from defaults/" << release << ".howdah:\n"
+                                       << formatProject(*full).toStdString() << "---\n"
+                                       << formatProject(*omitted).toStdString();
+        collect(yamlOf(readAll(base + ".howdah"), base), {}, stated);
+    }
+    QStringList known;
+    askReader({}, known);
+    for (const QString &key : known)
+        EXPECT_TRUE(key.contains('=') || stated.contains(key)) << "add to defaults/: " << key.toStdString();
+}
+
 TEST(Promises, SecretsKeepTheirNames)
 {
-    const Result<Project> project = loadProject(folder() + "bucket.howdah");
-    ASSERT_TRUE(project) << describe(project.error()).toStdString();
-    QStringList names;
-    for (const RequiredSecret &secret : requiredSecrets(*project))
-        names << secret.name;
-    for (const QString &name : promisedLines("secrets.txt"))
-        EXPECT_TRUE(names.contains(name)) << "no secret is called " << name.toStdString() << " any more";
+    using namespace secret_name;
+    QStringList names{authority,      authorityKey,       nextAuthorityKey, revoked, hostCertificate("pg1"),
+                      hostKey("pg1"), replaced(superuser)};
+    for (const char *file : {"bucket.howdah", "company.howdah"}) {
+        const Result<Project> project = loadProject(folder() + file);
+        ASSERT_TRUE(project) << describe(project.error()).toStdString();
+        for (const RequiredSecret &secret : requiredSecrets(*project))
+            names << secret.name;
+    }
+    QStringList promised = promisedLines("secrets.txt");
+    names.removeDuplicates();
+    names.sort();
+    promised.sort();
+    EXPECT_EQ(names.join('\n').toStdString(), promised.join('\n').toStdString()) << "see secrets.txt";
 }
 
 } // namespace

@@ -30,5 +30,16 @@ TEST(Promises, WordsOfTheSteps)
     expectWords<RecoveryAct>("recover.steps.act");
 }
 
+TEST(Promises, WordsOfTheVerdict)
+{
+    QStringList words;
+    RecoveryPicture picture;
+    for (int value = 0; value < 100; ++value) {
+        picture.verdict = static_cast<RecoveryVerdict>(value);
+        words << toJson(picture)["verdict"].toString();
+    }
+    expectWords("recover.verdict", words);
+}
+
 } // namespace
 } // namespace howdah::test::promises_test

@@ -1,7 +1,10 @@
 // What a run's journal and its summary consist of: scripts read both.
 
 #include "core/run/event_json.h"
+#include "core/run/journal.h"
+#include "core/run/journal_folder.h"
 #include "core/run/report.h"
+#include "core/run/step_times.h"
 #include "tests/support/promised_fields.h"
 
 #include <gtest/gtest.h>
@@ -50,6 +53,51 @@ TEST(Promises, WordsOfTheRunsJournal)
     expectWords<RunOutcome>("journal.outcome");
     expectWords<LogLevel>("journal.level");
     expectWords<ErrorKind>("journal.error.kind");
+    expectWords<StepState>("report.steps.state");
+}
+
+/// The content of the stored sample.
+std::vector<RunEvent> storedEvents(const QString &release)
+{
+    const qint64 start = 1767225600000; // 2026-01-01T00:00:00Z
+    std::vector<RunEvent> all{
+        {start, RunStarted{5, 3}},
+        {start + 1, StepStarted{"pg1/etcd", "pg1", "Start etcd"}},
+        {start + 2, StepLog{"pg1/etcd", "pg1", LogLevel::Command, "systemctl start etcd"}},
+        {start + 3, StepLog{"pg1/etcd", "pg1", LogLevel::Output, "größe: \"8 GiB\""}},
+        {start + 4, StepLog{"pg1/etcd", "pg1", LogLevel::ErrorOutput, "slow disk"}},
+        {start + 5, StepLog{"pg1/etcd", "pg1", LogLevel::Note, "etcd is active"}},
+        {start + 201, StepFinished{"pg1/etcd", "pg1", 200}},
+        {start + 300, HostNote{"pg2", "connection lost, reconnecting (1)"}},
+        {start + 400,
+         StepFailed{"pg2/etcd", "pg2", {ErrorKind::RemoteExit, "etcd failed", "Read its log.", "disk full"}, 399}},
+        {start + 401, StepSkipped{"pg2/patroni", "pg2", "pg2/etcd"}},
+        {start + 500, StepFailed{"pg3/etcd", "pg3", {ErrorKind::Timeout, "etcd did not start", {}, {}}, 499}},
+        {start + 700, StepCancelled{"pg1/patroni", "pg1", 100}},
+        {start + 800, RunFinished{RunOutcome::Cancelled, 800}}};
+    if (release != "9ff8885")
+        all.insert(all.begin() + 6, {start + 6, StepLog{"pg1/etcd", "pg1", LogLevel::Wait, "waiting for quorum"}});
+    return all;
+}
+
+void expectStoredRun(const QString &release)
+{
+    SCOPED_TRACE(release.toStdString());
+    const StoredFiles files(release);
+    const QStringList found = journalsOf(journalFolder(), "prod");
+    ASSERT_EQ(found.size(), 1);
+    const Result<Journal> journal = readJournal(found.first());
+    ASSERT_TRUE(journal) << describe(journal.error()).toStdString();
+    EXPECT_TRUE(journal->events == storedEvents(release));
+    EXPECT_FALSE(journal->truncated);
+    EXPECT_EQ(journal->unreadable, 0);
+    EXPECT_EQ(stepTimesOfCluster("prod").of("pg1/etcd"), std::chrono::milliseconds(200));
+}
+
+TEST(Promises, StoredRunJournalsOpen)
+{
+    expectStoredRun("9ff8885");
+    expectStoredRun("a35936f");
 }
 
 } // namespace
