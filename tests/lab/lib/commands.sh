@@ -136,9 +136,17 @@ command_heal() {
 }
 
 command_kill() {
-    [ $# -ge 1 ] || die_usage 'kill HOST...'
-    host_require "$@"
-    hosts_power_off "$@"
+    local lossy='' flush_log='' names=() word
+    for word in "$@"; do
+        case $word in
+            --lossy) lossy=yes ;;
+            --flush-log) flush_log=-f ;;
+            *) names+=("$word") ;;
+        esac
+    done
+    if [ ${#names[@]} -eq 0 ] || [[ -n $flush_log && -z $lossy ]]; then die_usage 'kill [--lossy [--flush-log]] HOST...'; fi
+    host_require "${names[@]}"
+    if [ -n "$lossy" ]; then hosts_power_off_lossy "$flush_log" "${names[@]}"; else hosts_power_off "${names[@]}"; fi
 }
 
 command_start() {

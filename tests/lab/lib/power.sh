@@ -58,6 +58,39 @@ hosts_power_off() {
     for job in "${jobs[@]}"; do wait "$job"; done
 }
 
+# host_data_mount NAME: the path, seen from this machine, at which the host has mounted its own disk; nothing if it has not.
+host_data_mount() {
+    local leader loop target
+    leader=$(host_leader "$1") || return 0
+    loop=$(host_loop "$1")
+    [ -n "$loop" ] || return 0
+    target=$(findmnt --task "$leader" --noheadings --first-only --output TARGET --source "$loop") || return 0
+    printf '/proc/%s/root%s' "$leader" "$target"
+}
+
+# hosts_power_off_lossy OPTION NAME...: OPTION is empty, or -f to write the filesystem log first.
+# The kernel syncs a filesystem when its last user ends. An open directory postpones that until the filesystem (XFS or ext4) has been shut
+# down. The host is off by then, so none of its processes sees an I/O error.
+hosts_power_off_lossy() {
+    local option=$1 name path descriptor descriptors=()
+    shift
+    command -v xfs_io >/dev/null || die "kill --lossy requires xfs_io; run tests/lab/install-deps"
+    for name in "$@"; do
+        path=$(host_data_mount "$name")
+        [ -n "$path" ] || continue
+        exec {descriptor}<"$path"
+        # Never shut down any other filesystem.
+        [ "$(stat -L -c %d "/proc/self/fd/$descriptor")" = "$(stat -c %r "$(host_loop "$name")")" ] ||
+            die "$name: another filesystem is mounted over its data disk; no host was powered off"
+        descriptors+=("$descriptor")
+    done
+    hosts_power_off "$@"
+    for descriptor in "${descriptors[@]}"; do
+        xfs_io -x -c "shutdown $option" "/proc/self/fd/$descriptor" || die "could not shut down the filesystem of a data disk; its data was synced"
+        exec {descriptor}<&-
+    done
+}
+
 # The groups bear the lab's name and were made for this host alone: whatever is
 # left in them fell out of the records, and belongs to the host.
 host_end_cgroups() {
