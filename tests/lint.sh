@@ -1,25 +1,34 @@
 #!/usr/bin/env bash
 # Everything that is judged without running the program.
 #
-#   tests/lint.sh [--quick | --tidy] [--fix] [--build DIR] [--base REF] [--fresh] [--budget SECONDS]
+#   tests/lint.sh [--quick | --tidy] [--changed] [--fix] [--build DIR] [--base REF] [--fresh] [--budget SECONDS]
 #
 # --quick   without clang-tidy: seconds
 # --tidy    clang-tidy only
+# --changed clang-tidy on all that has changed since the commit in .ci/lint-base, without a time limit
 # --fix     let clang-format rewrite what it would complain about
 # The others are those of tests/tidy.sh. Looks at tracked and new files, not at ignored ones.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-mode=all fix='' tidy_options=()
+base=$(<.ci/lint-base)
+mode=all fix='' changed='' tidy_options=()
 while [[ $# -gt 0 ]]; do
     case $1 in
         --quick | --tidy) mode=${1#--} && shift ;;
+        --changed) changed=yes && shift ;;
         --fix) fix=yes && shift ;;
         --fresh) tidy_options+=("$1") && shift ;;
         --build | --base | --budget) tidy_options+=("$1" "$2") && shift 2 ;;
         *) printf 'lint: unknown option %s\n' "$1" >&2 && exit 2 ;;
     esac
 done
+
+if ! git -c safe.directory='*' cat-file -e "$base^{commit}" 2>/dev/null; then
+    printf 'lint: commit %s of .ci/lint-base is not in this checkout; checking the whole tree, newest files first\n' "$base" >&2
+    base='' changed=''
+fi
+[[ -z $changed ]] || tidy_options=(--base "$base" --budget 86400 "${tidy_options[@]}")
 
 max_lines=500
 max_bytes=$((1024 * 1024))
@@ -38,14 +47,16 @@ if git -c safe.directory='*' rev-parse --is-inside-work-tree >/dev/null 2>&1; th
 else
     mapfile -t files < <(find . -path ./build -prune -o -path ./.git -prune -o -type f -printf '%P\n')
 fi
-existing=() sources=() scripts=()
+existing=() sources=() scripts=() python_files=()
 for file in "${files[@]}"; do
     [[ -f $file && ! -L $file ]] || continue
     existing+=("$file")
     case $file in
         *.cpp | *.h) sources+=("$file") ;;
+        *.py) python_files+=("$file") ;;
         *)
             head=$(head -c 200 "$file" | tr -d '\0')
+            [[ ! $head =~ ^'#!'[^$'\n']*python ]] || python_files+=("$file")
             # A template with fields is no script yet.
             if [[ $head =~ ^'#!'[^$'\n']*[/\ ](sh|bash|dash)($|[[:space:]]) || $head == *'# shellcheck shell='* ]] &&
                 ! grep -q '{{' "$file"; then
@@ -81,6 +92,13 @@ check_scripts() {
         fail "shellcheck has found the above"
 }
 
+check_python() {
+    [[ -n $base ]] || return 0
+    printf '%s\n' "${python_files[@]}" |
+        { grep -xFf <(git -c safe.directory='*' diff --name-only "$base" -- && git -c safe.directory='*' ls-files --others --exclude-standard) || true; } |
+        xargs -r pyflakes3 || fail "pyflakes has found the above"
+}
+
 # Small rules that keep the folders readable; see CONTRIBUTING.md.
 check_files() {
     local file lines
@@ -108,6 +126,7 @@ check_files() {
 if [[ $mode != tidy ]]; then
     check_format
     check_scripts
+    check_python
     check_files
     tests/words.sh || fail "remove what tests/words.sh has found"
     tests/translations.sh || fail "translate what tests/translations.sh has found"

@@ -3,39 +3,52 @@
 # What takes longer has its name; options add up.
 #
 #   tests/run.sh                unit, UI and loopback tests (also: --fast)
+#   tests/run.sh --lint         format, shellcheck, and clang-tidy and pyflakes on new and changed code
+#   tests/run.sh --smoke        one cluster on lab hosts: deploy from the desktop app, switchover, power cut, backup, point-in-time recovery
+#   tests/run.sh --scenario NAME  one scenario of --lab, --long or --faults; can be repeated. An unknown name prints the list
 #   tests/run.sh --sanitizers   the same under AddressSanitizer, and what has threads under ThreadSanitizer; lint; each fuzzer for 15 s
 #   tests/run.sh --lab          scenarios on real hosts
 #   tests/run.sh --long         further ones: growth, firewalls, cold start, an etcd elsewhere, rarer operations, other systems, updates, take-overs
 #   tests/run.sh --faults       fault injection on real hosts, some hours; ends with the tables of all cases
 #   tests/run.sh --package      makes the packages, and installs them on fresh hosts of the lab
 #   tests/run.sh --all          all of these
-#   tests/run.sh --no-lab       what needs no lab: the first two
+#   tests/run.sh --no-lab       the unit, UI and loopback tests, and --sanitizers
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 exec </dev/null
 
 declare -A wanted=()
-for option in "$@"; do
+scenarios=()
+while [[ $# -gt 0 ]]; do
+    option=$1
+    shift
     case $option in
+        --scenario)
+            [[ $# -gt 0 ]] || { printf 'run: --scenario requires a name; see CONTRIBUTING.md\n' >&2 && exit 2; }
+            wanted[scenario]=yes
+            scenarios+=("$1")
+            shift
+            ;;
         --fast) wanted[quick]=yes ;;
-        --sanitizers | --lab | --long | --faults | --package) wanted[${option#--}]=yes ;;
+        --lint | --smoke | --sanitizers | --lab | --long | --faults | --package) wanted[${option#--}]=yes ;;
         --no-lab) wanted[quick]=yes wanted[sanitizers]=yes ;;
-        --all) wanted=([quick]=yes [sanitizers]=yes [lab]=yes [long]=yes [faults]=yes [package]=yes) ;;
+        --all) wanted=([quick]=yes [lint]=yes [smoke]=yes [sanitizers]=yes [lab]=yes [long]=yes [faults]=yes [package]=yes) ;;
         *) printf 'run: unknown option %s; see the head of tests/run.sh\n' "$option" >&2 && exit 2 ;;
     esac
 done
 [[ ${#wanted[@]} -gt 0 ]] || wanted[quick]=yes
 is() { [[ -n ${wanted[$1]:-} ]]; }
 
-declare -A labels_of=([quick]='unit|ui|loopback' [sanitizers]='lint|asan|tsan|fuzz' [lab]=lab [long]=long [faults]=faults [package]=package)
-declare -A megabytes_of=([quick]=1500 [sanitizers]=5000 [lab]=8000 [long]=8000 [faults]=20000 [package]=12000)
+declare -A labels_of=([quick]='unit|ui|loopback' [smoke]=smoke [sanitizers]='lint|asan|tsan|fuzz' [lab]=lab [long]=long [faults]=faults
+    [package]=package [scenario]="scenario-($(IFS='|' && printf '%s' "${scenarios[*]}"))")
+declare -A megabytes_of=([quick]=1500 [lint]=100 [smoke]=8000 [scenario]=8000 [sanitizers]=5000 [lab]=8000 [long]=8000 [faults]=20000 [package]=12000)
 labels='' megabytes=0
 for part in "${!wanted[@]}"; do
-    labels+="${labels:+|}${labels_of[$part]}"
+    [[ $part == lint ]] || labels+="${labels:+|}${labels_of[$part]}"
     megabytes=$((megabytes + megabytes_of[$part]))
 done
 with_lab=''
-if is lab || is long || is faults; then with_lab=yes; fi
+if is smoke || is scenario || is lab || is long || is faults; then with_lab=yes; fi
 tree=joined
 
 jobs=$(nproc)
@@ -85,6 +98,23 @@ build() {
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1 cmake --build --preset "$preset" --parallel "$jobs" "$@" -- --quiet
 }
 
+require_scenarios() {
+    local known name
+    configure joined || return
+    known=$(ctest --test-dir "build/$tree" --print-labels | sed -n 's/^ *scenario-//p')
+    for name in "${scenarios[@]}"; do
+        grep -qxF -- "$name" <<<"$known" && continue
+        printf 'run: there is no scenario "%s". Choose one of:\n%s\n' "$name" "$(paste -sd' ' <<<"$known" | fold -s -w 120)" >&2
+        return 2
+    done
+}
+
+print_timings() {
+    printf '\nElapsed:\n'
+    printf '%s\n' "${timings[@]}" "$(printf '%6d s  in all' $((SECONDS - started)))"
+    printf '\n'
+}
+
 # ctest's own closing lines are held back until the timings are out: the summary stays the end of the output. A sanitizer's ctest within has
 # such lines too.
 run_ctest() {
@@ -114,10 +144,19 @@ room=$(df --output=avail -m . | tail -n 1)
     exit 1
 }
 parts=(build tests)
-! is sanitizers || parts+=(checks)
+if is lint || is sanitizers; then parts+=(checks); fi
 [[ -z $with_lab${wanted[package]:-} ]] || parts+=(window)
 phase "build dependencies" packaging/install-build-deps "${parts[@]}"
-systems=${wanted[long]:-}${wanted[faults]:-}${wanted[package]:-}
+! is scenario || phase "scenario names" require_scenarios
+if is lint || is sanitizers; then
+    phase "configure dev" configure dev # clang-tidy reads there how each source is compiled
+fi
+! is lint || phase "lint" tests/lint.sh --changed
+if [[ -z $labels ]]; then
+    print_timings
+    exit 0
+fi
+systems=${wanted[scenario]:-}${wanted[long]:-}${wanted[faults]:-}${wanted[package]:-}
 [[ -z $with_lab$systems ]] || phase "lab dependencies" tests/lab/install-deps ${systems:+systems}
 
 # The random walk through the window lasts a minute in each build, AddressSanitizer's among them.
@@ -134,13 +173,12 @@ else
     phase "configure" configure joined # ctest reads there what tests there are
 fi
 if is sanitizers; then
-    phase "configure dev" configure dev # clang-tidy reads there how each source is compiled
     phase "build asan" build asan --target tests_unit tests_ui tests_loopback fuzz
     phase "build tsan" build tsan --target tests_threads
     rm -f build/fuzz/*.result
 fi
 rm -rf "build/$tree/tries"
-! is faults || rm -f "build/$tree/faults"/*.out
+if is faults || is scenario; then rm -f "build/$tree/faults"/*.out; fi
 
 # The lab's tests hang on this answer (fixture "lab"); asked here as well, so that a reader need not wait for it.
 if [[ -n $with_lab ]] && ! tests/lab/lab check; then
@@ -164,7 +202,7 @@ if is sanitizers; then
     printf '\n'
     cat build/fuzz/*.result || true # each as it ran; who ran not at all is missing here and failed above
 fi
-if is faults; then
+if is faults || is scenario; then
     for table in "build/$tree/faults"/*.out; do
         [[ ! -f $table ]] || { printf '\n=== %s\n' "$(basename "$table" .out)" && cat "$table"; }
     done
@@ -173,9 +211,7 @@ fi
 for unsure in "build/$tree/tries"/*.unsure; do
     [[ ! -f $unsure ]] || { printf '\n=== %s, the try that failed\n' "$(basename "$unsure" .unsure)" && cat "${unsure%.unsure}.first"; }
 done
-printf '\nElapsed:\n'
-printf '%s\n' "${timings[@]}" "$(printf '%6d s  in all' $((SECONDS - started)))"
-printf '\n'
+print_timings
 cat "build/$tree/tries"/*.outcome 2>/dev/null || true
 unsure=$(cat "build/$tree/tries"/*.unsure 2>/dev/null | paste -sd' ') || true
 [[ -z $unsure ]] || printf 'passed at the second try: %s\n' "$unsure"

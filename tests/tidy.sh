@@ -8,7 +8,7 @@
 #   tests/tidy.sh [--build DIR] [--base REF] [--fresh] [--deep] [--budget SECONDS]
 #
 # --build   folder with compile_commands.json (default build/dev)
-# --base    only sources changed since REF, or that include a header changed since
+# --base    only sources changed since REF, and one source that includes each changed header
 # --fresh   look at clean ones again
 # --deep    with clang's analyzer too: four times as long, so not part of every run, and without a budget
 # --budget  start nothing new after so many seconds (default 180); what is left is counted, and the next run goes on with it
@@ -104,12 +104,12 @@ if [[ -n $base ]]; then
     git -c safe.directory='*' diff --name-only "$base" -- >"$work/changed"
     git -c safe.directory='*' ls-files --others --exclude-standard >>"$work/changed"
     awk -F'\t' '
-        FILENAME ~ /\/changed$/ { changed[$1] = 1; next }
-        {
-            hit = $1 in changed; n = split($2, names, " ")
-            for (i = 1; i <= n && !hit; i++) hit = names[i] in changed
-            if (hit) print $1
-        }' "$work/changed" "$work/headers" >"$work/wanted"
+        function take() { print $1; for (i = 1; i <= n; i++) covered[names[i]] = 1 }
+        pass == 0 { changed[$1] = 1; next }
+        { n = split($2, names, " ") }
+        pass == 1 && $1 in changed { take() }
+        pass == 2 { for (j = 1; j <= n; j++) if (names[j] in changed && !(names[j] in covered)) take() }
+    ' pass=0 "$work/changed" pass=1 "$work/headers" pass=2 "$work/headers" >"$work/wanted"
 else
     cut -f 1 "$work/sources" >"$work/wanted"
 fi
@@ -125,7 +125,7 @@ done <"$work/stamps" | { grep -xFf "$work/wanted" || true; } >"$work/unsorted"
 total=$(wc -l <"$work/sources")
 todo=$(wc -l <"$work/todo")
 if [[ $todo -eq 0 ]]; then
-    printf 'tidy: nothing to do, %d sources are known to be clean\n' "$total"
+    printf 'tidy: nothing to do, %d sources are unchanged or known to be clean\n' "$total"
     exit 0
 fi
 

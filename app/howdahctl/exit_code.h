@@ -4,7 +4,7 @@
 
 namespace howdah::ctl {
 
-/// What howdahctl ends with; documented in the README and in --help.
+/// What howdahctl ends with; documented in resources/help/cli.md and in --help.
 enum ExitCode {
     Success = 0,
     Failed = 1,       ///< a step, a check or the proof failed; `status`: the cluster is not healthy

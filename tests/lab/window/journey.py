@@ -1,7 +1,8 @@
 #!/usr/bin/python3
-"""journey.py PROGRAM WORK LAB: a DBA's way from the empty start page to a deployed cluster on the lab's hosts, by what stands on the screen.
+"""journey.py PROGRAM WORK LAB [SECRETS]: a DBA's way from the empty start page to a deployed cluster on the lab's hosts, by what stands on the screen.
 
 Run at a desk of its own (tests/lab/window/desk). WORK is a folder for everything that the program and this script leave behind.
+With SECRETS, the secrets go into that plain file and the journey ends after the deploy, so that howdahctl can continue with the cluster.
 """
 
 import json
@@ -19,7 +20,8 @@ PASSPHRASE = "an elephant never forgets"
 
 
 class Journey:
-    def __init__(self, program, work, lab):
+    def __init__(self, program, work, lab, secrets=None):
+        self.secrets = secrets
         self.work = pathlib.Path(work)
         self.program = Program(program, work, self.work / "known_hosts")
         self.project = self.work / "journey.howdah"
@@ -99,7 +101,8 @@ class Journey:
         p.write("Access key", self.s3["key"])
         p.write("Secret key", "not the right one")
         p.key("Tab")
-        self.seal()
+        if not self.secrets:
+            self.seal()
         p.press("Test credentials")
         p.await_text("the secret key is not the one of the access key", 30)
         self.tell("a wrong secret key is told as such")
@@ -183,12 +186,14 @@ class Journey:
 
 
 def main():
-    program, work, lab = sys.argv[1:]
-    journey = Journey(program, work, lab)
+    program, work, lab, *secrets = sys.argv[1:]
+    journey = Journey(program, work, lab, *secrets)
     steps = [journey.name_hosts, journey.check_hosts, journey.choose_disks, journey.describe_postgres, journey.test_bucket, journey.save,
-             journey.review, journey.deploy, journey.close, journey.reopen]
+             journey.review, journey.deploy]
+    if not secrets:
+        steps += [journey.close, journey.reopen]
     try:
-        journey.program.start()
+        journey.program.start(*(["--secrets", *secrets] if secrets else []))
         for step in steps:
             step()
     except Lost as lost:
