@@ -274,6 +274,11 @@ bool MapReader::isText(const QString &where, const YamlValue &value, const QStri
                    ReaderText::tr("Name the file of the private key instead."));
         return false;
     }
+    if (value.isPlain && !value.text.isEmpty() && QStringLiteral("“”„‘’‚«»‹›").contains(value.text.front()))
+        faults_.add(Severity::Warning, "typographic-quotes", where, value.position,
+                    ReaderText::tr("\"%1\" begins with a typographic quote (%2), which is read as part of the value")
+                        .arg(where, value.text.left(1)),
+                    ReaderText::tr("Replace the quotes with straight ones (\"), or remove them."));
     return true;
 }
 

@@ -99,7 +99,7 @@ std::vector<const ParameterRow *> rowsFor(const std::vector<const ParameterRow *
 {
     if (version == 0 || all.empty())
         return all;
-    const int known = std::min(version, newestKnownPostgres());
+    const int known = std::clamp(version, oldestPostgres, newestKnownPostgres());
     if (known > all.back()->last)
         return {};
     std::vector<const ParameterRow *> found;
@@ -116,7 +116,9 @@ void unknownName(const Project &project, const QString &name, const QString &fie
         {QStringLiteral("checkpoint_segments"), QStringLiteral("max_wal_size")},
         {QStringLiteral("wal_keep_segments"), QStringLiteral("wal_keep_size")},
         {QStringLiteral("force_parallel_mode"), QStringLiteral("debug_parallel_query")}};
-    const int version = project.postgres.version;
+    // The table begins with the oldest supported version.
+    const bool isTooOld = project.postgres.version != 0 && project.postgres.version < oldestPostgres;
+    const int version = isTooOld ? oldestPostgres : project.postgres.version;
     QStringList names;
     for (const ParameterRow &row : parameterRows()) {
         if (version == 0 || (row.first <= version && version <= row.last))
@@ -128,8 +130,8 @@ void unknownName(const Project &project, const QString &name, const QString &fie
     const QString hint = meant.isEmpty() ? Text::tr("Remove the line: it has no effect.")
                                          : Text::tr("Without effect. %1 was meant, perhaps.").arg(meant);
     // A newer server, or one that somebody has changed, may have it.
-    const bool isCertain =
-        version != 0 && version <= newestKnownPostgres() && project.packages.source != PackageSource::Custom;
+    const bool isCertain = version != 0 && !isTooOld && version <= newestKnownPostgres()
+                           && project.packages.source != PackageSource::Custom;
     if (isCertain)
         findings.problem("parameter-unknown", field, text, hint);
     else

@@ -32,6 +32,15 @@ void checkTiming(const PatroniSettings &patroni, Findings &findings)
                              .arg(needed)
                              .arg(patroni.ttl),
                          Text::tr("Raise ttl to %1, or lower the other two.").arg(needed));
+    constexpr int longestUsualTtl = 600;
+    if (patroni.ttl > longestUsualTtl)
+        findings.warning("patroni-ttl-long", QStringLiteral("patroni.ttl"),
+                         Text::tr("ttl is %1 seconds: if the leader's host fails, the cluster has no leader for up to "
+                                  "%2 h %3 min")
+                             .arg(patroni.ttl)
+                             .arg(patroni.ttl / 3600)
+                             .arg(patroni.ttl % 3600 / 60),
+                         Text::tr("Specify ttl in seconds, not milliseconds; the default is 30."));
 }
 
 void checkSynchronous(SynchronousMode mode, std::size_t members, Findings &findings)

@@ -106,6 +106,7 @@ public:
             throw Refusal{mark, ReaderText::tr("the text holds a code point that is no character"),
                           ReaderText::tr("Is this a text file? Write the value anew.")};
         value.tag = tagOf(tag);
+        value.isPlain = tag == "?";
         value.position = positionOf(mark);
         remember(anchor, value);
         deliver(std::move(value), mark);
@@ -120,9 +121,11 @@ public:
     void OnSequenceEnd() override { close(); }
 
     void OnMapStart(const YAML::Mark &mark, const std::string &tag, YAML::anchor_t anchor,
-                    YAML::EmitterStyle::value /*style*/) override
+                    YAML::EmitterStyle::value style) override
     {
+        const bool isItem = !frames_.empty() && frames_.back().value.kind == YamlValue::Kind::List;
         open(YamlValue::ofMap({}), mark, tag, anchor);
+        frames_.back().followsDash = isItem && style == YAML::EmitterStyle::Block;
     }
 
     void OnMapEnd() override { close(); }
@@ -134,6 +137,7 @@ private:
         std::optional<YamlEntry> entry; // a key that waits for its value
         QSet<QString> keys;
         YAML::anchor_t anchor = 0;
+        bool followsDash = false;
     };
 
     const bool isForeign_;
@@ -218,6 +222,11 @@ private:
     {
         if (value.kind != YamlValue::Kind::Text)
             throw Refusal{mark, nestedKeyText(), {}};
+        if (parent.keys.contains(value.text) && parent.followsDash)
+            throw Refusal{mark, ReaderText::tr("the key \"%1\" appears twice in one list item").arg(value.text),
+                          ReaderText::tr("If the next host or other item begins here, start it with a dash (\"- \"), "
+                                         "aligned with the dash in line %1. Otherwise remove one of the two keys.")
+                              .arg(parent.mark.line + 1)};
         if (parent.keys.contains(value.text))
             throw Refusal{mark, ReaderText::tr("the key \"%1\" stands twice in the same map").arg(value.text),
                           ReaderText::tr("Keep one of the two.")};

@@ -3,6 +3,7 @@
 #include <QString>
 
 #include <compare>
+#include <memory>
 #include <vector>
 
 namespace howdah {
@@ -27,6 +28,8 @@ struct YamlValue {
     std::vector<YamlValue> items;
     std::vector<YamlEntry> entries; ///< in the order of the file; keys are unique
     YamlPosition position;
+    bool isPlain = false;          ///< of Text: written without quotes or a tag
+    std::shared_ptr<bool> wasRead; ///< shared by all copies, for a reader that accounts for every value; usually null
 
     [[nodiscard]] const YamlValue *find(const QString &key) const; ///< of a Map; null when absent
 

@@ -183,6 +183,7 @@ INSTANTIATE_TEST_SUITE_P(
              p.patroni.retryTimeout = 5;
          },
          "", ""},
+        {"TtlInMilliseconds", [](P &p) { p.patroni.ttl = 30000; }, "patroni-ttl-long", "patroni.ttl", warning},
         {"LoopZero", [](P &p) { p.patroni.loopWait = 0; }, "patroni-timing", "patroni.loop_wait"},
         {"RetrySmall", [](P &p) { p.patroni.retryTimeout = 2; }, "patroni-timing", "patroni.retry_timeout"},
         {"Sum", [](P &p) { p.patroni.loopWait = 11; }, "patroni-timing", "patroni.ttl"},
