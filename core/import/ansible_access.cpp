@@ -26,13 +26,17 @@ void takeJumpHost(const ValueReader &variables, Host &host, QStringList &notes)
 {
     static const QRegularExpression jump(
         QStringLiteral(R"((?:\bProxyJump[= ]\s*|(?<!\S)-J\s*)["']?([^\s"',]+)["']?(?=\s|\z))"));
+    static const QRegularExpression nothingElse(QStringLiteral(R"(\A[\s"']*(-o)?[\s"']*\z)"));
     for (const char *name : {"ansible_ssh_common_args", "ansible_ssh_extra_args", "ansible_ssh_args"}) {
         const auto key = QLatin1String(name);
-        const std::optional<QString> arguments = variables.text(key);
+        const std::optional<ForeignText> arguments = variables.peek(key);
         if (!arguments)
             continue;
-        if (const QRegularExpressionMatch match = jump.match(*arguments); match.hasMatch()) {
+        if (const QRegularExpressionMatch match = jump.match(arguments->text);
+            match.hasMatch() && host.ssh.jumpHost.isEmpty()) {
             host.ssh.jumpHost = match.captured(1);
+            if (QString(arguments->text).remove(jump).contains(nothingElse))
+                arguments->mark();
             continue;
         }
         const ValueReader::Found found = variables.find(key);
@@ -67,8 +71,11 @@ void takeAccess(const VariableView &view, const QString &name, Host &host, Impor
     host.ssh.user = firstText(variables, {"ansible_user", "ansible_ssh_user"}).value_or(QString());
     host.ssh.key =
         firstText(variables, {"ansible_ssh_private_key_file", "ansible_private_key_file"}).value_or(QString());
-    for (const char *port : {"ansible_ssh_port", "ansible_port"})
-        variables.port(QLatin1String(port), host.ssh.port);
+    for (const char *port : {"ansible_port", "ansible_ssh_port"}) {
+        if (host.ssh.port == 0)
+            variables.port(QLatin1String(port), host.ssh.port);
+    }
+    variables.accept(QStringLiteral("ansible_connection"), {QStringLiteral("ssh")});
     takeJumpHost(variables, host, notes);
 
     // Who names a host by its address names it by the one that the others use; ansible_host leads there from outside.

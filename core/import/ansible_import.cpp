@@ -37,7 +37,7 @@ Playbook playbookOf(const VariableView &variables, const Inventory &inventory)
 QString calledBy(const VariableView &variables)
 {
     ImportFaults quiet(ImportFaults::Answer::LeaveOut);
-    const ValueReader reader(variables, quiet);
+    const ValueReader reader = ValueReader(variables, quiet).withoutMarking();
     if (const std::optional<QString> name = reader.text(autobaseCluster))
         return *name;
     const ValueReader::Found cluster = reader.find(playbookCluster);

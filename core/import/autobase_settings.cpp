@@ -1,8 +1,9 @@
 #include "core/import/ansible_settings.h"
 
+#include "core/import/client_rules.h"
 #include "core/import/import_text.h"
 #include "core/import/repository_options.h"
-#include "core/project/required_secrets.h"
+#include "core/project/contrib_extensions.h"
 
 #include <algorithm>
 
@@ -16,86 +17,93 @@ QString key(const char *name)
 }
 
 /// Its lists of {option, value}.
-QMap<QString, QString> optionsOf(const std::vector<ValueReader> &list)
+ForeignOptions optionsOf(const std::vector<ValueReader> &list)
 {
-    QMap<QString, QString> options;
+    ForeignOptions options;
     for (const ValueReader &item : list) {
-        const std::optional<QString> name = item.text(key("option"));
-        const std::optional<QString> value = name ? item.text(key("value"), *name) : std::nullopt;
-        if (value)
-            options.insert(*name, *value);
+        const std::optional<ForeignText> name = item.peek(key("option"));
+        std::optional<ForeignText> value = name ? item.peek(key("value"), name->text) : std::nullopt;
+        if (!value)
+            continue;
+        value->add(*name);
+        options.insert(name->text.toLower(), *value);
     }
     return options;
 }
 
-void takePostgres(const ValueReader &variables, const QStringList &mountPoints, Project &project)
+void takePostgres(const ValueReader &variables, const QStringList &mountPoints, Gathered &gathered)
 {
+    Project &project = gathered.project;
     PostgresSettings &postgres = project.postgres;
     variables.number(key("postgresql_version"), postgres.version);
     variables.port(key("postgresql_port"), postgres.port);
     postgres.locale = variables.text(key("postgresql_locale")).value_or(postgres.locale);
     postgres.dataChecksums = variables.flag(key("postgresql_data_checksums")).value_or(postgres.dataChecksums);
-    postgres.dataParent = dataParentOf(variables.text(key("postgresql_data_dir")).value_or(QString()), mountPoints);
-    const QMap<QString, QString> parameters = optionsOf(variables.maps(key("postgresql_parameters")));
-    for (auto it = parameters.begin(); it != parameters.end(); ++it)
-        addParameter(project, it.key(), it.value());
+    takeDataDirectory(variables, key("postgresql_data_dir"), mountPoints, gathered);
+    addParameters(project, optionsOf(variables.maps(key("postgresql_parameters"))));
+    variables.accept(key("postgresql_encoding"), {key("UTF8"), key("UTF-8")});
+    variables.accept(key("patroni_superuser_username"), {key("postgres")});
+    variables.accept(key("patroni_replication_username"), {key("replicator")});
 }
 
 void takeDatabases(const VariableView &view, const ValueReader &variables, Gathered &gathered)
 {
-    QMap<QString, QStringList> extensions;
+    QMap<QString, std::vector<ValueReader>> extensions;
     for (const ValueReader &item : variables.maps(key("postgresql_extensions"))) {
-        if (const std::optional<QString> name = item.text(key("ext")))
-            extensions[item.text(key("db")).value_or(QString())] << *name;
+        if (item.peek(key("ext")))
+            extensions[item.withoutMarking().text(key("db")).value_or(QString())].push_back(item);
     }
-    QStringList owners;
     for (const ValueReader &item : variables.maps(key("postgresql_databases"))) {
         const std::optional<QString> name = item.text(key("db"));
         if (!name)
             continue;
-        const QString owner = item.text(key("owner")).value_or(QString());
-        addDatabase(gathered.project, {*name, owner, extensions.take(*name)});
-        owners << owner;
+        Database database{*name, item.text(key("owner")).value_or(QString()), {}};
+        item.accept(key("encoding"), {key("UTF8"), key("UTF-8")});
+        for (const ValueReader &extension : extensions.take(*name)) {
+            database.extensions << extension.text(key("ext")).value_or(QString());
+            extension.mark(key("db"));
+        }
+        addDatabase(gathered.project, database);
     }
-    for (const QStringList &elsewhere : extensions) { // in "postgres", or wherever they are wanted
-        for (const QString &name : elsewhere)
-            addExtension(gathered.project, name);
+    // For a database that the project does not create, such as "postgres", only the package is installed.
+    for (const std::vector<ValueReader> &elsewhere : extensions) {
+        for (const ValueReader &extension : elsewhere) {
+            if (const std::optional<ForeignText> name = extension.peek(key("ext")); !isContribExtension(name->text))
+                addExtension(gathered.project, name->take());
+        }
     }
-    QStringList others;
     ImportFaults quiet(ImportFaults::Answer::LeaveOut); // that of PgBouncer is worked out, and of no use here
-    for (const ValueReader &user : ValueReader(view, quiet).maps(key("postgresql_users"))) {
-        const std::optional<QString> name = user.text(key("name"));
-        if (!name)
-            continue;
-        gathered.secrets.keep(secret_name::databaseOwner(*name), user.text(key("password")));
-        if (!owners.contains(*name))
-            others << *name;
-    }
-    if (!others.isEmpty())
-        gathered.notes << ImportText::tr("Howdah makes the owners of databases alone; make these roles yourself: %1.")
-                              .arg(fewOf(others));
+    takeOwners(ValueReader(view, quiet).maps(key("postgresql_users")), gathered);
+}
+
+std::optional<HbaLine> ruleOf(const ValueReader &rule)
+{
+    HbaLine line{rule.text(key("type")).value_or(QStringLiteral("host")),
+                 rule.text(key("database")).value_or(QString()),
+                 rule.text(key("user")).value_or(QString()),
+                 rule.text(key("address")).value_or(QString()),
+                 rule.text(key("method")).value_or(QStringLiteral("scram-sha-256")),
+                 {}};
+    if (const std::optional<QString> options = rule.text(key("options")))
+        line.options << *options;
+    const bool hasAddress = !line.address.isEmpty() || line.type == QLatin1String("local");
+    return !line.database.isEmpty() && !line.user.isEmpty() && hasAddress ? std::optional(line) : std::nullopt;
 }
 
 void takeClients(const VariableView &view, Gathered &gathered)
 {
-    ImportFaults quiet(
-        ImportFaults::Answer::LeaveOut); // most of these rules are Ansible's to work out, and the same everywhere
+    ImportFaults quiet(ImportFaults::Answer::LeaveOut); // the types and methods are usually expressions
+    std::vector<HbaLine> rules;
     for (const ValueReader &rule : ValueReader(view, quiet).maps(key("postgresql_pg_hba"))) {
-        HbaLine line{rule.text(key("type")).value_or(QStringLiteral("host")),
-                     rule.text(key("database")).value_or(QString()),
-                     rule.text(key("user")).value_or(QString()),
-                     rule.text(key("address")).value_or(QString()),
-                     rule.text(key("method")).value_or(QStringLiteral("scram-sha-256")),
-                     {}};
-        if (const std::optional<QString> options = rule.text(key("options")))
-            line.options << *options;
-        if (!line.database.isEmpty() && !line.user.isEmpty() && !line.address.isEmpty())
-            addClients(line, gathered);
+        if (ruleOf(rule.withoutMarking()))
+            rules.push_back(*ruleOf(rule));
     }
+    takeClientRules(rules, gathered);
 }
 
-void takePatroni(const ValueReader &variables, Project &project)
+void takePatroni(const ValueReader &variables, Gathered &gathered)
 {
+    Project &project = gathered.project;
     PatroniSettings &patroni = project.patroni;
     variables.port(key("patroni_restapi_port"), patroni.restPort);
     variables.number(key("patroni_ttl"), patroni.ttl);
@@ -103,14 +111,12 @@ void takePatroni(const ValueReader &variables, Project &project)
     variables.number(key("patroni_retry_timeout"), patroni.retryTimeout);
     patroni.maximumLagOnFailover =
         variables.number(key("patroni_maximum_lag_on_failover")).value_or(patroni.maximumLagOnFailover);
-    setSynchronous(project, variables.flag(key("synchronous_mode")), variables.flag(key("synchronous_mode_strict")));
-    setWatchdog(project, variables.text(key("patroni_watchdog_mode")));
+    takeSynchronous(variables, gathered);
+    takeWatchdog(variables, key("patroni_watchdog_mode"), project);
     for (const ValueReader &slot : variables.maps(key("patroni_slots"))) {
-        const std::optional<QString> name = slot.text(key("slot"));
-        const std::optional<QString> database = slot.text(key("database"));
-        if (name && database)
-            project.postgres.logicalSlots.push_back(
-                {*name, *database, slot.text(key("plugin")).value_or(QStringLiteral("pgoutput"))});
+        if (const std::optional<ForeignText> name = slot.peek(key("slot"));
+            name && takeLogicalSlot(name->text, slot, project))
+            name->mark();
     }
 }
 
@@ -127,44 +133,57 @@ void takeBackups(const ValueReader &variables, Gathered &gathered)
 {
     if (!variables.flag(key("pgbackrest_install")).value_or(false))
         return;
-    QMap<QString, QString> options;
+    ForeignOptions options;
     if (const std::optional<ValueReader> conf = variables.map(key("pgbackrest_conf"))) {
-        const QMap<QString, QString> global = optionsOf(conf->maps(key("global")));
+        const ForeignOptions global = optionsOf(conf->maps(key("global")));
         for (auto it = global.begin(); it != global.end(); ++it)
             options.insert(QString(it.key()).remove(QLatin1String("repo1-")), it.value());
     }
-    if (const std::optional<QString> type = variables.text(key("pgbackrest_repo_type")))
-        options.insert(key("type"), *type);
-    if (const std::optional<QString> host = variables.text(key("pgbackrest_repo_host")))
-        options.insert(key("host"), *host);
-    takeRepository(options, gathered);
-    const std::vector<ValueReader> jobs = variables.maps(key("pgbackrest_cron_jobs"));
-    if (!jobs.empty())
-        gathered.project.backup.fullSchedule = gathered.project.backup.differentialSchedule = QString();
-    for (const ValueReader &job : jobs) {
-        QStringList fields;
-        for (const char *field : {"minute", "hour", "day", "month", "weekday"})
-            fields << job.text(key(field)).value_or(QStringLiteral("*"));
-        // The command is an expression of its own; its name says enough.
-        const ValueReader::Found command = job.find(key("job"));
-        takeBackupJob(fields, command.value == nullptr ? QString() : command.value->text, gathered);
+    for (const char *option : {"type", "host"}) {
+        const std::optional<ForeignText> value = variables.peek(key("pgbackrest_repo_") + key(option));
+        if (value && !options.contains(key(option)))
+            options.insert(key(option), *value);
     }
+    takeRepository(options, gathered);
+    std::vector<CronJob> jobs;
+    for (const ValueReader &item : variables.maps(key("pgbackrest_cron_jobs"))) {
+        CronJob &job = jobs.emplace_back();
+        for (const char *name : {"minute", "hour", "day", "month", "weekday"}) {
+            // A field that cannot be read must not become "*": the backup would run every minute.
+            const bool isAbsent = item.find(key(name)).value == nullptr;
+            const ForeignText field = item.peek(key(name)).value_or(ForeignText{key(isAbsent ? "*" : "?")});
+            job.fields << field.text;
+            job.source.add(field);
+        }
+        // The command usually holds expressions; the type of backup can be read without them.
+        if (const YamlValue *command = item.find(key("job")).value)
+            job.command = command->text;
+    }
+    takeBackupJobs(jobs, gathered);
 }
 
 std::vector<FoundDisk> takeMounts(const ValueReader &variables, Gathered &gathered)
 {
     std::vector<FoundDisk> disks;
+    std::vector<ValueReader> taken;
     bool isMounted = false;
     for (const ValueReader &mount : variables.maps(key("mount"))) {
-        const std::optional<QString> source = mount.text(key("src"));
+        const std::optional<ForeignText> source = mount.peek(key("src"));
         const std::optional<QString> path = source ? mount.text(key("path")) : std::nullopt;
         if (!path)
             continue;
         // A UUID is that of a file system which is there, and has no name for a new one.
-        isMounted = isMounted || !source->startsWith(QLatin1String("/dev/"));
-        disks.push_back({withoutTrailingSlash(*path), *source});
-        if (mount.text(key("fstype")) == QLatin1String("ext4"))
+        isMounted = isMounted || !source->text.startsWith(QLatin1String("/dev/"));
+        disks.push_back({withoutTrailingSlash(*path), source->text});
+        taken.push_back(mount);
+        if (mount.accept(key("fstype"), {key("ext4")}))
             gathered.project.disks.filesystem = Filesystem::Ext4;
+    }
+    for (const ValueReader &mount : taken) {
+        if (!isMounted)
+            mount.mark(key("src"));
+        if (gathered.project.disks.filesystem == Filesystem::Xfs)
+            mount.accept(key("fstype"), {key("xfs")});
     }
     if (!disks.empty())
         gathered.project.disks.mode = isMounted ? DiskMode::OwnershipOnly : DiskMode::FormatAndMount;
@@ -176,25 +195,23 @@ void noteFeatures(const ValueReader &variables, QStringList &notes)
 {
     QStringList without;
     const auto flagged = [&](const char *name, const QString &what) {
-        if (variables.flag(key(name)).value_or(false))
+        if (!variables.acceptFlag(key(name), false) && variables.withoutMarking().flag(key(name)).value_or(false))
             without << what;
     };
     const auto named = [&](const char *name, const QString &what) {
-        if (const std::optional<QString> value = variables.text(key(name)))
-            without << what.arg(*value);
+        if (const std::optional<ForeignText> value = variables.peek(key(name)))
+            without << what.arg(value->text);
     };
     flagged("pgbouncer_install", QStringLiteral("PgBouncer"));
     flagged("wal_g_install", ImportText::tr("backups by WAL-G"));
     flagged("pg_probackup_install", ImportText::tr("backups by pg_probackup"));
     flagged("netdata_install", QStringLiteral("Netdata"));
     named("cluster_vip", ImportText::tr("the virtual address %1 (with one of your own, set postgres.listen to all)"));
-    if (variables.text(key("dcs_type")) == QLatin1String("consul"))
+    variables.accept(key("dcs_type"), {key("etcd")});
+    if (variables.withoutMarking().text(key("dcs_type")) == QLatin1String("consul"))
         without << ImportText::tr("Consul, in whose place is etcd");
-    else if (variables.flag(key("dcs_exists")).value_or(false))
-        without << ImportText::tr("an etcd that is there already");
-    if (const std::optional<ValueReader> standby = variables.map(key("patroni_standby_cluster"));
-        standby && standby->text(key("host")))
-        without << ImportText::tr("the standby cluster");
+    else
+        flagged("dcs_exists", ImportText::tr("an etcd that is there already"));
     if (!variables.maps(key("postgresql_schemas")).empty() || !variables.maps(key("postgresql_privs")).empty())
         without << ImportText::tr("schemas and privileges");
     if (!without.isEmpty())
@@ -222,10 +239,9 @@ FoundSettings takeAutobase(const VariableView &view, const QString &otherwise, G
     QStringList mountPoints;
     for (const FoundDisk &disk : settings.disks)
         mountPoints << disk.mountPoint;
-    takePostgres(variables, mountPoints, project);
+    takePostgres(variables, mountPoints, gathered);
     takeDatabases(view, variables, gathered);
-    takeClients(view, gathered);
-    takePatroni(variables, project);
+    takePatroni(variables, gathered);
     takeBalancers(variables, project.haproxy);
     takeBackups(variables, gathered);
     noteFeatures(variables, gathered.notes);
@@ -234,6 +250,7 @@ FoundSettings takeAutobase(const VariableView &view, const QString &otherwise, G
         gathered.notes << ImportText::tr("The cluster had no TLS: the new one has, and takes clients without it, too "
                                          "(security.plain_clients).");
     }
+    takeClients(view, gathered);
     gathered.notes << faults.notes();
     return settings;
 }

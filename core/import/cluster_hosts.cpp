@@ -3,6 +3,7 @@
 #include "core/import/group_meaning.h"
 #include "core/import/import_faults.h"
 #include "core/import/import_text.h"
+#include "core/import/key_ledger.h"
 #include "core/project/yaml_parser.h"
 
 #include <QMap>
@@ -185,6 +186,22 @@ private:
     }
 };
 
+/// Identifies every host, also of a group with thousands.
+QString omittedHosts(const QStringList &omitted, const QStringList &kept)
+{
+    constexpr qsizetype mostNames = 12;
+    if (omitted.size() <= mostNames)
+        return omitted.join(QStringLiteral(", "));
+    return kept.isEmpty() ? ImportText::tr("all %1 hosts").arg(omitted.size())
+                          : ImportText::tr("all hosts except %1").arg(kept.join(QStringLiteral(", ")));
+}
+
+void markVariables(const Variables &variables)
+{
+    for (const Variable &variable : variables)
+        markImported(variable.value);
+}
+
 } // namespace
 
 Result<ClusterHosts> clusterHosts(const Inventory &inventory, const QStringList &names)
@@ -194,29 +211,39 @@ Result<ClusterHosts> clusterHosts(const Inventory &inventory, const QStringList 
 
 QStringList leftOut(const Inventory &inventory, const std::vector<int> &taken)
 {
-    constexpr qsizetype mostNotes = 12;
+    QSet<int> used{allGroup};
+    for (const int host : taken) {
+        for (const int group : inventory.groupsOf(host))
+            used.insert(group);
+    }
     QStringList notes;
-    QStringList further;
-    for (const InventoryGroup &group : inventory.groups) {
+    Variables previous; // the hosts of a range share theirs
+    for (std::size_t i = 0; i < inventory.groups.size(); ++i) {
+        const InventoryGroup &group = inventory.groups[i];
         QStringList names;
-        for (const int host : group.hosts) {
-            if (!std::binary_search(taken.begin(), taken.end(), host))
-                names << inventory.hosts[static_cast<std::size_t>(host)].name;
+        QStringList kept;
+        for (const int number : group.hosts) {
+            const InventoryHost &host = inventory.hosts[static_cast<std::size_t>(number)];
+            if (std::binary_search(taken.begin(), taken.end(), number)) {
+                kept << host.name;
+                continue;
+            }
+            names << host.name;
+            if (!previous.isSharedWith(host.variables))
+                markVariables(host.variables);
+            previous = host.variables;
         }
         if (names.isEmpty())
             continue;
-        if (notes.size() >= mostNotes)
-            further << group.name;
-        else if (group.position.line == 0)
-            notes << ImportText::tr("Hosts without a group were left out: %1.").arg(fewOf(names, 4));
+        if (!used.contains(static_cast<int>(i)))
+            markVariables(group.variables);
+        const QString hosts = omittedHosts(names, kept);
+        if (group.position.line == 0)
+            notes << ImportText::tr("Hosts without a group were left out: %1.").arg(hosts);
         else
-            notes << ImportText::tr("%1:%2: the group %3 is not the cluster's and was left out: %4.")
-                         .arg(inventory.file)
-                         .arg(group.position.line)
-                         .arg(group.name, fewOf(names, 4));
+            notes << ImportText::tr("%1:%2: not imported from the group %3, including their variables: %4.")
+                         .arg(inventory.file, QString::number(group.position.line), group.name, hosts);
     }
-    if (!further.isEmpty())
-        notes << ImportText::tr("Likewise left out were the groups %1.").arg(fewOf(further));
     return notes;
 }
 

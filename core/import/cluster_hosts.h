@@ -19,7 +19,8 @@ struct ClusterHosts {
 /// Error: there are none, or those of several clusters.
 [[nodiscard]] Result<ClusterHosts> clusterHosts(const Inventory &inventory, const QStringList &names);
 
-/// A note for each group with hosts that were not taken.
+/// A note for each group with hosts that were not taken. It also accounts for the variables of these hosts, and of a group without a
+/// host that was taken.
 [[nodiscard]] QStringList leftOut(const Inventory &inventory, const std::vector<int> &taken);
 
 } // namespace howdah::importing

@@ -3,6 +3,7 @@
 #include "core/import/import_text.h"
 #include "core/import/member_list.h"
 #include "core/import/references.h"
+#include "core/import/yaml_numbers.h"
 #include "core/project/yaml_parser.h"
 
 #include <QRegularExpression>
@@ -32,8 +33,9 @@ QString firstLine(const QByteArray &text)
 
 bool isMemberTable(const QString &line)
 {
-    return line.startsWith(QLatin1String("+ Cluster:")) || line.startsWith(QLatin1String("+--"))
-           || line.startsWith(QLatin1String("| ")) || line.contains(QLatin1String("Member\tHost"));
+    return line.startsWith(QLatin1String("+ Cluster:")) || line.startsWith(QLatin1String("+ Citus cluster:"))
+           || line.startsWith(QLatin1String("+--")) || line.startsWith(QLatin1String("| "))
+           || line.contains(QLatin1String("Member\tHost"));
 }
 
 bool isYaml(const QString &line)
@@ -80,7 +82,9 @@ FileForm formOf(const YamlValue &document)
         return FileForm::Patroni;
     if (hasMap(document, "bootstrap") && document.find(QStringLiteral("scope")) != nullptr)
         return FileForm::Patroni;
-    if (runsPostgres && document.find(QStringLiteral("loop_wait")) != nullptr)
+    const bool hasTtl = document.find(QStringLiteral("ttl")) != nullptr;
+    const bool hasLoopWait = document.find(QStringLiteral("loop_wait")) != nullptr;
+    if (runsPostgres ? hasTtl || hasLoopWait : hasTtl && hasLoopWait)
         return FileForm::PatroniSettings;
     return isInventory(document) ? FileForm::YamlInventory : FileForm::Variables;
 }
@@ -130,6 +134,7 @@ Result<RecognizedFile> recognize(ForeignFile file)
         return fail(document.error());
     if (const std::optional<Error> refused = refusalOf(*document, file.name))
         return fail(*refused);
+    resolveYamlNumbers(*document);
     const FileForm form = formOf(*document);
     return RecognizedFile{std::move(file), form, std::move(*document)};
 }

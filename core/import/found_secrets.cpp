@@ -49,10 +49,10 @@ bool isSecret(const QString &key)
 
 } // namespace
 
-void FoundSecrets::keep(const QString &name, const std::optional<QString> &value)
+void FoundSecrets::keep(const QString &name, const std::optional<ForeignText> &value)
 {
-    if (value && !value->isEmpty() && !found_.contains(name))
-        found_.insert(name, Secret(*value));
+    if (value && (!found_.contains(name) || found_.value(name) == Secret(value->text)))
+        found_.insert(name, Secret(value->take()));
 }
 
 void FoundSecrets::takeFrom(const VariableView &variables)
@@ -60,48 +60,32 @@ void FoundSecrets::takeFrom(const VariableView &variables)
     ImportFaults faults(ImportFaults::Answer::LeaveOut);
     const ValueReader reader(variables, faults);
     for (const auto &layer : variables.layers()) {
-        for (auto it = layer->begin(); it != layer->end(); ++it) {
-            const QString &key = it.key();
-            if (!isSecret(key) || it->value.kind != YamlValue::Kind::Text || it->value.text.isEmpty())
+        QStringList keys = layer->keys();
+        keys.sort();
+        for (const QString &key : keys) {
+            const YamlValue &value = layer->constFind(key)->value;
+            if (!isSecret(key) || value.kind != YamlValue::Kind::Text || value.text.isEmpty())
                 continue;
-            const QString name = secretNameOf(key);
-            QSet<QString> &left = it->value.tag == QLatin1String("!vault") ? encrypted_ : useless_;
             if (key.startsWith(QLatin1String("ansible_")))
                 hasLogins_ = true;
-            else if (name.isEmpty() || !it->value.tag.isEmpty())
-                left << key;
-            else
-                keep(name, reader.text(key));
+            else if (value.tag == QLatin1String("!vault"))
+                encrypted_ << key;
+            else if (const QString name = secretNameOf(key); !name.isEmpty() && value.tag.isEmpty())
+                keep(name, reader.peek(key));
         }
     }
-}
-
-QMap<QString, Secret> FoundSecrets::of(const Project &project) const
-{
-    QMap<QString, Secret> useful = found_;
-    const QStringList owners = databaseOwners(project);
-    for (const QString &name : found_.keys()) {
-        const QString role = name.mid(secret_name::databaseOwner(QString()).size());
-        if (name == secret_name::databaseOwner(role) && !owners.contains(role))
-            useful.remove(name);
-    }
-    return useful;
 }
 
 QStringList FoundSecrets::notes() const
 {
     QStringList notes;
-    const auto namesIn = [](const QSet<QString> &set) {
-        QStringList names = set.values();
-        names.sort();
-        return fewOf(names);
-    };
+    QStringList encrypted = encrypted_.values();
+    encrypted.sort();
     if (hasLogins_)
         notes << ImportText::tr("Passwords for SSH and sudo were left out: howdahctl asks for them when it connects.");
     if (!encrypted_.isEmpty())
-        notes << ImportText::tr("Encrypted with ansible-vault, and left out: %1.").arg(namesIn(encrypted_));
-    if (!useless_.isEmpty())
-        notes << ImportText::tr("Secrets that Howdah has no use for were left out: %1.").arg(namesIn(useless_));
+        notes << ImportText::tr("Encrypted with ansible-vault, and left out: %1.")
+                     .arg(encrypted.join(QStringLiteral(", ")));
     return notes;
 }
 

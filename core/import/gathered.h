@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/import/found_secrets.h"
+#include "core/import/key_ledger.h"
 
 namespace howdah::importing {
 
@@ -9,6 +10,7 @@ struct Gathered {
     Project project;
     QStringList notes;
     FoundSecrets secrets;
+    KeyLedger keys;
     int fullBackups = 0; ///< so many were kept; 0 = for days
 };
 

@@ -1,6 +1,10 @@
 #include "core/import/host_variables.h"
 
+#include "core/import/yaml_numbers.h"
 #include "core/project/yaml_parser.h"
+
+#include <QFileInfo>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <tuple>
@@ -18,11 +22,12 @@ const auto defaultsFolder = QStringLiteral("defaults");
 /// Whose variables a file holds, by the folder that it lies in: "group_vars/db.yml", "group_vars/db/access.yml". Anything else is for all.
 QString placeOf(const QString &fileName)
 {
+    static const QRegularExpression ending(QStringLiteral(R"(\.(ya?ml|json)\z)"));
     const QStringList parts = fileName.split(QLatin1Char('/'));
     for (qsizetype i = parts.size() - 2; i >= 0; --i) {
         if (parts[i] == groupFolder || parts[i] == hostFolder) {
             const bool isFile = i + 2 == parts.size();
-            return parts[i] + QLatin1Char('/') + (isFile ? parts[i + 1].section(QLatin1Char('.'), 0, 0) : parts[i + 1]);
+            return parts[i] + QLatin1Char('/') + (isFile ? QString(parts[i + 1]).remove(ending) : parts[i + 1]);
         }
     }
     const QString folder = parts.value(parts.size() - 2);
@@ -37,14 +42,17 @@ void insert(Variables &into, const YamlValue &document, const QString &file)
 
 int priorityOf(const InventoryGroup &group)
 {
-    return group.variables.value(QStringLiteral("ansible_group_priority")).value.text.toInt();
+    const YamlValue priority = group.variables.value(QStringLiteral("ansible_group_priority")).value;
+    if (priority.kind != YamlValue::Kind::Text)
+        return 1;
+    markImported(priority);
+    return priority.text.toInt();
 }
 
 } // namespace
 
 const Variable *VariableView::find(const QString &name) const
 {
-    asked_->insert(name);
     for (const std::shared_ptr<const Variables> &layer : layers_) {
         if (const auto found = layer->constFind(name); found != layer->constEnd())
             return &*found;
@@ -52,11 +60,14 @@ const Variable *VariableView::find(const QString &name) const
     return nullptr;
 }
 
-HostVariables::HostVariables(const Inventory &inventory, const std::vector<VariableFile> &given, VariableFolder beside)
-    : inventory_(inventory), beside_(std::move(beside))
+HostVariables::HostVariables(const Inventory &inventory, const std::vector<VariableFile> &given, VariableFolder beside,
+                             KeyLedger &keys)
+    : inventory_(inventory), beside_(std::move(beside)), keys_(keys)
 {
-    for (const VariableFile &file : given)
+    for (const VariableFile &file : given) {
         insert(given_[placeOf(file.name)], file.document, file.name);
+        documents_.insert(QFileInfo(file.name).absoluteFilePath(), file.document);
+    }
 }
 
 Result<HostVariables::Layer> HostVariables::layerOf(const QString &folder, const QString &name)
@@ -74,10 +85,16 @@ Result<HostVariables::Layer> HostVariables::layerOf(const QString &folder, const
             vaults_ << file.name;
             continue;
         }
-        const Result<YamlValue> document = parseForeignYaml(file.text, file.name);
-        if (!document)
-            return fail(document.error());
-        insert(variables, *document, file.name);
+        const QString path = QFileInfo(file.name).absoluteFilePath();
+        if (!documents_.contains(path)) {
+            Result<YamlValue> document = parseForeignYaml(file.text, file.name);
+            if (!document)
+                return fail(document.error());
+            resolveYamlNumbers(*document);
+            keys_.track(file.name, *document);
+            documents_.insert(path, *document);
+        }
+        insert(variables, documents_[path], file.name);
         filesRead_ << file.name;
     }
     variables.insert(given_.value(key));
@@ -91,7 +108,7 @@ Result<VariableView> HostVariables::ofAll()
     const Result<Layer> forAll = layerOf(groupFolder, everyHost);
     if (!forAll)
         return fail(forAll.error());
-    VariableView view(asked_);
+    VariableView view;
     view.add(std::make_shared<const Variables>(given_.value(playFolder)));
     view.add(*forAll);
     view.add(std::make_shared<const Variables>(inventory_.groups[allGroup].variables));
@@ -110,7 +127,7 @@ Result<VariableView> HostVariables::of(int host)
     std::sort(groups.begin(), groups.end(), [&](int a, int b) { return rank(a) > rank(b); });
     const auto inFile = [](const Variables &variables) { return std::make_shared<const Variables>(variables); };
 
-    VariableView view(asked_);
+    VariableView view;
     view.add(inFile(given_.value(playFolder)));
     const InventoryHost &named = inventory_.hosts[static_cast<std::size_t>(host)];
     const Result<Layer> own = layerOf(hostFolder, named.name);

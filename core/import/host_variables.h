@@ -3,8 +3,8 @@
 #include "core/base/result.h"
 #include "core/import/foreign_file.h"
 #include "core/import/inventory.h"
+#include "core/import/key_ledger.h"
 
-#include <QSet>
 #include <QStringList>
 
 #include <memory>
@@ -16,18 +16,12 @@ namespace howdah::importing {
 /// The variables of one host, by Ansible's order of who wins.
 class VariableView {
 public:
-    /// What is asked for is remembered there: the rest was not carried over.
-    explicit VariableView(std::shared_ptr<QSet<QString>> asked = std::make_shared<QSet<QString>>())
-        : asked_(std::move(asked))
-    {}
-
     void add(std::shared_ptr<const Variables> weaker) { layers_.push_back(std::move(weaker)); }
 
     [[nodiscard]] const Variable *find(const QString &name) const;
     [[nodiscard]] const std::vector<std::shared_ptr<const Variables>> &layers() const { return layers_; }
 
 private:
-    std::shared_ptr<QSet<QString>> asked_;
     std::vector<std::shared_ptr<const Variables>> layers_; ///< the strongest first
 };
 
@@ -40,7 +34,8 @@ struct VariableFile {
 /// Puts together what an inventory, the files beside it and those that were given say of a host.
 class HostVariables {
 public:
-    HostVariables(const Inventory &inventory, const std::vector<VariableFile> &given, VariableFolder beside);
+    HostVariables(const Inventory &inventory, const std::vector<VariableFile> &given, VariableFolder beside,
+                  KeyLedger &keys);
 
     /// Errors: a file beside the inventory that cannot be read.
     [[nodiscard]] Result<VariableView> of(int host);
@@ -49,16 +44,16 @@ public:
 
     [[nodiscard]] const QStringList &filesRead() const { return filesRead_; } ///< beside the inventory
     [[nodiscard]] const QStringList &vaults() const { return vaults_; }       ///< that were not, as they are encrypted
-    [[nodiscard]] bool wasAsked(const QString &name) const { return asked_->contains(name); }
 
 private:
     using Layer = std::shared_ptr<const Variables>;
 
     const Inventory &inventory_;
     VariableFolder beside_;
-    QHash<QString, Variables> given_; ///< by "group_vars/all", "host_vars/pg1", "vars", "defaults"
+    KeyLedger &keys_;
+    QHash<QString, YamlValue> documents_; ///< by absolute path: a file may be both given and beside the inventory
+    QHash<QString, Variables> given_;     ///< by "group_vars/all", "host_vars/pg1", "vars", "defaults"
     QHash<QString, Layer> loaded_;
-    std::shared_ptr<QSet<QString>> asked_ = std::make_shared<QSet<QString>>();
     QStringList filesRead_;
     QStringList vaults_;
 

@@ -7,6 +7,7 @@
 #include "core/import/patroni_import.h"
 #include "core/import/project_values.h"
 #include "core/import/repository_options.h"
+#include "core/import/topology.h"
 #include "core/project/calendar.h"
 #include "core/project/yaml_parser.h"
 
@@ -23,11 +24,21 @@ struct Given {
     std::vector<RecognizedFile> inventories;
     std::vector<VariableFile> variables;
     PatroniSource patroni;
-    QByteArray repository; ///< pgbackrest.conf
+    std::vector<YamlValue> repositories; ///< pgbackrest.conf
     QStringList names;
 };
 
-Result<Given> byForm(const std::vector<ForeignFile> &files)
+void addMembers(std::vector<ListedMember> members, const QString &file, PatroniSource &source, KeyLedger &keys)
+{
+    for (ListedMember &member : members) {
+        member.file = file;
+        if (!member.tags.entries.empty())
+            keys.track(file, member.tags, member.name + QLatin1String(".Tags"));
+        source.members.push_back(std::move(member));
+    }
+}
+
+Result<Given> byForm(const std::vector<ForeignFile> &files, KeyLedger &keys)
 {
     Given given;
     std::vector<RecognizedFile> empty;
@@ -36,6 +47,10 @@ Result<Given> byForm(const std::vector<ForeignFile> &files)
         if (!known)
             return fail(known.error());
         given.names << file.name;
+        if (known->form == FileForm::Pgbackrest)
+            known->document = parseRepositoryFile(file.text);
+        if (known->form != FileForm::MemberList) // but for the tags, it holds state and no settings
+            keys.track(file.name, known->document);
         const VariableFile document{file.name, known->document};
         switch (known->form) {
         case FileForm::Empty: empty.push_back(std::move(*known)); break;
@@ -44,11 +59,14 @@ Result<Given> byForm(const std::vector<ForeignFile> &files)
         case FileForm::Variables: given.variables.push_back(document); break;
         case FileForm::Patroni: given.patroni.configurations.push_back(document); break;
         case FileForm::PatroniSettings: given.patroni.dynamicSettings.push_back(document); break;
-        case FileForm::MemberTable: given.patroni.members = membersOfTable(file.text); break;
-        case FileForm::MemberList: given.patroni.members = membersOfList(known->document); break;
-        case FileForm::Pgbackrest: given.repository = file.text; break;
+        case FileForm::MemberTable: addMembers(membersOfTable(file.text), file.name, given.patroni, keys); break;
+        case FileForm::MemberList: addMembers(membersOfList(known->document), file.name, given.patroni, keys); break;
+        case FileForm::Pgbackrest: given.repositories.push_back(known->document); break;
         }
     }
+    if (!empty.empty() && empty.size() == files.size())
+        return fail(errorAt(files.front().name, {}, ImportText::tr("the file is empty or contains only comments"),
+                            ImportText::tr("Specify an Ansible inventory, a pigsty.yml or a patroni.yml.")));
     // An empty file is whatever is missing.
     for (RecognizedFile &file : empty) {
         if (given.inventories.empty())
@@ -75,10 +93,10 @@ Result<QString> fromInventory(const Given &given, const QString &cluster, const 
     const RecognizedFile &file = given.inventories.front();
     const Result<Inventory> inventory = file.form == FileForm::YamlInventory
                                             ? parseYamlInventory(file.document, file.file.name)
-                                            : parseIniInventory(file.file);
+                                            : parseIniInventory(file.file, gathered.keys);
     if (!inventory)
         return fail(inventory.error());
-    HostVariables variables(*inventory, given.variables, beside);
+    HostVariables variables(*inventory, given.variables, beside, gathered.keys);
     const InventorySource source{*inventory, variables, cluster};
     QStringList variableFiles;
     for (const VariableFile &one : given.variables)
@@ -87,6 +105,9 @@ Result<QString> fromInventory(const Given &given, const QString &cluster, const 
         isPigsty(*inventory) ? importPigsty(source, gathered) : importAnsible(source, variableFiles, gathered);
     if (!what)
         return what;
+    if (!given.patroni.members.empty())
+        gathered.notes << ImportText::tr("The member list %1 was not imported: the hosts are those of the inventory.")
+                              .arg(given.patroni.members.front().file);
     QStringList names = given.names + variables.filesRead();
     names.removeDuplicates();
     return *what + QLatin1String(": ") + fewOf(names);
@@ -127,19 +148,23 @@ Result<ImportedProject> importTexts(const std::vector<importing::ForeignFile> &f
                                     const importing::VariableFolder &beside)
 {
     using namespace importing;
-    const Result<Given> given = byForm(files);
+    Gathered gathered{newProject(), {}, {}, {}};
+    const Result<Given> given = byForm(files, gathered.keys);
     if (!given)
         return fail(given.error());
-    Gathered gathered{newProject(), {}, {}};
-    if (!given->repository.isEmpty())
-        takeRepositoryFile(given->repository, gathered);
+    for (const YamlValue &repository : given->repositories)
+        takeRepositoryFile(repository, gathered);
     const Result<QString> origin = fromFiles(*given, cluster, beside, gathered);
     if (!origin)
         return fail(origin.error());
+    if (const Result<> checked = checkOneMemberPerHost(gathered.project); !checked)
+        return fail(checked.error());
     keepAsManyBackups(gathered);
     forgetOwnAddresses(gathered.project);
     leaveOutRefused(gathered);
-    return ImportedProject{gathered.project, *origin, gathered.notes, gathered.secrets.of(gathered.project)};
+    gathered.notes << gathered.keys.notes();
+    gathered.notes.removeDuplicates();
+    return ImportedProject{gathered.project, *origin, gathered.notes, gathered.secrets.all()};
 }
 
 Result<ImportedProject> importFiles(const QStringList &files, const QString &cluster)

@@ -29,7 +29,8 @@ QStringList ImportFaults::notes() const
 {
     QStringList all = notes_;
     if (!expressions_.isEmpty())
-        all << ImportText::tr("Left out, as only Ansible can work them out (Jinja): %1.").arg(fewOf(expressions_));
+        all << ImportText::tr("Left out, as only Ansible can work them out (Jinja): %1.")
+                   .arg(expressions_.join(QStringLiteral(", ")));
     return all;
 }
 

@@ -30,7 +30,7 @@ private:
     QStringList expressions_;
 };
 
-/// "a, b, c and 12 more": a list that anybody reads.
+/// "a, b, c and 12 more": for errors and titles. A note lists everything that was left out.
 [[nodiscard]] QString fewOf(const QStringList &names, qsizetype most = 12);
 
 } // namespace howdah::importing

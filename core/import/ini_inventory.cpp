@@ -16,7 +16,7 @@ namespace {
 
 class IniParser {
 public:
-    explicit IniParser(const QString &fileName) : fileName_(fileName)
+    IniParser(const QString &fileName, KeyLedger &keys) : fileName_(fileName), keys_(keys)
     {
         inventory_.file = fileName;
         group_ = inventory_.group(QStringLiteral("ungrouped"));
@@ -55,6 +55,7 @@ private:
     };
 
     QString fileName_;
+    KeyLedger &keys_;
     Inventory inventory_;
     std::vector<ChildReference> references_;
     Section section_ = Section::Hosts;
@@ -126,14 +127,18 @@ private:
             if (equals <= 0)
                 return failed(word.column, ImportText::tr("\"%1\" is not of the form variable=value").arg(word.text),
                               ImportText::tr("Put a value with blanks in quotes."));
-            variables.insert(word.text.left(equals), variable(word.text.mid(equals + 1), word.column));
+            variables.insert(word.text.left(equals),
+                             variable(word.text.left(equals), word.text.mid(equals + 1), word.column));
         }
         return addHosts(pattern, std::move(variables));
     }
 
-    [[nodiscard]] Variable variable(const QString &text, int column) const
+    [[nodiscard]] Variable variable(const QString &name, const QString &text, int column) const
     {
-        return {inventoryVariable(text, {line_, column}), fileName_};
+        Variable read{inventoryVariable(text, {line_, column}), fileName_};
+        moveToLine(read.value, line_);
+        keys_.track(fileName_, read.value, name);
+        return read;
     }
 
     Result<> addHosts(const InventoryWord &word, Variables variables)
@@ -143,7 +148,7 @@ private:
             return failed(word.column, pattern.error().what, pattern.error().hint);
         const auto port = QStringLiteral("ansible_port");
         if (!pattern->port.isEmpty() && !variables.contains(port))
-            variables.insert(port, variable(pattern->port, word.column));
+            variables.insert(port, variable(port, pattern->port, word.column));
         named_ += static_cast<int>(pattern->names.size());
         if (named_ > mostInventoryHosts)
             return failed(word.column, ImportText::tr("more than %1 hosts").arg(mostInventoryHosts),
@@ -176,7 +181,7 @@ private:
         if (equals < 0 || key.isEmpty())
             return failed(column, ImportText::tr("\"%1\" is not of the form variable=value").arg(line.trimmed()));
         inventory_.groups[static_cast<std::size_t>(group_)].variables.insert(
-            key, variable(inventoryValue(line.mid(equals + 1)), static_cast<int>(column)));
+            key, variable(key, inventoryValue(line.mid(equals + 1)), static_cast<int>(column)));
         return {};
     }
 
@@ -204,9 +209,9 @@ private:
 
 } // namespace
 
-Result<Inventory> parseIniInventory(const ForeignFile &file)
+Result<Inventory> parseIniInventory(const ForeignFile &file, KeyLedger &keys)
 {
-    return IniParser(file.name).parse(file.text.startsWith("\xEF\xBB\xBF") ? file.text.mid(3) : file.text);
+    return IniParser(file.name, keys).parse(file.text.startsWith("\xEF\xBB\xBF") ? file.text.mid(3) : file.text);
 }
 
 } // namespace howdah::importing

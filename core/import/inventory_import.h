@@ -27,7 +27,7 @@ using NameOfHost = QString (*)(const ValueReader &variables);
 /// The project's name of a host that makeHosts() has made.
 [[nodiscard]] QString nameOfMade(const HostRoles &roles, int host, const Project &project);
 
-/// Groups and variables that came to nothing.
+/// Takes the secrets among the variables, and notes the groups that were left out.
 void noteTheRest(const InventorySource &source, const HostRoles &roles, const VariableView &variables,
                  Gathered &gathered);
 

@@ -3,7 +3,8 @@
 #include "core/import/ansible_access.h"
 #include "core/import/cluster_hosts.h"
 #include "core/import/import_text.h"
-#include "core/project/near_words.h"
+#include "core/import/member_tags.h"
+#include "core/import/topology.h"
 #include "core/project/network_address.h"
 #include "core/project/yaml_parser.h"
 
@@ -51,60 +52,28 @@ private:
     [[nodiscard]] bool isTaken(const QString &name) const { return taken_.contains(name) || given_.contains(name); }
 };
 
-/// autobase has them as "nosync=true,nofailover=true".
-void takeTags(const ValueReader &variables, MemberTags &tags)
+/// Refuses an unsupported topology, and takes the tags, which autobase has as "nosync=true,nofailover=true".
+Result<> takeMemberVariables(const VariableView &view, Host &host, Gathered &gathered)
 {
-    const QStringList pairs = variables.text(QStringLiteral("patroni_tags"))
-                                  .value_or(QString())
-                                  .remove(QLatin1Char(' '))
-                                  .split(QLatin1Char(','));
-    const auto isOn = [&](const char *tag) { return pairs.contains(QLatin1String(tag) + QLatin1String("=true")); };
-    tags.noFailover = isOn("nofailover");
-    tags.noSync = isOn("nosync");
-    tags.noLoadBalance = isOn("noloadbalance");
-    tags.cloneFrom = isOn("clonefrom");
-}
-
-bool isAnsiblesOwn(const QString &variable)
-{
-    static const QSet<QString> silent{QStringLiteral("ansible_become"),
-                                      QStringLiteral("ansible_become_method"),
-                                      QStringLiteral("ansible_become_user"),
-                                      QStringLiteral("ansible_connection"),
-                                      QStringLiteral("ansible_python_interpreter"),
-                                      QStringLiteral("ansible_group_priority"),
-                                      QStringLiteral("etcd_id"),
-                                      QStringLiteral("etcd_seq"),
-                                      QStringLiteral("etcd_cluster")};
-    return silent.contains(variable);
-}
-
-/// The names of variables by file, in its order.
-class LeftVariables {
-public:
-    explicit LeftVariables(const HostVariables &known) : known_(known) {}
-
-    void add(const Variables &variables)
-    {
-        for (auto it = variables.begin(); it != variables.end(); ++it) {
-            if (!known_.wasAsked(it.key()) && !isAnsiblesOwn(it.key()) && !soundsSecret(it.key()))
-                files_[it->file].insert(it->value.position, it.key());
-        }
+    if (Result<> checked = checkMemberVariables(view); !checked)
+        return checked;
+    ImportFaults quiet(ImportFaults::Answer::LeaveOut);
+    const ValueReader variables(view, quiet);
+    const auto key = QStringLiteral("patroni_tags");
+    const std::optional<QString> pairs = variables.text(key);
+    if (!pairs)
+        return {};
+    const ValueReader::Found found = variables.find(key);
+    YamlValue tags = YamlValue::ofMap({});
+    for (const QString &pair : pairs->split(QLatin1Char(','), Qt::SkipEmptyParts)) {
+        YamlValue value = YamlValue::ofText(pair.section(QLatin1Char('='), 1).trimmed());
+        value.isPlain = true;
+        value.position = found.value->position;
+        tags.entries.push_back({pair.section(QLatin1Char('='), 0, 0).trimmed(), value.position, value});
     }
-
-    void note(QStringList &notes) const
-    {
-        for (auto it = files_.begin(); it != files_.end(); ++it) {
-            QStringList names = it->values();
-            names.removeDuplicates();
-            notes << ImportText::tr("Not carried over from %1: %2.").arg(it.key(), fewOf(names));
-        }
-    }
-
-private:
-    const HostVariables &known_;
-    QMap<QString, QMultiMap<YamlPosition, QString>> files_;
-};
+    gathered.keys.track(found.file, tags, key);
+    return takeMemberTags(ValueReader(tags, found.file, {}, quiet), host, gathered.notes);
+}
 
 } // namespace
 
@@ -129,8 +98,8 @@ Result<> makeHosts(const InventorySource &source, const HostRoles &roles, NameOf
         host.roles = runs;
         takeAccess(*view, name, host, faults, gathered.notes);
         host.name = names.nameFor(name, nameOf == nullptr ? QString() : nameOf(variables), runs);
-        if (host.has(Role::Postgres))
-            takeTags(variables, host.tags);
+        if (Result<> taken = host.has(Role::Postgres) ? takeMemberVariables(*view, host, gathered) : Result<>(); !taken)
+            return taken;
         if (faults.error())
             return fail(*faults.error());
         if (host.name != name)
@@ -138,7 +107,7 @@ Result<> makeHosts(const InventorySource &source, const HostRoles &roles, NameOf
         gathered.project.hosts.push_back(host);
     }
     if (!renamed.isEmpty())
-        gathered.notes << ImportText::tr("Hosts got names here: %1.").arg(fewOf(renamed));
+        gathered.notes << ImportText::tr("Hosts got names here: %1.").arg(renamed.join(QStringLiteral(", ")));
     shareAccess(gathered.project);
     return {};
 }
@@ -154,27 +123,16 @@ void noteTheRest(const InventorySource &source, const HostRoles &roles, const Va
                  Gathered &gathered)
 {
     gathered.secrets.takeFrom(variables);
-    LeftVariables left(source.variables);
-    for (const auto &layer : variables.layers())
-        left.add(*layer);
     std::vector<int> taken;
-    QSet<int> groups;
-    for (const auto &[host, ignored] : roles) {
+    for (const auto &[host, ignored] : roles)
         taken.push_back(host);
-        left.add(source.inventory.hosts[static_cast<std::size_t>(host)].variables);
-        for (const int group : source.inventory.groupsOf(host))
-            groups.insert(group);
-    }
-    for (const int group : groups)
-        left.add(source.inventory.groups[static_cast<std::size_t>(group)].variables);
     gathered.notes << leftOut(source.inventory, taken);
-    left.note(gathered.notes);
     gathered.notes << gathered.secrets.notes();
     if (!source.variables.vaults().isEmpty())
         gathered.notes << ImportText::tr(
                               "Encrypted with ansible-vault, and not read: %1. Import a copy from `ansible-vault "
                               "view`, where it says more than passwords.")
-                              .arg(fewOf(source.variables.vaults()));
+                              .arg(source.variables.vaults().join(QStringLiteral(", ")));
 }
 
 } // namespace howdah::importing

@@ -1,5 +1,8 @@
 #include "core/import/member_list.h"
 
+#include "core/import/key_ledger.h"
+#include "core/project/yaml_parser.h"
+
 #include <QRegularExpression>
 #include <QStringList>
 
@@ -18,7 +21,20 @@ QRegularExpressionMatch partsOf(const QString &address)
 
 ListedMember memberOf(const QString &cluster, const QString &name, const QString &host, const QString &role)
 {
-    return {cluster, name, hostOf(host), role.contains(QLatin1String("Leader"), Qt::CaseInsensitive)};
+    ListedMember member{cluster, name, hostOf(host), role.contains(QLatin1String("Leader"), Qt::CaseInsensitive)};
+    member.isStandbyLeader = member.isLeader && role.contains(QLatin1String("Standby"), Qt::CaseInsensitive);
+    member.port = portOf(host);
+    return member;
+}
+
+/// The column Tags holds YAML, and continues in the rows below.
+void addListedTags(const QString &cell, int line, ListedMember &member)
+{
+    Result<YamlValue> tags = parseForeignYaml(cell.toUtf8(), QString());
+    if (!tags)
+        return;
+    moveToLine(*tags, line);
+    member.tags.entries.insert(member.tags.entries.end(), tags->entries.begin(), tags->entries.end());
 }
 
 QStringList cellsOf(const QString &line)
@@ -51,21 +67,31 @@ int portOf(const QString &address)
 
 std::vector<ListedMember> membersOfTable(const QByteArray &text)
 {
-    static const QRegularExpression title(QStringLiteral(R"(\A\+\s*Cluster:\s*(\S+))"));
+    static const QRegularExpression title(QStringLiteral(R"(\A\+\s*(?:Citus c|C)luster:\s*(\S+))"));
     std::vector<ListedMember> members;
     QString cluster;
     QStringList columns;
+    const bool isCitus = text.contains("+ Citus cluster:");
+    int number = 0;
     for (const QString &line : QString::fromUtf8(text).split(QLatin1Char('\n'))) {
+        ++number;
         if (const QRegularExpressionMatch match = title.match(line); match.hasMatch())
             cluster = match.captured(1);
         const QStringList cells = cellsOf(line.trimmed().isEmpty() ? line.trimmed() : line);
         const auto cell = [&](const char *column) { return cells.value(columns.indexOf(QLatin1String(column))); };
         if (cells.contains(QStringLiteral("Member")) && cells.contains(QStringLiteral("Host"))) {
             columns = cells;
-        } else if (!columns.isEmpty() && cells.size() == columns.size() && !cell("Member").isEmpty()) {
+            continue;
+        }
+        if (columns.isEmpty() || cells.size() != columns.size())
+            continue;
+        if (!cell("Member").isEmpty()) {
             const QString own = cell("Cluster");
             members.push_back(memberOf(own.isEmpty() ? cluster : own, cell("Member"), cell("Host"), cell("Role")));
+            members.back().isCitus = columns.contains(QStringLiteral("Group")) || isCitus;
         }
+        if (!members.empty() && !cell("Tags").isEmpty())
+            addListedTags(cell("Tags"), number, members.back());
     }
     return members;
 }
@@ -78,8 +104,12 @@ std::vector<ListedMember> membersOfList(const YamlValue &document)
             const YamlValue *value = item.find(QLatin1String(key));
             return value == nullptr ? QString() : value->text;
         };
-        if (!text("Member").isEmpty())
-            members.push_back(memberOf(text("Cluster"), text("Member"), text("Host"), text("Role")));
+        if (text("Member").isEmpty())
+            continue;
+        members.push_back(memberOf(text("Cluster"), text("Member"), text("Host"), text("Role")));
+        members.back().isCitus = !text("Group").isEmpty();
+        if (const YamlValue *tags = item.find(QStringLiteral("Tags")))
+            members.back().tags = *tags;
     }
     return members;
 }

@@ -15,6 +15,11 @@ struct ListedMember {
     QString name;
     QString address; ///< without its port
     bool isLeader = false;
+    bool isStandbyLeader = false;
+    bool isCitus = false;
+    int port = 0; ///< 0 = not shown
+    YamlValue tags{};
+    QString file{};
 };
 
 /// Of its table, or of `-f tsv`. Empty: the text is none of these.

@@ -1,8 +1,10 @@
 #include "core/import/patroni_import.h"
 
 #include "core/import/import_text.h"
+#include "core/import/member_tags.h"
 #include "core/import/project_values.h"
 #include "core/import/repository_options.h"
+#include "core/import/topology.h"
 #include "core/project/network_address.h"
 #include "core/project/yaml_parser.h"
 
@@ -52,29 +54,41 @@ Result<QString> chosen(const PatroniSource &source)
     return source.cluster.isEmpty() ? names.front() : source.cluster;
 }
 
-/// The addresses of etcd's voters; none where each member asks its own.
-QStringList votersOf(const ValueReader &configuration, EtcdSettings &etcd)
+/// A loopback address does not identify a host, and a project has one client port. A list with other addresses stays unmarked.
+void takeEtcdAddresses(const ForeignText &list, QStringList &hosts, EtcdSettings &etcd)
 {
-    QStringList hosts;
+    bool isComplete = true;
+    for (const QString &address : list.text.split(QLatin1Char(','), Qt::SkipEmptyParts)) {
+        const QString host = hostOf(address);
+        const std::optional<IpAddress> ip = parseIpAddress(host);
+        const int port = portOf(address);
+        if (host.isEmpty() || host == QLatin1String("localhost") || (ip && ip->isLoopback())) {
+            isComplete = false;
+            continue;
+        }
+        if (port > 0 && hosts.isEmpty())
+            etcd.clientPort = port;
+        isComplete = isComplete && (port == 0 || port == etcd.clientPort);
+        hosts << host;
+    }
+    if (isComplete)
+        list.mark();
+}
+
+/// Adds the addresses of the etcd members that a configuration names.
+void addEtcdMembers(const ValueReader &configuration, QStringList &hosts, EtcdSettings &etcd)
+{
     for (const char *section : {"etcd3", "etcd"}) {
         const std::optional<ValueReader> found = configuration.map(QLatin1String(section));
         if (!found)
             continue;
-        const QStringList addresses = (found->texts(QStringLiteral("hosts")) + found->texts(QStringLiteral("host")))
-                                          .join(QLatin1Char(','))
-                                          .split(QLatin1Char(','), Qt::SkipEmptyParts);
-        for (const QString &address : addresses) {
-            const std::optional<IpAddress> ip = parseIpAddress(hostOf(address));
-            if (hostOf(address) == QLatin1String("localhost") || (ip && ip->isLoopback()))
-                return {};
-            hosts << hostOf(address);
-            if (const int port = portOf(address); port > 0)
-                etcd.clientPort = port;
-        }
+        std::vector<ForeignText> lists = found->peekAll(QStringLiteral("hosts"));
+        if (lists.empty())
+            lists = found->peekAll(QStringLiteral("host"));
+        for (const ForeignText &list : lists)
+            takeEtcdAddresses(list, hosts, etcd);
     }
-    hosts.removeAll(QString());
     hosts.removeDuplicates();
-    return hosts;
 }
 
 Host &member(Project &project, const QString &name, const QString &address)
@@ -90,24 +104,26 @@ Host &member(Project &project, const QString &name, const QString &address)
     return project.hosts.emplace_back(host);
 }
 
-void takeMember(const ValueReader &configuration, Project &project)
+Result<> takeMember(const ValueReader &configuration, Gathered &gathered)
 {
+    Project &project = gathered.project;
     const auto address = [&](const char *section) {
         const std::optional<ValueReader> found = configuration.map(QLatin1String(section));
-        return found ? hostOf(found->text(QStringLiteral("connect_address")).value_or(QString())) : QString();
+        return (found ? found->peek(QStringLiteral("connect_address")) : std::nullopt).value_or(ForeignText());
     };
     const std::optional<QString> name = configuration.text(QStringLiteral("name"));
-    const QString postgres = address("postgresql");
-    const QString at = postgres.isEmpty() ? address("restapi") : postgres;
+    const ForeignText postgres = address("postgresql");
+    const ForeignText api = address("restapi");
+    const QString at = hostOf(hostOf(postgres.text).isEmpty() ? api.text : postgres.text);
     if (!name && at.isEmpty())
-        return;
+        return {};
     Host &host = member(project, name.value_or(at), at); // Patroni may have its name from the environment
-    if (const std::optional<ValueReader> tags = configuration.map(QStringLiteral("tags"))) {
-        host.tags.noFailover = tags->flag(QStringLiteral("nofailover")).value_or(false);
-        host.tags.noSync = tags->flag(QStringLiteral("nosync")).value_or(false);
-        host.tags.noLoadBalance = tags->flag(QStringLiteral("noloadbalance")).value_or(false);
-        host.tags.cloneFrom = tags->flag(QStringLiteral("clonefrom")).value_or(false);
+    for (const auto &[given, port] : {std::pair{postgres, project.postgres.port}, {api, project.patroni.restPort}}) {
+        if (hostOf(given.text) == host.address && (portOf(given.text) == 0 || portOf(given.text) == port))
+            given.mark();
     }
+    const std::optional<ValueReader> tags = configuration.map(QStringLiteral("tags"));
+    return tags ? takeMemberTags(*tags, host, gathered.notes) : Result<>();
 }
 
 void placeVoters(const QStringList &voters, Gathered &gathered)
@@ -132,41 +148,123 @@ void placeVoters(const QStringList &voters, Gathered &gathered)
     if (!apart.isEmpty())
         gathered.notes << ImportText::tr("These hosts have etcd alone: %1. If other clusters use it, remove them, and "
                                          "give the members the role etcd.")
-                              .arg(fewOf(apart));
+                              .arg(apart.join(QStringLiteral(", ")));
     if (!voters.isEmpty())
         return;
     for (Host &host : project.hosts)
         host.roles.insert(Role::Etcd);
 }
 
-/// What a member's file says of all of them. What holds now goes before what held when the cluster was made.
+/// The current dynamic configuration takes precedence over the one that the cluster was created with.
+ValueReader sharedSettings(const ValueReader &configuration, const PatroniSource &source, ImportFaults &faults)
+{
+    static const YamlValue nothing = YamlValue::ofMap({});
+    if (!source.dynamicSettings.empty())
+        return {source.dynamicSettings.front().document, source.dynamicSettings.front().name, {}, faults};
+    const std::optional<ValueReader> bootstrap = configuration.map(QStringLiteral("bootstrap"));
+    const std::optional<ValueReader> initial = bootstrap ? bootstrap->map(QStringLiteral("dcs")) : std::nullopt;
+    return initial.value_or(ValueReader(nothing, configuration.file(), {}, faults));
+}
+
+/// A project with one member has no replica, so there a delay is only reported.
+Result<> checkDelay(const ValueReader &settings, Gathered &gathered)
+{
+    const auto delay = QStringLiteral("recovery_min_apply_delay");
+    const std::optional<ValueReader> postgresql = settings.map(QStringLiteral("postgresql"));
+    for (const char *name : {"recovery_conf", "parameters"}) {
+        const std::optional<ValueReader> section = postgresql ? postgresql->map(QLatin1String(name)) : std::nullopt;
+        if (!section || !isConfigured(*section, delay))
+            continue;
+        if (gathered.project.hosts.size() > 1)
+            return fail(unsupported(Topology::Delayed, section->find(delay), delay));
+        gathered.notes << ImportText::tr(
+            "Howdah does not support delayed replicas (recovery_min_apply_delay). The only "
+            "member was imported as the leader; replicas that you add are not delayed.");
+    }
+    return {};
+}
+
+Result<> checkPatroniTopology(const ValueReader &configuration, const ValueReader &shared, Gathered &gathered)
+{
+    if (const auto citus = QStringLiteral("citus"); isConfigured(configuration, citus))
+        return fail(unsupported(Topology::Citus, configuration.find(citus), citus));
+    const auto standby = QStringLiteral("standby_cluster");
+    if (const std::optional<ValueReader> upstream = shared.map(standby)) {
+        for (const char *key : {"host", "port", "restore_command"}) {
+            if (isConfigured(*upstream, QLatin1String(key)))
+                return fail(unsupported(Topology::StandbyCluster, shared.find(standby), standby));
+        }
+    }
+    if (Result<> checked = checkDelay(configuration, gathered); !checked)
+        return checked;
+    return checkDelay(shared, gathered);
+}
+
+Result<> takeListed(const ListedMember &listed, ImportFaults &faults, Gathered &gathered)
+{
+    if (listed.isCitus)
+        return fail(unsupported(Topology::Citus, {nullptr, listed.file}, QStringLiteral("Group")));
+    if (listed.isStandbyLeader)
+        return fail(unsupported(Topology::StandbyCluster, {nullptr, listed.file}, QStringLiteral("Standby Leader")));
+    Project &project = gathered.project;
+    Host &host = member(project, listed.name, listed.address);
+    if (listed.isLeader)
+        project.postgres.firstLeader = host.name;
+    if ((listed.port != 0 && listed.port != project.postgres.port)
+        || (!listed.address.isEmpty() && listed.address != host.address))
+        gathered.notes << ImportText::tr("%1 lists %2 at %3, port %4; the project uses %5, port %6.")
+                              .arg(listed.file, listed.name, listed.address,
+                                   QString::number(listed.port == 0 ? project.postgres.port : listed.port),
+                                   host.address, QString::number(project.postgres.port));
+    return takeMemberTags(ValueReader(listed.tags, listed.file, {}, faults), host, gathered.notes);
+}
+
+Result<> takePatroniMembers(const std::vector<ValueReader> &configurations, const PatroniSource &source,
+                            const QString &cluster, ImportFaults &faults, Gathered &gathered)
+{
+    for (const ValueReader &configuration : configurations) {
+        if (Result<> taken = takeMember(configuration, gathered); !taken)
+            return taken;
+    }
+    for (const ListedMember &listed : source.members) {
+        if (!listed.cluster.isEmpty() && listed.cluster != cluster) {
+            gathered.notes << ImportText::tr("The members of the cluster %1 were not imported.").arg(listed.cluster);
+            continue;
+        }
+        if (Result<> taken = takeListed(listed, faults, gathered); !taken)
+            return taken;
+    }
+    for (const ValueReader &configuration : configurations) {
+        if (Result<> checked =
+                checkPatroniTopology(configuration, sharedSettings(configuration, source, faults), gathered);
+            !checked)
+            return checked;
+    }
+    return {};
+}
+
+/// Members repeat the settings of the first one, and bootstrap.dcs repeats the dynamic configuration.
+void markRepeatedSettings(const std::vector<VariableFile> &files, const PatroniSource &source)
+{
+    const YamlValue &first = files.front().document;
+    const YamlValue *bootstrap = first.find(QStringLiteral("bootstrap"));
+    const YamlValue *initial = bootstrap == nullptr ? nullptr : bootstrap->find(QStringLiteral("dcs"));
+    if (initial != nullptr && !source.dynamicSettings.empty())
+        markRepeated(source.dynamicSettings.front().document, *initial);
+    for (const VariableFile &file : files)
+        markRepeated(first, file.document);
+}
+
+/// The settings of the cluster are those of the first configuration.
 void takeWholeCluster(const ValueReader &configuration, const PatroniSource &source, ImportFaults &faults,
                       Gathered &gathered)
 {
-    const YamlValue nothing = YamlValue::ofMap({});
-    const std::optional<ValueReader> bootstrap = configuration.map(QStringLiteral("bootstrap"));
-    const std::optional<ValueReader> atFirst = bootstrap ? bootstrap->map(QStringLiteral("dcs")) : std::nullopt;
-    if (!source.dynamicSettings.empty()) {
-        const VariableFile &now = source.dynamicSettings.front();
-        takePatroniSettings(configuration, ValueReader(now.document, now.name, {}, faults), gathered);
-    } else {
-        takePatroniSettings(configuration, atFirst.value_or(ValueReader(nothing, configuration.file(), {}, faults)),
-                            gathered);
-    }
+    if (!source.members.empty() && source.members.front().port > 0)
+        gathered.project.postgres.port = source.members.front().port;
+    takePatroniSettings(configuration, sharedSettings(configuration, source, faults), gathered);
     for (const char *other : {"consul", "zookeeper", "exhibitor", "kubernetes", "raft"}) {
         if (configuration.find(QLatin1String(other)).value != nullptr)
             gathered.notes << ImportText::tr("etcd takes the place of %1.").arg(QLatin1String(other));
-    }
-}
-
-void takeListed(const PatroniSource &source, const QString &cluster, Project &project)
-{
-    for (const ListedMember &listed : source.members) {
-        if (!listed.cluster.isEmpty() && listed.cluster != cluster)
-            continue;
-        const Host &host = member(project, listed.name, listed.address);
-        if (listed.isLeader)
-            project.postgres.firstLeader = host.name;
     }
 }
 
@@ -184,19 +282,21 @@ Result<QString> importPatroni(const PatroniSource &source, Gathered &gathered)
     project.cluster = clusterNameOf(*cluster, gathered.notes);
 
     ImportFaults faults = lenient();
+    std::vector<VariableFile> files;
+    std::copy_if(source.configurations.begin(), source.configurations.end(), std::back_inserter(files),
+                 [&](const VariableFile &file) { return scopeOf(file).isEmpty() || scopeOf(file) == *cluster; });
+    if (files.empty())
+        files.push_back({{}, YamlValue::ofMap({})});
+    std::vector<ValueReader> configurations;
     QStringList voters;
-    bool isFirst = true;
-    for (const VariableFile &file : source.configurations) {
-        if (!scopeOf(file).isEmpty() && scopeOf(file) != *cluster)
-            continue;
-        const ValueReader configuration(file.document, file.name, {}, faults);
-        takeMember(configuration, project);
-        if (std::exchange(isFirst, false)) {
-            voters = votersOf(configuration, project.etcd);
-            takeWholeCluster(configuration, source, faults, gathered);
-        }
+    for (const VariableFile &file : files) {
+        configurations.emplace_back(file.document, file.name, QString(), faults).mark(QStringLiteral("scope"));
+        addEtcdMembers(configurations.back(), voters, project.etcd);
     }
-    takeListed(source, *cluster, project);
+    takeWholeCluster(configurations.front(), source, faults, gathered);
+    markRepeatedSettings(files, source);
+    if (const Result<> taken = takePatroniMembers(configurations, source, *cluster, faults, gathered); !taken)
+        return fail(taken.error());
     if (project.hosts.empty())
         return fail(ErrorKind::Usage, ImportText::tr("the files name no member of the cluster %1").arg(*cluster),
                     ImportText::tr("Save what `patronictl list` prints, and give it as a second file."));

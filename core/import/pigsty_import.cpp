@@ -45,7 +45,7 @@ Result<Clusters> clustersIn(const InventorySource &source)
         if (!variables)
             return fail(variables.error());
         ImportFaults quiet(ImportFaults::Answer::LeaveOut);
-        if (const std::optional<QString> name = ValueReader(*variables, quiet).text(pigstyCluster))
+        if (const std::optional<QString> name = ValueReader(*variables, quiet).withoutMarking().text(pigstyCluster))
             clusters[*name].push_back({host, std::move(*variables)});
     }
     return clusters;
@@ -69,7 +69,7 @@ Result<QString> chosenCluster(const Clusters &clusters, const InventorySource &s
 QString roleOf(const Member &member)
 {
     ImportFaults quiet(ImportFaults::Answer::LeaveOut);
-    return ValueReader(member.variables, quiet).text(QStringLiteral("pg_role")).value_or(QString());
+    return ValueReader(member.variables, quiet).withoutMarking().text(QStringLiteral("pg_role")).value_or(QString());
 }
 
 /// HAProxy runs beside every member there. etcd has hosts of its own, which every cluster of the inventory uses: theirs stay out of this one.
@@ -136,6 +136,10 @@ Result<QString> importPigsty(const InventorySource &source, Gathered &gathered)
     if (primary != members.end())
         project.postgres.firstLeader = nameOfMade(roles, first.host, project);
     for (const Member &member : members) {
+        ImportFaults quiet(ImportFaults::Answer::LeaveOut);
+        ValueReader(member.variables, quiet)
+            .accept(QStringLiteral("pg_role"),
+                    {QLatin1String(&member == &first ? "primary" : "replica"), QStringLiteral("offline")});
         if (roleOf(member) != QLatin1String("offline"))
             continue;
         // Kept for reports and exports; users do not get there.

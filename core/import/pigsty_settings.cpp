@@ -2,7 +2,6 @@
 
 #include "core/import/import_text.h"
 #include "core/import/repository_options.h"
-#include "core/project/required_secrets.h"
 
 #include <QRegularExpression>
 
@@ -11,8 +10,6 @@
 namespace howdah::importing {
 
 namespace {
-
-const auto intranetKey = QStringLiteral("node_firewall_intranet");
 
 constexpr qsizetype mostExtensions = 8;
 
@@ -37,12 +34,10 @@ void takePigstyServer(const ValueReader &variables, Gathered &gathered)
     postgres.dataParent = withoutTrailingSlash(variables.text(called("pg_fs_main")).value_or(QString()));
     postgres.locale = variables.text(called("pg_locale")).value_or(postgres.locale);
     postgres.dataChecksums = variables.flag(called("pg_checksum")).value_or(postgres.dataChecksums);
-    if (const std::optional<ValueReader> parameters = variables.map(called("pg_parameters"))) {
-        for (const YamlEntry &entry : parameters->entries()) {
-            if (const std::optional<QString> value = parameters->text(entry.key, entry.key))
-                addParameter(project, entry.key, *value);
-        }
-    }
+    if (const std::optional<ValueReader> parameters = variables.map(called("pg_parameters")))
+        addParameters(project, parameters->options());
+    variables.accept(called("pg_mode"), {called("pgsql")});
+    variables.accept(called("pg_encoding"), {called("UTF8")});
     // "pg17-gis" and "pgsql-main" stand for whole lists of packages.
     static const QRegularExpression collection(QStringLiteral("\\A(pg[0-9]+|pgsql)-"));
     QStringList collections;
@@ -56,90 +51,32 @@ void takePigstyServer(const ValueReader &variables, Gathered &gathered)
     // Whoever names dozens has a catalogue at hand; of it the databases' own are wanted.
     if (single.size() > mostExtensions)
         gathered.notes << ImportText::tr(
-                              "Of %1 extensions those of the databases were taken; add others to postgres.extensions.")
-                              .arg(single.size());
+                              "Of pg_extensions, only those that a database uses were imported. Add any others "
+                              "that you need to postgres.extensions: %1.")
+                              .arg(single.join(QStringLiteral(", ")));
     else
         for (const QString &name : single)
             addExtension(project, name);
     if (!collections.isEmpty())
         gathered.notes << ImportText::tr("Collections of extensions have no counterpart: name those that you use in "
                                          "postgres.extensions (%1).")
-                              .arg(fewOf(collections));
+                              .arg(collections.join(QStringLiteral(", ")));
 }
 
 void takePigstyDatabases(const ValueReader &variables, Gathered &gathered)
 {
-    QStringList owners;
     for (const ValueReader &item : variables.maps(called("pg_databases"))) {
         const std::optional<QString> name = item.text(called("name"));
         if (!name)
             continue;
         Database database{*name, item.text(called("owner")).value_or(QString()), item.texts(called("extensions"))};
-        if (const ValueReader::Found list = item.find(called("extensions")); list.value != nullptr) {
-            for (const YamlValue &extension : list.value->items) { // some as {name: vector, schema: public}
-                if (const YamlValue *inside = extension.find(called("name")); inside != nullptr)
-                    database.extensions << inside->text;
-            }
+        for (const ValueReader &extension : item.mapsAmong(called("extensions"))) { // {name: vector, schema: public}
+            if (const std::optional<QString> inside = extension.text(called("name")))
+                database.extensions << *inside;
         }
         addDatabase(gathered.project, database);
-        owners << database.owner;
     }
-    QStringList others;
-    for (const ValueReader &user : variables.maps(called("pg_users"))) {
-        const std::optional<QString> name = user.text(called("name"));
-        if (!name)
-            continue;
-        gathered.secrets.keep(secret_name::databaseOwner(*name), user.text(called("password")));
-        if (!owners.contains(*name))
-            others << *name;
-    }
-    if (!others.isEmpty())
-        gathered.notes
-            << ImportText::tr(
-                   "Howdah makes the owners of databases alone; make these roles yourself, or name one as owner: %1.")
-                   .arg(fewOf(others));
-}
-
-/// Networks that its rules call by name.
-QStringList networksOf(const QString &address, const ValueReader &variables)
-{
-    if (address == QLatin1String("world"))
-        return {QStringLiteral("0.0.0.0/0")};
-    if (address != QLatin1String("intra") && address != QLatin1String("intranet"))
-        return {address};
-    const QStringList given = variables.texts(intranetKey);
-    return given.isEmpty() ? QStringList{QStringLiteral("10.0.0.0/8"), QStringLiteral("172.16.0.0/12"),
-                                         QStringLiteral("192.168.0.0/16")}
-                           : given;
-}
-
-void takePigstyClients(const ValueReader &variables, Gathered &gathered)
-{
-    static const QStringList itself{QStringLiteral("local"), QStringLiteral("localhost"), QStringLiteral("admin"),
-                                    QStringLiteral("infra"), QStringLiteral("cluster")};
-    static const QMap<QString, QString> methods{{QStringLiteral("pwd"), QStringLiteral("scram-sha-256")},
-                                                {QStringLiteral("ssl"), QStringLiteral("scram-sha-256")},
-                                                {QStringLiteral("deny"), QStringLiteral("reject")}};
-    for (const ValueReader &rule : variables.maps(called("pg_hba_rules"))) {
-        const QString address = rule.text(called("addr")).value_or(QStringLiteral("local"));
-        const QString user = rule.text(called("user")).value_or(QStringLiteral("all"));
-        if (itself.contains(address) || user.contains(QLatin1Char('$')))
-            continue;
-        const QString method = rule.text(called("auth")).value_or(QStringLiteral("pwd"));
-        for (const QString &network : networksOf(address, variables))
-            addClients({method == QLatin1String("ssl") ? QStringLiteral("hostssl") : QStringLiteral("host"),
-                        rule.text(called("db")).value_or(QStringLiteral("all")),
-                        user,
-                        network,
-                        methods.value(method, method),
-                        {}},
-                       gathered);
-    }
-    // Its own rules let roles of applications in from there, unless somebody has written others.
-    if (variables.find(called("pg_default_hba_rules")).value == nullptr) {
-        for (const QString &network : networksOf(QStringLiteral("intra"), variables))
-            addClients({called("host"), called("all"), called("all"), network, called("scram-sha-256"), {}}, gathered);
-    }
+    takeOwners(variables.maps(called("pg_users")), gathered);
 }
 
 /// One word for all times of Patroni.
@@ -151,27 +88,26 @@ void takeTimes(const ValueReader &variables, PatroniSettings &patroni)
     };
     static constexpr std::array<Plan, 4> plans{
         {{"fast", {20, 5, 5}}, {"norm", {30, 5, 10}}, {"safe", {60, 10, 20}}, {"wide", {120, 20, 30}}}};
-    const std::optional<QString> word = variables.text(called("pg_rto"));
+    const std::optional<ForeignText> word = variables.peek(called("pg_rto"));
     if (!word)
         return;
-    bool isNumber = false;
-    const int seconds = word->toInt(&isNumber, 10); // as older releases have it
-    if (isNumber && seconds >= 20)
-        patroni.ttl = seconds;
-    QStringList times;
+    if (word->text.toInt() >= 20) // seconds, as older releases have it
+        patroni.ttl = word->take().toInt();
+    std::vector<ForeignText> times;
     if (const std::optional<ValueReader> own = variables.map(called("pg_rto_plan")))
-        times = own->texts(*word);
+        times = own->peekAll(word->text);
     for (const Plan &plan : plans) {
-        if (times.isEmpty() && *word == QLatin1String(plan.name)) {
+        if (times.empty() && word->text == QLatin1String(plan.name)) {
             for (const int time : plan.times)
-                times << QString::number(time);
+                times.push_back({QString::number(time)});
         }
     }
     if (times.size() < 3)
         return;
-    patroni.ttl = times[0].toInt();
-    patroni.loopWait = times[1].toInt();
-    patroni.retryTimeout = times[2].toInt();
+    word->mark();
+    patroni.ttl = times[0].take().toInt();
+    patroni.loopWait = times[1].take().toInt();
+    patroni.retryTimeout = times[2].take().toInt();
 }
 
 void takePigstyPatroni(const ValueReader &variables, Project &project)
@@ -180,19 +116,18 @@ void takePigstyPatroni(const ValueReader &variables, Project &project)
     variables.port(called("patroni_port"), patroni.restPort);
     variables.port(called("etcd_port"), project.etcd.clientPort);
     patroni.maximumLagOnFailover = variables.number(called("pg_rpo")).value_or(patroni.maximumLagOnFailover);
-    const bool isCritical = variables.text(called("pg_conf")) == QLatin1String("crit.yml");
-    setSynchronous(project, isCritical, isCritical);
-    setWatchdog(project, variables.text(called("patroni_watchdog_mode")));
+    if (variables.accept(called("pg_conf"), {called("crit.yml")}))
+        patroni.synchronousMode = SynchronousMode::Strict;
+    takeWatchdog(variables, called("patroni_watchdog_mode"), project);
     takeTimes(variables, patroni);
     // Its applications know these ports; a cluster may have others.
     project.haproxy.primaryPort = 5433;
     project.haproxy.replicaPort = 5434;
     for (const char *list : {"pg_default_services", "pg_services"}) {
         for (const ValueReader &service : variables.maps(called(list))) {
-            const std::optional<QString> name = service.text(called("name"));
-            if (name == QLatin1String("primary"))
+            if (service.accept(called("name"), {called("primary")}))
                 service.port(called("port"), project.haproxy.primaryPort);
-            else if (name == QLatin1String("replica"))
+            else if (service.accept(called("name"), {called("replica")}))
                 service.port(called("port"), project.haproxy.replicaPort);
         }
     }
@@ -203,25 +138,16 @@ void takePigstyBackups(const ValueReader &variables, Gathered &gathered)
     if (!variables.flag(called("pgbackrest_enabled")).value_or(true))
         return;
     const QString method = variables.text(called("pgbackrest_method")).value_or(QStringLiteral("local"));
-    QMap<QString, QString> options;
     const std::optional<ValueReader> repositories = variables.map(called("pgbackrest_repo"));
-    if (const std::optional<ValueReader> repository = repositories ? repositories->map(method) : std::nullopt) {
-        for (const YamlEntry &entry : repository->entries()) {
-            if (const std::optional<QString> value = repository->text(entry.key))
-                options.insert(entry.key, *value);
-        }
+    const std::optional<ValueReader> repository = repositories ? repositories->map(method) : std::nullopt;
+    takeRepository(repository ? repository->options() : ForeignOptions(), gathered);
+    std::vector<CronJob> jobs;
+    for (const ForeignText &line : variables.peekAll(called("pg_crontab"))) {
+        const QStringList words = line.text.simplified().split(QLatin1Char(' '));
+        if (const QString command = words.mid(5).join(QLatin1Char(' ')); command.contains(QLatin1String("backup")))
+            jobs.push_back({words.mid(0, 5), command, line});
     }
-    takeRepository(options, gathered);
-    const QStringList jobs = variables.texts(called("pg_crontab"));
-    if (jobs.isEmpty() || gathered.project.backup.type == RepositoryType::None)
-        return;
-    gathered.project.backup.fullSchedule = gathered.project.backup.differentialSchedule = QString();
-    for (const QString &job : jobs) {
-        const QStringList words = job.simplified().split(QLatin1Char(' '));
-        const QString command = words.mid(5).join(QLatin1Char(' '));
-        if (command.contains(QLatin1String("backup")))
-            takeBackupJob(words.mid(0, 5), command, gathered);
-    }
+    takeBackupJobs(jobs, gathered);
 }
 
 } // namespace
@@ -243,8 +169,6 @@ void takePigsty(const VariableView &view, Gathered &gathered)
     if (variables.flag(called("pgbouncer_enabled")).value_or(true))
         without << ImportText::tr(
             "PgBouncer, which its ports 5433 and 5434 lead to: applications come to PostgreSQL itself");
-    if (variables.text(called("pg_upstream")))
-        without << ImportText::tr("the standby cluster");
     if (!without.isEmpty())
         gathered.notes << ImportText::tr("Howdah does not have: %1.").arg(without.join(QStringLiteral("; ")));
     gathered.notes << faults.notes();

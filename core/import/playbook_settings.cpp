@@ -56,21 +56,10 @@ Result<> takeCluster(const VariableView &variables, ImportFaults &faults, Gather
                             ImportText::tr("Give it one, such as prod.")));
     project.cluster = clusterNameOf(*name, gathered.notes);
     project.postgres.dataParent = withoutTrailingSlash(parent.value_or(QString()).trimmed());
-
-    static const QStringList known{QStringLiteral("name"), QStringLiteral("primary_port"),
-                                   QStringLiteral("replica_port"), QStringLiteral("patroni_port"),
-                                   QStringLiteral("datadir_parent")};
-    QStringList unknown;
-    for (const YamlEntry &entry : map->entries) {
-        if (!known.contains(entry.key))
-            unknown << entry.key;
-    }
-    if (!unknown.isEmpty())
-        gathered.notes << ImportText::tr("Not carried over from postgresql_cluster: %1.").arg(fewOf(unknown));
     return {};
 }
 
-std::vector<FoundDisk> takeDisks(const ValueReader &variables)
+std::vector<FoundDisk> takeDisks(const ValueReader &variables, bool ownershipOnly)
 {
     std::vector<FoundDisk> disks;
     for (const ValueReader &disk : variables.maps(QStringLiteral("disk_list"))) {
@@ -78,9 +67,11 @@ std::vector<FoundDisk> takeDisks(const ValueReader &variables)
         if (!point)
             disk.refuse({}, ImportText::tr("a disk has no mount_point"),
                         ImportText::tr("Each has mount_point, device_raw and device_formatted."));
-        const std::optional<QString> formatted = disk.text(QStringLiteral("device_formatted"));
+        const ValueReader devices = ownershipOnly ? disk.withoutMarking() : disk;
         // lsblk shows "xvdb", the playbook's users write either form.
-        QString device = disk.text(QStringLiteral("device_raw")).value_or(formatted.value_or(QString()));
+        QString device = devices.text(QStringLiteral("device_raw")).value_or(QString());
+        if (device.isEmpty())
+            device = devices.text(QStringLiteral("device_formatted")).value_or(QString());
         if (!device.isEmpty() && !device.startsWith(QLatin1Char('/')))
             device.prepend(QLatin1String("/dev/"));
         disks.push_back({withoutTrailingSlash(point.value_or(QString())), device});
@@ -98,8 +89,9 @@ Result<FoundSettings> takePlaybook(const VariableView &variables, Gathered &gath
     settings.etcdOnBalancers = reader.flag(QStringLiteral("use_external_dcs")).value_or(false);
     const bool addDisk = reader.flag(QStringLiteral("add_disk")).value_or(false);
     const bool addDisks = reader.flag(QStringLiteral("add_disks")).value_or(false);
-    const bool ownershipOnly = reader.flag(QStringLiteral("only_change_disk_permissions")).value_or(false);
-    const std::vector<FoundDisk> disks = takeDisks(reader);
+    const ValueReader diskReader = addDisk || addDisks ? reader : reader.withoutMarking();
+    const bool ownershipOnly = diskReader.flag(QStringLiteral("only_change_disk_permissions")).value_or(false);
+    const std::vector<FoundDisk> disks = takeDisks(diskReader, ownershipOnly);
     if (faults.error())
         return fail(*faults.error());
     if (const Result<> cluster = takeCluster(variables, faults, gathered); !cluster)
@@ -112,7 +104,6 @@ Result<FoundSettings> takePlaybook(const VariableView &variables, Gathered &gath
     } else if (addDisk || addDisks) {
         gathered.notes << ImportText::tr("add_disk is on and disk_list is empty: no disks were carried over.");
     }
-    project.backup.encrypt = false; // as the playbook's repositories are
     project.postgres.extensions = {QStringLiteral("postgis")};
     gathered.notes << ImportText::tr("PostGIS is installed as the playbook did; for TimescaleDB add \"timescaledb\" to "
                                      "postgres.extensions.");

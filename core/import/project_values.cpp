@@ -4,6 +4,7 @@
 #include "core/project/contrib_extensions.h"
 #include "core/project/extension_names.h"
 #include "core/project/network_address.h"
+#include "core/project/required_secrets.h"
 
 #include <QRegularExpression>
 
@@ -22,21 +23,6 @@ QString packageOfLibrary(const QString &library)
     if (own.contains(library) || isContribExtension(library))
         return {};
     return library == QLatin1String("pg_partman_bgw") ? QStringLiteral("pg_partman") : library;
-}
-
-/// The roles of the cluster itself, by the names that Howdah gives them.
-bool isOfItself(const QString &users)
-{
-    const QStringList names = users.split(QLatin1Char(','));
-    return std::all_of(names.begin(), names.end(), [](const QString &name) {
-        return name == QLatin1String("replicator") || name == QLatin1String("rewinder");
-    });
-}
-
-bool isPassword(const QString &method)
-{
-    return method == QLatin1String("scram-sha-256") || method == QLatin1String("md5")
-           || method == QLatin1String("password");
 }
 
 } // namespace
@@ -75,6 +61,20 @@ QString dataParentOf(const QString &dataDirectory, const QStringList &mountPoint
     return path.section(QLatin1Char('/'), 0, -2).remove(versioned);
 }
 
+QString takeDataDirectory(const ValueReader &reader, const QString &key, const QStringList &mountPoints,
+                          Gathered &gathered)
+{
+    QString path = withoutTrailingSlash(reader.text(key).value_or(QString()));
+    QString &parent = gathered.project.postgres.dataParent;
+    parent = dataParentOf(path, mountPoints);
+    const QString created =
+        (parent.isEmpty() ? QStringLiteral("~postgres") : parent) + QLatin1String("/data_") + gathered.project.cluster;
+    if (!path.isEmpty() && path != created)
+        gathered.notes
+            << ImportText::tr("%1 is %2; the data directory of the new cluster is %3.").arg(key, path, created);
+    return path;
+}
+
 QString withoutTrailingSlash(QString path)
 {
     while (path.size() > 1 && path.endsWith(QLatin1Char('/')))
@@ -107,51 +107,53 @@ void addDatabase(Project &project, Database database)
     project.postgres.databases.push_back(database);
 }
 
-void addParameter(Project &project, const QString &name, const QString &value)
+void addParameters(Project &project, const ForeignOptions &parameters)
 {
     static const QRegularExpression quoted(QStringLiteral(R"(\A'([^']*)'\z)")); // as postgresql.conf has it
-    project.postgres.parameters.insert(name, QString(value).replace(quoted, QStringLiteral("\\1")));
-    if (name != QLatin1String("shared_preload_libraries"))
-        return;
-    for (const QString &library : value.split(QLatin1Char(','), Qt::SkipEmptyParts)) {
+    static const QRegularExpression replica(QStringLiteral(R"(\A(hot_standby|archive)\z)"));
+    for (auto it = parameters.begin(); it != parameters.end(); ++it) {
+        if (it.key() == QLatin1String("recovery_min_apply_delay")) // see topology.h
+            continue;
+        QString value = it->take().replace(quoted, QStringLiteral("\\1"));
+        if (it.key() == QLatin1String("wal_level"))
+            value = value.toLower().replace(replica, QStringLiteral("replica"));
+        project.postgres.parameters.insert(it.key(), value);
+    }
+    const QString libraries = project.postgres.parameters.value(QStringLiteral("shared_preload_libraries"));
+    for (const QString &library : libraries.split(QLatin1Char(','), Qt::SkipEmptyParts)) {
         if (const QString extension = packageOfLibrary(library.trimmed()); !extension.isEmpty())
             addExtension(project, extension);
     }
 }
 
-void addClients(HbaLine rule, Gathered &gathered)
+bool takeLogicalSlot(const QString &name, const ValueReader &slot, Project &project)
 {
-    static const QStringList own{QStringLiteral("localhost"),    QStringLiteral("samehost"),
-                                 QStringLiteral("127.0.0.1/32"), QStringLiteral("127.0.0.1"),
-                                 QStringLiteral("::1/128"),      QStringLiteral("::1")};
-    PostgresSettings &postgres = gathered.project.postgres;
-    if (rule.type == QLatin1String("local") || own.contains(rule.address)
-        || rule.database == QLatin1String("replication") || isOfItself(rule.user))
-        return;
-    if (const std::optional<IpAddress> one = parseIpAddress(rule.address))
-        rule.address += QStringLiteral("/%1").arg(one->bits);
-    const std::optional<IpNetwork> network = parseIpNetwork(rule.address);
-    const bool anywhere = rule.address == QLatin1String("all") || (network && network->prefix == 0);
-    const auto all = QLatin1String("all");
-    if (rule.database == all && rule.user == all && isPassword(rule.method)) {
-        const auto world =
-            ImportText::tr("The whole world was let in to PostgreSQL. Howdah wants the networks of the clients: "
-                           "name them in postgres.client_networks.");
-        if (!anywhere && network && !postgres.clientNetworks.contains(rule.address))
-            postgres.clientNetworks << rule.address;
-        if (anywhere && !gathered.notes.contains(world))
-            gathered.notes << world;
-        if (anywhere || network)
-            return;
+    const auto type = QStringLiteral("type");
+    const std::optional<ForeignText> database = slot.peek(QStringLiteral("database"));
+    if (!database || slot.withoutMarking().text(type) == QLatin1String("physical"))
+        return false;
+    slot.accept(type, {QStringLiteral("logical")});
+    project.postgres.logicalSlots.push_back(
+        {name, database->take(), slot.text(QStringLiteral("plugin")).value_or(QStringLiteral("pgoutput"))});
+    return true;
+}
+
+void takeOwners(const std::vector<ValueReader> &users, Gathered &gathered)
+{
+    const QStringList owners = databaseOwners(gathered.project);
+    QStringList others;
+    for (const ValueReader &user : users) {
+        const std::optional<QString> name = user.text(QStringLiteral("name"));
+        if (name && owners.contains(*name))
+            gathered.secrets.keep(secret_name::databaseOwner(*name), user.peek(QStringLiteral("password")));
+        else if (name)
+            others << *name;
     }
-    if (isPassword(rule.method))
-        rule.method = QStringLiteral("scram-sha-256"); // what Howdah stores passwords for
-    if (anywhere)
-        rule.address = all;
-    const QStringList columns =
-        QStringList{rule.type, rule.database, rule.user, rule.address, rule.method} + rule.options;
-    if (const QString line = columns.join(QLatin1Char(' ')); !postgres.hba.contains(line))
-        postgres.hba << line;
+    if (!others.isEmpty())
+        gathered.notes
+            << ImportText::tr(
+                   "Howdah creates only the roles that own a database. Create these roles after the deployment: %1.")
+                   .arg(others.join(QStringLiteral(", ")));
 }
 
 void forgetOwnAddresses(Project &project)
@@ -169,18 +171,31 @@ void forgetOwnAddresses(Project &project)
         networks.end());
 }
 
-void setSynchronous(Project &project, const std::optional<bool> &isOn, const std::optional<bool> &isStrict)
+void takeSynchronous(const ValueReader &reader, Gathered &gathered)
 {
-    if (isOn.value_or(false))
-        project.patroni.synchronousMode = isStrict.value_or(false) ? SynchronousMode::Strict : SynchronousMode::On;
+    const auto mode = QStringLiteral("synchronous_mode");
+    const bool isQuorum = reader.accept(mode, {QStringLiteral("quorum")});
+    if (isQuorum)
+        gathered.notes << ImportText::tr(
+            "synchronous_mode is quorum; the new cluster uses one synchronous standby instead.");
+    const auto strict = QStringLiteral("synchronous_mode_strict");
+    reader.accept(QStringLiteral("synchronous_node_count"), {QStringLiteral("1")});
+    if (isQuorum || reader.flag(mode).value_or(false))
+        gathered.project.patroni.synchronousMode =
+            reader.flag(strict).value_or(false) ? SynchronousMode::Strict : SynchronousMode::On;
+    else
+        reader.acceptFlag(strict, false);
 }
 
-void setWatchdog(Project &project, const std::optional<QString> &mode)
+void takeWatchdog(const ValueReader &reader, const QString &key, Project &project)
 {
-    if (mode == QLatin1String("off"))
-        project.patroni.watchdog = WatchdogMode::Off;
-    else if (mode == QLatin1String("required"))
-        project.patroni.watchdog = WatchdogMode::Required;
+    if (!reader.peek(key) || reader.accept(key, {QStringLiteral("auto"), QStringLiteral("automatic")}))
+        return;
+    // Patroni disables the watchdog for any mode that it does not know.
+    const bool isRequired = reader.accept(key, {QStringLiteral("require"), QStringLiteral("required")});
+    project.patroni.watchdog = isRequired ? WatchdogMode::Required : WatchdogMode::Off;
+    reader.accept(key, {QStringLiteral("off"), QStringLiteral("false"), QStringLiteral("no"), QStringLiteral("disable"),
+                        QStringLiteral("disabled")});
 }
 
 } // namespace howdah::importing

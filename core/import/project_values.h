@@ -1,7 +1,6 @@
 #pragma once
 
 #include "core/import/gathered.h"
-#include "core/project/hba_line.h"
 
 namespace howdah::importing {
 
@@ -13,6 +12,10 @@ namespace howdah::importing {
 /// The folder below which Howdah may keep its own data directory: a mount point where the path lies on one. "" = the home of postgres.
 [[nodiscard]] QString dataParentOf(const QString &dataDirectory, const QStringList &mountPoints);
 
+/// Sets postgres.data_parent, with a note if the new data directory differs. Returns the source's data directory.
+QString takeDataDirectory(const ValueReader &reader, const QString &key, const QStringList &mountPoints,
+                          Gathered &gathered);
+
 [[nodiscard]] QString withoutTrailingSlash(QString path);
 
 /// By whichever name: "pgvector" is installed as "vector". What comes with the server needs no mention.
@@ -20,17 +23,18 @@ void addExtension(Project &project, const QString &name);
 /// With its extensions, which are installed for it.
 void addDatabase(Project &project, Database database);
 /// A library that the server loads at its start needs its package, too.
-void addParameter(Project &project, const QString &name, const QString &value);
-
-/// A rule of pg_hba.conf: a network of clients, or a line of its own. What Howdah lets in by itself is passed over.
-void addClients(HbaLine rule, Gathered &gathered);
+void addParameters(Project &project, const ForeignOptions &parameters);
+/// Returns false for a physical slot, which a project cannot have.
+bool takeLogicalSlot(const QString &name, const ValueReader &slot, Project &project);
+/// Keeps the passwords of the users that own a database, and names the others in a note.
+void takeOwners(const std::vector<ValueReader> &users, Gathered &gathered);
 
 /// Takes the hosts' own addresses out of the networks of clients: they are let in without being named.
 void forgetOwnAddresses(Project &project);
 
-/// The words of Patroni.
-void setSynchronous(Project &project, const std::optional<bool> &isOn, const std::optional<bool> &isStrict);
-void setWatchdog(Project &project, const std::optional<QString> &mode);
+/// Reads synchronous_mode and its related keys as Patroni does.
+void takeSynchronous(const ValueReader &reader, Gathered &gathered);
+void takeWatchdog(const ValueReader &reader, const QString &key, Project &project);
 
 /// Takes out again what Howdah's own rules refuse, with the reasons in the notes: an import that check refuses for the tenth parameter is no help.
 void leaveOutRefused(Gathered &gathered);

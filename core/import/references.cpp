@@ -8,7 +8,8 @@ namespace {
 
 class Resolver {
 public:
-    explicit Resolver(const VariableView &variables) : variables_(variables) {}
+    Resolver(const VariableView &variables, std::vector<const YamlValue *> *used) : variables_(variables), used_(used)
+    {}
 
     std::optional<QString> text(const QString &from)
     {
@@ -32,6 +33,7 @@ public:
 
 private:
     const VariableView &variables_;
+    std::vector<const YamlValue *> *used_;
     int left_ = 100; // references: variables that name each other would never end
 
     std::optional<QString> variable(const QString &path)
@@ -43,6 +45,8 @@ private:
             value = value->find(keys[i]);
         if (value == nullptr || value->kind != YamlValue::Kind::Text || !value->tag.isEmpty() || --left_ < 0)
             return std::nullopt;
+        if (used_ != nullptr)
+            used_->push_back(value);
         return text(value->text);
     }
 
@@ -77,9 +81,10 @@ bool isTemplate(const QString &text)
     return text.contains(whole);
 }
 
-std::optional<QString> withoutReferences(const QString &text, const VariableView &variables)
+std::optional<QString> withoutReferences(const QString &text, const VariableView &variables,
+                                         std::vector<const YamlValue *> *used)
 {
-    return Resolver(variables).text(text);
+    return Resolver(variables, used).text(text);
 }
 
 } // namespace howdah::importing

@@ -14,7 +14,8 @@ namespace howdah::importing {
 [[nodiscard]] bool isTemplate(const QString &text);
 
 /// The text with the values of the variables that it names: `{{ name }}`, `{{ map.key }}`, with `default(…)` where there are none. nullopt:
-/// there is more of Jinja in it, or a variable that only a host knows.
-[[nodiscard]] std::optional<QString> withoutReferences(const QString &text, const VariableView &variables);
+/// there is more of Jinja in it, or a variable that only a host knows. `used` receives the variables that were substituted.
+[[nodiscard]] std::optional<QString> withoutReferences(const QString &text, const VariableView &variables,
+                                                       std::vector<const YamlValue *> *used = nullptr);
 
 } // namespace howdah::importing

@@ -1,5 +1,6 @@
 #include "core/import/project_values.h"
 
+#include "core/import/client_rules.h"
 #include "core/import/import_text.h"
 #include "core/project/validation.h"
 
@@ -22,6 +23,15 @@ Place placeInList(const QString &field)
     static const QRegularExpression form(QStringLiteral(R"(\A([a-z_.]+)\[([0-9]+)\]\z)"));
     const QRegularExpressionMatch match = form.match(field);
     return match.hasMatch() ? Place{match.captured(1), match.captured(2).toInt()} : Place();
+}
+
+/// A finding does not always quote the rule of pg_hba.conf that it refers to.
+QString fieldLabel(const QString &field, const PostgresSettings &postgres)
+{
+    const Place place = placeInList(field);
+    const std::optional<HbaLine> rule =
+        place.list == QLatin1String("postgres.hba") ? parseHbaLine(postgres.hba.value(place.index)) : std::nullopt;
+    return rule ? QStringLiteral("%1 (%2)").arg(place.list, ruleLabel(*rule)) : field.section(QLatin1Char('['), 0, 0);
 }
 
 } // namespace
@@ -48,7 +58,7 @@ void leaveOutRefused(Gathered &gathered)
             decided << name;
         else if (finding.field.startsWith(parameter) || list != lists.end())
             gathered.notes << ImportText::tr("Left out of %1: %2. %3")
-                                  .arg(finding.field.section(QLatin1Char('['), 0, 0), finding.text, finding.hint);
+                                  .arg(fieldLabel(finding.field, postgres), finding.text, finding.hint);
         if (finding.field.startsWith(parameter))
             postgres.parameters.remove(name);
         else if (list != lists.end())
@@ -60,8 +70,8 @@ void leaveOutRefused(Gathered &gathered)
     for (const auto &[list, index] : gone)
         list->removeAt(index);
     if (!decided.isEmpty())
-        gathered.notes
-            << ImportText::tr("Parameters that Howdah decides itself were left out: %1.").arg(fewOf(decided));
+        gathered.notes << ImportText::tr("Parameters that Howdah decides itself were left out: %1.")
+                              .arg(decided.join(QStringLiteral(", ")));
 }
 
 } // namespace howdah::importing

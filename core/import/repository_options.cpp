@@ -8,34 +8,46 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace howdah::importing {
 
 namespace {
 
 class RepositoryOptions {
 public:
-    explicit RepositoryOptions(const QMap<QString, QString> &options)
+    explicit RepositoryOptions(const ForeignOptions &options)
     {
         for (auto it = options.begin(); it != options.end(); ++it)
-            options_.insert(QString(it.key()).replace(QLatin1Char('_'), QLatin1Char('-')), it.value().trimmed());
+            options_.insert(QString(it.key()).replace(QLatin1Char('_'), QLatin1Char('-')),
+                            {it->text.trimmed(), it->marks});
     }
 
-    [[nodiscard]] QString value(const char *name) const { return options_.value(QLatin1String(name)); }
-    [[nodiscard]] std::optional<QString> secret(const char *name) const
+    [[nodiscard]] ForeignText peek(const char *name) const { return options_.value(QLatin1String(name)); }
+    [[nodiscard]] QString value(const char *name) const { return peek(name).take(); }
+    /// Whether the option has the value `yes`. It is marked only for `yes` and `no`.
+    [[nodiscard]] bool is(const char *name, const char *yes, const char *no) const
     {
-        const QString text = value(name);
-        return text.isEmpty() ? std::nullopt : std::optional(text);
+        const QString text = peek(name).text.toLower();
+        if (text == QLatin1String(yes) || text == QLatin1String(no))
+            peek(name).mark();
+        return text == QLatin1String(yes);
+    }
+    [[nodiscard]] std::optional<ForeignText> secret(const char *name) const
+    {
+        return peek(name).text.isEmpty() ? std::nullopt : std::optional(peek(name));
     }
     void number(const char *name, int &into) const
     {
-        bool ok = false;
-        const int number = value(name).toInt(&ok, 10);
-        if (ok && number > 0)
-            into = number;
+        const int number = peek(name).text.toInt();
+        if (number <= 0)
+            return;
+        into = number;
+        peek(name).mark();
     }
 
 private:
-    QMap<QString, QString> options_;
+    ForeignOptions options_;
 };
 
 void takeS3(const RepositoryOptions &options, Gathered &gathered)
@@ -50,10 +62,9 @@ void takeS3(const RepositoryOptions &options, Gathered &gathered)
     }
     s3.region = options.value("s3-region");
     options.number("storage-port", s3.port);
-    if (options.value("s3-uri-style") == QLatin1String("path"))
+    if (options.is("s3-uri-style", "path", "host"))
         s3.uriStyle = S3UriStyle::Path;
-    if (const QString type = options.value("s3-key-type");
-        type == QLatin1String("auto") || type == QLatin1String("web-id"))
+    if (options.is("s3-key-type", "auto", "shared") || options.peek("s3-key-type").text == QLatin1String("web-id"))
         s3.credentials = S3Credentials::InstanceRole;
     s3.caFile = options.value("storage-ca-file");
     if (!s3.caFile.isEmpty())
@@ -67,14 +78,16 @@ void takeS3(const RepositoryOptions &options, Gathered &gathered)
 
 } // namespace
 
-void takeRepository(const QMap<QString, QString> &given, Gathered &gathered)
+void takeRepository(const ForeignOptions &given, Gathered &gathered)
 {
     // pgBackRest's own default, which nobody mounts from elsewhere.
     static const QStringList onTheHost{QString(), QStringLiteral("/var/lib/pgbackrest"), QStringLiteral("/pg/backup")};
     const RepositoryOptions options(given);
     BackupSettings &backup = gathered.project.backup;
-    const QString type = options.value("type").toLower();
-    const QString path = withoutTrailingSlash(options.value("path"));
+    if (backup.type != RepositoryType::None)
+        return;
+    const QString type = options.peek("type").text.toLower();
+    const QString path = withoutTrailingSlash(options.peek("path").text);
     const auto without = [&](const QString &why) {
         gathered.notes
             << ImportText::tr(
@@ -94,27 +107,63 @@ void takeRepository(const QMap<QString, QString> &given, Gathered &gathered)
     } else {
         backup.type = RepositoryType::Posix;
     }
+    options.peek("type").mark();
+    options.peek("path").mark();
     if (!path.isEmpty())
         backup.path = path;
-    backup.encrypt = options.value("cipher-type").startsWith(QLatin1String("aes"));
+    backup.encrypt = options.is("cipher-type", "aes-256-cbc", "none");
     gathered.secrets.keep(QLatin1String(secret_name::repositoryCipher), options.secret("cipher-pass"));
     options.number("retention-diff", backup.retainDifferential);
-    if (options.value("retention-full-type") == QLatin1String("time"))
+    if (options.is("retention-full-type", "time", "count"))
         options.number("retention-full", backup.retainDays);
     else
         options.number("retention-full", gathered.fullBackups);
 }
 
-void takeRepositoryFile(const QByteArray &text, Gathered &gathered)
+YamlValue parseRepositoryFile(const QByteArray &text)
 {
-    static const QRegularExpression option(QStringLiteral(R"(^\s*repo1?-([a-z0-9-]+)\s*=\s*(.*?)\s*$)"),
-                                           QRegularExpression::MultilineOption);
-    QMap<QString, QString> options;
-    for (auto it = option.globalMatch(QString::fromUtf8(text)); it.hasNext();) {
-        const QRegularExpressionMatch match = it.next();
-        if (!isExpression(match.captured(2)))
-            options.insert(match.captured(1), match.captured(2));
+    static const QRegularExpression section(QStringLiteral(R"(\A\[(.+)\]\z)"));
+    static const QRegularExpression option(QStringLiteral(R"(\A([\w-]+)\s*=\s*(.*)\z)"));
+    YamlValue sections = YamlValue::ofMap({});
+    int number = 0;
+    for (const QString &untrimmed : QString::fromUtf8(text).split(QLatin1Char('\n'))) {
+        const QString line = untrimmed.trimmed();
+        const YamlPosition position{++number, 1};
+        const QRegularExpressionMatch title = section.match(line);
+        const QRegularExpressionMatch setting = option.match(line);
+        if (title.hasMatch() || (setting.hasMatch() && sections.entries.empty()))
+            sections.entries.push_back(
+                {title.hasMatch() ? title.captured(1) : QStringLiteral("global"), position, YamlValue::ofMap({})});
+        if (setting.hasMatch())
+            sections.entries.back().value.entries.push_back(
+                {setting.captured(1), position, YamlValue::ofText(setting.captured(2))});
     }
+    std::erase_if(sections.entries, [](const YamlEntry &entry) { return entry.value.entries.empty(); });
+    return sections;
+}
+
+void takeRepositoryFile(const YamlValue &sections, Gathered &gathered)
+{
+    static const QRegularExpression repository(QStringLiteral(R"(\Arepo1?-(.+))"));
+    const auto isStanza = [](const YamlEntry &section) {
+        return section.key != QLatin1String("global") && !section.key.contains(QLatin1Char(':'));
+    };
+    ForeignOptions options;
+    const auto take = [&](const YamlEntry &section) {
+        for (const YamlEntry &entry : section.value.entries) {
+            const QRegularExpressionMatch match = repository.match(entry.key);
+            if (match.hasMatch() && !isExpression(entry.value.text))
+                options.insert(match.captured(1), {entry.value.text, {entry.value.wasRead}});
+        }
+    };
+    const std::vector<YamlEntry> &all = sections.entries;
+    for (const YamlEntry &section : all) {
+        if (section.key == QLatin1String("global"))
+            take(section);
+    }
+    // A stanza's options take precedence. Of several stanzas, none is known to be the cluster's.
+    if (std::count_if(all.begin(), all.end(), isStanza) == 1)
+        take(*std::find_if(all.begin(), all.end(), isStanza));
     takeRepository(options, gathered);
 }
 
@@ -125,17 +174,32 @@ void noteMissingBackups(Gathered &gathered)
                                          "fill in the backup's type, bucket, endpoint and region.");
 }
 
-void takeBackupJob(const QStringList &fields, const QString &command, Gathered &gathered)
+void takeBackupJobs(const std::vector<CronJob> &jobs, Gathered &gathered)
 {
-    static const QRegularExpression isFull(QStringLiteral(R"(type=full|\bfull\b)"));
+    static const QRegularExpression isFull(QStringLiteral(R"(\bfull\b)"));
+    static const QRegularExpression isBackup(QStringLiteral(R"(\b(backup|full|diff|incr)\b(?!/))"));
     BackupSettings &backup = gathered.project.backup;
-    QString &schedule = command.contains(isFull) ? backup.fullSchedule : backup.differentialSchedule;
-    if (const std::optional<QString> calendar = calendarOfCron(fields))
-        schedule = *calendar;
-    else
-        gathered.notes << ImportText::tr(
-                              "No calendar event means the same as cron's \"%1\": look at the schedules of \"backup\".")
-                              .arg(fields.join(QLatin1Char(' ')));
+    if (jobs.empty() || backup.type == RepositoryType::None)
+        return;
+    backup.fullSchedule = backup.differentialSchedule = QString();
+    for (const CronJob &job : jobs) {
+        QString &schedule = job.command.contains(isFull) ? backup.fullSchedule : backup.differentialSchedule;
+        if (!job.command.contains(isBackup) || !schedule.isEmpty())
+            continue;
+        const QString cron = job.fields.join(QLatin1Char(' '));
+        schedule = calendarOfCron(job.fields).value_or(QString());
+        if (schedule.isEmpty()) {
+            gathered.notes
+                << ImportText::tr(
+                       "No calendar event means the same as cron's \"%1\": look at the schedules of \"backup\".")
+                       .arg(cron);
+            continue;
+        }
+        job.source.mark();
+        if (!job.command.contains(isFull) && !job.command.contains(QLatin1String("diff")))
+            gathered.notes
+                << ImportText::tr("The incremental backup at \"%1\" was imported as a differential backup.").arg(cron);
+    }
 }
 
 } // namespace howdah::importing

@@ -5,15 +5,23 @@
 namespace howdah::importing {
 
 /// The repository of pgBackRest by its own options, without the number: "type", "s3-bucket", "retention-full". Underscores are as good as dashes.
-void takeRepository(const QMap<QString, QString> &options, Gathered &gathered);
+/// A project has one repository, so the options of a second one stay unmarked.
+void takeRepository(const ForeignOptions &options, Gathered &gathered);
 
-/// The same of a pgbackrest.conf, or of the template that a playbook makes one of.
-void takeRepositoryFile(const QByteArray &text, Gathered &gathered);
+/// A pgbackrest.conf, or the template that a playbook makes one of, as a map of sections.
+[[nodiscard]] YamlValue parseRepositoryFile(const QByteArray &text);
+void takeRepositoryFile(const YamlValue &sections, Gathered &gathered);
 
 /// Where neither Patroni nor the playbook says where backups go.
 void noteMissingBackups(Gathered &gathered);
 
-/// A job of cron that makes backups: five fields and a command with the type in it.
-void takeBackupJob(const QStringList &fields, const QString &command, Gathered &gathered);
+struct CronJob {
+    QStringList fields;
+    QString command;
+    ForeignText source; ///< is marked if the job becomes a schedule
+};
+
+/// The first job for each type of backup replaces the default schedules.
+void takeBackupJobs(const std::vector<CronJob> &jobs, Gathered &gathered);
 
 } // namespace howdah::importing

@@ -3,12 +3,29 @@
 #include "core/import/host_variables.h"
 #include "core/import/import_faults.h"
 
-#include <QSet>
+#include <QMap>
 
 namespace howdah::importing {
 
+/// A value that has been read, and is still reported as not imported (key_ledger.h) until it is marked.
+struct ForeignText {
+    QString text;
+    std::vector<std::shared_ptr<bool>> marks{}; ///< its own, and those of the variables that it refers to
+
+    void mark() const;
+    /// Marks the value and returns it.
+    [[nodiscard]] QString take() const;
+    /// Marking this value marks `other` too.
+    void add(const ForeignText &other) { marks.insert(marks.end(), other.marks.begin(), other.marks.end()); }
+};
+using ForeignOptions = QMap<QString, ForeignText>;
+
+/// The words that Patroni's parse_bool() and Ansible's bool filter agree on, in any case: true, yes, on, 1 and their opposites.
+[[nodiscard]] std::optional<bool> booleanOf(const QString &word);
+
 /// Reads the values of somebody else's file by name: the variables of a host, or the entries of a map. References to variables are replaced.
-/// What is absent or empty is nullopt, what is of another form a fault.
+/// What is absent or empty is nullopt, what is of another form a fault. A successful read marks the value as imported; use peek() or
+/// withoutMarking() for a value that may not reach the project.
 class ValueReader {
 public:
     struct Found {
@@ -20,8 +37,19 @@ public:
     ValueReader(const YamlValue &map, const QString &file, const QString &path, ImportFaults &faults,
                 const VariableView *variables = nullptr);
 
+    [[nodiscard]] ValueReader withoutMarking() const;
+    void mark(const QString &name) const;
+
     /// `called`: by which name a note speaks of it, where "postgresql_parameters.value" says nothing.
-    [[nodiscard]] std::optional<QString> text(const QString &name, const QString &called = {}) const;
+    [[nodiscard]] std::optional<ForeignText> peek(const QString &name, const QString &called = {}) const;
+    [[nodiscard]] std::vector<ForeignText> peekAll(const QString &name) const; ///< as texts()
+    [[nodiscard]] ForeignOptions options() const; ///< of a map: its entries, with names in lower case
+
+    /// For a setting that Howdah has no key for: marks it if its value is what Howdah uses anyway, and returns whether it is.
+    bool accept(const QString &name, const QStringList &values) const;
+    bool acceptFlag(const QString &name, bool value) const;
+
+    [[nodiscard]] std::optional<QString> text(const QString &name) const;
     [[nodiscard]] std::optional<bool> flag(const QString &name) const;
     [[nodiscard]] std::optional<qint64> number(const QString &name) const;
     void port(const QString &name, int &into) const; ///< stays as it is where there is none
@@ -32,6 +60,12 @@ public:
     [[nodiscard]] std::optional<ValueReader> map(const QString &name) const;
     /// The maps of a list.
     [[nodiscard]] std::vector<ValueReader> maps(const QString &name) const;
+    /// The same of a list that may also hold texts.
+    [[nodiscard]] std::vector<ValueReader> mapsAmong(const QString &name) const;
+
+    /// The text with its references replaced; nullopt if that is not possible.
+    [[nodiscard]] std::optional<QString> resolved(const YamlValue &value,
+                                                  std::vector<const YamlValue *> *used = nullptr) const;
 
     [[nodiscard]] Found find(const QString &name) const;
     [[nodiscard]] const std::vector<YamlEntry> &entries() const { return map_->entries; } ///< of a map
@@ -46,8 +80,11 @@ private:
     QString file_;
     QString path_;
     ImportFaults *faults_;
+    bool marks_ = true;
 
-    [[nodiscard]] std::optional<QString> plain(const Found &found, const QString &called) const;
+    [[nodiscard]] std::optional<ForeignText> plain(const Found &found, const QString &called) const;
+    [[nodiscard]] ValueReader below(const YamlValue &map, const QString &file, const QString &name) const;
+    void markIfEmpty(const Found &found) const;
 };
 
 } // namespace howdah::importing

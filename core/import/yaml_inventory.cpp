@@ -35,20 +35,31 @@ private:
         return fail(errorAt(inventory_.file, position, what, hint));
     }
 
+    /// A host, group or section without content has nothing that could be left out.
+    static void markBareName(const YamlValue &value)
+    {
+        if (value.text.isEmpty() && value.entries.empty() && value.items.empty())
+            markImported(value);
+    }
+
     /// The entries of "hosts", "children" or "vars", which may also be a single name. What is of another form Ansible skips, too.
     [[nodiscard]] static std::vector<YamlEntry> section(const YamlValue &group, const QString &name)
     {
         const YamlValue *value = group.find(name);
         if (value == nullptr)
             return {};
-        if (value->kind == YamlValue::Kind::Text)
+        if (value->kind == YamlValue::Kind::Text && name != QLatin1String("vars")) {
+            markImported(*value);
             return {{value->text, value->position, {}}};
+        }
+        markBareName(*value);
         return value->entries;
     }
 
     Result<int> takeGroup(const YamlEntry &entry)
     {
         const int group = inventory_.group(entry.key, entry.position);
+        markBareName(entry.value);
         for (const YamlEntry &variable : section(entry.value, QStringLiteral("vars")))
             inventory_.groups[static_cast<std::size_t>(group)].variables.insert(variable.key,
                                                                                 {variable.value, inventory_.file});
@@ -74,6 +85,7 @@ private:
         if (named_ > mostInventoryHosts)
             return failed(entry.position, ImportText::tr("more than %1 hosts").arg(mostInventoryHosts),
                           ImportText::tr("Import a copy with the cluster's own groups."));
+        markBareName(entry.value);
         Variables variables;
         if (!pattern->port.isEmpty())
             variables.insert(QStringLiteral("ansible_port"),

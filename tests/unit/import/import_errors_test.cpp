@@ -89,6 +89,7 @@ TEST(ImportErrors, OfVariablesNamePlaceAndCause)
 TEST(ImportErrors, OfFilesThatAreNoneOfThese)
 {
     expectRefusals({
+        {"", "# nothing\n", "h: the file is empty or contains only comments"},
         {"howdah: 1\ncluster: shop\n", good, "h: this is a project file of Howdah already"},
         {"apiVersion: apps/v1\nkind: StatefulSet\n", good, "h: this is a manifest of Kubernetes"},
         {"plugin: aws_ec2\nregions: [eu-central-1]\n", good, "h: this configures a plugin that asks for the hosts"},

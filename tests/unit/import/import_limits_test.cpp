@@ -43,7 +43,9 @@ TEST(ImportLimits, ThousandsOfHostsGroupsAndVariablesBesideTheCluster)
     const Result<ImportedProject> imported = importOf(hosts);
     ASSERT_TRUE(imported.has_value()) << imported.error().what.toStdString();
     EXPECT_EQ(imported->project.hosts.size(), 3U);
-    EXPECT_LT(imported->notes.join(QLatin1Char('\n')).size(), 4000) << "nobody reads more";
+    const QString notes = imported->notes.join(QLatin1Char('\n'));
+    EXPECT_EQ(notes.count(QLatin1String("password_")), 20000) << "every key is listed";
+    EXPECT_FALSE(notes.contains(QLatin1String("www"))) << "a whole foreign group takes one note";
 }
 
 TEST(ImportLimits, AFewLinesThatStandForMillions)
