@@ -94,7 +94,7 @@ if(NOT HOWDAH_SANITIZE)
     set(scenarios debian-12 operations-12 monitor-12 deploy failures operations operations-more monitor window firewall cold-start red-hat ubuntu update
         update-el9 take-over take-over-el9 take-over-patroni)
     set(scenarios_second tls break-in interruptions refusals fresh-copy older-timeline frozen-patroni settings room another-postgres set-by-hand new-address rotation growth
-        third-leader half-a-stanza external-etcd imports questions by-hand)
+        restore-faults third-leader half-a-stanza external-etcd imports questions by-hand)
     if(NOT HOWDAH_BUILD_DESKTOP)
         list(REMOVE_ITEM scenarios monitor-12 monitor window)
         list(REMOVE_ITEM scenarios_second by-hand)

@@ -93,6 +93,8 @@ check_scripts() {
 }
 
 check_python() {
+    printf '%s\n' "${python_files[@]}" | { grep '^core/' || true; } | xargs -r mypy --strict --no-error-summary --cache-dir=/dev/null ||
+        fail "mypy has found the above"
     [[ -n $base ]] || return 0
     printf '%s\n' "${python_files[@]}" |
         { grep -xFf <(git -c safe.directory='*' diff --name-only "$base" -- && git -c safe.directory='*' ls-files --others --exclude-standard) || true; } |

@@ -33,14 +33,17 @@ void printPicture(const RecoveryPicture &picture)
 
 QJsonObject toJson(const RecoverOutcome &outcome)
 {
-    return {{QStringLiteral("leader"), outcome.after.leader},
-            {QStringLiteral("timeline"), outcome.timeline},
-            {QStringLiteral("system_identifier"), outcome.systemIdentifier},
-            {QStringLiteral("healthy"), outcome.after.isHealthy()},
-            {QStringLiteral("kept"), QJsonArray::fromStringList(outcome.kept)},
-            {QStringLiteral("open"), QJsonArray::fromStringList(outcome.open)},
-            {QStringLiteral("seconds"), static_cast<double>(outcome.took.count()) / 1000},
-            {QStringLiteral("status"), howdah::toJson(outcome.after)}};
+    QJsonObject json{{QStringLiteral("leader"), outcome.after.leader},
+                     {QStringLiteral("timeline"), outcome.timeline},
+                     {QStringLiteral("system_identifier"), outcome.systemIdentifier},
+                     {QStringLiteral("healthy"), outcome.after.isHealthy()},
+                     {QStringLiteral("kept"), QJsonArray::fromStringList(outcome.kept)},
+                     {QStringLiteral("open"), QJsonArray::fromStringList(outcome.open)},
+                     {QStringLiteral("seconds"), static_cast<double>(outcome.took.count()) / 1000},
+                     {QStringLiteral("status"), howdah::toJson(outcome.after)}};
+    if (outcome.restored)
+        json.insert(QStringLiteral("restored"), howdah::toJson(*outcome.restored));
+    return json;
 }
 
 void printOutcome(const RecoverOutcome &outcome)
@@ -57,6 +60,8 @@ void printOutcome(const RecoverOutcome &outcome)
     print(QStringLiteral("  etcd: %1 of %2 voters are healthy")
               .arg(outcome.after.etcdHealthy)
               .arg(outcome.after.etcdVoters));
+    for (const QString &sentence : outcome.restored ? outcome.restored->sentences() : QStringList())
+        print(QStringLiteral("  %1").arg(sentence));
     for (const QString &kept : outcome.kept)
         print(QStringLiteral("  kept: %1").arg(kept));
     if (!outcome.intoCopy.isEmpty())

@@ -11,6 +11,7 @@
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/take_over.h"
 #include "core/plan/recipes/unread_settings.h"
+#include "core/plan/verified_restore.h"
 #include "core/project/tls_names.h"
 #include "core/resource/firewall_access.h"
 
@@ -199,6 +200,8 @@ FactRequest factRequest(const Project &project, const Host &host)
                           << paths.backupLogRotation();
             if (project.backup.type == RepositoryType::Posix)
                 request.directories << project.backup.path;
+            if (project.backup.startFromBackup)
+                request.files << incompleteRestoreFile(project);
             request.stanza = project.cluster;
         }
     }

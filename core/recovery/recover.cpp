@@ -6,7 +6,9 @@
 #include "core/recovery/recovery_reach.h"
 #include "core/recovery/recovery_text.h"
 #include "core/recovery/restore_commands.h"
+#include "core/recovery/restore_picture.h"
 #include "core/recovery/ways_into_copy.h"
+#include "core/run/diagnosis.h"
 
 #include <algorithm>
 
@@ -182,7 +184,10 @@ Result<> Recovery::makeCopy(const RecoveryStep &step)
 {
     const RestoreOrder &order = input_.picture.restore;
     const QString copy = step.host + QLatin1Char(':') + restoredCopy(step.directory, order);
+    if (const Result<> possible = reach_.run(step.host, refuseTablespaces(step.directory)); !possible)
+        return fail(explained(possible.error()));
     Result<> made = reach_.run(step.host, restoreCopy(input_.project, order, step.directory));
+    outcome_.restored = reach_.restored();
     if (made && order.onlyCopy) {
         outcome_.kept << copy;
         outcome_.intoCopy = waysIntoCopy(input_.project, restoredCopy(step.directory, order));
@@ -195,10 +200,11 @@ Result<> Recovery::makeCopy(const RecoveryStep &step)
         return {};
     Error error = made.error();
     error.what += RecoveryText::tr("; the cluster was not changed");
-    error.hint +=
-        (error.hint.isEmpty() ? QString() : QStringLiteral("; "))
-        + RecoveryText::tr("what was copied is in %1: the same moment, asked for on that member, goes on with it")
-              .arg(copy);
+    if (!error.hint.isEmpty())
+        error.hint += error.hint.endsWith(QLatin1Char('.')) ? QStringLiteral(" ") : QStringLiteral(". ");
+    error.hint += RecoveryText::tr("Any files that were restored remain in %1; a restore to the same target on that "
+                                   "member reuses them.")
+                      .arg(copy);
     return fail(std::move(error));
 }
 
@@ -319,6 +325,10 @@ Result<> Recovery::confirmPicture()
                  : !allThere                        ? RecoveryText::tr("not all members answer")
                  : now.paused && steps.size() > 2   ? RecoveryText::tr("the cluster is paused")
                                                     : QString();
+        // The copy has taken the next free timeline number, which a promotion takes as well.
+        const int timeline = input_.picture.restore.leaderTimeline;
+        if (change.isEmpty() && timeline > 0 && leaderTimeline(now, reach_.facts()) > timeline)
+            change = RecoveryText::tr("the cluster has switched to a new timeline");
     } else if (!input_.picture.newest.isEmpty() && saysLeader(leader) && saysRunning(leader))
         change = RecoveryText::tr("%1 leads by now").arg(now.leader);
     else if (now.etcdHealthy > 0 && std::any_of(steps.begin(), steps.end(), makesEtcdAnew))

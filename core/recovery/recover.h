@@ -2,6 +2,7 @@
 
 #include "core/cluster/steer.h"
 #include "core/recovery/recovery_picture.h"
+#include "core/run/restore_report.h"
 
 namespace howdah {
 
@@ -26,6 +27,7 @@ struct RecoverOutcome {
     QStringList intoCopy; ///< commands that open the copy which was asked for, on its host, look into it, and close it
     QStringList open;     ///< what is not as it was hoped for, though the cluster has a leader
     std::chrono::milliseconds took{0};
+    std::optional<RestoreReport> restored{};
 };
 
 /// Carries the picture's steps out, in their order. Ends with an error at the first that fails before there is a leader; what fails after

@@ -18,9 +18,10 @@ enum class RecoveryVerdict {
 struct RestoreOrder {
     QDateTime to{};        ///< UTC
     QString on{};          ///< the member that makes the copy; "" = whoever has most room
-    QString backup{};      ///< from which one, by its label; "" = pgBackRest chooses
-    int timeline = 0;      ///< along which one, where an earlier restore left a branch behind; 0 = the newest
+    int timeline = 0;      ///< along which one, where an earlier restore left a branch behind; 0 = the leader's
     bool onlyCopy = false; ///< beside the cluster, which stays as it is
+    int leaderTimeline =
+        0; ///< set by restorePicture(); the repository may have a higher one that the cluster never used
 };
 
 /// What a cluster that is down has left, which member is newest, and what brings it back in which order.

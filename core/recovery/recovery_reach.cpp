@@ -72,6 +72,11 @@ Result<> RecoveryReach::follow(const QString &host, const Command &command)
     LineSplitter lines(4096);
     const auto tell = [&](const QString &text) { note(QStringLiteral("%1: %2").arg(host, shownNote(text))); };
     const auto take = [&](const QString &line) {
+        if (std::optional<RestoreReport> report = parseRestoreReport(line)) {
+            restored_ = std::move(report);
+            for (const QString &sentence : restored_->sentences())
+                tell(sentence);
+        }
         last << line;
         if (last.size() > keptLines)
             last.removeFirst();

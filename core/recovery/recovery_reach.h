@@ -23,6 +23,9 @@ public:
     [[nodiscard]] const ClusterFacts &facts() const { return facts_; }
     [[nodiscard]] const ClusterStatus &status() const { return status_; }
 
+    /// What a restore that was run has reported.
+    [[nodiscard]] const std::optional<RestoreReport> &restored() const { return restored_; }
+
     /// While it is protected, a wish to stop is not followed.
     void protect(bool isProtected) { isProtected_ = isProtected; }
     [[nodiscard]] bool isProtected() const { return isProtected_; }
@@ -40,6 +43,7 @@ private:
     bool isProtected_ = false;
     ClusterFacts facts_;
     ClusterStatus status_;
+    std::optional<RestoreReport> restored_;
 };
 
 } // namespace howdah

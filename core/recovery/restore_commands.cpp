@@ -1,7 +1,7 @@
 #include "core/recovery/restore_commands.h"
 
 #include "core/plan/context.h"
-#include "core/plan/lone_server.h"
+#include "core/plan/verified_restore.h"
 #include "core/recovery/recovery_text.h"
 #include "core/run/detached_script.h"
 
@@ -15,7 +15,7 @@ constexpr auto endName = "restore-end";
 
 constexpr auto archiveScript =
     R"sh(ask() { PGOPTIONS='-c search_path=pg_catalog' psql -XAtq -h /var/run/postgresql -p "$port" -d postgres -c "$1"; }
-port=$1
+port=$1 PATH=${2:+$2:}$PATH
 ask 'SELECT txid_current()' >/dev/null
 file=$(ask 'SELECT pg_walfile_name(pg_switch_wal())')
 # A server that cannot be asked has not said that it is through.
@@ -34,30 +34,9 @@ while waits; do
 done
 )sh";
 
-constexpr auto beginning = R"sh(port=$1 stanza=$2 data=$3 vendor=$4
-shift 4
-read -r version <"$data/PG_VERSION"
-for bin in "$vendor" "/usr/lib/postgresql/$version/bin" "/usr/pgsql-$version/bin"; do [ ! -x "$bin/pg_ctl" ] || break; done
-)sh";
-
-constexpr auto copyScript = R"sh(copy=$1 moment=$2 backup=$3 timeline=$4 stays=$5
-if [ -n "$(ls -A "$data/pg_tblspc")" ]; then
+constexpr auto tablespaceScript = R"sh(if [ -n "$(ls -A "$1/pg_tblspc")" ]; then
     echo "the cluster has tablespaces, whose copy would lie where they are" >&2
     exit 1
-fi
-mkdir -p -m 0700 "$copy"
-pgbackrest --stanza="$stanza" --pg1-path="$copy" --delta --type=time --target="$moment" --target-action=shutdown \
-    ${backup:+--set="$backup"} ${timeline:+--target-timeline="$timeline"} --log-level-console=info restore
-(alone "$copy" -c archive_mode=off)
-state=$(LC_ALL=C "$bin/pg_controldata" "$copy" | sed -n 's/^Database cluster state: *//p')
-if [ "$state" != "shut down in recovery" ]; then
-    echo "the copy did not reach the moment: it is \"$state\"" >&2
-    exit 1
-fi
-if [ -n "$stays" ]; then # whoever opens it by hand disturbs nobody
-    end_recovery "$copy" -c archive_mode=off
-    away "$copy" | sed "s/=\(.*\)/ = '\1'/" >>"$copy/postgresql.auto.conf"
-    echo "archive_mode = 'off'" >>"$copy/postgresql.auto.conf"
 fi
 )sh";
 
@@ -80,10 +59,13 @@ fi
 )sh";
 
 constexpr auto asideScript = R"sh(systemctl -q disable "$3"
+sync -f /etc/systemd/system # on another filesystem than the data: a power cut must not keep only the rename
 if [ -d "$data" ] && [ ! -e "$kept" ]; then mv "$data" "$kept"; fi
+sync -f "${data%/*}"
 )sh";
 
 constexpr auto backScript = R"sh(if [ -d "$2" ] && [ ! -e "$1" ]; then mv "$2" "$1"; fi
+sync -f "${1%/*}"
 )sh";
 
 constexpr auto takeScript = R"sh(copy=$4
@@ -92,25 +74,13 @@ if [ ! -d "$copy" ] && [ ! -d "$kept" ]; then
     exit 1
 fi
 systemctl -q disable "$3"
+sync -f /etc/systemd/system
 if [ -d "$copy" ]; then
     if [ -d "$data" ]; then mv "$data" "$kept"; fi
     mv "$copy" "$data"
 fi
+sync -f "$data"
 )sh";
-
-constexpr auto endScript =
-    R"sh(end_recovery "$data" -c archive_mode=on -c archive_command="pgbackrest --stanza=$stanza archive-push %p" \
-    -c restore_command="pgbackrest --stanza=$stanza archive-get %f \"%p\""
-)sh";
-
-Command server(const Project &project, const char *body, const QString &data, const QStringList &more)
-{
-    return Command::script(loneServerFunctions() + QString::fromLatin1(beginning) + QString::fromLatin1(body),
-                           QStringList{QString::number(project.postgres.port), project.cluster, data,
-                                       project.packages.repository.binDir}
-                               + more)
-        .as(QStringLiteral("postgres"));
-}
 
 } // namespace
 
@@ -128,21 +98,29 @@ QString dataBeforeRestore(const QString &data, const QString &stamp)
 
 Command archiveWal(const Project &project)
 {
-    return Command::script(QString::fromLatin1(archiveScript), {QString::number(project.postgres.port)})
+    return Command::script(QString::fromLatin1(archiveScript),
+                           {QString::number(project.postgres.port), project.packages.repository.binDir})
         .as(QStringLiteral("postgres"))
         .within(180s)
         .shownAs(RecoveryText::tr("SELECT pg_switch_wal(), and wait until the repository has it"));
+}
+
+Command refuseTablespaces(const QString &data)
+{
+    return Command::script(QString::fromLatin1(tablespaceScript), {data})
+        .shownAs(QStringLiteral("ls %1/pg_tblspc").arg(data));
 }
 
 Command restoreCopy(const Project &project, const RestoreOrder &order, const QString &data)
 {
     const QString copy = restoredCopy(data, order);
     const QString moment = order.to.toUTC().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")) + QStringLiteral("+00");
-    const QString timeline = order.timeline > 0 ? QString::number(order.timeline) : QString();
-    const QString stays = order.onlyCopy ? QStringLiteral("stays") : QString();
-    return server(project, copyScript, data, {copy, moment, order.backup, timeline, stays})
+    return restoreAndVerify(project, {.directory = copy,
+                                      .binDir = project.packages.repository.binDir,
+                                      .target = order.to.toMSecsSinceEpoch(),
+                                      .timeline = order.timeline > 0 ? order.timeline : order.leaderTimeline,
+                                      .onlyCopy = order.onlyCopy})
         .detached(QStringLiteral("restore-copy"))
-        .within(24h * 7)
         .shownAs(RecoveryText::tr("pgbackrest --pg1-path=%1 --type=time --target='%2' restore, and replay the log")
                      .arg(copy, moment));
 }
@@ -174,10 +152,9 @@ Command takeCopy(const Project &project, const RestoreOrder &order, const QStrin
 
 Command endRecovery(const Project &project, const QString &data)
 {
-    return server(project, endScript, data, {})
+    return publishTimeline(project, data, project.packages.repository.binDir)
         .detached(QLatin1String(endName))
-        .within(24h)
-        .shownAs(RecoveryText::tr("start PostgreSQL once on %1 with recovery_target_action=promote").arg(data));
+        .shownAs(RecoveryText::tr("start PostgreSQL once on %1 to archive the new timeline").arg(data));
 }
 
 QString endRecoveryUnit()

@@ -15,7 +15,9 @@ namespace howdah {
 /// On the leader: writes a record that is younger than every moment until now, and waits until the repository has it. Without it,
 /// recovery would look in vain for the end of a quiet hour.
 [[nodiscard]] Command archiveWal(const Project &project);
-/// Copies the data from the repository, and replays the log to the moment: without a port, an archive, or a new timeline. Detached.
+/// Fails if the data directory has tablespaces: a restore would overwrite them.
+[[nodiscard]] Command refuseTablespaces(const QString &data);
+/// Restores and verifies a copy beside the data. Its new timeline is not archived. Detached.
 [[nodiscard]] Command restoreCopy(const Project &project, const RestoreOrder &order, const QString &data);
 /// Of a member whose Patroni was stopped: waits for the end of its server, and keeps Patroni from starting with the host, which would copy data
 /// from a backup of what is left behind.
@@ -25,7 +27,7 @@ namespace howdah {
 /// Puts the data aside and the copy in their place. Patroni does not start with the host until the copy has been opened.
 [[nodiscard]] Command takeCopy(const Project &project, const RestoreOrder &order, const QString &data,
                                const QString &stamp);
-/// Opens the copy that is now the data, at its moment: a new timeline begins, and is archived. Detached.
+/// Archives the new timeline of the copy that is now the data directory. Detached.
 [[nodiscard]] Command endRecovery(const Project &project, const QString &data);
 [[nodiscard]] QString endRecoveryUnit(); ///< in which that runs, be Howdah there or not
 /// Keeps the backups that retention would remove after it: one of them may be wanted for another try. Detached.

@@ -21,6 +21,7 @@ public:
     {
         if (order_.on.isEmpty())
             order_.on = roomiest();
+        order_.leaderTimeline = leaderTimeline(status_, facts_);
         if (const std::optional<QJsonArray> history = facts_.value(status_.leader).patroniHistory)
             branches_ = leftBranches(*history);
     }
@@ -214,12 +215,13 @@ QStringList Restoring::effects() const
 std::vector<RecoveryStep> Restoring::steps() const
 {
     const QString &on = order_.on;
-    std::vector<RecoveryStep> steps{{RecoveryAct::ArchiveWal, status_.leader,
-                                     Words::tr("Archive what %1 has written until now").arg(status_.leader),
-                                     Words::tr("recovery finds the moment by what comes after it")},
-                                    {RecoveryAct::RestoreCopy, on,
-                                     Words::tr("Restore a copy on %1, as of %2").arg(on, momentText(order_.to)),
-                                     Words::tr("beside its data; the cluster serves on"), dataOf(on)}};
+    std::vector<RecoveryStep> steps{
+        {RecoveryAct::ArchiveWal, status_.leader,
+         Words::tr("Archive what %1 has written until now").arg(status_.leader),
+         Words::tr("recovery finds the moment by what comes after it")},
+        {RecoveryAct::RestoreCopy, on,
+         Words::tr("Restore and verify a copy on %1, as of %2").arg(on, momentText(order_.to)),
+         Words::tr("beside its data; the cluster serves on"), dataOf(on)}};
     if (order_.onlyCopy)
         return steps;
     const auto add = [&](RecoveryAct act, const QString &host, const QString &title, const QString &reason) {
@@ -246,8 +248,8 @@ std::vector<RecoveryStep> Restoring::steps() const
         Words::tr("it would let nobody lead who is behind that"));
     add(RecoveryAct::TakeCopy, on, Words::tr("Put the copy in the place of the data of %1").arg(on),
         Words::tr("those are renamed"));
-    add(RecoveryAct::EndRecovery, on, Words::tr("End the recovery of the restored data of %1").arg(on),
-        Words::tr("a new timeline begins"));
+    add(RecoveryAct::EndRecovery, on, Words::tr("Archive the new timeline of %1").arg(on),
+        Words::tr("the repository is not changed before this step"));
     add(RecoveryAct::StartPatroni, on, Words::tr("Start Patroni on %1").arg(on), Words::tr("nobody else has data"));
     add(RecoveryAct::AwaitLeader, on, Words::tr("Wait until %1 leads").arg(on), Words::tr("the cluster serves again"));
     add(RecoveryAct::BackUp, on, Words::tr("Make a full backup"),
@@ -279,7 +281,6 @@ RecoveryPicture Restoring::picture()
         return picture;
     }
     picture.verdict = RecoveryVerdict::Restore;
-    picture.restore.backup = startingBackup()->label;
     picture.summary = forecast.title + QLatin1Char('.');
     picture.steps = steps();
     forecast.effects = effects();
@@ -295,6 +296,14 @@ RecoveryPicture Restoring::picture()
 }
 
 } // namespace
+
+int leaderTimeline(const ClusterStatus &status, const ClusterFacts &facts)
+{
+    // The member list in etcd lags behind the leader's own answer.
+    const MemberStatus *leader = memberOf(status, status.leader);
+    const QJsonObject own = facts.value(status.leader).patroni.value_or(QJsonObject());
+    return own[QLatin1String("timeline")].toInt(leader == nullptr ? 0 : leader->timeline);
+}
 
 RecoveryPicture restorePicture(const Project &project, const ClusterFacts &facts, RestoreOrder order,
                                const QDateTime &now)

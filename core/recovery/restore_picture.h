@@ -12,4 +12,7 @@ namespace howdah {
 [[nodiscard]] RecoveryPicture restorePicture(const Project &project, const ClusterFacts &facts, RestoreOrder order,
                                              const QDateTime &now);
 
+/// 0 if it is not known.
+[[nodiscard]] int leaderTimeline(const ClusterStatus &status, const ClusterFacts &facts);
+
 } // namespace howdah

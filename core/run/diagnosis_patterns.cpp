@@ -23,6 +23,40 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host is going down: somebody reboots it or switches it off"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Wait until it is up again, then run again.")},
 
+    // Error codes of verified_restore.py. They come before the messages of PostgreSQL and pgBackRest that accompany them.
+    {u"^howdah-error restore-gap (\\S+) (\\S+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "WAL segment %1 is missing from the repository, so the recovery target was "
+                                            "not reached; the latest recoverable time is %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Put the segment back, or restore to %2 and lose the later transactions. A "
+                                            "target after a newer backup does not need the segment.")},
+    {u"^howdah-error restore-short (\\S+)",
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "the archived WAL of this timeline ends before the recovery target; the latest recoverable time is %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check that archiving works (howdahctl status), or restore to %1.")},
+    {u"^howdah-error restore-incomplete (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the restore is incomplete: it ends at %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Nothing was written to the repository. Repair it and deploy again, or accept the loss: the "
+                       "next deploy shows it and requires the cluster name (--confirm).")},
+    {u"^howdah-error restore-fetch (\\S+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "WAL file %1 could not be read from the repository"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Check access to the repository (howdahctl check) and try again. If the file is damaged, "
+                       "replace it, or move it out of the repository to restore up to it.")},
+    {u"^howdah-error restore-database (\".*?\") (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "database %1 does not open in the restored data: %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "If it was being dropped at the recovery target, choose an earlier target. "
+                                            "Otherwise install what it needs on this host.")},
+    {u"^howdah-error restore-damaged (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "every suitable backup is damaged: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Put the missing files back, for example from older versions in the "
+                                            "bucket. If the cluster is running, take a full backup now.")},
+    {u"^howdah-error restore-no-backup (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the repository has no suitable backup (%1)"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the repository path, the credentials and the passphrase. As "
+                                            "postgres on a member, pgbackrest info lists the backups.")},
+
     // What the wait for a member has found out; the services complain of other things meanwhile.
     {u"and Patroni copies nothing while the cluster is paused",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
@@ -82,11 +116,6 @@ constexpr FailurePattern ofHost[] = {
                        "replica can be copied anew (howdahctl reinit).")},
 
     // What recovery to a moment ends with.
-    {u"recovery ended before configured recovery target was reached",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "the log in the repository ends before that moment, or a file of it is missing"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Choose an earlier moment. On a member, as postgres: pgbackrest verify finds gaps.")},
     {u"requested timeline \\d+ is not a child of this server's history",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the data are on a timeline that the cluster has left behind"),
      QT_TRANSLATE_NOOP(

@@ -1,5 +1,7 @@
 #include "core/run/step_log.h"
 
+#include "core/run/restore_report.h"
+
 namespace howdah {
 
 namespace {
@@ -70,6 +72,11 @@ void StepLogWriter::takeLine(Channel &channel, const QString &line)
     const QString text = masked(channel, line);
     if (waits_.takes(text))
         return;
+    if (const std::optional<RestoreReport> report = parseRestoreReport(text)) {
+        for (const QString &sentence : report->sentences())
+            events_.emitEvent(HostNote{step_.host, sentence});
+        return;
+    }
     keep(kept_.lines, text);
     if (channel.level == LogLevel::ErrorOutput)
         keep(kept_.errorLines, text);

@@ -166,6 +166,8 @@ void OperationRun::recover(const RecoveryPicture &picture, const Consent &consen
             if (!outcome)
                 return failure(outcome.error());
             QStringList more = outcome->open;
+            if (outcome->restored)
+                more << outcome->restored->sentences();
             for (const QString &kept : outcome->kept)
                 more << tr("kept: %1").arg(kept);
             if (!outcome->intoCopy.isEmpty())

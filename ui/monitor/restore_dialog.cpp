@@ -62,7 +62,7 @@ void RestoreDialog::look()
         return;
     }
     Q_EMIT looked(*to);
-    const RestoreOrder order{*to, on_->currentData().toString(), {}, 0, onlyCopy_->isChecked()};
+    const RestoreOrder order{*to, on_->currentData().toString(), 0, onlyCopy_->isChecked()};
     const ClusterMonitor &monitor = workspace().monitor;
     const QDateTime now = QDateTime::currentDateTimeUtc();
     RecoveryPicture picture = restorePicture(monitor.project(), monitor.facts(), order, now);

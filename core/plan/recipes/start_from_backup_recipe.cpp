@@ -1,10 +1,10 @@
 #include "core/plan/recipes/start_from_backup.h"
 
-#include "core/plan/lone_server.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/take_over.h"
+#include "core/plan/verified_restore.h"
 #include "core/resource/act.h"
 
 #include <algorithm>
@@ -31,6 +31,46 @@ void refuseRunningPatroni(const PlanContext &context, StepBuilder &step)
                 {}});
     }
 }
+
+constexpr auto installRestoredScript = R"sh([ -d "$1" ] || exit 0
+[ ! -d "$2" ] || rmdir "$2"
+# It holds the settings of the earlier cluster, which Patroni would copy into an empty etcd.
+rm -f "$1/patroni.dynamic.json"
+mv -T "$1" "$2"
+sync -f "$2"
+)sh";
+
+/// An earlier attempt that could not replay the whole archive makes the next one a loss, which requires the typed cluster name.
+struct RestoreFromBackup {
+    const Project *project;
+    QString data;
+    QString binDir;
+
+    [[nodiscard]] Check check(const HostFacts &facts) const
+    {
+        const FileFact &file = facts.file(incompleteRestoreFile(*project));
+        const QString incomplete = file.content ? QString::fromUtf8(file.content->reveal()) : QString();
+        const QString copy = data + QStringLiteral(".from-backup");
+        Change change;
+        change.summary = PlanText::tr("Restore the newest backup of %1, and the log after it").arg(project->cluster);
+        change.commands = {
+            restoreAndVerify(*project, {.directory = copy, .binDir = binDir, .accepted = incomplete})
+                .detached(QStringLiteral("restore"))
+                .shownAs(PlanText::tr("pgbackrest --pg1-path=%1 restore, replay all WAL, verify the result, and set "
+                                      "the passwords of Patroni's roles")
+                             .arg(copy)),
+            Command::script(QLatin1String(installRestoredScript), {copy, data})
+                .within(600s)
+                .shownAs(QStringLiteral("mv %1 %2").arg(copy, data)),
+            publishTimeline(*project, data, binDir)
+                .detached(QStringLiteral("restore-end"))
+                .shownAs(PlanText::tr("start PostgreSQL once on %1 to archive the new timeline").arg(data))};
+        if (!incomplete.isEmpty())
+            change.losses = {{PlanText::tr("the data of %1 that the restore cannot reach: it ends at %2")
+                                  .arg(project->cluster, incomplete)}};
+        return change;
+    }
+};
 
 } // namespace
 
@@ -74,18 +114,7 @@ void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
     StepBuilder step(stepId(leader, "restore"), context.factsOf(leader), PlanText::tr("Bring back the newest backup"));
     step.needs({stepId(leader, "packages"), stepId(leader, "disks"), stepId(leader, "patroni-files")});
     refuseRunningPatroni(context, step);
-    const Command restore =
-        Command::script(loneServerFunctions() + recipeScript(QStringLiteral("start_from_backup.sh")),
-                        {QString::number(context.project.postgres.port), context.project.cluster, data,
-                         context.platformOf(leader).binDir, context.paths.patroniConfig()})
-            .as(QStringLiteral("postgres"))
-            .detached(QStringLiteral("restore"))
-            .within(24h * 7)
-            .shownAs(PlanText::tr("pgbackrest --pg1-path=%1.from-backup restore, replay the log to its end, give "
-                                  "Patroni's roles their passwords, and mv %1.from-backup %1")
-                         .arg(data));
-    step.add(Act::always(
-        PlanText::tr("Restore the newest backup of %1, and the log after it").arg(context.project.cluster), {restore}));
+    step.add(RestoreFromBackup{&context.project, data, context.platformOf(leader).binDir});
     step.diagnoseWith(Command::script(QStringLiteral("tail -n 40 -- \"$1\"/*.log 2>/dev/null"),
                                       {context.paths.backupLogs(context.dataParent(leader))}));
     plan.add(std::move(step));

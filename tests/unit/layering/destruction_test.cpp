@@ -181,7 +181,8 @@ qsizetype placeIn(const QString &path, const char *head, const char *text)
 // place has no other copy.
 TEST(Destruction, DataGiveWayToARestoreInOnePlace)
 {
-    expectOnlyIn(QStringLiteral(R"(pgbackrest .*--type=time)"), {QStringLiteral("core/recovery/restore_commands.cpp")});
+    expectOnlyIn(QStringLiteral(R"(--type=time\b)"), {QStringLiteral("core/recovery/restore_commands.cpp"),
+                                                      QStringLiteral("core/plan/recipes/verified_restore.py")});
     expectOnlyIn(QStringLiteral(R"((putDataAside|takeCopy|endRecovery)\((step|input_))"),
                  {QStringLiteral("core/recovery/recover.cpp")});
 }

@@ -28,7 +28,7 @@ TEST(Systems, are_known_by_name_in_few_places)
         "core/plan/recipes/other_updaters.cpp", "core/project/package_rules.cpp", "core/run/package_patterns.cpp",
         "core/run/service_patterns.cpp", "core/resource/carried_packages.cpp", "core/plan/package_folder.cpp",
         // On the host itself, where no table is: both places are tried.
-        "core/facts/find_psql.h", "core/recovery/restore_commands.cpp"};
+        "core/facts/find_psql.h"};
     QSet<QString> found;
     for (const char *folder : {"core", "app", "ui"}) {
         QDirIterator it(sourcePath() + QLatin1Char('/') + QLatin1String(folder), {"*.cpp", "*.h"}, QDir::Files,

@@ -368,5 +368,19 @@ TEST(Growth, lost_data_come_back_before_patroni_starts)
     EXPECT_TRUE(simulation.plan().blocked.front().what.contains("Patroni runs on pg2, or starts with it"));
 }
 
+TEST(Growth, an_incomplete_restore_is_a_loss_that_requires_consent)
+{
+    Project project = fullProject();
+    project.backup.startFromBackup = true;
+    Simulation simulation(project);
+    EXPECT_TRUE(simulation.plan().losses().empty());
+    FileFact &file = simulation.facts["pg1"].files["/run/postgresql/howdah-restore-prod.incomplete"];
+    file.kind = FileKind::File;
+    file.content = Secret(QByteArray("2026-12-20T14:03:09.330Z on timeline 1; WAL segment 07 is missing"));
+    const std::vector<Loss> losses = simulation.plan().losses();
+    ASSERT_EQ(losses.size(), 1U);
+    EXPECT_TRUE(losses.front().what.contains("WAL segment 07 is missing"));
+}
+
 } // namespace
 } // namespace howdah::test::growth_test

@@ -154,6 +154,10 @@ void Simulation::runScript(const Step &step, const Command &command)
         EXPECT_TRUE(host.patroniConfig->value("postgresql")["parameters"]["archive_command"].toString().startsWith(
             "pgbackrest "));
     } else if (shown.contains(QLatin1String(".from-backup restore"))) {
+        EXPECT_EQ(command.mode(), CommandMode::Detached);
+    } else if (shown.startsWith(QLatin1String("mv ")) && args.first().endsWith(QLatin1String(".from-backup"))) {
+        EXPECT_FALSE(host.control.contains(args.last())) << "it would replace data";
+    } else if (shown.endsWith(QLatin1String("to archive the new timeline"))) {
         restore(host, args);
     } else if (shown.startsWith(QLatin1String("pg_ctlcluster"))) {
         host.packagedClusters.front().runs = false;
@@ -366,14 +370,15 @@ void Simulation::memberRuns(const Host &host)
 
 void Simulation::restore(HostFacts &host, const QStringList &args)
 {
+    const QJsonObject order = QJsonDocument::fromJson(args.last().toUtf8()).object();
     ControlData control;
     control.systemIdentifier = systemIdentifier;
     control.state = "shut down";
-    control.majorVersion = args[3].section('/', 4, 4).toInt();
+    control.majorVersion = order["bin"].toString().section('/', 4, 4).toInt();
     control.timeline = "4";
     control.checkpointLocation = "1/9000060";
-    host.control.insert(args[2], control);
-    host.files.insert(args[2], directoryOf("postgres", "postgres", 0700, false));
+    host.control.insert(order["copy"].toString(), control);
+    host.files.insert(order["copy"].toString(), directoryOf("postgres", "postgres", 0700, false));
 }
 
 void Simulation::setConfig(const QJsonObject &config)

@@ -262,6 +262,7 @@ RecoveryPicture restoring()
 TEST_F(Recover, ACopyThatFailsLeavesTheClusterAsItIs)
 {
     hosts_["pg1"]->expect({.contains = "pg_switch_wal", .as = "postgres"});
+    hosts_["pg2"]->expect({.contains = "pg_tblspc"});
     hosts_["pg2"]->expect({.matches = [](const Command &) { return true; }, .err = "no", .status = 1, .repeats = true});
     looks_ = {facts(true, "pg1")};
     before_ = facts(true, "pg1");
@@ -303,6 +304,18 @@ TEST_F(Recover, ARestoreBeginsWithTheLeaderThatWasSeen)
     EXPECT_EQ(run({}, {}, restoring()).error().kind, ErrorKind::Blocked);
 }
 
+TEST_F(Recover, ARestoreStopsWhenTheLeaderHasStartedANewTimeline)
+{
+    RecoveryPicture picture = restoring();
+    picture.restore.leaderTimeline = 2;
+    before_ = facts(true, "pg1");
+    (*before_)["pg1"].patroni->insert("timeline", 3);
+    looks_ = {*before_};
+    const Result<RecoverOutcome> outcome = run({}, {}, picture);
+    ASSERT_FALSE(outcome);
+    EXPECT_EQ(outcome.error().kind, ErrorKind::Blocked);
+}
+
 TEST(RestoreCommands, RemoveNothing)
 {
     const Found found;
@@ -310,7 +323,8 @@ TEST(RestoreCommands, RemoveNothing)
          {archiveWal(found.project), restoreCopy(found.project, {}, "/data"),
           putDataAside(found.project, "/data", stamp), putDataBack("/data", "/data.before-restore-" + stamp),
           takeCopy(found.project, {}, "/data", stamp), endRecovery(found.project, "/data")})
-        EXPECT_FALSE(command.argv().join(' ').contains("rm ")) << command.display().toStdString();
+        EXPECT_FALSE(command.argv().join(' ').contains(QRegularExpression("\\brm |rmtree")))
+            << command.display().toStdString();
 }
 
 TEST(EtcdCommands, RemoveNoData)

@@ -97,6 +97,13 @@ TEST_F(RestorePicture, TheClustersNameAgreesToWhatIsLost)
     EXPECT_THAT(seen.peril.losses.front().facts.join('\n').toStdString(), HasSubstr("7711"));
 }
 
+TEST_F(RestorePicture, FollowsTheTimelineOfTheLeader)
+{
+    EXPECT_EQ(picture().restore.leaderTimeline, 2);
+    facts_["pg1"].patroni->insert("timeline", 3);
+    EXPECT_EQ(picture().restore.leaderTimeline, 3);
+}
+
 TEST_F(RestorePicture, ACopyAloneLosesNothing)
 {
     order_.onlyCopy = true;
@@ -146,7 +153,7 @@ TEST_F(RestorePicture, WhatAnEarlierRestoreLeftBehindWantsItsTimeline)
         for (const int seconds : {-3 * 3600, -600}) { // before the branch, and behind it
             order_.to = now.addSecs(seconds);
             EXPECT_FALSE(picture().forecast.refused) << seconds;
-            EXPECT_EQ(picture().restore.backup, "20261122-020000F");
+            EXPECT_THAT(picture().found.last().toStdString(), HasSubstr("20261122-020000F"));
         }
     }
 }

@@ -2,6 +2,7 @@
 
 #include "core/cluster/setting_text.h"
 #include "core/facts/unmet_settings.h"
+#include "core/plan/verified_restore.h"
 #include "ui/document/sentence.h"
 #include "ui/widgets/field_labels.h"
 #include "ui/wizard/review/plan_items.h"
@@ -65,7 +66,9 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
         for (const Loss &loss : step.losses())
             gate.items.push_back({State::Problem,
                                   Words::tr("Deploy erases %1").arg(loss.what),
-                                  Words::tr("You allowed it on the Disks page. It cannot be undone."),
+                                  restoresFromBackup(step)
+                                      ? Words::tr("Repair the repository and deploy again, or accept the loss.")
+                                      : Words::tr("You allowed it on the Disks page. It cannot be undone."),
                                   {},
                                   false});
         for (const Note &note : step.notes())

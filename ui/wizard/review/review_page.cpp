@@ -1,5 +1,6 @@
 #include "ui/wizard/review/review_page.h"
 
+#include "core/plan/verified_restore.h"
 #include "ui/document/sentence.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/card.h"
@@ -384,8 +385,12 @@ void ReviewPage::ask()
     QPushButton *go = nullptr;
     QPushButton *cancel = nullptr;
     if (losses > 0) {
-        const QString text =
-            losses == 1 ? tr("Deploy and erase 1 disk") : tr("Deploy and erase %n disks", nullptr, losses);
+        const bool restores = std::ranges::any_of(shown_->plan.steps, [](const howdah::Step &step) {
+            return restoresFromBackup(step) && !step.losses().empty();
+        });
+        const QString text = restores      ? tr("Deploy and accept the loss")
+                             : losses == 1 ? tr("Deploy and erase 1 disk")
+                                           : tr("Deploy and erase %n disks", nullptr, losses);
         QStringList lost;
         QStringList facts;
         for (const Loss &loss : peril.losses) {

@@ -53,7 +53,7 @@ protected:
 
 TEST_F(RestoreDialogs, ACopyComesFirstAndLosesNothing)
 {
-    EXPECT_TRUE(says("Restore a copy on"));
+    EXPECT_TRUE(says("Restore and verify a copy on"));
     EXPECT_FALSE(says("Stop Patroni"));
     EXPECT_TRUE(canBegin());
     EXPECT_FALSE(dialog_->findChild<ui::TypeToConfirm *>()->isVisible());

@@ -1,0 +1,68 @@
+#include "core/plan/verified_restore.h"
+
+#include "core/plan/context.h"
+#include "core/plan/recipes/recipe_script.h"
+#include "core/plan/recipes/role_sql.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace howdah {
+
+namespace {
+
+/// The system's python3 may lack PyYAML; Patroni's interpreter has it.
+constexpr auto withPatronisPython = R"sh(python=$(sed -n '1s/^#! *//p' "$(command -v patroni || echo /dev/null)")
+case $python in *python*) ;; *) python=python3 ;; esac
+cd /
+exec $python -I -u -c "$@"
+)sh";
+
+Command verifiedRestoreCommand(const Project &project, const char *mode, const VerifiedRestore &restore)
+{
+    QJsonArray roles;
+    for (const PasswordRole &account : passwordRoles(project))
+        roles.append(account.role);
+    const QJsonObject order{{QStringLiteral("mode"), QLatin1String(mode)},
+                            {QStringLiteral("stanza"), project.cluster},
+                            {QStringLiteral("port"), project.postgres.port},
+                            {QStringLiteral("copy"), restore.directory},
+                            {QStringLiteral("bin"), restore.binDir},
+                            {QStringLiteral("target"), restore.target},
+                            {QStringLiteral("timeline"), restore.timeline},
+                            {QStringLiteral("only_copy"), restore.onlyCopy},
+                            {QStringLiteral("accepted"), restore.accepted},
+                            {QStringLiteral("incomplete_file"), incompleteRestoreFile(project)},
+                            {QStringLiteral("live_socket"), QStringLiteral("/var/run/postgresql")},
+                            {QStringLiteral("patroni_config"), ClusterPaths(project.cluster).patroniConfig()},
+                            {QStringLiteral("roles"), roles}};
+    return Command::script(QLatin1String(withPatronisPython),
+                           {recipeScript(QStringLiteral("verified_restore.py")),
+                            QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact))})
+        .as(QStringLiteral("postgres"));
+}
+
+} // namespace
+
+Command restoreAndVerify(const Project &project, const VerifiedRestore &restore)
+{
+    return verifiedRestoreCommand(project, "restore", restore).within(std::chrono::hours(24 * 7));
+}
+
+Command publishTimeline(const Project &project, const QString &directory, const QString &binDir)
+{
+    return verifiedRestoreCommand(project, "publish", {directory, binDir}).within(std::chrono::hours(24));
+}
+
+QString incompleteRestoreFile(const Project &project)
+{
+    return QStringLiteral("/run/postgresql/howdah-restore-%1.incomplete").arg(project.cluster);
+}
+
+bool restoresFromBackup(const Step &step)
+{
+    return step.id.endsWith(QLatin1String("/restore"));
+}
+
+} // namespace howdah

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "core/plan/plan.h"
+#include "core/project/project.h"
+#include "core/remote/command.h"
+
+namespace howdah {
+
+/// The input of recipes/verified_restore.py, which both `restore` and `backup.start_from_backup` run.
+struct VerifiedRestore {
+    QString directory; ///< receives the restored data
+    QString binDir{};  ///< empty: the distribution's
+    qint64 target = 0; ///< milliseconds since the epoch; 0: the end of the archive
+    int timeline = 0;  ///< 0: the one that the archive shows to have been active last
+    bool onlyCopy = false;
+    QString accepted{}; ///< the text of incompleteRestoreFile(), if the DBA has accepted that loss
+};
+
+/// Restores the newest intact backup, replays WAL, and verifies the result. The repository is not changed.
+[[nodiscard]] Command restoreAndVerify(const Project &project, const VerifiedRestore &restore);
+/// Archives the new timeline of verified data.
+[[nodiscard]] Command publishTimeline(const Project &project, const QString &directory, const QString &binDir);
+/// Where a restore without a target records what it could not reach. A reboot removes the file.
+[[nodiscard]] QString incompleteRestoreFile(const Project &project);
+/// Whether this is the step of `backup.start_from_backup`.
+[[nodiscard]] bool restoresFromBackup(const Step &step);
+
+} // namespace howdah

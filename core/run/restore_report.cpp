@@ -1,0 +1,58 @@
+#include "core/run/restore_report.h"
+
+#include "core/base/moment.h"
+#include "core/run/run_text.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QVariant>
+
+namespace howdah {
+
+QStringList RestoreReport::sentences() const
+{
+    const QString comma = QStringLiteral(", ");
+    QStringList lines;
+    if (!damaged.isEmpty())
+        lines << RunText::tr("Skipped damaged backups (%1) and used an older backup.").arg(damaged.join(comma));
+    lines << (lastCommit.isEmpty()
+                  ? RunText::tr("Restored backup %1 on timeline %2. No later transaction was replayed.")
+                        .arg(backup, QString::number(timeline))
+                  : RunText::tr("Restored backup %1 along timeline %2. Last replayed commit: %3.")
+                        .arg(backup, QString::number(timeline),
+                             momentText(QDateTime::fromString(lastCommit, Qt::ISODateWithMs))));
+    lines << (unusable.isEmpty() ? RunText::tr("Every database opens.")
+                                 : RunText::tr("These databases do not open: %1.").arg(unusable.join(comma)));
+    if (!subscriptions.isEmpty())
+        lines << RunText::tr("Resynchronize these subscriptions: %1. Their publishers do not resend the changes that "
+                             "arrived after the recovery target.")
+                     .arg(subscriptions.join(comma));
+    return lines;
+}
+
+std::optional<RestoreReport> parseRestoreReport(const QString &line)
+{
+    constexpr QLatin1String marker("howdah-restored ");
+    if (!line.startsWith(marker))
+        return std::nullopt;
+    const QJsonObject json = QJsonDocument::fromJson(line.mid(marker.size()).toUtf8()).object();
+    if (json.isEmpty())
+        return std::nullopt;
+    const auto list = [&](const char *key) { return json[QLatin1String(key)].toVariant().toStringList(); };
+    return RestoreReport{json[QLatin1String("backup")].toString(),
+                         json[QLatin1String("timeline")].toInt(),
+                         json[QLatin1String("last_commit")].toString(),
+                         list("damaged"),
+                         list("unusable"),
+                         list("subscriptions")};
+}
+
+QJsonObject toJson(const RestoreReport &report)
+{
+    return {{QStringLiteral("backup"), report.backup},
+            {QStringLiteral("timeline"), report.timeline},
+            {QStringLiteral("last_commit"), report.lastCommit},
+            {QStringLiteral("damaged_backups"), QJsonArray::fromStringList(report.damaged)}};
+}
+
+} // namespace howdah
