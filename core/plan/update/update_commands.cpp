@@ -12,7 +12,7 @@ using namespace std::chrono_literals;
 
 constexpr auto memberPrelude = R"sh(psql=$1 port=$2 config=$3 cluster=$4 member=$5
 shift 5
-plain='-c search_path=pg_catalog -c default_transaction_read_only=off -c statement_timeout=0'
+plain='-c search_path=pg_catalog -c default_transaction_read_only=off -c statement_timeout=0 -c lc_messages=C'
 export PGHOST=/var/run/postgresql PGPORT=$port PGCONNECT_TIMEOUT=5 PGOPTIONS="$plain -c timescaledb.disable_load=on"
 in_database() { PGDATABASE=$1 "$psql" -XAtqw -v ON_ERROR_STOP=1 -c "$2" </dev/null; }
 leads() { [ "$(in_database postgres 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ]; }
@@ -86,6 +86,7 @@ constexpr auto startAnewScript = R"sh(if [ -e "$3" ] || ! systemctl -q is-active
 // Asked without TimescaleDB's library, which may be gone, and each is updated by a session's first command, as that one wants it. What has no way to
 // the new version, such as pg_repack, has to be dropped and made anew by whoever uses it. Behind a lock that is waited for, everybody else would wait.
 constexpr auto extensionsScript = R"sh(leads || exit 0
+export PGCLIENTENCODING=SQL_ASCII
 databases=$(in_database postgres 'SELECT datname FROM pg_database WHERE datallowconn ORDER BY datname')
 printf '%s\n' "$databases" | while IFS= read -r database; do
     extensions=$(in_database "$database" "SELECT EXISTS (SELECT FROM pg_extension_update_paths(name)
@@ -95,7 +96,12 @@ printf '%s\n' "$databases" | while IFS= read -r database; do
         case $way in
             t)
                 echo "$database: $extension from $from to $to"
-                PGOPTIONS="$plain -c lock_timeout=10s" in_database "$database" "ALTER EXTENSION $extension UPDATE" || exit ;;
+                said=$(PGOPTIONS="$plain -c lock_timeout=10s" in_database "$database" "ALTER EXTENSION $extension UPDATE" 2>&1) || {
+                    echo "ERROR: could not update extension $extension in database $database:" \
+                        "$(printf '%s\n' "$said" | sed -E '/^HINT:/d; s/^(ERROR|DETAIL): *//' | paste -sd ';')" >&2
+                    exit 1
+                }
+                [ -z "$said" ] || printf '%s\n' "$said" ;;
             f) echo "$database: $extension stays at $from, as its package has no way from there to $to" ;;
         esac
     done || exit

@@ -1,8 +1,13 @@
+#include "core/plan/plan_builder.h"
 #include "core/plan/update/update.h"
+#include "core/plan/update/update_commands.h"
+#include "tests/support/local_script.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
 #include <gmock/gmock.h>
+
+#include <QTemporaryDir>
 
 namespace howdah::test::update_test {
 namespace {
@@ -47,6 +52,29 @@ protected:
     }
     Simulation simulation_ = converged(plainProject());
 };
+
+TEST(ExtensionUpdate, a_failure_names_the_database_the_extension_and_the_cause)
+{
+    const Project project = plainProject();
+    const ClusterFacts facts = bareFacts(project);
+    const PlanInputs inputs;
+    PlanBuilder builder;
+    const PlanContext context = learnContext(project, facts, inputs, builder).value();
+    const QTemporaryDir programs;
+    writeProgram(programs.path(), "psql", R"sh(case $* in
+*pg_is_in_recovery*) echo f ;;
+*pg_database*) echo shop ;;
+*pg_available_extensions*) echo 't|pg_stat_statements|1.9|1.11' ;;
+*) printf 'ERROR:  cannot drop\nDETAIL:  view mine depends on it\nHINT:  Use CASCADE\n' >&2; exit 1 ;;
+esac
+)sh");
+    QStringList argv = updateExtensions(context, project.hosts.front()).argv();
+    argv.replaceInStrings(context.platformOf(project.hosts.front()).binDir, programs.path());
+    const ScriptRun run = runHere(Command::program(argv), {});
+    EXPECT_EQ(run.status, 1);
+    EXPECT_EQ(run.err, "ERROR: could not update extension pg_stat_statements in database shop: cannot drop;view mine "
+                       "depends on it\n");
+}
 
 } // namespace
 
