@@ -1,6 +1,7 @@
 #include "core/resource/files.h"
 
 #include "core/base/text_diff.h"
+#include "core/resource/originals.h"
 #include "core/resource/resource_text.h"
 
 namespace howdah {
@@ -28,11 +29,15 @@ while [ $# -gt 0 ]; do
         echo "$path was not changed: $check refuses what it would become" >&2
         exit 1
     fi
+    keep_original "$path"
+    record_written "$path" "$path.howdah-new"
     sync -- "$path.howdah-new"
     mv -f -- "$path.howdah-new" "$path"
     [ $# -gt 0 ] && [ "${1%/*}/" = "$parent" ] || sync -- "$parent"
 done
 )sh";
+
+constexpr auto withoutOriginals = "keep_original() { :; }\nrecord_written() { :; }\n";
 
 QString octal(int mode)
 {
@@ -63,6 +68,48 @@ FileDiff diffOf(const ManagedFile &wanted, const FileFact &found)
     return diff;
 }
 
+QString keptLine(const QString &path)
+{
+    return ResourceText::tr("keep the original of %1 in %2").arg(path, originals::directory);
+}
+
+Command writeCommand(const std::vector<ManagedFile> &files, const QString &functions, QStringList shown)
+{
+    QStringList args;
+    QByteArray stream;
+    for (const ManagedFile &file : files) {
+        args << file.path << file.owner + QLatin1Char(':') + file.group << octal(file.mode)
+             << QString::number(file.content.reveal().size()) << file.check;
+        stream += file.content.reveal();
+        shown << ResourceText::tr("write %1 (%2:%3, %4, %5 bytes)%6")
+                     .arg(file.path, file.owner, file.group, octal(file.mode))
+                     .arg(file.content.reveal().size())
+                     .arg(file.check.isEmpty() ? QString() : ResourceText::tr(" if %1 accepts it").arg(file.check));
+    }
+    return Command::script(functions + QString::fromLatin1(writeScript), args)
+        .withSecretInput(Secret(std::move(stream)))
+        .shownAs(shown.join(QLatin1Char('\n')));
+}
+
+/// `foreign` are the paths whose originals the facts show. Only root can keep them, so for another writer that is a command of its own.
+std::vector<Command> replaceCommands(const std::vector<ManagedFile> &files, const QStringList &foreign,
+                                     const QString &writer)
+{
+    QStringList shown;
+    for (const QString &path : foreign)
+        shown << keptLine(path);
+    if (writer == QLatin1String("root"))
+        return {writeCommand(files, originals::keepFunctions(), shown)};
+    std::vector<Command> commands;
+    if (!foreign.isEmpty())
+        commands.push_back(
+            Command::script(originals::keepFunctions() + QStringLiteral("for path; do keep_original \"$path\"; done\n"),
+                            foreign)
+                .shownAs(shown.join(QLatin1Char('\n'))));
+    commands.push_back(writeFilesCommand(files).as(writer));
+    return commands;
+}
+
 } // namespace
 
 Check Files::check(const HostFacts &facts) const
@@ -70,6 +117,7 @@ Check Files::check(const HostFacts &facts) const
     std::vector<ManagedFile> differing;
     Change change;
     QStringList verbs;
+    QStringList foreign;
     for (const ManagedFile &wanted : files) {
         const FileFact &found = facts.file(wanted.path);
         if (isAsWanted(wanted, found))
@@ -82,34 +130,25 @@ Check Files::check(const HostFacts &facts) const
                 {}}};
         differing.push_back(wanted);
         change.diffs.push_back(diffOf(wanted, found));
-        verbs.append((found.kind == FileKind::Absent ? ResourceText::tr("Create %1") : ResourceText::tr("Change %1"))
-                         .arg(wanted.path));
+        if (originals::isExpected(wanted.path, found)) {
+            foreign << wanted.path;
+            verbs << ResourceText::tr("Change %1 (original kept in %2)").arg(wanted.path, originals::directory);
+        } else {
+            verbs << (found.kind == FileKind::Absent ? ResourceText::tr("Create %1") : ResourceText::tr("Change %1"))
+                         .arg(wanted.path);
+        }
     }
     if (differing.empty())
         return Unchanged{QStringLiteral("files are as wanted")};
     change.onlyWritesFiles = true;
     change.summary = verbs.join(QStringLiteral(", "));
-    change.commands.push_back(writeFilesCommand(differing).as(writer));
+    change.commands = replaceCommands(differing, foreign, writer);
     return change;
 }
 
 Command writeFilesCommand(const std::vector<ManagedFile> &files)
 {
-    QStringList args;
-    QStringList shown;
-    QByteArray stream;
-    for (const ManagedFile &file : files) {
-        args << file.path << file.owner + QLatin1Char(':') + file.group << octal(file.mode)
-             << QString::number(file.content.reveal().size()) << file.check;
-        stream += file.content.reveal();
-        shown << ResourceText::tr("write %1 (%2:%3, %4, %5 bytes)%6")
-                     .arg(file.path, file.owner, file.group, octal(file.mode))
-                     .arg(file.content.reveal().size())
-                     .arg(file.check.isEmpty() ? QString() : ResourceText::tr(" if %1 accepts it").arg(file.check));
-    }
-    return Command::script(QString::fromLatin1(writeScript), args)
-        .withSecretInput(Secret(std::move(stream)))
-        .shownAs(shown.join(QLatin1Char('\n')));
+    return writeCommand(files, QString::fromLatin1(withoutOriginals), {});
 }
 
 } // namespace howdah

@@ -16,7 +16,8 @@ struct ManagedFile {
     QString check{};
 };
 
-/// Files that belong together: laid down in one stream, each by write, fsync and rename.
+/// Files that belong together: laid down in one stream, each by write, fsync and rename. The original of a file that Howdah did not write is
+/// kept first (originals.h).
 /// Missing parent directories are made (root, 0755). The diffs of the change still hold secrets: the planner redacts them.
 struct Files {
     std::vector<ManagedFile> files;
@@ -26,7 +27,7 @@ struct Files {
     [[nodiscard]] Check check(const HostFacts &facts) const;
 };
 
-/// The command that lays the files down.
+/// Writes the files without keeping originals: for paths that only Howdah uses.
 [[nodiscard]] Command writeFilesCommand(const std::vector<ManagedFile> &files);
 
 } // namespace howdah

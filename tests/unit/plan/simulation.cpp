@@ -122,6 +122,8 @@ void Simulation::runScript(const Step &step, const Command &command)
     static const QRegularExpression restApi("REST.API");
     if (shown.contains(ownerAndMode)) {
         writeFiles(host, command);
+    } else if (shown.contains(QLatin1String("/var/lib/howdah/originals"))) {
+        EXPECT_EQ(command.user(), "root") << "nobody else can write there";
     } else if (shown.contains(QLatin1String("apt-get install"))) {
         EXPECT_EQ(command.mode(), CommandMode::Detached);
         aptInstall(host, shown, args);
