@@ -50,6 +50,7 @@ qt_add_resources(howdah_facts fact_script PREFIX /facts BASE "${CMAKE_CURRENT_SO
 qt_add_resources(howdah_plan recipe_scripts PREFIX /recipes BASE "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes"
     FILES "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/await_member.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/refuse_old_backups.sh"
           "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/verified_restore.py" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/old_server.sh"
+          "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/verify_archiving.sh"
           "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/take_over.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/read_server.sh"
           "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/old_patroni.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/create_stanza.sh")
 

@@ -103,6 +103,7 @@ Adoption adoptionOf(const AdoptionWish &wish, const std::vector<FoundHost> &host
     }
     checkStandbys(*primary, hosts, adoption.obstacles);
     takeServer(*primary, adoption);
+    takeAccess(*primary, hosts, adoption);
     takePatroni(*primary, hosts, adoption);
     addAdoptionNotes(*primary, hosts, adoption);
     for (const Finding &finding : validate(project)) {

@@ -59,6 +59,9 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
         AdoptText::tr(
             "Tablespaces stay where they are. A new member needs these directories, empty and owned by postgres: %1."),
         adoption);
+    if (!server.tablespaces.isEmpty())
+        adoption.notes << AdoptText::tr(
+            "The commands restore and reinit are not available for a cluster with tablespaces.");
     noteOf(server.subscriptions,
            AdoptText::tr("The publishers of these subscriptions have to let in every member: %1."), adoption);
     QStringList locales = server.locales;
@@ -89,11 +92,25 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
                AdoptText::tr("Jobs on %1 may name the old data directory or service, or expect it to lead: %2.")
                    .arg(host.address),
                adoption);
-        noteOf(host.server.pgbackrestFiles,
-               AdoptText::tr("pgBackRest on %1 archives nothing from the take-over on, until pg1-path is the new data "
-                             "directory in: %2.")
-                   .arg(host.address),
+        noteOf(
+            host.server.pgbackrestFiles,
+            AdoptText::tr(
+                "pgBackRest is configured on %1. If you add a backup section, Howdah replaces /etc/pgbackrest.conf and "
+                "keeps the original. Otherwise, archiving fails after the take-over until you set pg1-path to the new "
+                "data directory in: %2.")
+                .arg(host.address),
+            adoption);
+        noteOf(host.server.environment,
+               AdoptText::tr(
+                   "PostgreSQL on %1 will start without its current environment variables. If archive_command or an "
+                   "extension needs them, set them on every member in a systemd drop-in for patroni_%2.service: %3.")
+                   .arg(host.address, adoption.project.cluster),
                adoption);
+        if (!host.server.walDirectory.isEmpty())
+            adoption.notes << AdoptText::tr(
+                                  "pg_wal on %1 is a link to %2. The take-over keeps the link, but new members, "
+                                  "restore and reinit store WAL in the data directory.")
+                                  .arg(host.address, host.server.walDirectory);
         addClientNotes(host, adoption);
     }
     noteOf(strangers, AdoptText::tr("These stream its WAL and are no members, so that they follow no failover: %1."),

@@ -15,6 +15,24 @@ QStringList textsOf(const QJsonValue &list)
     return list.toVariant().toStringList();
 }
 
+/// The text of PostgreSQL's encode(…, 'escape'). Bytes that are not UTF-8 become U+FFFD.
+QString unescapedText(const QString &escaped)
+{
+    const QByteArray text = escaped.toUtf8();
+    QByteArray bytes;
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        bool isOctal = false;
+        const int value =
+            text[i] == '\\' && i + 3 < text.size() && text[i + 1] >= '0' ? text.mid(i + 1, 3).toInt(&isOctal, 8) : 0;
+        bytes += isOctal ? static_cast<char>(value) : text[i];
+        if (isOctal)
+            i += 3;
+        else if (text.mid(i, 2) == "\\\\")
+            ++i;
+    }
+    return QString::fromUtf8(bytes);
+}
+
 QStringList rulesIn(QString file)
 {
     QStringList rules;
@@ -40,7 +58,7 @@ void takeAnswer(const QJsonObject &json, FoundServer &server)
         server.settings.insert(it.key(), it.value().toString());
     server.ownSettings = textsOf(json[u"own"]);
     server.hiddenSettings = textsOf(json[u"hidden"]);
-    server.hba = rulesIn(json[u"hba"].toString());
+    server.hba = rulesIn(unescapedText(json[u"hba"].toString()));
     server.md5Roles = textsOf(json[u"md5"]);
     server.tablespaces = textsOf(json[u"tablespaces"]);
     server.subscriptions = textsOf(json[u"subscriptions"]);
@@ -94,6 +112,10 @@ Result<FoundServer> parseFoundServer(const QByteArray &output)
             server.liesByHome = true;
         } else if (word == u"above") {
             server.ownerAbove = rest;
+        } else if (word == u"environment") {
+            server.environment << rest;
+        } else if (word == u"wal") {
+            server.walDirectory = rest;
         } else if (word == u"cron") {
             server.cronFiles << rest;
         } else if (word == u"database") {

@@ -36,6 +36,8 @@ struct FoundServer {
     QString ownerAbove;          ///< of the directory above the data
     QStringList cronFiles;       ///< that speak of PostgreSQL
     QStringList pgbackrestFiles; ///< that name a data directory
+    QStringList environment;     ///< names of the variables that were set for the server
+    QString walDirectory;        ///< where pg_wal leads; "" = it is not a link
     FoundPatroni patroni;
     bool standby = false;
     bool streams = false;

@@ -1,8 +1,10 @@
 #include "core/adopt/give_back.h"
 
 #include "core/adopt/adoption.h"
+#include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/take_over.h"
 #include "core/resource/act.h"
+#include "core/resource/originals.h"
 #include "core/resource/service.h"
 
 #include <algorithm>
@@ -58,6 +60,36 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
     plan.add(std::move(step));
 }
 
+/// On an adopted host, the give-back script has already done this before it started the server.
+Act restoreOriginals(const PlanContext &context, const Host &host)
+{
+    const QStringList inUse = filesInUseAfterGiveBack(context, host);
+    return Act::always(
+        AdoptText::tr("Restore the original files from %1").arg(originals::directory),
+        {Command::script(originals::restoreFunctions()
+                             + QStringLiteral("restore_originals \"$@\"\nsystemctl daemon-reload\n"),
+                         inUse)
+             .shownAs(AdoptText::tr("restore each replaced file, except %1").arg(inUse.join(QStringLiteral(", "))))});
+}
+
+/// A step of its own, so that a failure does not keep the standbys from being given back.
+void planArchiveCheck(const PlanContext &context, const Host &primary, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(primary);
+    if (!was("primary", facts) && facts.file(take_over::unverified).kind == FileKind::Absent)
+        return;
+    StepBuilder step(stepId(primary, "verify-archiving"), facts, AdoptText::tr("Verify archiving"));
+    step.needs(stepId(primary, "give-back"));
+    step.add(Act::always(AdoptText::tr("Archive one WAL segment with the original configuration"),
+                         {Command::script(recipeScript(QStringLiteral("old_server.sh"))
+                                              + recipeScript(QStringLiteral("verify_archiving.sh")),
+                                          {primary.adopt, take_over::unverified})
+                              .within(2h)
+                              .shownAs(AdoptText::tr(
+                                  "unless archive_mode is off: SELECT pg_switch_wal(), and wait for the archiver"))}));
+    plan.add(std::move(step));
+}
+
 void planReturn(const PlanContext &context, const Host &host, const QStringList &before, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
@@ -73,6 +105,8 @@ void planReturn(const PlanContext &context, const Host &host, const QStringList 
         step.add(Act::always(AdoptText::tr("Keep %1 under another name").arg(data),
                              {Command::script(QString::fromLatin1(asideScript), {data})
                                   .shownAs(AdoptText::tr("mv %1 %1.before-give-back-<time>").arg(data))}));
+    if (facts.file(originals::pending).kind != FileKind::Absent)
+        step.add(restoreOriginals(context, host));
     if (was("primary", facts))
         step.note(
             {{AdoptText::tr("ends failover and the cluster's backups, and load balancers lead nowhere from then on"),
@@ -118,6 +152,7 @@ Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanI
     }
     for (const Host *host : members)
         planReturn(*context, *host, host == primary ? left : QStringList{stepId(*primary, "give-back")}, builder);
+    planArchiveCheck(*context, *primary, builder);
     return builder.finish(redactor);
 }
 

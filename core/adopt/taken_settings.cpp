@@ -4,8 +4,6 @@
 #include "core/plan/tuning.h"
 #include "core/platform/platform.h"
 #include "core/project/found_databases.h"
-#include "core/project/hba_line.h"
-#include "core/project/network_address.h"
 #include "core/project/validation.h"
 
 #include <algorithm>
@@ -50,13 +48,21 @@ void takeContents(const FoundServer &server, Project &project)
         postgres.locale = *locale;
 }
 
+/// A project is UTF-8. Other values stay in the server's own configuration, byte for byte.
+bool fitsProject(const FoundServer &server, const QString &value)
+{
+    if (server.settings.value(QStringLiteral("server_encoding"), QStringLiteral("UTF8")) == QLatin1String("UTF8"))
+        return !value.contains(QChar::ReplacementCharacter);
+    return std::all_of(value.begin(), value.end(), [](QChar letter) { return letter.unicode() < 0x80; });
+}
+
 /// What somebody has set, and what Howdah would: a take-over tunes nothing.
 void takeParameters(const FoundServer &server, Adoption &adoption)
 {
     Project &project = adoption.project;
     QMap<QString, QString> &parameters = project.postgres.parameters;
     for (const QString &name : server.ownSettings + tunedParameters({}, project.postgres).keys()) {
-        if (server.settings.contains(name))
+        if (server.settings.contains(name) && fitsProject(server, server.settings[name]))
             parameters.insert(name, server.settings[name]);
     }
     // Standbys lose their slots some seconds before they get new ones. These are the defaults of PostgreSQL and of Patroni.
@@ -88,36 +94,6 @@ void takeParameters(const FoundServer &server, Adoption &adoption)
     }
 }
 
-void takeAccess(const FoundServer &server, Adoption &adoption)
-{
-    Project &project = adoption.project;
-    project.postgres.hba = server.hba;
-    if (server.settings.value(QStringLiteral("listen_addresses")) != QLatin1String("localhost"))
-        project.postgres.listen = Listen::All;
-    for (qsizetype i = 0; i < server.hba.size(); ++i) {
-        const HbaLine line = parseHbaLine(server.hba[i]).value_or(HbaLine());
-        const auto refuse = [&](const QString &what, const QString &hint) {
-            adoption.obstacles.push_back({ErrorKind::Blocked, what.arg(i + 1), hint, {}});
-        };
-        if (QStringLiteral(",%1,%2").arg(line.database, line.user).contains(QLatin1String(",@")))
-            refuse(AdoptText::tr("rule %1 of pg_hba.conf reads names from a file"),
-                   AdoptText::tr("Write them into the rule."));
-        if (line.method == QLatin1String("cert") || !line.options.filter(QStringLiteral("clientcert")).isEmpty())
-            refuse(AdoptText::tr(
-                       "rule %1 of pg_hba.conf wants certificates of clients, and the cluster trusts its own CA alone"),
-                   AdoptText::tr("Let these clients in with passwords until they have certificates of that CA."));
-        // Load balancers and firewalls let in the networks that get into every database already.
-        const std::optional<IpNetwork> network = parseIpNetwork(line.address);
-        const bool isLoopback =
-            line.address.startsWith(QLatin1String("127.")) || line.address.startsWith(QLatin1String("::1/"));
-        if (network && network->prefix > 0 && !isLoopback && line.database == QLatin1String("all")
-            && line.user == QLatin1String("all")
-            && (line.method == QLatin1String("md5") || line.method == QLatin1String("scram-sha-256")))
-            project.postgres.clientNetworks << line.address;
-    }
-    project.postgres.clientNetworks.removeDuplicates();
-}
-
 } // namespace
 
 void takeServer(const FoundHost &primary, Adoption &adoption)
@@ -125,7 +101,6 @@ void takeServer(const FoundHost &primary, Adoption &adoption)
     takeContents(primary.server, adoption.project);
     takePrograms(primary, adoption);
     takeParameters(primary.server, adoption);
-    takeAccess(primary.server, adoption);
 }
 
 } // namespace howdah

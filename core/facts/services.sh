@@ -164,6 +164,7 @@ SELECT jsonb_build_object(
     'failed', CASE WHEN last_failed_time > coalesce(last_archived_time, '-infinity') THEN last_failed_wal END)
 FROM pg_stat_archiver"
 names_sql="
+SET client_encoding = 'SQL_ASCII'; -- a connection needs the bytes of the name
 SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND datname <> current_database() AND position(chr(10) IN datname) = 0"
 # To know what is outdated, the server reads the files of every extension that is installed on the host: only an update asks for it.
 database_sql="

@@ -5,6 +5,7 @@
 #include "core/plan/plan_builder.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/await_member.h"
+#include "core/plan/recipes/existing_pgbackrest.h"
 #include "core/plan/recipes/locale.h"
 #include "core/plan/recipes/other_updaters.h"
 #include "core/plan/recipes/recipes.h"
@@ -169,7 +170,7 @@ FactRequest factRequest(const Project &project, const Host &host)
             request.directories << parent << paths.dataDirectory(parent) << paths.backupLogs(parent);
             request.dataDirectories << paths.dataDirectory(parent);
         }
-        askForTakeOver(host, request);
+        askForTakeOver(project, host, request);
         for (const QString &home : homes) {
             request.files << home + QStringLiteral("/hba_proto.txt");
             request.directories << paths.pgpass(home);
@@ -202,6 +203,7 @@ FactRequest factRequest(const Project &project, const Host &host)
                 request.directories << project.backup.path;
             if (project.backup.startFromBackup)
                 request.files << incompleteRestoreFile(project);
+            askForExistingPgbackrest(request);
             request.stanza = project.cluster;
         }
     }

@@ -65,14 +65,14 @@ bool letsInByRule(const QStringList &hba)
 
 void checkClients(const Project &project, Findings &findings)
 {
-    if (!project.postgres.clientNetworks.isEmpty() || letsInByRule(project.postgres.hba))
+    const bool hasBalancer = !project.withRole(Role::Haproxy).empty();
+    if (!project.postgres.clientNetworks.isEmpty() || (!hasBalancer && letsInByRule(project.postgres.hba)))
         return;
     findings.warning(
         "no-clients", QStringLiteral("postgres.client_networks"),
-        project.withRole(Role::Haproxy).empty()
-            ? Text::tr("no client network: nobody but the members gets in")
-            : Text::tr("no client network: clients get in through load balancers alone, and where these have a "
-                       "firewall, nobody does"),
+        hasBalancer
+            ? Text::tr("no client network: the load balancers reject all clients except the cluster's own hosts")
+            : Text::tr("no client network: nobody but the members gets in"),
         Text::tr("Name the networks of the applications in postgres.client_networks, such as 10.1.0.0/16."));
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/plan/firewall_rules.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/balancer_access.h"
 #include "core/plan/recipes/patroni_files.h"
 #include "core/plan/recipes/take_over.h"
 #include "core/project/hba_line.h"
@@ -161,6 +162,22 @@ std::vector<Note> lostRules(const PlanContext &context)
             notes.push_back({PlanText::tr("takes a line out of pg_hba.conf: %1").arg(rule.toString()),
                              PlanText::tr("to keep it, add it to postgres.hba in the project")});
     }
+    return notes;
+}
+
+std::vector<Note> bypassNotes(const PlanContext &context)
+{
+    QStringList rules;
+    for (const Host *balancer : context.project.withRole(Role::Haproxy)) {
+        for (const QString &source : admittedSources(context.project, *balancer, context.facts))
+            rules << bypassedRules(source, context.project, context.facts);
+    }
+    rules.removeDuplicates();
+    std::vector<Note> notes;
+    for (const QString &rule : rules)
+        notes.push_back({PlanText::tr("allows clients to bypass the rule \"%1\" through a load balancer").arg(rule),
+                         PlanText::tr("PostgreSQL sees only the load balancer's address: exclude these clients from "
+                                      "postgres.client_networks, or add the same rule for that address")});
     return notes;
 }
 

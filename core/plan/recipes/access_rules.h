@@ -11,4 +11,7 @@ namespace howdah {
 /// The lines of the running cluster that go, because neither the project nor its hosts ask for them.
 [[nodiscard]] std::vector<Note> lostRules(const PlanContext &context);
 
+/// The reject rules of the project that clients can bypass through a load balancer.
+[[nodiscard]] std::vector<Note> bypassNotes(const PlanContext &context);
+
 } // namespace howdah

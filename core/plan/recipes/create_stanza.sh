@@ -4,6 +4,10 @@
 # STANZA OPTIONS…, which are those of stanza-create
 stanza=$1
 shift
+# The repo-* commands below do not take stanza options, but must use the same configuration file.
+for option; do
+    case $option in --config=*) export PGBACKREST_CONFIG="${option#*=}" ;; esac
+done
 # The archiver of a server that is written to holds the stanza's lock now and then, and pgBackRest waits for none: it ends with 50.
 create() {
     tries=0

@@ -187,6 +187,7 @@ void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &p
         step.needs(stepId(*host, "packages"));
     if (step.add(setConfig(context, differenceOf(part, facts)))) {
         step.note(lostRules(context));
+        step.note(bypassNotes(context));
         step.note(awaitedRestart(context, facts));
     }
     plan.add(std::move(step));

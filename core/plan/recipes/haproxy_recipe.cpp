@@ -2,6 +2,8 @@
 
 #include "core/plan/firewall_rules.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/access_rules.h"
+#include "core/plan/recipes/balancer_access.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/file_marks.h"
@@ -12,6 +14,7 @@
 #include "core/resource/files.h"
 #include "core/resource/service.h"
 
+#include <QJsonObject>
 #include <QRegularExpression>
 
 namespace howdah {
@@ -42,10 +45,7 @@ std::vector<QMap<QString, QString>> allowedSources(const PlanContext &context, c
 {
     QStringList sources{QStringLiteral("127.0.0.0/8"), QStringLiteral("::1")};
     sources += sourcesOf(host, context.facts);
-    for (const FirewallRule &rule : neededAccess(context.project, host, context.facts)) {
-        if (rule.ports.contains(context.project.haproxy.primaryPort))
-            sources << rule.source;
-    }
+    sources += admittedSources(context.project, host, context.facts);
     std::vector<QMap<QString, QString>> allowed;
     for (const QString &source : sources)
         allowed.push_back({{QStringLiteral("source"), source}});
@@ -95,15 +95,30 @@ bool isForeign(const HostFacts &facts, const QString &path, const QString &clust
     return QString::fromUtf8(file.content->reveal()).contains(proxy);
 }
 
+/// A load balancer must not forward clients before the deployment has removed such a rule from the running cluster.
+void awaitSafeRules(const PlanContext &context, StepBuilder &step)
+{
+    if (context.leader == nullptr)
+        return;
+    const QJsonObject config = context.factsOf(*context.leader).patroniConfig.value_or(QJsonObject());
+    const QStringList present = config[QLatin1String("postgresql")][QLatin1String("pg_hba")].toVariant().toStringList();
+    if (!passwordlessRules(present, context.project, context.facts).empty())
+        step.needs(stepId(*context.leader, "settings"));
+}
+
 } // namespace
 
 void planHaproxy(const PlanContext &context, PlanBuilder &plan)
 {
+    for (const Error &error :
+         passwordlessRules(hbaRules(context.project, context.facts), context.project, context.facts))
+        plan.refuse(error);
     for (const Host *host : context.project.withRole(Role::Haproxy)) {
         const HostFacts &facts = context.factsOf(*host);
         const Platform &platform = context.platformOf(*host);
         StepBuilder step(stepId(*host, "haproxy"), facts, PlanText::tr("Configure and start HAProxy"));
         step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
+        awaitSafeRules(context, step);
         if (isForeign(facts, platform.haproxyConfig, context.project.cluster))
             step.refuse(Error{ErrorKind::Blocked,
                               PlanText::tr("%1 on %2 serves something that Howdah did not set up")
@@ -117,7 +132,8 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
             files.insert(files.begin(), tlsAuthority(context));
         UnreadSettings settings(facts, platform.haproxyUnit);
         settings.expect(step, std::holds_alternative<Change>(Files{files}.check(facts)));
-        step.add(Files{files});
+        if (step.add(Files{files}))
+            step.note(bypassNotes(context));
         // Its ports are none that the policy knows for HAProxy, and neither is PostgreSQL's: it would not even start.
         step.add(Act{PlanText::tr("Let HAProxy use the cluster's ports (SELinux stays on)"),
                      [](const HostFacts &found) { return !found.selinux || !found.haproxyIsConfined; },

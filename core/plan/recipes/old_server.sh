@@ -11,9 +11,9 @@ meet() {
     programs=$(dirname "$(readlink "/proc/$pid/exe")")
 }
 
-# QUERY [DATABASE]
+# QUERY [DATABASE]: without conversion, because database names and configuration files are bytes, whatever the encoding of the database.
 sql() {
-    as_postgres env PGDATABASE="${2:-postgres}" PGCLIENTENCODING=UTF8 PGCONNECT_TIMEOUT=10 PGAPPNAME=howdah \
+    as_postgres env PGDATABASE="${2:-postgres}" PGCLIENTENCODING=SQL_ASCII PGCONNECT_TIMEOUT=10 PGAPPNAME=howdah \
         PGOPTIONS='-c search_path=pg_catalog -c statement_timeout=0' \
         "$programs/psql" -XAtqw -v ON_ERROR_STOP=1 -h /var/run/postgresql -p "$port" -c "$1" </dev/null
 }
@@ -52,7 +52,8 @@ obstacles() {
         esac
     done
     found=$(sql "SELECT string_agg(name, ', ') FROM pg_settings WHERE name NOT IN ('config_file', 'hba_file', 'ident_file', 'external_pid_file')
-        AND position(current_setting('data_directory') || '/' IN setting) > 0")
+        AND (position(current_setting('data_directory') || '/' IN setting) > 0
+            OR position(convert_from(decode('$(printf %s/ "$1" | od -An -v -tx1 | tr -d ' \n')', 'hex'), 'SQL_ASCII') IN setting) > 0)")
     [ -z "$found" ] || obstacle "the path of the data directory stands in $found" 'write it relative to the data directory'
     found=$(sql "SELECT string_agg(concat(sourcefile, ':', sourceline), ', ') FROM pg_file_settings WHERE error IS NOT NULL")
     [ -z "$found" ] || obstacle "settings are wrong, or wait for a restart: $found" 'correct them, or restart once: what is taken over is what has been seen to run'
@@ -69,4 +70,11 @@ obstacles() {
         WHERE relpersistence = 'u' AND relkind = 'r' AND NOT pg_is_in_recovery() AND pg_relation_size(oid) > 0")
     [ -z "$found" ] || obstacle "unlogged tables would lose their rows, now and at each failover: $(echo "$found" | head -n 5 | paste -sd ' ')" \
         'ALTER TABLE ... SET LOGGED, or TRUNCATE what may go'
+    # A sequence that belongs to an unlogged table is reset together with that table.
+    found=$(in_each_database "SELECT current_database() || '.' || oid::regclass FROM pg_class AS sequence
+        WHERE CASE WHEN relpersistence = 'u' AND relkind = 'S' AND NOT pg_is_in_recovery() THEN pg_sequence_last_value(oid) IS NOT NULL END
+        AND NOT EXISTS (SELECT FROM pg_depend JOIN pg_class AS owner ON owner.oid = refobjid
+            WHERE classid = 'pg_class'::regclass AND refclassid = classid AND objid = sequence.oid AND owner.relpersistence = 'u')")
+    [ -z "$found" ] || obstacle "unlogged sequences would be reset, now and at each failover: $(echo "$found" | head -n 5 | paste -sd ' ')" \
+        'ALTER SEQUENCE ... SET LOGGED'
 }

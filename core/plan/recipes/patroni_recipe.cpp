@@ -3,6 +3,7 @@
 #include "core/plan/recipes/access_rules.h"
 #include "core/plan/recipes/await_member.h"
 #include "core/plan/recipes/configured_patroni.h"
+#include "core/plan/recipes/existing_pgbackrest.h"
 #include "core/plan/recipes/member_tags.h"
 #include "core/plan/recipes/patroni_files.h"
 #include "core/plan/recipes/recipes.h"
@@ -267,6 +268,8 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     if (isNewReplica) // without a stanza, each restore_command would wait a minute for it
         step.needs({stepId(*context.leader, "patroni"), stepId(*context.leader, "roles"),
                     stepId(*context.leader, "settings"), stepId(*context.leader, "repository")});
+    if (isNewReplica && isAdoptedAgain(context) && host.adopt.isEmpty()) // it could not catch up from an older backup
+        step.needs(stepId(*context.leader, "first-backup"));
     if (leads)
         step.needs(stepId(host, "restore"));
 
@@ -281,8 +284,9 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
         files.note(consequences(context, host));
     }
     files.add(hbaNote(context, host));
-    if (const std::vector<ManagedFile> backup = backupFiles(context, host); !backup.empty())
-        files.add(Files{backup});
+    if (const std::vector<ManagedFile> backup = backupFiles(context, host);
+        files.add(Files{backup}) && !stagesBackupConfig(context, host))
+        files.note(replacedPgbackrestNotes(context, host));
     const QString pgpass = context.paths.pgpass(platform.postgresHome);
     files.add(Act{
         PlanText::tr("Create %1, which Patroni fills").arg(pgpass),

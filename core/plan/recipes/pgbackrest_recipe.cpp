@@ -1,7 +1,9 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/configured_repository.h"
+#include "core/plan/recipes/existing_pgbackrest.h"
 #include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/start_from_backup.h"
 #include "core/plan/recipes/take_over.h"
 
 #include "core/project/required_secrets.h"
@@ -9,8 +11,6 @@
 #include "core/resource/act.h"
 #include "core/resource/files.h"
 #include "core/resource/service.h"
-
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -60,36 +60,6 @@ bool repositoryHas(const PlanContext &context, const Host &leader, Sees sees)
     return isArchivedTo(context) && oldPrimary(context) == nullptr
            && (sees(stanzaOf(context.project, facts))
                || (isShared && context.initialized && anotherSees(context, leader, sees)));
-}
-
-/// Other stanzas than the cluster's: a server that Howdah did not set up is backed up with that file.
-QStringList foreignStanzas(const FileFact &file, const QString &cluster)
-{
-    static const QRegularExpression section(QStringLiteral("^[ \\t]*\\[([^\\]:]+)"),
-                                            QRegularExpression::MultilineOption);
-    QStringList names;
-    if (!file.content)
-        return names;
-    QRegularExpressionMatchIterator found = section.globalMatch(QString::fromUtf8(file.content->reveal()));
-    while (found.hasNext()) {
-        const QString name = found.next().captured(1).trimmed();
-        if (name != QLatin1String("global") && name != cluster && !names.contains(name))
-            names << name;
-    }
-    return names;
-}
-
-void refuseForeignStanzas(const PlanContext &context, const Host &host, PlanBuilder &plan)
-{
-    const QString path = QLatin1String(ClusterPaths::pgbackrestConfig);
-    const QStringList names = foreignStanzas(context.factsOf(host).file(path), context.project.cluster);
-    if (!names.isEmpty())
-        plan.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("%1 on %2 is of another server's backups: %3")
-                              .arg(path, host.name, names.join(QStringLiteral(", "))),
-                          PlanText::tr("take another host, or, if no server needs it any more, move it aside: it may "
-                                       "hold the only copy of their passphrase"),
-                          {}});
 }
 
 QByteArray configText(const PlanContext &context, const Host &host)
@@ -204,13 +174,13 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     plan.add(std::move(step));
 }
 
-/// pgBackRest nests its retries: where the bucket is gone it tries for nine times io-timeout, that again for each job-retry, and as long once
-/// more at its end. A scheduled backup has that patience, and outlives a store that is away for minutes. Here a person waits: what can only
-/// fail does so after four minutes instead of thirty.
-QStringList firstBackupWords(const BackupSettings &backup)
+/// With its default retries, pgBackRest before 2.57 takes thirty minutes to fail when the bucket is unreachable. The backup of a new, empty cluster
+/// is cheap to repeat, so it fails early. A backup of existing data may run for hours and must outlast a short outage.
+QStringList firstBackupWords(const PlanContext &context)
 {
     QStringList words{QStringLiteral("--type=full"), QStringLiteral("backup")};
-    if (backup.type == RepositoryType::S3)
+    const bool isEmpty = !context.initialized && !isAdopted(context.project) && !startsFromBackup(context);
+    if (context.project.backup.type == RepositoryType::S3 && isEmpty)
         words = QStringList{QStringLiteral("--io-timeout=15"), QStringLiteral("--job-retry=0")} + words;
     return words;
 }
@@ -221,13 +191,12 @@ void planFirstBackup(const PlanContext &context, const Host &leader, PlanBuilder
     StepBuilder step(stepId(leader, "first-backup"), context.factsOf(leader),
                      PlanText::tr("Make the first full backup"));
     step.needs({stepId(leader, "stanza"), stepId(leader, "databases")});
-    step.add(Act{PlanText::tr("Make the first full backup"),
-                 [isThere](const HostFacts &) { return isThere; },
-                 {pgbackrest(context.project, firstBackupWords(context.project.backup))
-                      .detached(QStringLiteral("first-backup"))
-                      .within(24h)},
-                 {},
-                 {}});
+    step.add(Act{
+        PlanText::tr("Make the first full backup"),
+        [isThere](const HostFacts &) { return isThere; },
+        {pgbackrest(context.project, firstBackupWords(context)).detached(QStringLiteral("first-backup")).within(24h)},
+        {},
+        {}});
     step.diagnoseWith(diagnoseBackup(context, leader));
     plan.add(std::move(step));
 }
@@ -312,7 +281,9 @@ std::vector<ManagedFile> backupFiles(const PlanContext &context, const Host &hos
          Secret(renderTemplate(
              QStringLiteral("logrotate_CLUSTER"),
              {{{QStringLiteral("log_path"), context.paths.backupLogs(context.dataParent(host))}}, {}, {}}))},
-        {QLatin1String(ClusterPaths::pgbackrestConfig), Secret(configText(context, host)), postgres, postgres, 0600}};
+        {stagesBackupConfig(context, host) ? take_over::stagedBackupConfig
+                                           : QLatin1String(ClusterPaths::pgbackrestConfig),
+         Secret(configText(context, host)), postgres, postgres, 0600}};
     if (!context.inputs.backupCa.isEmpty())
         files.push_back({QLatin1String(ClusterPaths::pgbackrestCa), Secret(context.inputs.backupCa)});
     return files;
@@ -329,7 +300,7 @@ void planBackups(const PlanContext &context, PlanBuilder &plan)
     planStanza(context, *context.leader, plan);
     planFirstBackup(context, *context.leader, plan);
     for (const Host *host : members) {
-        refuseForeignStanzas(context, *host, plan);
+        refuseExistingPgbackrest(context, *host, plan);
         planSchedule(context, *host, plan);
     }
 }

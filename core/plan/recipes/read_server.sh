@@ -21,6 +21,11 @@ grep -lsxE 'postgres|postmaster' /proc/[0-9]*/comm | sed 's/comm$/cwd/' | xargs 
     fi
     obstacles "$data"
     grep -rlsE '^[[:space:]]*(pg|db)[0-9]*-path' /etc/pgbackrest.conf /etc/pgbackrest | sed 's/^/pgbackrest /'
+    [ ! -L "$data/pg_wal" ] || echo "wal $(readlink "$data/pg_wal")"
+    # Names only, and not those that systemd, a login or PostgreSQL's own tools set.
+    sed -nzE 's/^([A-Za-z][A-Za-z0-9_]*)=.*/\1/p' "/proc/$pid/environ" | tr '\0' '\n' | sort -u |
+        grep -vxE 'PATH|LANG(UAGE)?|HOME|LOGNAME|USER|SHELL|(OLD)?PWD|SHLVL|TERM|MAIL|HOSTNAME|HIST.*|LESS.*|LS_COLORS|INVOCATION_ID|JOURNAL_STREAM|NOTIFY_SOCKET' |
+        grep -vxE '(LC|SYSTEMD|MEMORY_PRESSURE|SUDO|XDG|SSH|DBUS|PATRONI|PG_OOM|PG_GRANDPARENT)_.*|PG(DATA|PORT|SYSCONFDIR|LOCALEDIR|PASSFILE)' | sed 's/^/environment /'
     # Where they stand, and not what they say: that may be a password.
     grep -rlsE '^[^#]*(postgres|pg_|psql|pgbackrest|barman|wal-g)' /etc/crontab /etc/cron.* /var/spool/cron | sed 's/^/cron /'
     in_each_database "SELECT 'database ' || jsonb_build_object('name', datname, 'owner', pg_get_userbyid(datdba), 'locales', ARRAY[datcollate, datctype],
@@ -37,7 +42,7 @@ grep -lsxE 'postgres|postmaster' /proc/[0-9]*/comm | sed 's/comm$/cwd/' | xargs 
         'settings', (SELECT jsonb_object_agg(known, value) FROM seen),
         'own', ARRAY(SELECT known FROM seen WHERE own),
         'hidden', ARRAY(SELECT known FROM line WHERE written <> '' EXCEPT SELECT known FROM seen ORDER BY 1),
-        'hba', pg_read_file(current_setting('hba_file')),
+        'hba', encode(pg_read_binary_file(current_setting('hba_file')), 'escape'),
         'md5', ARRAY(SELECT rolname FROM pg_authid WHERE rolpassword LIKE 'md5%' ORDER BY 1),
         'tablespaces', ARRAY(SELECT pg_tablespace_location(oid) FROM pg_tablespace WHERE spcname !~ '^pg_' ORDER BY 1),
         'subscriptions', ARRAY(SELECT subname FROM pg_subscription ORDER BY 1),

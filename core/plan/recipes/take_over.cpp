@@ -2,8 +2,10 @@
 
 #include "core/facts/patroni_file.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/patroni_files.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/start_from_backup.h"
+#include "core/resource/originals.h"
 #include "core/resource/packages.h"
 #include "core/secrets/stored_password.h"
 
@@ -160,12 +162,59 @@ const Host *oldPrimary(const PlanContext &context)
     return nullptr;
 }
 
-void askForTakeOver(const Host &host, FactRequest &request)
+bool isAdoptedAgain(const PlanContext &context)
 {
+    const Host *primary = oldPrimary(context);
+    return primary != nullptr && !context.initialized
+           && context.factsOf(*primary).file(take_over::giveBack).kind == FileKind::File;
+}
+
+bool stagesBackupConfig(const PlanContext &context, const Host &host)
+{
+    return context.project.backup.type != RepositoryType::None && awaitsTakeOver(context, host)
+           && context.factsOf(host).unit(context.paths.patroniUnit()).active != QLatin1String("active");
+}
+
+QString configuredOldData(const PlanContext &context, const Host &host)
+{
+    const std::optional<ServerSettings> &settings = context.factsOf(host).settings;
+    const QString configured = settings && oldDataOf(context, host) != nullptr
+                                   ? settings->inForce.value(QStringLiteral("data_directory")).value
+                                   : QString();
+    return configured.isEmpty() ? host.adopt : configured;
+}
+
+QStringList filesInUseAfterGiveBack(const PlanContext &context, const Host &host)
+{
+    const Platform &platform = context.platformOf(host);
+    return {QStringLiteral("/etc/fstab"), platform.etcdEnvironmentFile, ClusterPaths::etcdUnitFile(context.project),
+            platform.haproxyConfig};
+}
+
+QString widerListenAddresses(const Project &project, const Host &host, const HostFacts &facts, const QString &before)
+{
+    QStringList known = QString(before).remove(QLatin1Char(' ')).split(QLatin1Char(','));
+    if (known.contains(QLatin1String("localhost")))
+        known << QStringLiteral("127.0.0.1");
+    if (known.contains(QLatin1String("0.0.0.0")) && known.contains(QLatin1String("::")))
+        known << QStringLiteral("*");
+    const QString after = postgresListen(project, host, facts).section(QLatin1Char(':'), 0, -2);
+    const QStringList wanted = after.split(QLatin1Char(','));
+    const bool isWider =
+        !known.contains(QLatin1String("*"))
+        && std::any_of(wanted.begin(), wanted.end(), [&](const QString &one) { return !known.contains(one); });
+    return isWider ? after : QString();
+}
+
+void askForTakeOver(const Project &project, const Host &host, FactRequest &request)
+{
+    if (isAdopted(project))
+        request.directories << originals::pending;
     if (host.adopt.isEmpty())
         return;
     request.dataDirectories << host.adopt;
-    request.files << take_over::open << take_over::role << take_over::giveBack;
+    request.directories << take_over::unverified;
+    request.files << take_over::open << take_over::role << take_over::giveBack << take_over::stagedBackupConfig;
 }
 
 void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan)

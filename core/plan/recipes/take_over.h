@@ -14,6 +14,10 @@ inline constexpr QLatin1String state("/var/lib/howdah/taken-over");
 inline constexpr QLatin1String open("/var/lib/howdah/taken-over/open");
 inline constexpr QLatin1String role("/var/lib/howdah/taken-over/role"); ///< "primary" or "standby": what it was
 inline constexpr QLatin1String giveBack("/usr/local/sbin/howdah-give-back");
+/// Exists from a give-back until archiving has been verified.
+inline constexpr QLatin1String unverified("/var/lib/howdah/archiving-unverified");
+/// The old server archives with its own /etc/pgbackrest.conf until it has stopped. Howdah's file has this name until then.
+inline constexpr QLatin1String stagedBackupConfig("/etc/pgbackrest.conf.howdah-next");
 } // namespace take_over
 
 /// Was this cluster somebody's server before? Then its rules, passwords and archive stay theirs.
@@ -25,7 +29,19 @@ inline constexpr QLatin1String giveBack("/usr/local/sbin/howdah-give-back");
 /// Whose old server takes the writes; null = nobody's any more.
 [[nodiscard]] const Host *oldPrimary(const PlanContext &context);
 
-void askForTakeOver(const Host &host, FactRequest &request);
+/// Whether the primary is adopted again. The repository may then hold backups, but not the WAL that was written since the give-back.
+[[nodiscard]] bool isAdoptedAgain(const PlanContext &context);
+/// Whether pgBackRest's configuration is written to take_over::stagedBackupConfig on this host.
+[[nodiscard]] bool stagesBackupConfig(const PlanContext &context, const Host &host);
+/// The old server's data_directory setting. It differs from Host::adopt if it contains a symbolic link.
+[[nodiscard]] QString configuredOldData(const PlanContext &context, const Host &host);
+/// The files whose originals give-back does not restore, because the mounts and services that use them remain.
+[[nodiscard]] QStringList filesInUseAfterGiveBack(const PlanContext &context, const Host &host);
+/// The new listen_addresses of an adopted server if they include an address that `before` does not; otherwise empty.
+[[nodiscard]] QString widerListenAddresses(const Project &project, const Host &host, const HostFacts &facts,
+                                           const QString &before);
+
+void askForTakeOver(const Project &project, const Host &host, FactRequest &request);
 /// Whatever would end in an empty cluster, in two that take writes, or with somebody locked out.
 void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan);
 /// <host>/old-server, <leader>/roles, <host>/take-over

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # pid, port, programs and manager come from old_server.sh and old_patroni.sh, which stand before this
 # WHAT OLD NEW BIN UNIT CONFIG STATE ROLE STANDBYS: see take_over_recipe.cpp. WHAT is "check" or "do".
+# The recipe also defines keep_original and record_written, and sets staged to Howdah's pgBackRest configuration if there is one.
 #
 # Until the data have their new name, nothing keeps the old server from starting with its host; and Patroni does not start before that, or it would make an
 # empty cluster. STATE is root's, and has what templates/give-back needs; its file "open" says that this has yet to come to its end.
@@ -24,6 +25,8 @@ further_obstacles() {
 check() {
     found=$(
         set -e
+        real=$(readlink -f "$old")
+        [ "$real" = "$old" ] || { obstacle "$old contains a symbolic link" "set adopt to $real in the project" && exit; }
         meet "$old" || { obstacle "no server runs in $old" 'start it as before' && exit; }
         can_be_asked "$old" || exit 0
         obstacles "$old"
@@ -114,6 +117,12 @@ fi
 [ -e "$new/PG_VERSION" ] || { echo "there are no data in $old, nor in $new" >&2 && exit 1; }
 if ! systemctl -q is-active "$patroni"; then
     as_postgres rm -f "$new/patroni.dynamic.json" # an old Patroni's copy of its DCS, which the new one would take for its own
+    if [ -e "$staged" ]; then
+        keep_original /etc/pgbackrest.conf
+        record_written /etc/pgbackrest.conf "$staged"
+        mv -fT "$staged" /etc/pgbackrest.conf
+        sync /etc
+    fi
     lay postgresql.base.conf <"$state/settings"
     lay pg_ident.conf <"$state/ident"
     for file in postgresql.auto.conf pg_hba.conf; do lay "$file" </dev/null; done

@@ -1,4 +1,5 @@
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/existing_pgbackrest.h"
 #include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
@@ -8,6 +9,7 @@
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
+#include "core/resource/originals.h"
 
 #include <algorithm>
 
@@ -22,8 +24,12 @@ Command takeOverScript(const PlanContext &context, const Host &host, const char 
     const std::vector<Host> &hosts = context.project.hosts;
     const auto standbys =
         std::count_if(hosts.begin(), hosts.end(), [](const Host &one) { return !one.adopt.isEmpty(); }) - 1;
+    const QString prelude =
+        originals::keepFunctions()
+        + QStringLiteral("staged=%1\n")
+              .arg(stagesBackupConfig(context, host) ? take_over::stagedBackupConfig : QLatin1String());
     return Command::script(
-        recipeScript(QStringLiteral("old_server.sh")) + recipeScript(QStringLiteral("old_patroni.sh"))
+        prelude + recipeScript(QStringLiteral("old_server.sh")) + recipeScript(QStringLiteral("old_patroni.sh"))
             + recipeScript(QStringLiteral("take_over.sh")),
         {QLatin1String(what), host.adopt, context.dataDirectory(host), context.platformOf(host).binDir,
          context.paths.patroniUnit(), context.paths.patroniConfig(), take_over::state,
@@ -40,6 +46,9 @@ Files wayBack(const PlanContext &context, const Host &host)
                    {QStringLiteral("bin"), context.platformOf(host).binDir},
                    {QStringLiteral("port"), QString::number(context.project.postgres.port)},
                    {QStringLiteral("state"), take_over::state},
+                   {QStringLiteral("unverified"), take_over::unverified},
+                   {QStringLiteral("functions"), originals::restoreFunctions()},
+                   {QStringLiteral("in_use"), filesInUseAfterGiveBack(context, host).join(QLatin1Char(' '))},
                    {QStringLiteral("unit"), context.paths.patroniUnit()},
                    {QStringLiteral("config"), context.paths.patroniConfig()}};
     const QString root = QStringLiteral("root");
@@ -73,8 +82,10 @@ void addStanza(const PlanContext &context, const Host &primary, StepBuilder &ste
 {
     if (context.project.backup.type == RepositoryType::None)
         return;
-    step.add(Act::always(PlanText::tr("Create stanza %1 in the repository").arg(context.project.cluster),
-                         {createStanza(context.project, {QStringLiteral("--pg1-path=") + primary.adopt})}));
+    step.add(Act::always(
+        PlanText::tr("Create stanza %1 in the repository").arg(context.project.cluster),
+        {createStanza(context.project, {QStringLiteral("--config=") + take_over::stagedBackupConfig,
+                                        QStringLiteral("--pg1-path=") + configuredOldData(context, primary)})}));
     const std::optional<ServerSettings> &settings = context.factsOf(primary).settings;
     if (settings && settings->inForce.value(QStringLiteral("archive_mode")).value != QLatin1String("off"))
         step.note(
@@ -98,6 +109,20 @@ QStringList beforeInterruption(const PlanContext &context)
     return steps;
 }
 
+std::vector<Note> listenNotes(const PlanContext &context, const Host &host)
+{
+    const HostFacts &facts = context.factsOf(host);
+    if (!facts.settings || oldDataOf(context, host) == nullptr)
+        return {};
+    const QString before = facts.settings->inForce.value(QStringLiteral("listen_addresses")).value;
+    const QString after = widerListenAddresses(context.project, host, facts, before);
+    if (after.isEmpty())
+        return {};
+    return {
+        {PlanText::tr("changes listen_addresses on %1 from '%2' to '%3'").arg(host.name, before, after),
+         PlanText::tr("with postgres.listen: cluster, a member listens only on 127.0.0.1 and its cluster_address")}};
+}
+
 void planRename(const PlanContext &context, const Host &host, const QStringList &before, PlanBuilder &plan)
 {
     StepBuilder step(stepId(host, "take-over"), context.factsOf(host), PlanText::tr("Take over PostgreSQL"));
@@ -118,6 +143,8 @@ void planRename(const PlanContext &context, const Host &host, const QStringList 
         {QStringLiteral("PostgreSQL")}));
     step.note({{PlanText::tr("ends every session on %1, for some seconds").arg(host.name),
                 PlanText::tr("the way back, at any step: howdahctl give-back PROJECT")}});
+    step.note(listenNotes(context, host));
+    step.note(replacedPgbackrestNotes(context, host));
     plan.add(std::move(step));
 }
 

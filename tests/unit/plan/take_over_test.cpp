@@ -2,6 +2,7 @@
 #include "core/adopt/give_back.h"
 #include "core/plan/recipes/access_rules.h"
 #include "core/plan/recipes/take_over.h"
+#include "core/project/validation.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
@@ -177,6 +178,173 @@ TEST_F(TakeOver, is_given_back_when_nobody_else_could_lead_and_only_with_the_new
     EXPECT_TRUE(waitsFor(plan, "pg1/give-back", "pg2/give-back"));
     facts["pg1"].control[newData].timeline = "3";
     EXPECT_THAT(first(planGiveBack(project, facts, {}).blocked), HasSubstr("pg1 has the newest data"));
+}
+
+/// With a load balancer at 10.2.0.13, and backups.
+class ExistingSetup : public TakeOver {
+protected:
+    ExistingSetup()
+    {
+        wish.balancers << "10.2.0.13";
+        hosts.push_back({"10.2.0.13", bareHost(planHost("lb1", "10.2.0.13", {Role::Haproxy})), {}});
+        hosts.back().facts.hostname = "lb1";
+        facts["lb1"] = hosts.back().facts;
+        project = adoptionOf(wish, hosts).project;
+        project.backup = fullProject().backup;
+    }
+    [[nodiscard]] std::string notes() const { return adoptionOf(wish, hosts).notes.join('\n').toStdString(); }
+    [[nodiscard]] std::string planNotes() const
+    {
+        QStringList all;
+        for (const Step &step : planned().steps) {
+            for (const Note &note : step.notes())
+                all << note.what;
+        }
+        return all.join('\n').toStdString();
+    }
+    [[nodiscard]] std::string commandsOf(const char *id) const
+    {
+        QStringList all;
+        for (const Step &step : planned().steps) {
+            for (const Change &change : step.id == id ? step.changes : std::vector<Change>()) {
+                for (const Command &command : change.commands)
+                    all << command.display();
+            }
+        }
+        return all.join('\n').toStdString();
+    }
+    void put(const char *path, const char *content)
+    {
+        facts["pg2"].files[path].kind = FileKind::File;
+        facts["pg2"].files[path].content = Secret(QByteArray(content));
+    }
+    void set(const char *name, const char *value)
+    {
+        ServerSettings settings = facts["pg2"].settings.value_or(ServerSettings());
+        settings.inForce[name].value = value;
+        facts["pg2"].settings = settings;
+        hosts[1].server.settings[name] = value;
+    }
+};
+
+TEST_F(ExistingSetup, pgbackrest_configuration_is_used_until_the_server_has_stopped)
+{
+    put("/etc/pgbackrest.conf", "[global]\nrepo1-cipher-pass=x\n[main]\npg1-path=/var/lib/postgresql/17/main/\n");
+    EXPECT_EQ(first(planned().blocked), "");
+    EXPECT_THAT(planNotes(), HasSubstr("/var/lib/howdah/originals/etc/pgbackrest.conf"));
+    EXPECT_THAT(commandsOf("pg2/patroni-files"), Not(HasSubstr("write /etc/pgbackrest.conf ")));
+    put("/etc/pgbackrest.conf", "[main]\npg1-path=/srv/another\n");
+    EXPECT_THAT(first(planned().blocked), HasSubstr("another server's backups: main"));
+}
+
+TEST_F(ExistingSetup, configuration_that_overrides_howdahs_is_refused)
+{
+    put("/etc/pgbackrest/pgbackrest.conf", "[main]\n");
+    EXPECT_THAT(first(planned().blocked), HasSubstr("/etc/pgbackrest/pgbackrest.conf instead"));
+    FileFact &file = facts["pg2"].files["/etc/pgbackrest/pgbackrest.conf"];
+    file.kind = FileKind::Link;
+    file.linkTarget = "../pgbackrest.conf";
+    EXPECT_EQ(first(planned().blocked), "");
+    facts["pg2"].files["/etc/pgbackrest/conf.d"] = directoryOf("root", "root", 0755, false);
+    EXPECT_THAT(first(planned().blocked), HasSubstr("conf.d"));
+}
+
+TEST_F(ExistingSetup, the_stanza_is_created_with_the_servers_own_path)
+{
+    set("data_directory", "/srv/link");
+    EXPECT_THAT(commandsOf("pg2/take-over"), HasSubstr("--pg1-path=/srv/link"));
+}
+
+TEST_F(ExistingSetup, the_first_backup_has_the_default_retries)
+{
+    EXPECT_THAT(commandsOf("pg2/first-backup"), HasSubstr("--stanza=prod --type=full backup"));
+}
+
+TEST_F(ExistingSetup, after_a_give_back_a_new_member_waits_for_a_new_backup)
+{
+    EXPECT_FALSE(waitsFor(planned(), "pg3/patroni", "pg2/first-backup"));
+    put("/usr/local/sbin/howdah-give-back", "");
+    EXPECT_TRUE(waitsFor(planned(), "pg3/patroni", "pg2/first-backup"));
+    EXPECT_FALSE(waitsFor(planned(), "pg2/first-backup", "pg3/patroni"));
+}
+
+TEST_F(ExistingSetup, give_back_restores_files_and_verifies_archiving_until_it_works)
+{
+    put("/var/lib/howdah/originals.pending", "");
+    put("/var/lib/howdah/archiving-unverified", "");
+    EXPECT_TRUE(waitsFor(planGiveBack(project, facts, {}), "pg2/verify-archiving", "pg2/give-back"));
+}
+
+TEST_F(ExistingSetup, no_rule_lets_clients_of_the_balancer_in_without_a_password)
+{
+    const auto isRefused = [&](const QStringList &rules) {
+        hosts[1].server.hba = project.postgres.hba = rules;
+        Project created = project;
+        for (Host &host : created.hosts)
+            host.adopt.clear();
+        const auto says = [](const std::string &text) { return text.find("without a password") != std::string::npos; };
+        const bool refused = says(obstacle());
+        EXPECT_EQ(says(first(planned().blocked)), refused);
+        EXPECT_EQ(says(first(plan(created, bareFacts(created), markedInputs(created)).blocked)), refused);
+        return refused;
+    };
+    for (const char *address : {"10.2.0.13/32", "10.2.0.0 255.255.0.0", "0.0.0.0/0", "all", "samenet", "lb1.example"})
+        EXPECT_TRUE(isRefused({QString("host all postgres %1 trust").arg(address)})) << address;
+    for (const char *address : {"10.2.0.14/32", "127.0.0.1/32", "::/0", "samehost"})
+        EXPECT_FALSE(isRefused({QString("host all postgres %1 trust").arg(address)})) << address;
+    EXPECT_TRUE(isRefused({"host all all 10.2.0.0/16 ident map=all"}));
+    const QString guard = "host all all 10.2.0.13/32 scram-sha-256";
+    EXPECT_FALSE(isRefused({guard, "host a,b c all trust", "local all all trust"}));
+    EXPECT_TRUE(isRefused({guard, "host replication all all trust"}));
+    EXPECT_TRUE(isRefused({"hostssl all all all md5", "host all all all trust"}));
+}
+
+TEST_F(ExistingSetup, reject_rules_that_the_balancer_bypasses_are_named)
+{
+    const QString reject = "host payroll all 10.2.0.14/32 reject";
+    hosts[1].server.hba = project.postgres.hba = QStringList{reject, "host all all 10.2.0.0/16 md5"};
+    EXPECT_THAT(notes(), HasSubstr(reject.toStdString()));
+    EXPECT_EQ(adoptionOf(wish, hosts).project.postgres.clientNetworks, QStringList());
+    EXPECT_THAT(planNotes(), HasSubstr(reject.toStdString()));
+    project.postgres.hba.prepend("host payroll all 10.2.0.13/32 reject");
+    EXPECT_THAT(planNotes(), Not(HasSubstr("bypass")));
+}
+
+TEST_F(ExistingSetup, listen_addresses_are_kept_or_the_change_is_announced)
+{
+    hosts[0].server.settings["listen_addresses"] = "localhost," + hosts[0].address;
+    set("listen_addresses", qPrintable("localhost, " + hosts[1].address));
+    EXPECT_EQ(adoptionOf(wish, hosts).project.postgres.listen, Listen::Cluster);
+    EXPECT_THAT(notes(), Not(HasSubstr("listen_addresses")));
+    set("listen_addresses", "10.9.0.1");
+    project = adoptionOf(wish, hosts).project;
+    EXPECT_THAT(notes(), HasSubstr("from '10.9.0.1' to '*'"));
+    EXPECT_THAT(planNotes(), HasSubstr("from '10.9.0.1' to '*'"));
+}
+
+TEST_F(ExistingSetup, clients_that_the_balancer_would_reject_are_named)
+{
+    hosts[1].server.clients = {{"shop", "shop", "10.2.0.14"}, {"shop", "shop", "10.3.0.14"}, {"a", "b", "localhost"}};
+    EXPECT_THAT(notes(), HasSubstr("postgres.client_networks: 10.3.0.14."));
+    project.postgres.clientNetworks.clear();
+    EXPECT_THAT(validate(project), Contains(testing::Field(&Finding::rule, QString("no-clients"))));
+}
+
+TEST_F(ExistingSetup, what_is_not_carried_over_is_named)
+{
+    hosts[1].server = parseFoundServer(QByteArray(told) + "environment AWS_PROFILE\nwal /srv/wal\n").value();
+    hosts[1].server.tablespaces << "/srv/space";
+    EXPECT_THAT(notes(), AllOf(HasSubstr("AWS_PROFILE"), HasSubstr("/srv/wal"), HasSubstr("restore and reinit are")));
+}
+
+TEST_F(ExistingSetup, pg_hba_conf_is_read_as_bytes)
+{
+    const auto read = [](const char *escaped) {
+        return parseFoundServer(QByteArray(R"(server {"identifier": "7", "hba": ")") + escaped + "\"}").value().hba;
+    };
+    EXPECT_EQ(read(R"(# f\\374r\nlocal all \\\\\n M\\303\\274ller peer\n)"), QStringList{"local all Müller peer"});
+    hosts[1].server.hba = read(R"(local all M\\374ller peer\n)");
+    EXPECT_THAT(obstacle(), HasSubstr("not valid UTF-8"));
 }
 
 /// The same servers, under a Patroni with an etcd.

@@ -1,0 +1,123 @@
+#include "core/adopt/adoption_parts.h"
+
+#include "core/plan/recipes/access_rules.h"
+#include "core/plan/recipes/balancer_access.h"
+#include "core/plan/recipes/take_over.h"
+#include "core/project/hba_line.h"
+#include "core/project/network_address.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+void takeRules(const FoundServer &server, Adoption &adoption)
+{
+    adoption.project.postgres.hba = server.hba;
+    for (qsizetype i = 0; i < server.hba.size(); ++i) {
+        const HbaLine line = parseHbaLine(server.hba[i]).value_or(HbaLine());
+        const auto refuse = [&](const QString &what, const QString &hint) {
+            adoption.obstacles.push_back({ErrorKind::Blocked, what.arg(i + 1), hint, {}});
+        };
+        if (QStringLiteral(",%1,%2").arg(line.database, line.user).contains(QLatin1String(",@")))
+            refuse(AdoptText::tr("rule %1 of pg_hba.conf reads names from a file"),
+                   AdoptText::tr("Write them into the rule."));
+        if (line.method == QLatin1String("cert") || !line.options.filter(QStringLiteral("clientcert")).isEmpty())
+            refuse(AdoptText::tr(
+                       "rule %1 of pg_hba.conf wants certificates of clients, and the cluster trusts its own CA alone"),
+                   AdoptText::tr("Let these clients in with passwords until they have certificates of that CA."));
+        if (server.hba[i].contains(QChar::ReplacementCharacter))
+            refuse(AdoptText::tr("rule %1 of pg_hba.conf contains a name that is not valid UTF-8"),
+                   AdoptText::tr("Rename the role or database, or write the rule without that name."));
+    }
+}
+
+/// Load balancers and firewalls allow the networks that can already connect to every database, unless that would bypass a reject rule.
+void takeClientNetworks(const ClusterFacts &facts, Adoption &adoption)
+{
+    PostgresSettings &postgres = adoption.project.postgres;
+    for (const QString &rule : std::as_const(postgres.hba)) {
+        const HbaLine line = parseHbaLine(rule).value_or(HbaLine());
+        const std::optional<IpNetwork> network = parseIpNetwork(line.address);
+        if (!network || network->prefix == 0 || network->address.isLoopback() || line.database != QLatin1String("all")
+            || line.user != QLatin1String("all")
+            || (line.method != QLatin1String("md5") && line.method != QLatin1String("scram-sha-256")))
+            continue;
+        const QStringList bypassed = bypassedRules(line.address, adoption.project, facts);
+        if (bypassed.isEmpty())
+            postgres.clientNetworks << line.address;
+        else
+            adoption.notes << AdoptText::tr("%1 was not added to postgres.client_networks, because its clients could "
+                                            "bypass these rules through a load balancer: %2.")
+                                  .arg(line.address, bypassed.join(QStringLiteral("; ")));
+    }
+    postgres.clientNetworks.removeDuplicates();
+}
+
+QString listenAddressesOf(const FoundHost &host)
+{
+    return host.server.settings.value(QStringLiteral("listen_addresses"));
+}
+
+/// Whether Listen::Cluster, which is loopback and the member's address, would drop an address that the server has now.
+bool listensOnOtherAddresses(const FoundHost &found, const Host &host)
+{
+    const QStringList addresses =
+        listenAddressesOf(found).remove(QLatin1Char(' ')).split(QLatin1Char(','), Qt::SkipEmptyParts);
+    const QStringList covered{QStringLiteral("localhost"), QStringLiteral("127.0.0.1"), QStringLiteral("::1"),
+                              host.memberAddress()};
+    return std::any_of(addresses.begin(), addresses.end(), [&](const QString &one) { return !covered.contains(one); });
+}
+
+void takeListenAddresses(const std::vector<FoundHost> &hosts, Adoption &adoption)
+{
+    Project &project = adoption.project;
+    for (std::size_t i = 0; i < hosts.size(); ++i) {
+        if (listensOnOtherAddresses(hosts[i], project.hosts[i]))
+            project.postgres.listen = Listen::All;
+    }
+    for (std::size_t i = 0; i < hosts.size(); ++i) {
+        const QString before = listenAddressesOf(hosts[i]);
+        const QString after = widerListenAddresses(project, project.hosts[i], hosts[i].facts, before);
+        if (!hosts[i].server.identifier.isEmpty() && !after.isEmpty())
+            adoption.notes << AdoptText::tr("listen_addresses on %1 changes from '%2' to '%3'. With postgres.listen: "
+                                            "cluster, a member listens only on 127.0.0.1 and its cluster_address.")
+                                  .arg(hosts[i].address, before, after);
+    }
+}
+
+void addRejectedClientNotes(const FoundHost &host, const ClusterFacts &facts, Adoption &adoption)
+{
+    QStringList rejected;
+    for (const FoundClient &client : host.server.clients) {
+        // A local client connects to the load balancer from the member's address.
+        const std::optional<IpAddress> address = parseIpAddress(client.address);
+        if (address && !address->isLoopback() && !isAdmitted(client.address, adoption.project, facts))
+            rejected << client.address;
+    }
+    rejected.removeDuplicates();
+    if (!rejected.isEmpty())
+        adoption.notes << AdoptText::tr("The load balancers will reject these clients of %1 until you add their "
+                                        "networks to postgres.client_networks: %2.")
+                              .arg(host.address, rejected.join(QStringLiteral(", ")));
+}
+
+} // namespace
+
+void takeAccess(const FoundHost &primary, const std::vector<FoundHost> &hosts, Adoption &adoption)
+{
+    const Project &project = adoption.project;
+    ClusterFacts facts;
+    for (std::size_t i = 0; i < hosts.size(); ++i)
+        facts.insert(project.hosts[i].name, hosts[i].facts);
+    takeRules(primary.server, adoption);
+    takeClientNetworks(facts, adoption);
+    takeListenAddresses(hosts, adoption);
+    for (const Error &error : passwordlessRules(hbaRules(project, facts), project, facts))
+        adoption.obstacles.push_back(error);
+    for (const FoundHost &host : hosts)
+        addRejectedClientNotes(host, facts, adoption);
+}
+
+} // namespace howdah
