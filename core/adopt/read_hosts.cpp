@@ -1,5 +1,6 @@
 #include "core/adopt/adoption.h"
 
+#include "core/adopt/compared_members.h"
 #include "core/facts/gather.h"
 #include "core/plan/recipes/recipe_script.h"
 
@@ -13,7 +14,7 @@ Result<FoundHost> readHost(const HostAddress &address, int port, const Transport
     const Result<std::unique_ptr<Transport>> transport = connect(address, stop);
     if (!transport)
         return fail(transport.error());
-    const Result<HostFacts> facts = gatherFacts(address.name, {}, **transport, stop);
+    const Result<HostFacts> facts = gatherFacts(address.name, comparisonRequest(port), **transport, stop);
     if (!facts)
         return fail(facts.error());
     const QString script = recipeScript(QStringLiteral("old_server.sh"))
@@ -52,7 +53,10 @@ Result<Adoption> readForAdoption(const AdoptionWish &wish, const TransportFactor
             host->server = {};
         hosts.push_back(std::move(*host));
     }
-    return adoptionOf(wish, hosts);
+    Adoption adoption = adoptionOf(wish, hosts);
+    if (const Result<> compared = compareMembers(wish, hosts, connect, knownHostsFile, stop, adoption); !compared)
+        return fail(compared.error());
+    return adoption;
 }
 
 } // namespace howdah

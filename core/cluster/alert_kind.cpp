@@ -27,6 +27,7 @@ QString name(AlertKind kind)
     case AlertKind::PendingRestart: return QStringLiteral("pending-restart");
     case AlertKind::Setting: return QStringLiteral("setting");
     case AlertKind::ConfigFile: return QStringLiteral("config-file");
+    case AlertKind::MemberDiffers: return QStringLiteral("member-differs");
     case AlertKind::NoConnections: return QStringLiteral("no-connections");
     case AlertKind::ConnectionsUsed: return QStringLiteral("connections-used");
     case AlertKind::PortTaken: return QStringLiteral("port-taken");

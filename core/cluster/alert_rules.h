@@ -37,6 +37,8 @@ void addMembers(const AlertSight &sight, std::vector<Alert> &found);
 /// Damaged pages, transaction numbers that run out, a replica that was told to stand still.
 void addData(const AlertSight &sight, std::vector<Alert> &found);
 void addSettings(const AlertSight &sight, std::vector<Alert> &found); ///< what PostgreSQL goes by
+/// Members that differ from the leader.
+void addMemberDifferences(const AlertSight &sight, std::vector<Alert> &found);
 /// Programs that are older than what is installed, or than those of other hosts.
 void addVersions(const AlertSight &sight, std::vector<Alert> &found);
 /// Servers of somebody else on the cluster's port, services that do not start with their host.

@@ -56,6 +56,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addServers(sight, found);
         addVersions(sight, found);
         addSettings(sight, found);
+        addMemberDifferences(sight, found);
         addConnections(sight, found);
         addDisks(sight, found);
         addBalancers(sight, found);

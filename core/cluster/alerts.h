@@ -59,6 +59,7 @@ enum class AlertKind {
     PendingRestart,
     Setting,
     ConfigFile,
+    MemberDiffers,
     NoConnections,
     ConnectionsUsed,
     PortTaken,

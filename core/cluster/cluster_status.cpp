@@ -3,6 +3,7 @@
 #include "core/cluster/following.h"
 #include "core/cluster/live_settings.h"
 #include "core/cluster/member_detail.h"
+#include "core/facts/member_comparison.h"
 #include "core/project/tls_names.h"
 #include "core/tls/certificate.h"
 #include "core/tls/cluster_certificates.h"
@@ -165,6 +166,19 @@ void addReplication(ClusterStatus &status, const ClusterFacts &facts)
             if (timeline != 0 && row.state == QLatin1String("streaming"))
                 member.timeline = timeline;
         }
+    }
+}
+
+void addComparison(ClusterStatus &status, const ClusterFacts &facts)
+{
+    const auto leader = facts.constFind(status.leader);
+    for (MemberStatus &member : status.members) {
+        const auto own = facts.constFind(member.name);
+        if (leader == facts.constEnd() || own == facts.constEnd())
+            continue;
+        member.differences = compareWithLeader(*own, *leader);
+        if (own == leader && own->member && (own->member->complete || !own->member->unloggedTables.isEmpty()))
+            member.unloggedTables = own->member->unloggedTables;
     }
 }
 
@@ -380,6 +394,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     std::stable_sort(status.certificates.begin(), status.certificates.end(),
                      [](const CertificateStatus &a, const CertificateStatus &b) { return a.until < b.until; });
     addReplication(status, facts);
+    addComparison(status, facts);
     for (MemberStatus &member : status.members) {
         member.ownSlots = ownSlots(facts.value(member.name), permanentSlots);
         member.takesWrites = writesBeside(status.leader, member, facts);

@@ -49,6 +49,10 @@ struct MemberStatus {
     std::vector<PendingSetting> pending{};  ///< why it waits for a restart; empty before Patroni 4.0
     QDateTime started{};                    ///< PostgreSQL, UTC; invalid = not told
     QString patroni{};                      ///< its version, "4.0.7"; "" = not told
+    /// How it differs from the leader, in ways that matter after a promotion.
+    std::vector<MemberDifference> differences{};
+    /// The leader's unlogged tables that are not empty; absent if they could not be read.
+    std::optional<QStringList> unloggedTables{};
     /// Logical replication slots that are on it alone: Patroni takes only those along that its configuration names.
     QStringList ownSlots{};
     QString systemIdentifier{};             ///< of its data; "" = not told

@@ -4,6 +4,7 @@
 #include "core/cluster/config_effect.h"
 #include "core/cluster/copy_estimate.h"
 #include "core/cluster/operation_parts.h"
+#include "core/cluster/promotion_preview.h"
 #include "core/cluster/what_if.h"
 
 #include <QVersionNumber>
@@ -97,6 +98,7 @@ OperationForecast forecastOf(const Switchover &operation, const Project &, const
         f.effects << Words::tr("Logical replication slots that stay behind: %1. Whoever reads through them has to be "
                                "set up anew. Those in postgres.slots of the project go along.")
                          .arg(left.join(QStringLiteral(", ")));
+    addPromotionEffects(f, isOpen ? QString() : to, status);
     if (operation.at.isValid())
         f.effects << Words::tr("It happens at %1, if the cluster is healthy then.").arg(iso(operation.at));
     return f;

@@ -33,7 +33,8 @@ QByteArray scriptBody()
 {
     QByteArray body;
     for (const char *part : {":/facts/reboot.sh", ":/facts/services.sh", ":/facts/other_servers.sh",
-                             ":/facts/firewalls.sh", ":/facts/recovery.sh", ":/facts/facts.sh"})
+                             ":/facts/firewalls.sh", ":/facts/recovery.sh", ":/facts/base_settings.sh",
+                             ":/facts/requirements.sh", ":/facts/member.sh", ":/facts/facts.sh"})
         body += partOf(part);
     return body;
 }
@@ -101,6 +102,16 @@ QString sqlList(const QStringList &names)
 QByteArray rebootTest()
 {
     return partOf(":/facts/reboot.sh");
+}
+
+QByteArray baseSettingsQuery()
+{
+    return partOf(":/facts/base_settings.sh");
+}
+
+QByteArray requirementsCheck()
+{
+    return partOf(":/facts/requirements.sh");
 }
 
 QByteArray factScript(const FactRequest &request)

@@ -3,6 +3,7 @@
 #include "core/base/secret.h"
 #include "core/facts/firewall_facts.h"
 #include "core/facts/live_facts.h"
+#include "core/facts/member_facts.h"
 #include "core/facts/packaged_cluster.h"
 #include "core/facts/recovery_facts.h"
 #include "core/facts/setting_facts.h"
@@ -191,6 +192,7 @@ struct HostFacts {
     std::optional<EtcdFact> etcd;
     std::optional<LivePostgres> live;
     std::optional<ServerSettings> settings;        ///< absent: nobody could see what is in force
+    std::optional<MemberFacts> member{};           ///< requested with `settings`
     std::optional<LoginFault> loginFault;          ///< why `live` is missing although it was asked for
     std::optional<std::vector<ProxyFact>> proxies; ///< HAProxy's statistics
     QStringList closedServers{};                   ///< in HAProxy's file, those that take no connection from here

@@ -11,6 +11,7 @@
 #include "core/facts/package_parser.h"
 #include "core/facts/postgres_parser.h"
 #include "core/facts/recovery_parser.h"
+#include "core/facts/requirements.h"
 #include "core/facts/sections.h"
 #include "core/facts/service_parser.h"
 #include "core/facts/unit_parser.h"
@@ -151,6 +152,7 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
     facts.etcd = parseEtcdStatus(sections.body("etcd-status"));
     facts.live = parseLivePostgres(sections.body("postgres-live"));
     facts.settings = parseSettings(sections.body("settings"));
+    facts.member = parseMemberFacts(sections.body("member"));
     facts.loginFault = parseLoginFault(sections.body("postgres-live"));
     facts.proxies = parseProxies(sections.body("proxies"));
     for (const QByteArray &server : lines(sections.body("closed-servers")))

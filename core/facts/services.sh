@@ -372,6 +372,7 @@ services() {
         if [ "$settings" = 1 ]; then
             job settings runuser -u postgres -- timeout -k 1 "$((patience + 1))" sh -c "$ask_live" ask "$psql" "$dir" "$postgres_port" \
                 "$settings_sql" "$patience"
+            job member member_facts "$dir"
         fi
         if [ "$live" = 1 ]; then
             job postgres-live live_postgres "$psql" "$dir"

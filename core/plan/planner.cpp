@@ -9,6 +9,7 @@
 #include "core/plan/recipes/locale.h"
 #include "core/plan/recipes/other_updaters.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/requirements_recipe.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/take_over.h"
 #include "core/plan/recipes/unread_settings.h"
@@ -250,6 +251,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planStartFromBackup(context, builder);
     planPasswords(context, builder);
     planOtherServers(context, builder);
+    planRequirements(context, builder);
     planPatroni(context, builder);
     planHaproxy(context, builder);
     planBackups(context, builder);

@@ -1,6 +1,7 @@
 #include "core/preflight/preflight.h"
 
 #include "core/preflight/bucket_probe.h"
+#include "core/preflight/member_probe.h"
 #include "core/preflight/mirror_probe.h"
 #include "core/preflight/package_probe.h"
 #include "core/preflight/preflight_text.h"
@@ -54,6 +55,7 @@ Result<PreflightReport> preflight(const PreflightInput &input, const HostTranspo
     items.add(probeMirrors(input.project, input.facts, transports, stop));
     items.add(probePackages(input.project, input.facts, input.inputs, transports, stop));
     items.add(probeSettings(input.project, input.facts, transports, stop));
+    items.add(probeMembers(input, transports, stop));
     addBucket(input, transports, stop, items);
     if (stop.stop_requested())
         return fail(ErrorKind::Cancelled, PreflightText::tr("stopped; nothing was changed"));

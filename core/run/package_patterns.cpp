@@ -11,6 +11,17 @@ constexpr FailurePattern ofPackages[] = {
     {u"in the way of a take-over: (.*) => (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the server cannot be taken over: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "It runs as before. The way out: %2.")},
+    {u"libraries that the leader uses are missing: (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host lacks what the leader uses: %1"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "Install the packages in the versions that the leader has, and deploy again. If only newer "
+         "versions are available, remove this host from the project, run howdahctl update, and add it again.")},
+    {u"files that the leader uses are missing: (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host lacks what the leader uses: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Copy the files from the leader (dictionaries are in tsearch_data), generate the locales, and "
+                       "create the directories with the owner postgres. Then deploy again.")},
     {u"the update stops(?: after \\d+ s)?: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the update cannot go on: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "No further host was touched. howdahctl status says more; when that is settled, update again.")},

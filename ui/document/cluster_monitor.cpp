@@ -27,6 +27,7 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
         facts.backupInfo = std::move(before->backupInfo);
         facts.backupFault = std::move(before->backupFault);
         facts.patroniHistory = std::move(before->patroniHistory);
+        facts.member = std::move(before->member);
         // What is in force says something only beside the configuration of that moment.
         if (facts.patroniConfig == before->patroniConfig)
             facts.settings = std::move(before->settings);

@@ -252,7 +252,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time")});
     if (!runs)
         step.needs(stepId(host, "patroni-files"));
-    step.needs({stepId(host, "firewall"), stepId(host, "take-over")});
+    step.needs({stepId(host, "firewall"), stepId(host, "take-over"), stepId(host, "requirements")});
     // Patroni tries a new password at once. With the old one it would get in no more, but for the connections that it has.
     if (context.leader != nullptr)
         step.needs(stepId(*context.leader, "passwords"));

@@ -3,6 +3,7 @@
 #include "core/facts/patroni_file.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/patroni_files.h"
+#include "core/plan/recipes/primary_configuration.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/start_from_backup.h"
 #include "core/resource/originals.h"
@@ -212,6 +213,7 @@ void askForTakeOver(const Project &project, const Host &host, FactRequest &reque
         request.directories << originals::pending;
     if (host.adopt.isEmpty())
         return;
+    askForSavedConfiguration(request);
     request.dataDirectories << host.adopt;
     request.directories << take_over::unverified;
     request.files << take_over::open << take_over::role << take_over::giveBack << take_over::stagedBackupConfig;

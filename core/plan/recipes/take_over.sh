@@ -16,6 +16,8 @@ further_obstacles() {
         obstacle "$old and $new are on different mounts, which takes a copy" 'set postgres.data_parent to a folder on the disk of the data'
     [ ! -e "$new" ] || obstacle "$new is there already" 'look at it, and move it aside'
     [ "$(sql "SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END")" = "$role" ] || obstacle "it is no $role any more" 'plan again'
+    [ "$role" = primary ] || [ -s "$state/primary-settings" ] ||
+        obstacle "the configuration of the primary could not be read" 'check that the primary accepts connections, and deploy again'
     [ "$(sql "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT temporary")" -le "$standbys" ] ||
         obstacle 'it has more physical replication slots than standbys come along, and Patroni drops the others' 'drop those, or add their standbys to the project'
     [ -z "$manager" ] || [ "$(old_patronictl list -f tsv | sed 1d | wc -l)" -le $((standbys + 1)) ] ||
@@ -35,21 +37,12 @@ check() {
     [ -z "$found" ] || { echo "$found" >&2 && exit 1; }
 }
 
-# Every setting in one file, wherever it stood, for Patroni to build on: also those that the project does not have, as they may hold a secret. Left out is
-# what Patroni alone decides. Archiving is switched on where it is off: backups may be wanted later, and that would take another restart.
-settings_sql="
-SELECT format('%s = ''%s''', name, replace(replace(replace(setting, chr(92), repeat(chr(92), 2)), '''', ''''''), chr(10), chr(92) || 'n'))
-FROM (SELECT seqno, name, setting FROM pg_file_settings
-    UNION ALL SELECT 1000000, name, current_setting(name) FROM pg_settings WHERE source = 'command line'
-    UNION ALL SELECT 1000001, * FROM (VALUES ('archive_mode', 'on'), ('archive_command', '/bin/true')) AS idle WHERE current_setting('archive_mode') = 'off') AS line
-WHERE name !~* '^(data_directory|(config|hba|ident|external_pid|promote_trigger)_file|stats_temp_directory|(restore|archive_cleanup|recovery_end)_command)$'
-    AND name !~* '^(primary_|recovery_target|synchronous_standby_|synchronized_standby_)[a-z_]*$'
-ORDER BY seqno"
-
 remember() {
     install -d -m 0700 "$state"
-    sql "$settings_sql" >"$state/settings"
-    sql "SELECT pg_read_file(current_setting('ident_file'), 0, 1048576, true)" >"$state/ident"
+    sql "$base_settings_sql" >"$state/settings"
+    # pg_read_file would reject bytes that are invalid in the server's encoding.
+    ident=$(sql 'SHOW ident_file')
+    { [ ! -e "$ident" ] || as_postgres cat "$ident"; } >"$state/ident"
     sql "SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT temporary" >"$state/slots"
     # shellcheck disable=SC2016
     as_postgres sh -c 'cd "$1" && ls -d *.conf *.signal postmaster.opts 2>/dev/null | tar -c -T -' files "$old" >"$state/files.tar"
@@ -123,8 +116,10 @@ if ! systemctl -q is-active "$patroni"; then
         mv -fT "$staged" /etc/pgbackrest.conf
         sync /etc
     fi
-    lay postgresql.base.conf <"$state/settings"
-    lay pg_ident.conf <"$state/ident"
+    # A standby gets the primary's configuration: with its own, it would behave differently after a promotion.
+    if [ "$role" = standby ] && [ -s "$state/primary-settings" ]; then from=$state/primary-; else from=$state/; fi
+    lay postgresql.base.conf <"${from}settings"
+    lay pg_ident.conf <"${from}ident"
     for file in postgresql.auto.conf pg_hba.conf; do lay "$file" </dev/null; done
     echo "include 'postgresql.base.conf'" | lay postgresql.conf
 fi

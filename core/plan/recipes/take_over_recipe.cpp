@@ -1,10 +1,12 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/existing_pgbackrest.h"
+#include "core/plan/recipes/primary_configuration.h"
 #include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/role_sql.h"
 #include "core/plan/recipes/take_over.h"
 
+#include "core/facts/fact_script.h"
 #include "core/project/required_secrets.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
@@ -30,7 +32,7 @@ Command takeOverScript(const PlanContext &context, const Host &host, const char 
               .arg(stagesBackupConfig(context, host) ? take_over::stagedBackupConfig : QLatin1String());
     return Command::script(
         prelude + recipeScript(QStringLiteral("old_server.sh")) + recipeScript(QStringLiteral("old_patroni.sh"))
-            + recipeScript(QStringLiteral("take_over.sh")),
+            + QString::fromUtf8(baseSettingsQuery()) + recipeScript(QStringLiteral("take_over.sh")),
         {QLatin1String(what), host.adopt, context.dataDirectory(host), context.platformOf(host).binDir,
          context.paths.patroniUnit(), context.paths.patroniConfig(), take_over::state,
          &host == context.leader ? QStringLiteral("primary") : QStringLiteral("standby"), QString::number(standbys)});
@@ -104,7 +106,7 @@ QStringList beforeInterruption(const PlanContext &context)
         if (host.has(Role::Etcd))
             steps << stepId(host, "etcd") << stepId(host, "etcd-health");
         if (host.has(Role::Postgres))
-            steps << stepId(host, "patroni-files");
+            steps << stepId(host, "patroni-files") << stepId(host, "requirements");
     }
     return steps;
 }
@@ -161,6 +163,7 @@ void planTakeOver(const PlanContext &context, PlanBuilder &plan)
             continue;
         StepBuilder step(stepId(*host, "old-server"), context.factsOf(*host),
                          PlanText::tr("Look at the server that is there"));
+        sendPrimaryConfiguration(context, *host, step);
         step.add(Act::always(PlanText::tr("Make sure that %1 can be taken over").arg(host->adopt),
                              {takeOverScript(context, *host, "check")
                                   .within(600s)

@@ -7,6 +7,7 @@
 #include "core/plan/recipes/kept_libraries.h"
 #include "core/plan/recipes/other_updaters.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/requirements_recipe.h"
 #include "core/plan/update/newer_packages.h"
 #include "core/plan/update/update_commands.h"
 #include "core/resource/act.h"
@@ -123,6 +124,8 @@ void HostUpdate::addLeaving(StepBuilder &step) const
                              ? PlanText::tr("Hand over leadership: writers are interrupted for some seconds")
                              : PlanText::tr("Hand over leadership, should it have come here by then"),
                          {handOverLead(context_, host_), awaitMember(context_, host_, MemberStart::Election, false)}));
+    if (&host_ == context_.leader)
+        step.note(switchoverNotes(context_));
 }
 
 void HostUpdate::addPackages(StepBuilder &step) const

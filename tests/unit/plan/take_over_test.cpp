@@ -137,6 +137,30 @@ TEST_F(TakeOver, nobody_is_interrupted_before_all_is_ready_and_the_primary_comes
     EXPECT_THAT(textOf(plan).toStdString(), Not(HasSubstr("archive_command"))) << "its archive is its own";
 }
 
+TEST_F(TakeOver, a_standby_gets_the_configuration_of_the_primary_also_after_an_interruption)
+{
+    const auto sent = [&] {
+        const Plan plan = planned();
+        EXPECT_THAT(textOf(plan).toStdString(), Not(HasSubstr("hunter2")));
+        QByteArray input;
+        for (const Command &command : plan.find("pg1/old-server")->changes.front().commands)
+            input += command.input();
+        return input;
+    };
+    MemberFacts &primary = facts["pg2"].member.emplace();
+    primary.identFile = Secret(QByteArray("jobs root jobs\n"));
+    primary.baseSettings = Secret(QByteArray("archive_command = 'push hunter2'\n"));
+    primary.requirements.push_back({"directory", "/srv/archive", "archive_command", {}, "yes"});
+    EXPECT_EQ(sent(), "jobs root jobs\narchive_command = 'push hunter2'\n");
+    for (const char *earlier : {"pg1/requirements", "pg3/requirements"})
+        EXPECT_TRUE(waitsFor(planned(), "pg2/take-over", earlier)) << earlier;
+
+    renamed("pg2", "primary\n");
+    facts["pg2"].member.reset();
+    facts["pg2"].files[take_over::state + QStringLiteral("/settings")].content = Secret(QByteArray("saved\n"));
+    EXPECT_EQ(sent(), "saved\n");
+}
+
 TEST_F(TakeOver, one_that_was_cut_goes_on_and_takes_small_data_for_no_leavings)
 {
     renamed("pg2", "primary\n");
