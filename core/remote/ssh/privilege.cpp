@@ -117,11 +117,18 @@ Result<> Privilege::learnAccount(const Endpoint &endpoint, const Run &run)
         return fail(output.error());
     bool isNumber = false;
     const int uid = output->out.trimmed().toInt(&isNumber);
+    const QString said = QString::fromUtf8(output->out + output->err).trimmed();
+    if (!isNumber
+        && (said.contains(QLatin1String("expired")) || said.contains(QLatin1String("Password change required"))))
+        return fail(ErrorKind::Auth,
+                    RemoteText::tr("The SSH account or its password has expired on %1.").arg(endpoint.text()),
+                    RemoteText::tr("Log in with ssh in a terminal and set a new password. If the account itself has "
+                                   "expired, an administrator must extend it with chage."),
+                    said);
     if (output->status != 0 || !isNumber)
         return fail(ErrorKind::Parse,
                     RemoteText::tr("%1 does not say which account it logs in to (`id -u`).").arg(endpoint.text()),
-                    RemoteText::tr("Does the account have a POSIX login shell?"),
-                    QString::fromUtf8(output->out + output->err).trimmed());
+                    RemoteText::tr("Does the account have a POSIX login shell?"), said);
     uid_ = uid;
     return {};
 }

@@ -57,6 +57,16 @@ TEST_F(PrivilegeTest, theLoginItselfNeedsNothing)
     EXPECT_TRUE(lines_.isEmpty());
 }
 
+TEST_F(PrivilegeTest, anExpiredPasswordMustBeChanged)
+{
+    answers_ << Answer{
+        QStringLiteral("id -u"),
+        {1, {}, "WARNING: Your password has expired.\nPassword change required but no TTY available.\n"}};
+    const auto line = wrap(command_);
+    ASSERT_FALSE(line);
+    EXPECT_TRUE(line.error().hint.contains(QStringLiteral("new password"))) << line.error().hint.toStdString();
+}
+
 TEST_F(PrivilegeTest, rootNeedsNoSudo)
 {
     logsInAs(0);
