@@ -42,6 +42,7 @@ qt_add_resources(howdah_project parameters PREFIX /parameters BASE "${CMAKE_CURR
 
 # So is the script that gathers the facts of a host.
 qt_add_resources(howdah_facts fact_script PREFIX /facts BASE "${CMAKE_CURRENT_SOURCE_DIR}/facts" FILES "${CMAKE_CURRENT_SOURCE_DIR}/facts/reboot.sh"
+    "${CMAKE_CURRENT_SOURCE_DIR}/facts/health.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/check_databases.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/check_repository.sh"
     "${CMAKE_CURRENT_SOURCE_DIR}/facts/services.sh"
     "${CMAKE_CURRENT_SOURCE_DIR}/facts/other_servers.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/firewalls.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/recovery.sh"
     "${CMAKE_CURRENT_SOURCE_DIR}/facts/base_settings.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/requirements.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/member.sh"

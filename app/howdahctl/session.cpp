@@ -11,6 +11,7 @@
 #include "core/recovery/recovery_request.h"
 #include "core/remote/ssh/ssh_transport.h"
 #include "core/run/settled_survey.h"
+#include "core/run/watch.h"
 #include "core/secrets/generate.h"
 #include "core/tls/cluster_certificates.h"
 
@@ -254,6 +255,12 @@ Result<Secrets> Session::knownSecrets() const
 Result<Survey> Session::look(const Transports &known) const
 {
     return checked(survey(project_, connect_, known, {false, common_.knownHostsFile, true}, {}, stop()), false);
+}
+
+Result<Survey> Session::checkHealth(const Transports &known) const
+{
+    return checked(survey(project_, connect_, known, {false, common_.knownHostsFile, true, healthRequest}, {}, stop()),
+                   false);
 }
 
 Result<Survey> Session::ask(bool mustAll, const Transports &known, bool candidates) const

@@ -53,6 +53,8 @@ public:
     [[nodiscard]] Result<RunLock> lockHosts(const Transports &transports, const QString &task);
     /// Asks every host what its services do now: less, and faster. Hosts that do not answer are among the failures.
     [[nodiscard]] Result<Survey> look(const Transports &known = {}) const;
+    /// As look(), with the health checks.
+    [[nodiscard]] Result<Survey> checkHealth(const Transports &known) const;
     /// Asks every host what its services do and what lies in its data, for a cluster that is down.
     [[nodiscard]] Result<Survey> lookForRecovery() const;
 

@@ -6,6 +6,7 @@
 
 #include "core/base/pause.h"
 
+#include <QDeadlineTimer>
 #include <QJsonDocument>
 
 namespace howdah::ctl {
@@ -63,10 +64,19 @@ int runStatus(const CommonOptions &common, const StatusOptions &options)
         return report(session.error());
     Transports known;
     std::optional<std::vector<Alert>> alerts;
+    ClusterFacts checked; // --watch repeats the health checks once a minute
+    QDeadlineTimer nextCheck;
     while (true) {
-        Result<Survey> found = session->look(known);
+        const bool checks = nextCheck.hasExpired();
+        Result<Survey> found = checks ? session->checkHealth(known) : session->look(known);
         if (!found)
             return options.watch ? Success : report(found.error());
+        if (checks) {
+            checked = found->facts;
+            nextCheck.setRemainingTime(1min);
+        }
+        for (HostFacts &facts : found->facts)
+            facts.health = checked.value(facts.host).health;
         if (options.watch && stdoutIsTerminal() && !common.json)
             clearScreen();
         const int code = tellFound(*session, *found, alerts);

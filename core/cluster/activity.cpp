@@ -77,6 +77,9 @@ ServerSession sessionOf(const QJsonObject &row)
         if (std::find(session.waitsFor.begin(), session.waitsFor.end(), pid.toInt()) == session.waitsFor.end())
             session.waitsFor.push_back(pid.toInt());
     }
+    // A prepared transaction has no session, so the lock tree cannot show it as the blocker.
+    if (std::find(session.waitsFor.begin(), session.waitsFor.end(), 0) != session.waitsFor.end())
+        session.waits = ClusterText::tr("%1 (held by a prepared transaction)").arg(session.waits);
     return session;
 }
 

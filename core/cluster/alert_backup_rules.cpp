@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/base/moment.h"
 #include "core/cluster/member_detail.h"
+#include "core/facts/repository_access.h"
 #include "core/project/calendar.h"
 
 #include <algorithm>
@@ -22,8 +23,12 @@ std::optional<qint64> timeLeft(const HostFacts &facts, qint64 waits)
 }
 
 /// pgBackRest may hang for as long as it likes without failing: what counts is how long a file waits.
-QString wayToArchive(const QString &host, const HostFacts &facts)
+QString wayToArchive(const Project &project, const QString &host, const HostFacts &facts)
 {
+    if (project.backup.type == RepositoryType::None)
+        return AlertText::tr("Find the error of archive_command in the PostgreSQL log on %1. The command must work on "
+                             "every member.")
+            .arg(host);
     for (auto file = facts.files.cbegin(); file != facts.files.cend(); ++file) {
         if (file.key().endsWith(QLatin1String(".stop")) && file->kind == FileKind::File)
             return AlertText::tr("Somebody has run “pgbackrest stop” on %1. If that is over, remove its stop file: %2")
@@ -59,10 +64,10 @@ void addArchiving(const AlertSight &sight, const QString &host, const HostFacts 
     Alert alert = alertOn(
         host, AlertKind::Archiving, stands || fillsSoon ? AlertLevel::Problem : AlertLevel::Warning, what,
         fails    ? AlertText::tr("nothing after the last archived WAL can be restored, and the disk of the WAL fills")
-        : stands ? AlertText::tr("the repository does not answer: pgBackRest waits for it, and nothing after "
+        : stands ? AlertText::tr("the repository does not answer: archive_command waits for it, and nothing after "
                                  "the last archived WAL can be restored")
                  : AlertText::tr("more is written than the repository takes in the same time"),
-        wayToArchive(host, facts));
+        wayToArchive(sight.input.project, host, facts));
     alert.since = QDateTime::fromSecsSinceEpoch(!fails                ? live.waitingSince
                                                 : live.archivedAt > 0 ? live.archivedAt
                                                                       : live.failedAt,
@@ -84,6 +89,20 @@ void addTimers(const Project &project, const HostFacts &facts, std::vector<Alert
                                 AlertText::tr("Deploy again: that switches it on.")));
         found.back().subject = facts.host + unit.key();
     }
+}
+
+/// A member that cannot read a repository that another member can read. On the leader, failed archiving is a separate problem.
+void addMemberAccess(const ClusterStatus &status, const HostFacts &facts, std::vector<Alert> &found)
+{
+    const QString fault = repositoryFaultOn(facts, status.cluster);
+    if (fault.isEmpty() || !status.repositoryRead)
+        return;
+    found.push_back(
+        alertOn(facts.host, AlertKind::RepositoryUnreadable, AlertLevel::Warning,
+                AlertText::tr("Backups: %1 cannot read the repository: %2.").arg(facts.host, fault),
+                AlertText::tr("archiving and backups fail while it is the leader, and it cannot run a restore"),
+                AlertText::tr("Deploy to restore its pgBackRest configuration. If the error remains, check that host's "
+                              "instance role and route to the bucket, or its mount of the repository.")));
 }
 
 /// The last time at which a backup of these types should have begun.
@@ -158,12 +177,15 @@ void addRepository(const AlertSight &sight, std::vector<Alert> &found)
 void addBackupAlerts(const AlertSight &sight, std::vector<Alert> &found)
 {
     const AlertInput &input = sight.input;
+    for (auto facts = input.facts.cbegin(); facts != input.facts.cend(); ++facts) {
+        if (facts->live) // without a repository, the DBA may have an archive_command
+            addArchiving(sight, facts.key(), *facts, found);
+    }
     if (input.project.backup.type == RepositoryType::None)
         return;
-    for (auto facts = input.facts.cbegin(); facts != input.facts.cend(); ++facts) {
-        addTimers(input.project, *facts, found);
-        if (facts->live)
-            addArchiving(sight, facts.key(), *facts, found);
+    for (const HostFacts &facts : input.facts) {
+        addTimers(input.project, facts, found);
+        addMemberAccess(input.status, facts, found);
     }
     addRepository(sight, found);
 }

@@ -36,6 +36,14 @@ void addEtcd(const AlertSight &sight, std::vector<Alert> &found);
 void addMembers(const AlertSight &sight, std::vector<Alert> &found);
 /// Damaged pages, transaction numbers that run out, a replica that was told to stand still.
 void addData(const AlertSight &sight, std::vector<Alert> &found);
+/// Prepared and idle transactions, lock waits, the xmin horizon.
+void addTransactionAlerts(const AlertSight &sight, std::vector<Alert> &found);
+/// Replication slots that are invalidated or retain too much WAL.
+void addSlotAlerts(const AlertSight &sight, std::vector<Alert> &found);
+/// Sequences near their limit, MD5 passwords, settings that endanger data.
+void addDatabaseAlerts(const AlertSight &sight, std::vector<Alert> &found);
+/// Why the repository cannot restore to the present.
+void addRestoreAlerts(const AlertSight &sight, std::vector<Alert> &found);
 void addSettings(const AlertSight &sight, std::vector<Alert> &found); ///< what PostgreSQL goes by
 /// Members that differ from the leader.
 void addMemberDifferences(const AlertSight &sight, std::vector<Alert> &found);

@@ -53,6 +53,9 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addEtcd(sight, found);
         addMembers(sight, found);
         addData(sight, found);
+        addTransactionAlerts(sight, found);
+        addSlotAlerts(sight, found);
+        addDatabaseAlerts(sight, found);
         addServers(sight, found);
         addVersions(sight, found);
         addSettings(sight, found);
@@ -61,6 +64,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addDisks(sight, found);
         addBalancers(sight, found);
         addBackupAlerts(sight, found);
+        addRestoreAlerts(sight, found);
         addHostAlerts(sight, found);
     }
     for (Alert &alert : found) {

@@ -22,11 +22,17 @@ struct AlertLimits {
     qint64 certificateWarning = 30LL * 86400; ///< seconds to its end
     qint64 certificateProblem = 7LL * 86400;
     qint64 etcdSize = 1536LL * 1024 * 1024; ///< bytes; etcd stops writing at 2 GiB unless told otherwise
-    qint64 longTransaction = 10LL * 60;     ///< seconds: named as a likely cause of lag
+    qint64 longTransaction = 10LL * 60;     ///< seconds: a likely cause of lag; a warning if the session is idle
     /// Transactions since a database's oldest row that is not frozen. autovacuum begins at 200 million, and leaves all else aside at 1,600
     /// million; at some 2,144 million PostgreSQL takes no more writes.
     qint64 agedWarning = 1'000'000'000;
     qint64 agedProblem = 1'600'000'000;
+    qint64 horizonAge = 50'000'000;   ///< transactions
+    qint64 preparedLong = 60;         ///< seconds
+    qint64 lockWaitLong = 5LL * 60;   ///< seconds
+    qint64 slotRetention = 1LL << 30; ///< bytes of WAL that an inactive slot retains
+    double sequenceWarning = 0.85;    ///< of a sequence's range
+    double sequenceProblem = 0.95;
 };
 
 enum class AlertLevel {
@@ -53,9 +59,19 @@ enum class AlertKind {
     Ahead,
     SecondWriter,
     LeftSlot,
+    SlotLost,
+    SlotRetention,
     ReplayPaused,
     DamagedData,
     TransactionNumbers,
+    PreparedTransaction,
+    IdleTransaction,
+    LockWait,
+    XminHorizon,
+    SequenceLimit,
+    Md5Password,
+    UnsafeSetting,
+    CheckIncomplete,
     PendingRestart,
     Setting,
     ConfigFile,
@@ -73,6 +89,9 @@ enum class AlertKind {
     BackupOverdue,
     BackupTimer,
     BackupDamaged,
+    BackupIncomplete,
+    ArchiveGap,
+    ArchiveTimeline,
     RepositoryUnreadable,
     DiskFilling,
     ClockSkew,

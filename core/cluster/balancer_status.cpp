@@ -1,5 +1,7 @@
 #include "core/cluster/balancer_status.h"
 
+#include "core/cluster/cluster_text.h"
+
 #include <algorithm>
 
 namespace howdah {
@@ -39,6 +41,24 @@ const BalancedServer *BalancedPort::server(const QString &member) const
     const auto found = std::find_if(servers.begin(), servers.end(),
                                     [&](const BalancedServer &server) { return server.member == member; });
     return found == servers.end() ? nullptr : &*found;
+}
+
+QString healthCheckText(const QString &check)
+{
+    const QString code = check.section(QLatin1Char('/'), 0, 0);
+    if (check == QLatin1String("L7STS/503"))
+        return ClusterText::tr("Patroni reports not ready");
+    if (code == QLatin1String("L7STS") || code == QLatin1String("L7RSP"))
+        return ClusterText::tr("Patroni returns an error");
+    if (code == QLatin1String("L6RSP"))
+        return ClusterText::tr("TLS handshake failed");
+    if (code == QLatin1String("L4CON") || code == QLatin1String("SOCKERR"))
+        return ClusterText::tr("Patroni is unreachable");
+    if (code.endsWith(QLatin1String("TOUT")))
+        return ClusterText::tr("no response");
+    if (code.endsWith(QLatin1String("OK")) || code == QLatin1String("INI"))
+        return ClusterText::tr("waiting for health checks");
+    return check;
 }
 
 std::vector<BalancerStatus> balancerStatuses(const Project &project, const ClusterFacts &facts)

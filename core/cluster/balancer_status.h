@@ -37,6 +37,9 @@ struct BalancerStatus {
     BalancedPort replicas;
 };
 
+/// Describes a failed HAProxy health check such as "L7STS/503". An unknown code is returned unchanged.
+[[nodiscard]] QString healthCheckText(const QString &check);
+
 /// One for each load balancer of the project, in its order. Pure; `facts` may lack hosts.
 [[nodiscard]] std::vector<BalancerStatus> balancerStatuses(const Project &project, const ClusterFacts &facts);
 

@@ -4,6 +4,7 @@
 #include "core/cluster/live_settings.h"
 #include "core/cluster/member_detail.h"
 #include "core/facts/member_comparison.h"
+#include "core/project/member_slot.h"
 #include "core/project/tls_names.h"
 #include "core/tls/certificate.h"
 #include "core/tls/cluster_certificates.h"
@@ -155,6 +156,10 @@ void addReplication(ClusterStatus &status, const ClusterFacts &facts)
         }
         if (!leader.live)
             continue;
+        const std::vector<SlotFact> &leaderSlots = leader.live->risks.replicationSlots;
+        member.slotLost = std::any_of(leaderSlots.begin(), leaderSlots.end(), [&](const SlotFact &slot) {
+            return slot.lost && slot.name == memberSlotName(member.name);
+        });
         for (const ReplicationFact &row : leader.live->replication) {
             if (row.name != member.name)
                 continue;

@@ -59,6 +59,7 @@ struct MemberStatus {
     QString dataDirectory{};                ///< its data directory; "" = there is none that can be read
     std::optional<qint64> freeBesideData{}; ///< bytes that are free beside its data
     std::optional<qint64> diskUsed{};       ///< bytes, on the filesystems of its data, whatever they belong to
+    bool slotLost = false;                  ///< its replication slot on the leader is invalidated
 
     /// The newest figure that there is of how far it is behind: the leader's own, else Patroni's.
     [[nodiscard]] std::optional<qint64> behind() const { return replayBehind ? replayBehind : lag; }

@@ -1,8 +1,11 @@
 #include "core/cluster/steer.h"
 
 #include "core/base/pause.h"
+#include "core/cluster/ask_server.h"
 #include "core/cluster/cluster_text.h"
 #include "core/cluster/operation_parts.h"
+#include "core/facts/lost_slot.h"
+#include "core/project/member_slot.h"
 
 namespace howdah {
 
@@ -85,6 +88,25 @@ Result<SteerOutcome> watch(SteerOutcome outcome, const Operation &operation, con
     }
 }
 
+/// A reinitialized member would otherwise find the same invalidated slot. If this fails, the alert for the slot remains.
+void recreateLostSlot(const Operation &operation, const ClusterStatus &status, const SteerInput &input,
+                      const std::stop_token &stop)
+{
+    const auto *reinitialize = std::get_if<Reinitialize>(&operation);
+    const MemberStatus *member = reinitialize != nullptr ? memberOf(status, reinitialize->member) : nullptr;
+    const std::shared_ptr<Transport> leader =
+        member != nullptr && member->slotLost ? input.through(status.leader) : nullptr;
+    if (!leader)
+        return;
+    const Command recreate =
+        serverScript(input.project, QStringLiteral("ask\n"), recreateLostSlotSql(memberSlotName(member->name)));
+    const Result<QByteArray> done = askServer(*leader, status.leader, recreate, stop);
+    note(input,
+         done ? ClusterText::tr("recreated the invalidated replication slot of %1").arg(member->name)
+              : ClusterText::tr("could not recreate the invalidated replication slot of %1: %2")
+                    .arg(member->name, done.error().evidence.isEmpty() ? done.error().what : done.error().evidence));
+}
+
 /// One operation that is no series of others.
 Result<SteerOutcome> carryOut(const Operation &operation, const ClusterStatus &before, const SteerInput &input,
                               const std::stop_token &stop)
@@ -95,6 +117,7 @@ Result<SteerOutcome> carryOut(const Operation &operation, const ClusterStatus &b
         return fail(ErrorKind::Connect, ClusterText::tr("no member of %1 can be asked").arg(input.project.cluster),
                     ClusterText::tr("see howdahctl status: which hosts answer?"));
 
+    recreateLostSlot(operation, before, input, stop);
     const Clock::time_point began = Clock::now();
     note(input, call.command
                     ? ClusterText::tr("on %1: %2").arg(call.member, call.command->display())

@@ -31,7 +31,7 @@ QByteArray partOf(const char *name)
 
 QByteArray scriptBody()
 {
-    QByteArray body;
+    QByteArray body = partOf(":/facts/health.sh");
     for (const char *part : {":/facts/reboot.sh", ":/facts/services.sh", ":/facts/other_servers.sh",
                              ":/facts/firewalls.sh", ":/facts/recovery.sh", ":/facts/base_settings.sh",
                              ":/facts/requirements.sh", ":/facts/member.sh", ":/facts/facts.sh"})
@@ -136,6 +136,11 @@ QByteArray factScript(const FactRequest &request)
     head += variable(QStringLiteral("history"), request.history ? 1 : 0);
     head += variable(QStringLiteral("proxies"), request.proxies ? 1 : 0);
     head += variable(QStringLiteral("settings"), request.settings ? 1 : 0);
+    for (const char *check : {"check_databases", "check_repository"}) {
+        const QByteArray script =
+            request.health ? partOf(QByteArray(":/facts/").append(check).append(".sh").constData()) : QByteArray();
+        head += variable(QLatin1String(check), QString::fromUtf8(script));
+    }
     head += variable(QStringLiteral("time_sync"), request.timeSync ? 1 : 0);
     head += variable(QStringLiteral("firewall"), request.firewall);
     head += variable(QStringLiteral("firewalld_policy"), firewalldPolicyName(request.firewall));

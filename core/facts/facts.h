@@ -130,6 +130,7 @@ struct PostgresFacts {
     QString failedWal;                   ///< last_failed_wal when newer than archivedWal
     /// Role → what opensRole() compares with, of those asked for that have a password.
     QMap<QString, Secret> passwords{};
+    QStringList lostSlots{}; ///< invalidated physical replication slots
 };
 
 struct HostFacts {
@@ -185,7 +186,8 @@ struct HostFacts {
     /// The same goes for system-id in here.
     std::optional<QJsonArray>
         backupInfo; ///< `pgbackrest info --output=json` of the stanza; absent when not configured or not reachable
-    QString backupFault{}; ///< why it is absent although it was asked for
+    QString backupFault{};               ///< why it is absent although it was asked for
+    std::optional<HealthFacts> health{}; ///< only from a primary, with FactRequest::health
     std::optional<PostgresFacts> postgres;
     /// GET /history: [[timeline, LSN, reason, time, new leader], …]; LSNs that do not fit into JSON's doubles are strings.
     std::optional<QJsonArray> patroniHistory;
@@ -242,6 +244,8 @@ struct FactRequest {
     bool proxies = false;  ///< also HAProxy's statistics
     bool settings = false; ///< also what is in force in the server; with postgresPort
     QString firewall{};    ///< the mark of own rules, "howdah_prod": also active firewalls; "" = do not ask
+    /// With `live`: also the checks that connect to every database and list the repository.
+    bool health = false;
     /// Also what a cluster that is down has left: the end of the WAL, etcd's data.
     bool recovery = false;
     QString scope{};             ///< Patroni's: also its keys in etcd; with etcdClientPort, "" = do not ask

@@ -7,8 +7,8 @@
 # answers of slow services, is gone when it ends.
 #
 # fact_script.cpp puts a head before it: candidates, upgrades, bin_dir, psql, rest_port, etcd_port, postgres_port, password_roles, stanza, tls, live,
-# only_patroni, history, proxies, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, and a function with_LIST for each list of the
-# request, which runs its arguments with the entries appended.
+# only_patroni, history, proxies, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, check_databases, check_repository, and a function
+# with_LIST for each list of the request, which runs its arguments with the entries appended.
 #
 # Output: noise, then "howdah-facts 1 MARK", then sections "== MARK NAME" with bytes up to the next one, "== MARK end" last.
 # MARK is made here and known to nobody else, so no tool's output and no file's content is taken for a frame.

@@ -3,6 +3,7 @@
 #include "core/facts/file_parser.h"
 #include "core/facts/firewall_parser.h"
 #include "core/facts/gather.h"
+#include "core/facts/health_parser.h"
 #include "core/facts/host_parser.h"
 #include "core/facts/listener_parser.h"
 #include "core/facts/live_parser.h"
@@ -148,6 +149,7 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
     facts.backupInfo = parseBackupInfo(sections.body("pgbackrest"));
     if (!facts.backupInfo)
         facts.backupFault = text(sections.body("pgbackrest")).trimmed().section(QLatin1Char('\n'), -1);
+    facts.health = parseHealth(sections);
     facts.patroniHistory = parseHistory(sections.body("patroni-history"));
     facts.etcd = parseEtcdStatus(sections.body("etcd-status"));
     facts.live = parseLivePostgres(sections.body("postgres-live"));

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/facts/health_facts.h"
+
 #include <QString>
 #include <QStringList>
 
@@ -76,6 +78,7 @@ struct LivePostgres {
     std::optional<DamagedPages> damaged{};
     std::optional<AgedDatabase> aged{};
     std::optional<WorkCounters> work{};
+    ServerRisks risks{};
 };
 
 /// Why a new connection came to nothing. Patroni keeps its own open for days, and sees nothing of this.

@@ -1,5 +1,6 @@
 #include "core/facts/live_parser.h"
 
+#include "core/facts/health_parser.h"
 #include "core/facts/json.h"
 #include "core/facts/sections.h"
 
@@ -97,6 +98,7 @@ std::optional<LivePostgres> parseLivePostgres(const QByteArray &answer)
         live.oldest = OldestTransaction{oldest[QLatin1String("pid")].toInt(), oldest[QLatin1String("user")].toString(),
                                         oldest[QLatin1String("seconds")].toInteger()};
     live.logicalSlots = strings(root->value(QLatin1String("slots")));
+    live.risks = parseRisks(root->value(QLatin1String("risks")));
     live.replayPaused = root->value(QLatin1String("replay_paused")).toBool();
     if (const QJsonValue damaged = root->value(QLatin1String("damaged")); damaged.isObject())
         live.damaged =

@@ -23,6 +23,7 @@ PostgresFacts serverFacts(const QJsonObject &server)
     PostgresFacts facts;
     facts.inRecovery = server.value(QLatin1String("in_recovery")).toBool();
     facts.roles = strings(server.value(QLatin1String("roles")));
+    facts.lostSlots = strings(server.value(QLatin1String("lost_slots")));
     facts.archivedWal = server.value(QLatin1String("archived")).toString();
     facts.failedWal = server.value(QLatin1String("failed")).toString();
     const QJsonObject passwords = server.value(QLatin1String("passwords")).toObject();

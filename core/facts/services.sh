@@ -160,6 +160,7 @@ SELECT jsonb_build_object(
         FROM pg_authid WHERE rolpassword IS NOT NULL AND rolname IN ($password_roles)),
     'databases', (SELECT jsonb_agg(jsonb_build_object('name', datname, 'owner', pg_get_userbyid(datdba)) ORDER BY datname)
         FROM pg_database WHERE NOT datistemplate),
+    'lost_slots', (SELECT jsonb_agg(slot_name) FROM pg_replication_slots WHERE slot_type = 'physical' AND wal_status = 'lost' AND NOT active),
     'archived', last_archived_wal,
     'failed', CASE WHEN last_failed_time > coalesce(last_archived_time, '-infinity') THEN last_failed_wal END)
 FROM pg_stat_archiver"
@@ -220,6 +221,7 @@ SELECT jsonb_build_object(
         'transactions', (SELECT sum(xact_commit + xact_rollback) FROM pg_stat_database),
         'wal', CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_lsn() - '0/0'::pg_lsn END,
         'checkpoint', (SELECT extract(epoch FROM checkpoint_time)::bigint FROM pg_control_checkpoint())),
+    'risks', ($risks_sql),
     'replay_paused', CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END,
     'damaged', (SELECT jsonb_build_object('database', datname, 'pages', checksum_failures, 'seen', extract(epoch FROM checksum_last_failure)::bigint)
         FROM pg_stat_database WHERE checksum_failures > 0 ORDER BY checksum_last_failure DESC LIMIT 1),
@@ -376,6 +378,7 @@ services() {
         fi
         if [ "$live" = 1 ]; then
             job postgres-live live_postgres "$psql" "$dir"
+            health_checks "$dir"
             return
         fi
         job postgres runuser -u postgres -- timeout -k 1 "$((patience * 2))" sh -c "$ask_postgres" ask "$psql" "$dir" "$postgres_port" \

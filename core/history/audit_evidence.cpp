@@ -18,7 +18,7 @@ namespace {
 
 FactRequest evidenceRequest(const Project &project, const Host &host)
 {
-    FactRequest request = watchRequest(project, host, Look::Repository);
+    FactRequest request = healthRequest(project, host);
     if (host.has(Role::Postgres)) {
         request.packages << QStringLiteral("pgbackrest");
         request.files << tlsAuthorityFile(project.cluster);

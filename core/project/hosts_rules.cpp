@@ -1,5 +1,7 @@
 #include "core/project/rules.h"
 
+#include "core/project/member_slot.h"
+
 #include <QRegularExpression>
 #include <QUuid>
 
@@ -33,13 +35,6 @@ void checkSsh(const SshAccess &ssh, const QString &path, Findings &findings)
                          Text::tr("Name one jump host; chains of them belong in ~/.ssh/config."));
 }
 
-/// Patroni's name of the replication slot of a member; two members with the same would fight for it.
-QString slotName(const QString &member)
-{
-    QString slot = member.toLower();
-    return slot.replace(QLatin1Char('-'), QLatin1Char('_')).replace(QLatin1Char('.'), QLatin1Char('_'));
-}
-
 void checkNames(const Project &project, Findings &findings)
 {
     static const QRegularExpression form(QStringLiteral(R"(\A[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?\z)"));
@@ -65,15 +60,15 @@ void checkNames(const Project &project, Findings &findings)
         if (names.contains(folded)) {
             findings.problem("host-name-unique", field, Text::tr("two hosts are named \"%1\"").arg(host.name),
                              Text::tr("Rename one of them; upper and lower case count as the same."));
-        } else if (host.has(Role::Postgres) && slotNames.contains(slotName(host.name))) {
+        } else if (host.has(Role::Postgres) && slotNames.contains(memberSlotName(host.name))) {
             findings.problem("member-slot", field,
                              Text::tr("\"%1\" and \"%2\" would share the replication slot \"%3\"")
-                                 .arg(slotNames.value(slotName(host.name)), host.name, slotName(host.name)),
+                                 .arg(slotNames.value(memberSlotName(host.name)), host.name, memberSlotName(host.name)),
                              Text::tr("Rename one of them: dashes, dots and underscores count as the same."));
         }
         names.insert(folded, host.name);
         if (host.has(Role::Postgres))
-            slotNames.insert(slotName(host.name), host.name);
+            slotNames.insert(memberSlotName(host.name), host.name);
     }
 }
 

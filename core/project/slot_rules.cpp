@@ -1,5 +1,7 @@
 #include "core/project/rules.h"
 
+#include "core/project/member_slot.h"
+
 #include <QRegularExpression>
 #include <QSet>
 
@@ -10,10 +12,9 @@ void checkSlots(const Project &project, Findings &findings)
     static const QRegularExpression slotName(QStringLiteral(R"(\A[a-z0-9_]{1,63}\z)"));
     static const QRegularExpression word(QStringLiteral(R"(\A[A-Za-z_][A-Za-z0-9_$-]{0,62}\z)"));
     const std::vector<LogicalSlot> &logicalSlots = project.postgres.logicalSlots;
-    // Patroni calls a member's own slot after it.
     QSet<QString> taken;
     for (const Host *member : project.withRole(Role::Postgres))
-        taken.insert(QString(member->name).toLower().replace(QLatin1Char('-'), QLatin1Char('_')));
+        taken.insert(memberSlotName(member->name));
     for (std::size_t i = 0; i < logicalSlots.size(); ++i) {
         const LogicalSlot &slot = logicalSlots[i];
         const QString path = QStringLiteral("postgres.slots[%1]").arg(i);

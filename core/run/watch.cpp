@@ -60,6 +60,13 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     return request;
 }
 
+FactRequest healthRequest(const Project &project, const Host &host)
+{
+    FactRequest request = watchRequest(project, host, Look::Repository);
+    request.health = host.has(Role::Postgres);
+    return request;
+}
+
 ClusterWatch::ClusterWatch(const Project &project, TransportFactory connect, WatchOptions options, HostSampleSink sink)
     : project_(project), connect_(std::move(connect)), options_(std::move(options)), sink_(std::move(sink))
 {
@@ -107,8 +114,10 @@ Look ClusterWatch::nextLook(const Host &host, Talk &talk)
     const auto now = std::chrono::steady_clock::now();
     const bool isWished = std::exchange(talk.wish, wishes_) != wishes_;
     const auto apart = hurried_ ? options_.hurriedServices : options_.services;
-    if (isWished)
-        talk.wholeLooks = 0; // the repository's turn comes next: it may have changed, too
+    if (isWished) { // the repository's turn comes next: it may have changed, too
+        talk.wholeLooks = 0;
+        talk.healthDue = {};
+    }
     if (!isWished && host.has(Role::Postgres) && talk.servicesAsked && now - *talk.servicesAsked < apart)
         return Look::Patroni;
     talk.servicesAsked = now;
@@ -125,7 +134,21 @@ Result<HostFacts> ClusterWatch::ask(const Host &host, Look look, Talk &talk, con
             return fail(made.error());
         talk.transport = std::move(*made);
     }
-    return gatherFacts(host.name, watchRequest(project_, host, look), *talk.transport, stop);
+    const auto now = std::chrono::steady_clock::now();
+    const bool checksHealth = look == Look::Repository && !talk.isReplica && now >= talk.healthDue;
+    Result<HostFacts> facts =
+        gatherFacts(host.name, checksHealth ? healthRequest(project_, host) : watchRequest(project_, host, look),
+                    *talk.transport, stop);
+    if (!facts)
+        return facts;
+    if (facts->live)
+        talk.isReplica = facts->live->inRecovery;
+    const QJsonValue backups = facts->backupInfo ? facts->backupInfo->at(0)[QLatin1String("backup")] : talk.backups;
+    if (std::exchange(talk.backups, backups) != backups || talk.isReplica)
+        talk.healthDue = {};
+    if (facts->health)
+        talk.healthDue = now + options_.healthChecks;
+    return facts;
 }
 
 void ClusterWatch::watch(const Host &host, const std::stop_token &stop)

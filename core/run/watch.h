@@ -26,6 +26,8 @@ struct WatchOptions {
     QString knownHostsFile{}; ///< "" = ~/.ssh/known_hosts
     /// A host whose kernel acknowledges nothing for so long is lost: a busy one does that at once, and a dead leader is to be seen in seconds.
     std::chrono::milliseconds silence{3000};
+    /// Interval of the health checks on the primary. They also run after lookAgain() and when the list of backups changes.
+    std::chrono::milliseconds healthChecks = std::chrono::minutes(5);
 };
 
 /// What a host is asked about: each of these takes in the one before it.
@@ -49,6 +51,9 @@ using HostSampleSink = std::function<void(const HostSample &)>;
 /// What a live cluster is asked for, again and again. No packages, and no files but certificates.
 [[nodiscard]] FactRequest watchRequest(const Project &project, const Host &host, Look look);
 
+/// Look::Repository with the health checks.
+[[nodiscard]] FactRequest healthRequest(const Project &project, const Host &host);
+
 /// Asks every host of a project again and again, each in a thread of its own: a host that is lost keeps nobody else waiting. Begins with the
 /// object and ends with it.
 class ClusterWatch {
@@ -71,6 +76,9 @@ private:
         bool etcdListened = false;                                          // at the last answer
         int wholeLooks = 0;
         int wish = 0; // the last that was followed
+        std::chrono::steady_clock::time_point healthDue;
+        QJsonValue backups; // as last listed
+        bool isReplica = false;
     };
 
     void watch(const Host &host, const std::stop_token &stop);

@@ -21,6 +21,8 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
     HostFacts facts = *sample.facts;
     if (!before)
         return facts;
+    if (!facts.health && !(facts.live && facts.live->inRecovery))
+        facts.health = before->health;
     switch (sample.look) {
     case Look::Repository: return facts;
     case Look::Services:

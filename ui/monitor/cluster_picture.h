@@ -55,7 +55,7 @@ struct MemberView {
     QString version; ///< "PostgreSQL 17.2"
     Age age;
     EdgeKind edge = EdgeKind::Unknown; ///< from the leader to here
-    QString outOfRotation; ///< why a load balancer sends it no readers: "L4TOUT"; "" = it does, or that is not known
+    QString outOfRotation; ///< why a load balancer sends it no readers, in words; "" = it does, or that is not known
     bool operator==(const MemberView &) const = default;
 };
 

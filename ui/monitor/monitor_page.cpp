@@ -297,6 +297,8 @@ QAction *MonitorPage::wayOut(const Alert &alert) const
     case AlertKind::Timeline:
     case AlertKind::Ahead: return actions_->reinitialize;
     case AlertKind::BackupMissing:
+    case AlertKind::BackupIncomplete:
+    case AlertKind::ArchiveGap:
     case AlertKind::BackupOverdue: return actions_->backUp;
     default: return nullptr;
     }

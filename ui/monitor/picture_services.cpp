@@ -21,7 +21,7 @@ PortView portOf(const BalancedPort &port, bool known)
     view.known = known;
     view.sessions = port.sessions;
     for (const BalancedServer &server : port.servers)
-        view.servers.push_back({server.member, server.up, server.check});
+        view.servers.push_back({server.member, server.up, healthCheckText(server.check)});
     return view;
 }
 

@@ -58,6 +58,8 @@ QString wayOutText(const Alert &alert)
     case AlertKind::PendingRestart:
     case AlertKind::OutdatedPostgres: return WatchPanel::tr("Restart %1…").arg(alert.host);
     case AlertKind::BackupMissing:
+    case AlertKind::BackupIncomplete:
+    case AlertKind::ArchiveGap:
     case AlertKind::BackupOverdue: return WatchPanel::tr("Back up now…");
     case AlertKind::Timeline:
     case AlertKind::Ahead: return WatchPanel::tr("Reinitialize %1…").arg(alert.host);

@@ -2,6 +2,7 @@
 
 #include "core/project/project_file.h"
 #include "core/run/survey.h"
+#include "core/run/watch.h"
 
 #include <QTimer>
 
@@ -29,7 +30,7 @@ Found lookAt(const QString &path, const TransportFactory &connect, const QString
     const Result<Project> project = loadProject(path, Purpose::Tend);
     if (!project)
         return {}; // the row says it already
-    const Survey found = survey(*project, connect, {}, {false, knownHosts, true}, {}, stop);
+    const Survey found = survey(*project, connect, {}, {false, knownHosts, true, healthRequest}, {}, stop);
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const bool isRefused = std::any_of(found.failures.begin(), found.failures.end(), needsAPerson);
     const ClusterStatus status = clusterStatus(*project, found.facts);

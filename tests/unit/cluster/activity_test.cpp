@@ -32,6 +32,14 @@ TEST(LockTree, BlockersStandFirstAndEachSessionOnce)
     EXPECT_EQ(shapeOf({{}, {session(1), session(2)}, 0}), "");
 }
 
+TEST(ActivityWaits, NamesAPreparedTransactionAsTheBlocker)
+{
+    const Result<Activity> activity =
+        parseActivity(R"({"sessions": [{"pid": 7, "waits": "Lock: relation", "waits_for": [0]}]})");
+    ASSERT_TRUE(activity);
+    EXPECT_EQ(activity->sessions.at(0).waits, "Lock: relation (held by a prepared transaction)");
+}
+
 TEST(LockTree, ARingAndAPreparedTransactionEnd)
 {
     EXPECT_EQ(shapeOf({{}, {session(1, {2}), session(2, {1})}, 0}), "1 .2 ");

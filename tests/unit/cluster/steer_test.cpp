@@ -172,6 +172,18 @@ TEST_F(Steer, WhatDestroysIsNotBegunWithoutConsent)
     EXPECT_TRUE(outcome->settled);
 }
 
+TEST_F(Steer, ReinitializingRecreatesALostSlotFirst)
+{
+    before_.members[1].slotLost = true;
+    fake_->expect({.matches = [](const Command &command) {
+        return command.input().contains("pg_drop_replication_slot") && command.input().contains("slot_name = 'pg2'");
+    }});
+    fake_->expect({.contains = "pg2:8008", .out = "HTTP/1.0 200 OK\r\n\r\nreinitialize started"});
+    consent_ = Consent::typed(forecast(Reinitialize{"pg2", true}, project_, before_).peril, "pg2").value();
+    looks_ = {ledBy("pg1")};
+    EXPECT_TRUE(run(Reinitialize{"pg2", true}));
+}
+
 TEST_F(Steer, NobodyIsCopiedAnewWhileTheClusterChoosesItsLeader)
 {
     before_.members[1].dataDirectory = "/data1/data_demo";

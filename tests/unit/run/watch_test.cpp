@@ -145,6 +145,17 @@ TEST_F(OneMember, IsAskedForAllWhenSomethingWasChanged)
         EXPECT_FALSE(wasOnlyAskedWhoLeads(i)) << i;
 }
 
+TEST_F(OneMember, RunsTheHealthChecksOncePerInterval)
+{
+    pg1_ = std::make_shared<FakeHost>("pg1");
+    pg1_->expect({.display = "gather facts", .out = answer("\n== M health-databases\ncomplete\n"), .repeats = true});
+    const ClusterWatch watch(project_, connect(), {.interval = 1ms, .services = 0ms, .backupsEvery = 1},
+                             samples_.sink());
+    ASSERT_TRUE(samples_.waitFor("pg1", 4));
+    for (size_t i = 0; i < 4; ++i)
+        EXPECT_EQ(pg1_->ran().at(i).input().contains("\ncheck_databases=''\n"), i > 0) << i;
+}
+
 TEST_F(OneMember, InAHurryIsAskedWhoLeadsAndLittleElse)
 {
     ClusterWatch watch(project_, connect(), {.interval = 1h, .hurried = 1ms, .services = 1ms, .hurriedServices = 1h},

@@ -200,9 +200,9 @@ TEST_F(Picture, TheBalancerShowsItsOwnFigures)
     const ui::BalancerView &balancer = picture.balancers.front();
     EXPECT_EQ(primaryWords(balancer, picture.leader), "goes to pg1, 84 session(s)");
     EXPECT_EQ(replicaWords(balancer), "1 of 2 replicas, 41 session(s)");
-    EXPECT_EQ(picture.member("pg3")->outOfRotation, "L4TOUT");
+    EXPECT_EQ(picture.member("pg3")->outOfRotation, "no response");
     EXPECT_TRUE(picture.member("pg2")->outOfRotation.isEmpty());
-    EXPECT_TRUE(sentenceOf(*picture.member("pg3")).contains("gets no readers: L4TOUT"));
+    EXPECT_TRUE(sentenceOf(*picture.member("pg3")).contains("gets no readers: no response"));
 }
 
 TEST_F(Picture, WithoutStatisticsNothingIsCalledZero)

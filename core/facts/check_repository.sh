@@ -1,0 +1,87 @@
+# shellcheck shell=sh
+# PSQL STANZA archive|backup: on a primary, lists what a restore of the newest backup to the present needs. Prints nothing on a replica.
+# No WAL or data file is downloaded. Each output line starts with a keyword; the last line is "complete". health_parser.cpp evaluates it.
+psql=$1 stanza=$2 part=$3
+
+repository() { pgbackrest --stanza="$stanza" --log-level-console=off --log-level-stderr=error "$@" </dev/null; }
+
+# The position is read before the archive status, and both before the repository: a segment that is archived meanwhile is not expected.
+position=$("$psql" -XAtqw -c "
+WITH here AS MATERIALIZED (SELECT pg_current_wal_lsn() AS lsn, left(pg_walfile_name(pg_current_wal_lsn()), 8) AS timeline WHERE NOT pg_is_in_recovery())
+SELECT jsonb_build_object('lsn', lsn, 'timeline', timeline, 'segment_size', pg_size_bytes(current_setting('wal_segment_size')),
+    'history', pg_read_file('pg_wal/' || timeline || '.history', 0, 1048576, true),
+    'waiting', (SELECT jsonb_build_object('segment', min(right(left(name, 24), 16) COLLATE \"C\") FILTER (WHERE name ~ '^[0-9A-F]{24}[.]ready'),
+            'history', jsonb_agg(left(name, 16)) FILTER (WHERE name LIKE '%.history.ready'))
+        FROM pg_ls_archive_statusdir() WHERE lsn IS NOT NULL))
+FROM here") || exit 0
+[ -n "$position" ] || exit 0
+
+# backup.info and the manifest hold the keys of an encrypted repository. They must reach neither the output nor a command line.
+info=$(repository repo-get "backup/$stanza/backup.info" 2>/dev/null || repository repo-get "backup/$stanza/backup.info.copy") || exit 0
+newest=$(printf '%s\n' "$info" | grep -E '^[0-9]{8}-[0-9]{6}F[^=]*=[{]' | tail -n 1)
+label=${newest%%=*}
+field() { printf '%s\n' "$newest" | sed -n "s/.*\"$1\":\"\([^\"]*\)\".*/\1/p"; }
+printf 'backup %s\n' "$label"
+
+# One directory holds 4 GiB of WAL. Only the newest 32 are listed.
+archive() {
+    start=$(field backup-archive-start)
+    ids=$(repository repo-ls --filter='^[0-9.]+-[0-9]+$' "archive/$stanza") || return
+    path=archive/$stanza/$(printf '%s\n' "$ids" | sort -t - -k 2n | tail -n 1)
+    entries=$(repository repo-ls "$path") || return
+    printf 'position %s\nstart %s\nstop %s\npath %s\n' "$position" "$start" "$(field backup-lsn-stop)" "$path"
+    printf '%s\n' "$entries" | sed 's/^/entry /'
+    count=0
+    for directory in $(printf '%s\n' "$entries" | grep -xE '[0-9A-F]{16}' | sort -r |
+        awk -v start="$start" '"x" substr($0, 1, 8) >= "x" substr(start, 1, 8) && "x" substr($0, 9) >= "x" substr(start, 9, 8)'); do
+        count=$((count + 1))
+        if [ "$count" -gt 32 ]; then
+            echo "unlisted $directory"
+            continue
+        fi
+        segments=$(repository repo-ls --filter='^[0-9A-F]{24}-[0-9a-f]{40}([.][a-z0-9]+)?$' "$path/$directory") || return
+        printf '%s\n' "$segments" | sed 's/-.*//; s/^/segment /'
+    done
+}
+
+# Prints the repository files that the manifest refers to, without compression suffix, and then the exit status of repo-get.
+# An empty file is not stored; a small one is stored in a bundle; an unchanged one is stored in an earlier backup.
+needed_files() {
+    {
+        repository repo-get --ignore-missing "backup/$stanza/$label/backup.manifest" ||
+            { [ $? -eq 1 ] && repository repo-get --ignore-missing "backup/$stanza/$label/backup.manifest.copy"; }
+        printf '\n[status] %s\n' $?
+    } | awk -v label="$label" '
+        function need(file) { if (!(file in seen)) print file; seen[file] }
+        /^\[/ { section = $1; status = $2; next }
+        section != "[target:file]" || !match($0, /=[{]"[^=]*$/) { next }
+        { name = substr($0, 1, RSTART - 1); value = substr($0, RSTART); owner = label }
+        value ~ /"size":0[,}]/ { next }
+        match(value, /"reference":"[^"]+/) { owner = substr(value, RSTART + 13, RLENGTH - 13); need(owner "/backup.manifest") }
+        match(value, /"bni":[0-9]+/) { name = "bundle/" substr(value, RSTART + 6, RLENGTH - 6) }
+        { need(owner "/" name) }
+        END { print status }'
+}
+
+backup() {
+    needed=$(needed_files)
+    case $(printf '%s\n' "$needed" | tail -n 1) in
+    0) needed=$(printf '%s\n' "$needed" | sed '$d') ;;
+    1) needed=$label/backup.manifest ;;
+    *) return 1 ;;
+    esac
+    stored=$(for owner in $(printf '%s\n' "$needed" | cut -d / -f 1 | sort -u); do
+        files=$(repository repo-ls --recurse "backup/$stanza/$owner") || exit
+        printf '%s\n' "$files" | sed "s|^|$owner/|"
+    done) || return
+    printf '%s\n\n%s\n' "$stored" "$needed" | awk '
+        $0 == "" { comparing = 1; next }
+        !comparing { stored[$0]; sub(/[.](gz|bz2|lz4|zst|pgbi|copy)$/, ""); stored[$0]; next }
+        !($0 in stored) && !missing++ { first = $0 }
+        END { if (missing) print "missing " missing " " first }'
+}
+
+case ${label:+$part} in
+archive) archive ;;
+backup) backup ;;
+esac && echo complete
