@@ -255,10 +255,12 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planPatroni(context, builder);
     planHaproxy(context, builder);
     planBackups(context, builder);
+    planRepositoryAccess(context, builder);
     planRestarts(context, builder);
     planDatabases(context, builder);
     planDynamicConfig(context, builder);
     planOwnSettings(context, builder);
+    planLostSlots(context, builder);
     return builder.finish(redactor);
 }
 

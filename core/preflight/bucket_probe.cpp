@@ -1,6 +1,7 @@
 #include "core/preflight/bucket_probe.h"
 
 #include "core/preflight/bucket_faults.h"
+#include "core/preflight/bucket_lifecycle.h"
 #include "core/preflight/preflight_text.h"
 #include "core/project/required_secrets.h"
 
@@ -15,6 +16,7 @@ namespace {
 struct NoAnswer {
     Verdict verdict = Verdict::Problem;
     BucketFault fault;
+    int status = 0; ///< HTTP; 0 = no response
 };
 
 class Probe {
@@ -63,6 +65,10 @@ public:
                      {},
                      {}});
     }
+    tl::expected<HttpAnswer, NoAnswer> lifecycle()
+    {
+        return send({"GET", bucketPath() + '/', {{"lifecycle", ""}}, {}, {}});
+    }
 
 private:
     [[nodiscard]] QByteArray bucketPath() const
@@ -87,7 +93,7 @@ private:
             return tl::unexpected(NoAnswer{Verdict::NotChecked, {output.error().what, output.error().hint}});
         if (std::optional<HttpAnswer> answer = parseHttpAnswer(output->out)) {
             if (std::optional<BucketFault> fault = faultOf(*answer, s3_, facts_.host))
-                return tl::unexpected(NoAnswer{Verdict::Problem, *fault});
+                return tl::unexpected(NoAnswer{Verdict::Problem, *fault, answer->status});
             return *answer;
         }
         if (output->status == noSender)
@@ -201,6 +207,33 @@ std::vector<PreflightItem> probeBucket(const Project &project, const HostFacts &
         Probe probe(project, facts, inputs, transport, std::move(stop));
         carryOut(probe, facts.host, s3, items);
     }
+    return items.take();
+}
+
+std::vector<PreflightItem> probeBucketRoute(const Project &project, const HostFacts &facts, const PlanInputs &inputs,
+                                            Transport &transport, std::stop_token stop)
+{
+    const auto listed = Probe(project, facts, inputs, transport, std::move(stop)).list();
+    if (listed)
+        return {};
+    return {itemOf(facts.host, PreflightText::tr("listing bucket %1").arg(project.backup.s3.bucket), listed.error())};
+}
+
+std::vector<PreflightItem> probeLifecycle(const Project &project, const HostFacts &facts, const PlanInputs &inputs,
+                                          Transport &transport, std::stop_token stop)
+{
+    const auto rules = Probe(project, facts, inputs, transport, std::move(stop)).lifecycle();
+    if (rules)
+        return judgeLifecycle(QString::fromUtf8(rules->body), project, facts.host);
+    PreflightItems items;
+    // 404: the bucket has no rules. 501: the server has no such feature.
+    if (const int status = rules.error().status; status != 404 && status != 501)
+        items.notChecked(
+            facts.host, "bucket",
+            PreflightText::tr("the lifecycle rules of bucket %1 cannot be read").arg(project.backup.s3.bucket),
+            PreflightText::tr("grant s3:GetLifecycleConfiguration to the key, or verify that no rule deletes current "
+                              "objects in %1")
+                .arg(project.backup.path));
     return items.take();
 }
 

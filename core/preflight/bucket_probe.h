@@ -13,4 +13,14 @@ namespace howdah {
                                                      const PlanInputs &inputs, Transport &transport,
                                                      std::stop_token stop);
 
+/// Lists the repository's path from another member, whose route to the bucket may differ. Call it after probeBucket() has succeeded.
+[[nodiscard]] std::vector<PreflightItem> probeBucketRoute(const Project &project, const HostFacts &facts,
+                                                          const PlanInputs &inputs, Transport &transport,
+                                                          std::stop_token stop);
+
+/// Compares the bucket's lifecycle rules with the backup retention. Call it after probeBucket() has succeeded on this host.
+[[nodiscard]] std::vector<PreflightItem> probeLifecycle(const Project &project, const HostFacts &facts,
+                                                        const PlanInputs &inputs, Transport &transport,
+                                                        std::stop_token stop);
+
 } // namespace howdah

@@ -1,5 +1,6 @@
 #include "core/preflight/preflight.h"
 
+#include "core/facts/repository_access.h"
 #include "core/preflight/bucket_probe.h"
 #include "core/preflight/member_probe.h"
 #include "core/preflight/mirror_probe.h"
@@ -30,11 +31,33 @@ void addBucket(const PreflightInput &input, const HostTransports &transports, co
 {
     if (input.project.backup.type != RepositoryType::S3)
         return;
-    if (const Host *host = bucketHost(input, transports))
-        items.add(probeBucket(input.project, *input.facts.constFind(host->name), input.inputs,
-                              *transports.value(host->name), stop));
-    else
-        items.notChecked({}, "bucket", PreflightText::tr("no PostgreSQL host answered that could ask the bucket"));
+    const Host *first = bucketHost(input, transports);
+    if (first == nullptr)
+        return items.notChecked({}, "bucket",
+                                PreflightText::tr("no PostgreSQL host answered that could ask the bucket"));
+    const auto from = [&](const Host &host, auto probe) {
+        return probe(input.project, *input.facts.constFind(host.name), input.inputs, *transports.value(host.name),
+                     stop);
+    };
+    const std::vector<PreflightItem> probed = from(*first, probeBucket);
+    items.add(probed);
+    const bool works = !probed.empty() && probed.front().verdict == Verdict::Ok;
+    if (works)
+        items.add(from(*first, probeLifecycle));
+    for (const Host *member : input.project.withRole(Role::Postgres)) {
+        if (!input.facts.contains(member->name) || !transports.contains(member->name))
+            continue;
+        if (works && member != first)
+            items.add(from(*member, probeBucketRoute));
+        // Only pgBackRest itself can use an instance role.
+        const QString fault = repositoryFaultOn(input.facts.value(member->name), input.project.cluster);
+        const bool isRunning = input.facts.value(member->name).patroni.has_value();
+        if (!fault.isEmpty() && isRunning)
+            items.warning(member->name, "bucket",
+                          PreflightText::tr("pgBackRest cannot read the repository: %1").arg(fault),
+                          PreflightText::tr("deploy to restore its configuration; if the error remains, check this "
+                                            "host's instance role and route to the bucket"));
+    }
 }
 
 } // namespace

@@ -30,7 +30,10 @@ void planDatabases(const PlanContext &context, PlanBuilder &plan);     ///< <lea
 void planDynamicConfig(const PlanContext &context, PlanBuilder &plan); ///< <leader>/settings, <leader>/dynamic-config
 void planRestarts(const PlanContext &context, PlanBuilder &plan);      ///< <host>/address, <host>/libraries
 void planOwnSettings(const PlanContext &context, PlanBuilder &plan);   ///< <host>/own-settings
+void planLostSlots(const PlanContext &context, PlanBuilder &plan);     ///< <host>/lost-slots
 void planHaproxy(const PlanContext &context, PlanBuilder &plan);       ///< <host>/haproxy
+
+void planRepositoryAccess(const PlanContext &context, PlanBuilder &plan); ///< <host>/repository-access
 
 /// Restarts the host, unless nothing on it asks for that when the time has come.
 [[nodiscard]] Command rebootIfNeeded();

@@ -448,7 +448,10 @@ TEST(Blocked, not_by_a_leader_that_gives_no_answer_of_its_bucket)
 {
     Simulation simulation = converged(fullProject());
     simulation.facts["pg1"].backupInfo.reset();
-    EXPECT_TRUE(simulation.plan().isEmpty()) << test::textOf(simulation.plan()).toStdString();
+    const Plan plan = simulation.plan();
+    EXPECT_TRUE(plan.blocked.empty());
+    ASSERT_EQ(plan.steps.size(), 1U) << test::textOf(plan).toStdString();
+    EXPECT_EQ(plan.steps[0].id, "pg1/repository-access") << "neither a new stanza nor a first backup";
 }
 
 TEST(Blocked, a_masked_unit)

@@ -152,6 +152,8 @@ void Simulation::runScript(const Step &step, const Command &command)
         EXPECT_FALSE(host.control.isEmpty()) << "without data, nothing names a library";
     } else if (shown.startsWith(QLatin1String("pgbackrest repo-ls"))) {
         EXPECT_FALSE(host.patroni) << "too late: the cluster is made";
+    } else if (shown.endsWith(QLatin1String("/archive.info"))) {
+        EXPECT_TRUE(host.backupInfo || !host.patroni) << step.id.toStdString() << ": there is no stanza to read";
     } else if (shown.startsWith(QLatin1String("SHOW archive_command"))) {
         EXPECT_TRUE(host.patroniConfig->value("postgresql")["parameters"]["archive_command"].toString().startsWith(
             "pgbackrest "));

@@ -1,0 +1,42 @@
+#include "tests/unit/plan/scenarios.h"
+
+#include <gtest/gtest.h>
+
+namespace howdah::test::member_health_test {
+namespace {
+
+QStringList stepsEndingWith(const Simulation &simulation, const char *suffix)
+{
+    QStringList ids;
+    for (const Step &step : simulation.plan().steps) {
+        if (step.id.endsWith(QLatin1String(suffix)))
+            ids << step.id;
+    }
+    return ids;
+}
+
+TEST(RepositoryAccess, IsVerifiedOnEveryMemberThatHasNotReadTheStanza)
+{
+    Simulation simulation(fullProject());
+    EXPECT_EQ(stepsEndingWith(simulation, "/repository-access"),
+              (QStringList{"pg2/repository-access", "pg3/repository-access"}));
+    simulation.run();
+    EXPECT_TRUE(simulation.plan().steps.empty());
+    simulation.facts["pg1"].backupInfo.reset();
+    EXPECT_EQ(stepsEndingWith(simulation, ""), QStringList{"pg1/repository-access"});
+}
+
+TEST(LostSlots, OnlyThoseOfMembersAreRecreated)
+{
+    Simulation simulation(fullProject());
+    simulation.run();
+    simulation.facts["pg1"].postgres->lostSlots = QStringList{"barman", "pg2"};
+    const Plan plan = simulation.plan();
+    ASSERT_EQ(plan.steps.size(), 1U);
+    ASSERT_EQ(plan.steps[0].changes.size(), 1U);
+    EXPECT_EQ(plan.steps[0].id, "pg1/lost-slots");
+    EXPECT_TRUE(plan.steps[0].changes[0].commands.at(0).input().contains("slot_name = 'pg2'"));
+}
+
+} // namespace
+} // namespace howdah::test::member_health_test
