@@ -59,12 +59,14 @@ void addForeignTimeline(const ClusterStatus &status, const ArchiveCheck &archive
             .arg(timeline),
         AlertText::tr("another server, such as a restore test, was promoted with archiving on; restores and restarted "
                       "replicas may follow its timeline"),
-        hasCandidate && archive.promotionSkipsThem
-            ? AlertText::tr("Stop that server. Then switch over (howdahctl switchover PROJECT), which starts a later "
-                            "timeline.")
-            : AlertText::tr("Stop that server. Then move the history files and directories of timeline %1 and later "
-                            "out of %2 in the repository, and remove those history files from pg_wal on each member.")
-                  .arg(first, archive.path)));
+        (hasCandidate && archive.promotionSkipsThem
+             ? AlertText::tr("Stop that server. Then switch over (howdahctl switchover PROJECT), which starts a later "
+                             "timeline.")
+             : AlertText::tr("Stop that server. Then move the history files and directories of timeline %1 and later "
+                             "out of %2 in the repository, and remove those history files from pg_wal on each member.")
+                   .arg(first, archive.path))
+            + QLatin1Char(' ')
+            + AlertText::tr("Afterwards, restart Patroni on any replica that is stuck in startup.")));
 }
 
 } // namespace
