@@ -3,6 +3,7 @@
 #include "app/howdahctl/console.h"
 #include "app/howdahctl/terminal_interaction.h"
 
+#include "core/base/whole_file.h"
 #include "core/secrets/chosen_secret_store.h"
 #include "core/secrets/file_secret_store.h"
 #include "core/secrets/keychain_secret_store.h"
@@ -55,7 +56,8 @@ private:
 bool isSealedFile(const QString &path)
 {
     QFile file(path);
-    return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) && isSealed(file.readAll());
+    return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly)
+           && isSealed(readWholeFile(file).value_or(QByteArray()));
 }
 
 } // namespace

@@ -1,5 +1,7 @@
 #include "core/plan/package_folder.h"
 
+#include "core/base/amount.h"
+#include "core/base/whole_file.h"
 #include "core/plan/plan_text.h"
 
 #include <QCryptographicHash>
@@ -13,6 +15,8 @@ namespace howdah {
 
 Result<std::vector<CarriedFile>> readPackageFolder(const QString &folder)
 {
+    constexpr qint64 folderLimit = qint64{2} << 30U; // all files are held in memory
+    qint64 total = 0;
     std::vector<CarriedFile> files;
     QDirIterator it(folder,
                     {QStringLiteral("*.deb"), QStringLiteral("*.rpm"), QStringLiteral("*.xml"),
@@ -25,7 +29,16 @@ Result<std::vector<CarriedFile>> readPackageFolder(const QString &folder)
                         PlanText::tr("%1, named by packages.folder, has a file that cannot be read, %2: %3")
                             .arg(folder, it.fileName(), file.errorString()),
                         PlanText::tr("let your account read it"));
-        CarriedFile one{QDir(folder).relativeFilePath(file.fileName()), file.readAll(), {}};
+        total += file.size();
+        if (total > folderLimit)
+            return fail(ErrorKind::Io,
+                        PlanText::tr("the packages in %1, named by packages.folder, are larger than the limit of %2")
+                            .arg(folder, bytesText(folderLimit)),
+                        PlanText::tr("remove the packages that the hosts do not need"));
+        const Result<QByteArray> content = readWholeFile(file, folderLimit);
+        if (!content)
+            return fail(content.error());
+        CarriedFile one{QDir(folder).relativeFilePath(file.fileName()), *content, {}};
         one.sha256 = QCryptographicHash::hash(one.content, QCryptographicHash::Sha256).toHex();
         files.push_back(std::move(one));
     }

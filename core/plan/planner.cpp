@@ -1,5 +1,6 @@
 #include "core/plan/planner.h"
 
+#include "core/base/whole_file.h"
 #include "core/plan/context.h"
 #include "core/plan/package_folder.h"
 #include "core/plan/plan_builder.h"
@@ -39,7 +40,7 @@ Result<QByteArray> readNamed(const QString &fileName, const char *field)
             ErrorKind::Io,
             PlanText::tr("%1, named by %2, cannot be read: %3").arg(fileName, QLatin1String(field), file.errorString()),
             PlanText::tr("correct %1, or put the file there").arg(QLatin1String(field)));
-    return file.readAll();
+    return readWholeFile(file);
 }
 
 /// Replicas are copies of the leader's files, so all members run one major version.

@@ -1,5 +1,6 @@
 #include "core/secrets/file_secret_store.h"
 
+#include "core/base/whole_file.h"
 #include "core/secrets/private_file.h"
 #include "core/secrets/secrets_json.h"
 #include "core/secrets/secrets_text.h"
@@ -48,7 +49,10 @@ Result<Secrets> FileSecretStore::load(const QString &)
                 .arg(path_),
             SecretsText::tr("`chmod 600 %1`; and change the secrets if somebody may have read them.").arg(path_));
     }
-    Result<Secrets> secrets = secretsFromJson(file.readAll(), path_);
+    const Result<QByteArray> content = readWholeFile(file);
+    if (!content)
+        return fail(content.error());
+    Result<Secrets> secrets = secretsFromJson(*content, path_);
     return secrets ? withoutLineBreaks(std::move(*secrets), path_) : secrets;
 }
 

@@ -1,5 +1,6 @@
 #include "core/secrets/sealed_secret_store.h"
 
+#include "core/base/whole_file.h"
 #include "core/secrets/private_file.h"
 #include "core/secrets/secrets_json.h"
 #include "core/secrets/secrets_text.h"
@@ -30,6 +31,9 @@ Result<Secrets> SealedSecretStore::load(const QString &projectId)
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorKind::Io,
                     SecretsText::tr("The secrets file %1 cannot be read: %2.").arg(path_, file.errorString()));
+    const Result<QByteArray> content = readWholeFile(file);
+    if (!content)
+        return fail(content.error());
     Secret passphrase;
     {
         const std::scoped_lock lock(mutex_);
@@ -37,7 +41,7 @@ Result<Secrets> SealedSecretStore::load(const QString &projectId)
     }
     if (passphrase.isEmpty())
         return passphraseMissing(false);
-    Result<Opened> opened = openSealed(file.readAll(), passphrase, path_);
+    Result<Opened> opened = openSealed(*content, passphrase, path_);
     const std::scoped_lock lock(mutex_);
     if (!opened) {
         // Asked for again; but not one that was set while this was trying.

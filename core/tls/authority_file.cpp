@@ -16,7 +16,7 @@ Result<> saveAuthority(const Project &project, const Secrets &secrets, const QSt
                     TlsText::tr("this computer does not know the CA of cluster %1").arg(project.cluster),
                     TlsText::tr("copy %1 from any of its hosts").arg(tlsAuthorityFile(project.cluster)));
     if (QFile present(path); !replaces && present.exists()) {
-        if (present.open(QIODevice::ReadOnly) && present.readAll() == certificate)
+        if (present.open(QIODevice::ReadOnly) && present.read(certificate.size() + 1) == certificate)
             return {};
         return fail(ErrorKind::Usage, TlsText::tr("%1 is there already and is not overwritten").arg(path),
                     TlsText::tr("choose another name, or move it away"));

@@ -1,5 +1,6 @@
 #include "core/tls/cluster_certificates.h"
 
+#include "core/base/whole_file.h"
 #include "core/project/network_address.h"
 #include "core/project/tls_names.h"
 #include "core/tls/certificate.h"
@@ -20,7 +21,7 @@ Result<QByteArray> readNamed(const QString &fileName, const char *field)
             ErrorKind::Io,
             TlsText::tr("%1, named by %2, cannot be read: %3").arg(fileName, QLatin1String(field), file.errorString()),
             TlsText::tr("correct %1, or put the file there").arg(QLatin1String(field)));
-    return file.readAll();
+    return readWholeFile(file);
 }
 
 Identity kept(const Secrets &secrets, const QString &certificate, const QString &key)

@@ -2,6 +2,7 @@
 
 #include "core/base/text_diff.h"
 #include "core/project/project_file.h"
+#include "core/project/yaml_parser.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -58,7 +59,7 @@ void FileWatch::look()
     toldRemoved_ = false;
     if (!watcher_.files().contains(path_))
         watcher_.addPath(path_);
-    const QByteArray text = file.readAll();
+    const QByteArray text = file.read(yamlSizeLimit + 1);
     const Result<Project> project = parseProject(text, path_, Purpose::Tend);
     // A line that was passed over can be corrected without a change of the project.
     const bool isCorrected = document_.passedOver() != passedOver(text);
@@ -80,7 +81,7 @@ bool FileWatch::isForeign() const
     QFile file(path_);
     if (path_.isEmpty() || !file.open(QIODevice::ReadOnly))
         return false;
-    const QByteArray text = file.readAll();
+    const QByteArray text = file.read(yamlSizeLimit + 1);
     const Result<Project> project = parseProject(text, path_, Purpose::Tend);
     return !project || passedOver(text) != document_.passedOver()
            || (*project != document_.project() && !(known_ && *project == *known_));

@@ -1,6 +1,7 @@
 #include "ui/document/recovery_copy.h"
 
 #include "core/project/project_file.h"
+#include "core/project/yaml_parser.h"
 
 #include <QDir>
 #include <QFile>
@@ -138,7 +139,7 @@ std::vector<RecoveredProject> RecoveryCopy::left(const QString &folder)
         QFile file(copy);
         if (!file.open(QIODevice::ReadOnly))
             continue;
-        const QByteArray text = file.readAll();
+        const QByteArray text = file.read(yamlSizeLimit + 1);
         const Result<Project> project = parseProject(text, copy);
         if (!project)
             continue;

@@ -121,8 +121,9 @@ std::optional<QByteArray> ChildProcess::capture(const QByteArrayList &arguments,
 
 QString ChildProcess::said()
 {
+    constexpr qint64 longest = qint64{1024} * 1024;
     QFile file(errors_.fileName());
-    return file.open(QIODevice::ReadOnly) ? QString::fromLocal8Bit(file.readAll()).trimmed() : QString();
+    return file.open(QIODevice::ReadOnly) ? QString::fromLocal8Bit(file.read(longest)).trimmed() : QString();
 }
 
 void ChildProcess::finish()

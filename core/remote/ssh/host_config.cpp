@@ -1,5 +1,6 @@
 #include "core/remote/ssh/host_config.h"
 
+#include "core/base/whole_file.h"
 #include "core/remote/remote_text.h"
 #include "core/remote/ssh/child_process.h"
 #include "core/remote/ssh/handles.h"
@@ -108,7 +109,7 @@ QString optionOf(ssh_session session, ssh_options_e option)
 bool mentionsJump(const QString &path)
 {
     QFile file(path);
-    return file.open(QIODevice::ReadOnly) && file.readAll().toLower().contains("proxyjump");
+    return file.open(QIODevice::ReadOnly) && readWholeFile(file).value_or(QByteArray()).toLower().contains("proxyjump");
 }
 
 Result<> askLibssh(const HostAddress &address, const SshOptions &options, HostConfig &config)

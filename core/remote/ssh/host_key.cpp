@@ -1,6 +1,7 @@
 #include "core/remote/ssh/host_key.h"
 
 #include "core/base/unfinished_line.h"
+#include "core/base/whole_file.h"
 #include "core/remote/remote_text.h"
 
 #include <QDir>
@@ -38,12 +39,16 @@ Result<OfferedKey> offeredKey(const Session &session)
 }
 
 /// libssh passes over the lines that begin with @revoked. A key that is revoked for one host is not taken from any.
-bool isRevoked(const OfferedKey &key, const QString &path)
+Result<bool> isRevoked(const OfferedKey &key, const QString &path)
 {
+    constexpr qint64 knownHostsLimit = qint64{64} * 1024 * 1024;
     QFile file(path);
     if (key.text.isEmpty() || !file.open(QIODevice::ReadOnly))
         return false;
-    const QList<QByteArray> lines = file.readAll().split('\n');
+    const Result<QByteArray> content = readWholeFile(file, knownHostsLimit);
+    if (!content)
+        return fail(content.error());
+    const QList<QByteArray> lines = content->split('\n');
     return std::any_of(lines.begin(), lines.end(), [&](const QByteArray &line) {
         const QList<QByteArray> words = line.simplified().split(' ');
         return words.first() == "@revoked" && words.contains(key.text);
@@ -116,7 +121,10 @@ Result<> checkHostKey(const Session &session, const HostConfig &config, Interact
         return fail(key.error());
     const QString file = knownHostsFile(session, config);
     for (const QString &source : {file, QStringLiteral("/etc/ssh/ssh_known_hosts")}) {
-        if (isRevoked(*key, source))
+        const Result<bool> revoked = isRevoked(*key, source);
+        if (!revoked)
+            return fail(revoked.error());
+        if (*revoked)
             return fail(ErrorKind::KeyChanged,
                         RemoteText::tr("%1 shows a host key that was revoked in %2: %3 %4.")
                             .arg(session.endpoint().addressText(), source, key->type, key->fingerprint),

@@ -58,6 +58,23 @@ TEST(Tending, EndsWhereTheWayToTheClusterIsUnclear)
     EXPECT_EQ(runHowdahctl(folder.path(), {"status", file}).code, ctl::UsageError);
 }
 
+TEST(Tending, AFileThatIsTooLargeIsRefusedUnread)
+{
+    const QTemporaryDir folder;
+    QFile large(folder.filePath("large"));
+    ASSERT_TRUE(large.open(QIODevice::WriteOnly) && large.resize(qint64{17} * 1024 * 1024));
+    large.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
+    const auto expectRefused = [&](const char *secrets) {
+        const Ended ended = runHowdahctl(folder.path(), {"plan", file, "--no-input", "--secrets", secrets});
+        EXPECT_NE(ended.said.find("large cannot be read: it is larger than the limit"), std::string::npos)
+            << ended.said;
+    };
+    writeProject(folder, "");
+    expectRefused("large");
+    writeProject(folder, "security: {ca_file: large, ca_key_file: large}\n");
+    expectRefused("shop.secrets");
+}
+
 TEST(Tending, AFormerKeyIsToldAndCarriedOver)
 {
     const QTemporaryDir folder;
