@@ -8,6 +8,7 @@
 #include "app/howdahctl/status_text.h"
 
 #include "core/plan/rotation.h"
+#include "core/project/required_secrets.h"
 #include "core/run/after_run.h"
 #include "core/run/confirm_plan.h"
 #include "core/run/disks_to_wipe.h"
@@ -28,9 +29,31 @@ Result<> renew(const Session &session, const DeployOptions &options, const QStri
     return session.renewSecrets(inputs, rotated, options.typed);
 }
 
-/// Says what comes next. A host that has yet to get the step before would meet certificates that it does not trust.
-Result<QString> changeAuthority(const Session &session, const Survey &found, PlanInputs &inputs)
+/// A secret whose old value is still stored gets no new one, so that its interrupted rotation is completed. If the hosts already match the
+/// `stored` secrets, that rotation is complete, and the secret is rotated again.
+Result<> renewAfterInterruption(const Session &session, const DeployOptions &options, QStringList rotated,
+                                const Survey &found, const PlanInputs &stored, PlanInputs &inputs)
 {
+    rotated.removeIf([&](const QString &name) { return !isBeingReplaced(stored.secrets, name); });
+    if (rotated.isEmpty())
+        return {};
+    if (!plan(session.project(), found.facts, stored).isEmpty()) {
+        tell(QStringLiteral("howdahctl: completing the interrupted rotation of %1 with the values that it stored; to "
+                            "change them again, run rotate once more")
+                 .arg(rotated.join(QStringLiteral(", "))));
+        return {};
+    }
+    for (const QString &name : std::as_const(rotated))
+        inputs.secrets.remove(secret_name::replaced(name));
+    return session.renewSecrets(inputs, rotated, options.typed);
+}
+
+/// Says what comes next. A host that has yet to get the step before would meet certificates that it does not trust.
+Result<QString> changeAuthority(const Session &session, const DeployOptions &options, const Survey &found,
+                                PlanInputs &inputs)
+{
+    if (!options.changeAuthority)
+        return QString();
     if (!plan(session.project(), found.facts, inputs).isEmpty())
         return fail(ErrorKind::Blocked,
                     QStringLiteral("the hosts are not as the project wants them, and a CA is only "
@@ -73,15 +96,16 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options)
     inputs = session->planInputs();
     if (!inputs)
         return report(inputs.error());
+    const PlanInputs before = *inputs;
     if (const Result<> renewed = renew(*session, options, *rotated, *inputs); !renewed)
         return report(renewed.error());
     Result<Survey> found = session->askSettled(lock->transports());
     if (!found)
         return report(found.error());
+    if (const Result<> renewed = renewAfterInterruption(*session, options, *rotated, *found, before, *inputs); !renewed)
+        return report(renewed.error());
 
-    Result<QString> next;
-    if (options.changeAuthority)
-        next = changeAuthority(*session, *found, *inputs);
+    const Result<QString> next = changeAuthority(*session, options, *found, *inputs);
     if (!next)
         return report(next.error());
 
@@ -93,7 +117,7 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options)
         return BlockedPlan;
     }
     if (wanted.isEmpty()) {
-        if (const Result<> forgotten = session->forgetReplaced(); !forgotten)
+        if (const Result<> forgotten = session->forgetReplaced(inputs->secrets); !forgotten)
             return report(forgotten.error());
         lock.reset();
         print(QStringLiteral("Nothing to do: every host is as the project wants it. Nothing was changed."));
@@ -133,7 +157,7 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options)
                             QStringLiteral("every step ran, and yet the hosts are not as planned"),
                             QStringLiteral("deploy again; if the same remains, something on the hosts undoes it"),
                             planText(after->left, true)});
-    if (const Result<> forgotten = session->forgetReplaced(); !forgotten)
+    if (const Result<> forgotten = session->forgetReplaced(inputs->secrets); !forgotten)
         return report(forgotten.error());
     lock.reset();
     const int proven = prove(*session, after->found, after->settings);

@@ -8,6 +8,8 @@
 #include "core/base/line_splitter.h"
 #include "core/cluster/back_up.h"
 #include "core/cluster/events.h"
+#include "core/cluster/leader_lock.h"
+#include "core/cluster/operation_parts.h"
 #include "core/cluster/steer.h"
 #include "core/facts/lsn.h"
 #include "core/project/required_secrets.h"
@@ -72,9 +74,9 @@ int tellOutcome(const CommonOptions &common, const Operation &operation, const O
 
 Result<QJsonDocument> askLeader(Asked &asked, const QString &path)
 {
-    const QString member = !asked.status.leader.isEmpty()     ? asked.status.leader
-                           : asked.found.transports.isEmpty() ? QString()
-                                                              : asked.found.transports.firstKey();
+    QString member = anyMember(asked.status);
+    if (member.isEmpty() && !asked.found.transports.isEmpty())
+        member = asked.found.transports.firstKey();
     const Host *host = asked.session.project().findHost(member);
     if (host == nullptr || !asked.found.transports.contains(member))
         return fail(ErrorKind::Connect,
@@ -126,11 +128,15 @@ int operate(const CommonOptions &common, const Operation &wanted, const QString 
         return clusterStatus(project, now->facts);
     };
     const QDateTime began = QDateTime::currentDateTimeUtc();
-    Result<SteerOutcome> outcome =
-        steer(operation,
-              {project, asked->status, *consent, secrets->value(QLatin1String(secret_name::restApi)),
-               [&](const QString &member) { return transports.value(member); }, look, tellOnTheWay},
-              asked->session.stop());
+    SteerInput input{project,
+                     asked->status,
+                     *consent,
+                     secrets->value(QLatin1String(secret_name::restApi)),
+                     [&](const QString &member) { return transports.value(member); },
+                     look,
+                     tellOnTheWay};
+    input.redactor = Redactor(*secrets);
+    Result<SteerOutcome> outcome = steer(operation, input, asked->session.stop());
     record(project, seen.title, began,
            outcome ? outcome->settled ? QStringLiteral("done") : name(outcome->answer.answered) : outcome.error().what);
     if (!outcome)
@@ -182,11 +188,16 @@ int makeBackup(const CommonOptions &common, const QString &type)
         return report(
             Error{ErrorKind::Usage, QStringLiteral("%1 has no backup repository").arg(project.cluster), {}, {}});
     const std::shared_ptr<Transport> leader = asked->found.transports.value(asked->status.leader);
-    if (!leader)
-        return report(Error{ErrorKind::Connect, QStringLiteral("there is no leader to back up"), {}, {}});
+    if (!leader) {
+        Error why =
+            uncheckedLeader(asked->status).value_or(Error{{}, QStringLiteral("there is no leader to back up"), {}, {}});
+        why.kind = ErrorKind::Connect;
+        return report(why);
+    }
     tell(QStringLiteral("%1 backup on %2").arg(type, asked->status.leader));
     const QDateTime began = QDateTime::currentDateTimeUtc();
-    const Result<> done = backUp(project, type, *leader, tellOnTheWay, asked->session.stop());
+    const Result<> done =
+        backUp(project, type, *leader, asked->session.redactor(), tellOnTheWay, asked->session.stop());
     record(project, QStringLiteral("%1 backup").arg(type), began, done ? QStringLiteral("done") : done.error().what);
     if (!done)
         return report(explained(done.error()));
@@ -228,21 +239,23 @@ int showLogs(const CommonOptions &common, const QString &host, const QString &so
         argv << QStringLiteral("-f");
     constexpr qsizetype longestLine = 64 * 1024;
     LineSplitter log(longestLine);
+    const Redactor redactor = session->redactor();
+    const auto printMasked = [&redactor](const QString &line) { print(redactor.redact(line)); };
     Result<CommandOutput> output =
         (*transport)
             ->run(Command::program(argv).within(follow ? std::chrono::hours(24 * 365) : std::chrono::hours(1)),
-                  session->stop(), [&log](Stream stream, const QByteArray &chunk) {
+                  session->stop(), [&](Stream stream, const QByteArray &chunk) {
                       if (stream == Stream::Out)
-                          log.feed(chunk, print);
+                          log.feed(chunk, printMasked);
                   });
-    log.finish(print);
+    log.finish(printMasked);
     if (!output)
         return output.error().kind == ErrorKind::Cancelled ? Success : report(output.error());
     return output->status == 0 ? Success
                                : report(Error{ErrorKind::RemoteExit,
                                               QStringLiteral("journalctl on %1 failed").arg(host),
                                               {},
-                                              QString::fromUtf8(output->err).trimmed()});
+                                              redactor.redact(QString::fromUtf8(output->err).trimmed())});
 }
 
 } // namespace howdah::ctl

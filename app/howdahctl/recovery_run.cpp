@@ -140,11 +140,15 @@ int carryOut(Session &session, const Survey &found, const RecoveryPicture &pictu
         return now.facts;
     };
     const QDateTime began = QDateTime::currentDateTimeUtc();
-    const Result<RecoverOutcome> outcome =
-        recover({project, picture, *consent, began.toString(QStringLiteral("yyyyMMdd-HHmmss")),
-                 [&](const QString &host, const std::stop_token &) { return transports.value(host); }, look,
-                 [](const QString &text) { tell(QStringLiteral("  %1").arg(text)); }},
-                session.stop());
+    RecoverInput input{project,
+                       picture,
+                       *consent,
+                       began.toString(QStringLiteral("yyyyMMdd-HHmmss")),
+                       [&](const QString &host, const std::stop_token &) { return transports.value(host); },
+                       look,
+                       [](const QString &text) { tell(QStringLiteral("  %1").arg(text)); }};
+    input.redactor = session.redactor();
+    const Result<RecoverOutcome> outcome = recover(input, session.stop());
     record(project, picture.forecast.title, began, outcomeText(outcome), picture.verdict == RecoveryVerdict::Restore);
     return tellEnd(common, picture, outcome);
 }

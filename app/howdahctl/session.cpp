@@ -239,17 +239,22 @@ Result<> Session::storeRenewed(const Secrets &secrets, const QStringList &names)
     return secrets_->store(project_.id, *all);
 }
 
-Result<> Session::forgetReplaced() const
+Result<> Session::forgetReplaced(const Secrets &deployed) const
 {
     Result<Secrets> all = secrets_->load(project_.id);
     if (!all)
         return fail(all.error());
-    return forgetReplacedSecrets(*all) ? secrets_->store(project_.id, *all) : Result<>();
+    return forgetReplacedSecrets(*all, deployed) ? secrets_->store(project_.id, *all) : Result<>();
 }
 
 Result<Secrets> Session::knownSecrets() const
 {
     return secrets_->load(project_.id);
+}
+
+Redactor Session::redactor() const
+{
+    return Redactor(knownSecrets().value_or(Secrets()));
 }
 
 Result<Survey> Session::look(const Transports &known) const

@@ -3,6 +3,7 @@
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/interrupt.h"
 
+#include "core/base/redactor.h"
 #include "core/plan/planner.h"
 #include "core/project/purpose.h"
 #include "core/run/run_lock.h"
@@ -25,6 +26,8 @@ public:
     [[nodiscard]] Result<PlanInputs> planInputs() const;
     /// What the store holds already: nothing is generated, asked for or stored.
     [[nodiscard]] Result<Secrets> knownSecrets() const;
+    /// Masks the stored secrets in host output. If the store cannot be read, it masks by pattern only.
+    [[nodiscard]] Redactor redactor() const;
     /// Asks every host. `mustAll`: a host that does not answer is an error that names all of them. `candidates`: also what is slow to tell,
     /// the offers of its package sources and whether its clock is synchronized.
     [[nodiscard]] Result<Survey> ask(bool mustAll, const Transports &known = {}, bool candidates = false) const;
@@ -40,8 +43,8 @@ public:
     [[nodiscard]] Result<> renewSecrets(PlanInputs &inputs, const QStringList &names, bool typed) const;
     /// Stores what renewSecrets() has changed, and leaves everything else as it is by now.
     [[nodiscard]] Result<> storeRenewed(const Secrets &secrets, const QStringList &names) const;
-    /// Every host has what the store holds: what it had before is not kept any longer.
-    [[nodiscard]] Result<> forgetReplaced() const;
+    /// Every host has the `deployed` secrets: the values that they replaced are removed from the store.
+    [[nodiscard]] Result<> forgetReplaced(const Secrets &deployed) const;
     /// Asks all hosts, after a cluster that is choosing its leader has one: for what is about to change them.
     [[nodiscard]] Result<Survey> askSettled(const Transports &known) const;
     /// The same over connections of which one may have ended while a question stood.

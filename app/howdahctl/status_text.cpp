@@ -16,6 +16,15 @@ QString size(qint64 bytes)
     return QLocale::c().formattedDataSize(bytes);
 }
 
+/// Marks a role and state that come from Patroni's member list only.
+QString sourceMark(const MemberStatus &member)
+{
+    if (!member.inProject)
+        return QStringLiteral("  NOT IN THE PROJECT");
+    return member.patroniAnswers || member.role.isEmpty() ? QString()
+                                                          : QStringLiteral("  NO ANSWER (last reported state)");
+}
+
 QString memberLine(const MemberStatus &member)
 {
     const QString lag = member.takesWrites ? QStringLiteral("TAKES WRITES, TOO")
@@ -30,7 +39,7 @@ QString memberLine(const MemberStatus &member)
         .arg(member.state, -10)
         .arg(member.timeline)
         .arg(lag, member.pendingRestart ? QStringLiteral("  restart pending") : QString())
-        .arg(member.takesClients() == false ? QStringLiteral("  NO NEW CONNECTIONS") : QString());
+        .arg(member.takesClients() == false ? QStringLiteral("  NO NEW CONNECTIONS") : sourceMark(member));
 }
 
 QString etcdLine(const EtcdStatus &etcd)

@@ -14,6 +14,7 @@ QString name(AlertKind kind)
     case AlertKind::EtcdAlarm: return QStringLiteral("etcd-alarm");
     case AlertKind::EtcdSize: return QStringLiteral("etcd-size");
     case AlertKind::StoreSilent: return QStringLiteral("etcd-silent");
+    case AlertKind::NotInProject: return QStringLiteral("not-in-project");
     case AlertKind::MemberMissing: return QStringLiteral("member-missing");
     case AlertKind::MemberState: return QStringLiteral("member-state");
     case AlertKind::Lag: return QStringLiteral("lag");

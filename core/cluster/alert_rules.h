@@ -32,6 +32,8 @@ struct AlertSight {
 /// Where no database host has anything of the cluster yet; then nothing else is missing.
 [[nodiscard]] std::optional<Alert> notDeployed(const AlertInput &input);
 void addLeadership(const AlertSight &sight, std::vector<Alert> &found);
+/// Members that Patroni lists and the project lacks.
+void addNotInProject(const AlertSight &sight, std::vector<Alert> &found);
 void addEtcd(const AlertSight &sight, std::vector<Alert> &found);
 void addMembers(const AlertSight &sight, std::vector<Alert> &found);
 /// Damaged pages, transaction numbers that run out, a replica that was told to stand still.

@@ -50,6 +50,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
     } else if (!input.facts.isEmpty()) {
         const AlertSight sight{input, limits};
         addLeadership(sight, found);
+        addNotInProject(sight, found);
         addEtcd(sight, found);
         addMembers(sight, found);
         addData(sight, found);

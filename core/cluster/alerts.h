@@ -52,6 +52,7 @@ enum class AlertKind {
     EtcdAlarm,
     EtcdSize,
     StoreSilent,
+    NotInProject,
     MemberMissing,
     MemberState,
     Lag,

@@ -66,8 +66,12 @@ QString unhealthyText(const ClusterStatus &status)
     if (status.leader.isEmpty())
         parts << ClusterText::tr("it has no leader");
     for (const MemberStatus &member : status.members) {
-        if (member.state == QLatin1String("missing"))
+        if (!member.inProject)
+            parts << ClusterText::tr("%1 is not in the project").arg(member.name);
+        else if (member.state == QLatin1String("missing"))
             parts << ClusterText::tr("no member lists %1").arg(member.name);
+        else if (member.name == status.leader && !member.patroniAnswers && !status.unreachable.contains(member.name))
+            parts << ClusterText::tr("Patroni on %1 does not answer").arg(member.name);
         else if (member.state != QLatin1String("running") && member.state != QLatin1String("streaming"))
             parts << ClusterText::tr("%1 is: %2").arg(member.name, member.state);
         else if (!member.takesClients().value_or(!member.loginFault))

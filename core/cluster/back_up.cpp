@@ -1,6 +1,7 @@
 #include "core/cluster/back_up.h"
 
 #include "core/base/line_splitter.h"
+#include "core/base/redacted.h"
 #include "core/cluster/cluster_text.h"
 
 namespace howdah {
@@ -91,14 +92,14 @@ Result<> askRepository(const Project &project, const QString &type, Transport &l
 
 } // namespace
 
-Result<> backUp(const Project &project, const QString &type, Transport &leader, const BackupNote &note,
-                std::stop_token stop)
+Result<> backUp(const Project &project, const QString &type, Transport &leader, const Redactor &redactor,
+                const BackupNote &note, std::stop_token stop)
 {
     if (project.backup.type == RepositoryType::None)
         return fail(ErrorKind::Usage, ClusterText::tr("%1 has no backup repository").arg(project.cluster));
     note(ClusterText::tr("asking %1").arg(repositoryOf(project.backup)));
     if (const Result<> answers = askRepository(project, type, leader, stop); !answers)
-        return answers;
+        return fail(redacted(answers.error(), redactor));
 
     const QString unit = QStringLiteral("pgbackrest_%1@%2.service").arg(project.cluster, type); // the timers' own
     const Command start = Command::script(QString::fromLatin1(startScript), {unit, QString::number(leadsNoMore)})
@@ -108,7 +109,7 @@ Result<> backUp(const Project &project, const QString &type, Transport &leader, 
     LineSplitter lines(longestLine);
     const auto heard = [&](const QString &line) {
         if (const QString awaited = awaitedAfter(line); !awaited.isEmpty())
-            note(awaited);
+            note(redactor.redact(awaited));
     };
     const Result<CommandOutput> done = leader.run(start, stop, [&](Stream stream, const QByteArray &chunk) {
         if (stream == Stream::Out)
@@ -124,7 +125,7 @@ Result<> backUp(const Project &project, const QString &type, Transport &leader, 
             ClusterText::tr("no backup was made: PostgreSQL on the host that was asked is no leader at the moment"),
             ClusterText::tr("see who leads, and try again"));
     const Result<CommandOutput> why = leader.run(Command::script(QString::fromLatin1(lastLinesScript), {unit}), stop);
-    return fail(failed(project, type, why ? why->out : done->err));
+    return fail(redacted(failed(project, type, why ? why->out : done->err), redactor));
 }
 
 } // namespace howdah

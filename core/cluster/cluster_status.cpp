@@ -244,6 +244,7 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
     member.name = host.name;
     member.address = host.memberAddress();
     member.state = QStringLiteral("missing");
+    member.patroniAnswers = facts.patroni || facts.patroniCluster;
     member.diskUsed = diskUsed(project, facts);
     if (!facts.control.isEmpty()) {
         member.dataDirectory = facts.control.firstKey();
@@ -275,6 +276,28 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
     if (member.role == QLatin1String("leader") && deniesLeading(facts))
         member.role = QStringLiteral("replica");
     return member;
+}
+
+/// Adds the members that Patroni lists and the project lacks. Without etcd the list is out of date; then only a leader that still confirms
+/// itself to the other members, in failsafe mode, is known to be there.
+void addMembersNotInProject(ClusterStatus &status, const Project &project, const QJsonArray &listed)
+{
+    for (const QJsonValue entry : listed) {
+        Host host;
+        host.name = entry[QLatin1String("name")].toString();
+        host.address = entry[QLatin1String("host")].toString();
+        if (const Host *known = project.findHost(host.name);
+            host.name.isEmpty() || (known != nullptr && known->has(Role::Postgres)))
+            continue;
+        MemberStatus member = memberFrom(project, host, listed, {});
+        member.inProject = false;
+        const bool isLeader = member.role == QLatin1String("leader");
+        if (status.store.silent && !(isLeader && status.store.failsafe && status.leader.isEmpty()))
+            continue;
+        if (isLeader)
+            status.leader = member.name;
+        status.members.push_back(std::move(member));
+    }
 }
 
 void addBackups(ClusterStatus &status, const HostFacts &facts)
@@ -343,14 +366,17 @@ std::optional<bool> MemberStatus::takesClients() const
 
 bool ClusterStatus::isHealthy() const
 {
-    const bool allRun = std::all_of(members.begin(), members.end(), [](const MemberStatus &member) {
-        return !member.ahead && !member.cutOff && !member.takesWrites
-               && member.takesClients().value_or(!member.loginFault)
+    const bool allRun = std::all_of(members.begin(), members.end(), [this](const MemberStatus &member) {
+        // A replica that is not in the project has its alerts. Nothing can be checked on such a leader, and unknown is not healthy.
+        if (!member.inProject)
+            return member.name != leader;
+        return (member.patroniAnswers || member.name != leader) && !member.ahead && !member.cutOff
+               && !member.takesWrites && member.takesClients().value_or(!member.loginFault)
                && (member.state == QLatin1String("running") || member.state == QLatin1String("streaming"));
     });
     // Patroni 3.0 says running also of a replica that could not follow the last failover.
     const bool oneTimeline = std::all_of(members.begin(), members.end(), [this](const MemberStatus &member) {
-        return member.timeline == 0 || member.timeline == members.front().timeline;
+        return !member.inProject || member.timeline == 0 || member.timeline == members.front().timeline;
     });
     return !leader.isEmpty() && allRun && oneTimeline && etcdHealthy == etcdVoters && etcd.alarms.isEmpty()
            && unreachable.isEmpty();
@@ -396,6 +422,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
             status.leader = host.name;
         addBackups(status, found);
     }
+    addMembersNotInProject(status, project, list.value(QLatin1String("members")).toArray());
     std::stable_sort(status.certificates.begin(), status.certificates.end(),
                      [](const CertificateStatus &a, const CertificateStatus &b) { return a.until < b.until; });
     addReplication(status, facts);

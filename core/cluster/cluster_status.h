@@ -53,6 +53,10 @@ struct MemberStatus {
     std::vector<MemberDifference> differences{};
     /// The leader's unlogged tables that are not empty; absent if they could not be read.
     std::optional<QStringList> unloggedTables{};
+    /// False: Patroni lists it, but the project does not. Its host is never queried, so only Patroni's list entry is known.
+    bool inProject = true;
+    /// Its own Patroni answered. If not, role and state are the last that it wrote to etcd, up to ttl ago.
+    bool patroniAnswers = true;
     /// Logical replication slots that are on it alone: Patroni takes only those along that its configuration names.
     QStringList ownSlots{};
     QString systemIdentifier{};             ///< of its data; "" = not told
@@ -107,7 +111,7 @@ struct ClusterStatus {
     QString cluster;
     QString patroniUnit;
     QString etcdUnit;
-    QString leader; ///< "" = none
+    QString leader; ///< holds the leader lock, even if it is unreachable or not in the project; "" = none
     bool paused = false;
     bool failsafeMode = false; ///< a leader may go on without etcd's quorum, as long as every member confirms it
     PatroniSettings patroni;   ///< what it runs with, or, while nobody tells, the project's

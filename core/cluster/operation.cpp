@@ -81,14 +81,15 @@ std::vector<Operation> turnsOf(const Operation &operation, const ClusterStatus &
     std::vector<Operation> turns;
     bool leaderFirst = false;
     for (const MemberStatus &member : status.members) {
-        if (&member == leader || member.role.isEmpty() || (rolling->onlyPending && !member.pendingRestart))
+        if (&member == leader || member.role.isEmpty() || !member.inProject
+            || (rolling->onlyPending && !member.pendingRestart))
             continue;
         turns.emplace_back(Restart{member.name, rolling->onlyPending, {}});
         // A lowered setting reaches a replica only after its leader.
         leaderFirst =
             leaderFirst || (leader != nullptr && replicaRestart(member.pending, leader->pendingRestart).isInVain);
     }
-    if (rolling->of == RollingRestart::Of::All && leader != nullptr
+    if (rolling->of == RollingRestart::Of::All && leader != nullptr && leader->inProject
         && (leader->pendingRestart || !rolling->onlyPending))
         turns.insert(leaderFirst ? turns.begin() : turns.end(), Restart{leader->name, rolling->onlyPending, {}});
     return turns;

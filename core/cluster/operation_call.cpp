@@ -7,16 +7,11 @@ namespace howdah {
 
 namespace {
 
-/// Calls about the whole cluster go to the leader, or to whoever answers.
-QString anyMember(const ClusterStatus &status)
+/// The candidate itself, if possible. Any Patroni can request the failover in etcd.
+QString memberForFailover(const ClusterStatus &status, const QString &candidate)
 {
-    if (!status.leader.isEmpty())
-        return status.leader;
-    for (const MemberStatus &member : status.members) {
-        if (servesIn(member.state))
-            return member.name;
-    }
-    return {};
+    const MemberStatus *member = memberOf(status, candidate);
+    return member == nullptr || member->patroniAnswers ? candidate : anyMember(status);
 }
 
 QString unitOf(HostService service, const ClusterStatus &status)
@@ -34,6 +29,20 @@ constexpr std::chrono::seconds longCall{90};
 constexpr std::chrono::seconds serviceCall{330};
 
 } // namespace
+
+QString anyMember(const ClusterStatus &status)
+{
+    if (const MemberStatus *leader = memberOf(status, status.leader); leader != nullptr && leader->patroniAnswers)
+        return leader->name;
+    QString stopped;
+    for (const MemberStatus &member : status.members) {
+        if (member.patroniAnswers && servesIn(member.state))
+            return member.name;
+        if (member.patroniAnswers && !member.role.isEmpty() && stopped.isEmpty())
+            stopped = member.name;
+    }
+    return stopped;
+}
 
 OperationCall callFor(const Operation &operation, const ClusterStatus &status)
 {
@@ -55,7 +64,7 @@ OperationCall callFor(const Operation &operation, const ClusterStatus &status)
                 return OperationCall{status.leader, post(QStringLiteral("/switchover"), body)};
             },
             [&](const Failover &one) {
-                return OperationCall{one.candidate,
+                return OperationCall{memberForFailover(status, one.candidate),
                                      post(QStringLiteral("/failover"), {{QStringLiteral("candidate"), one.candidate}})};
             },
             [&](const Restart &one) {

@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/cluster/config_effect.h"
 #include "core/cluster/copy_estimate.h"
+#include "core/cluster/leader_lock.h"
 #include "core/cluster/operation_parts.h"
 #include "core/cluster/promotion_preview.h"
 #include "core/cluster/what_if.h"
@@ -19,6 +20,8 @@ std::optional<Error> unseen(const ClusterStatus &status, const QString &name)
     const MemberStatus *member = memberOf(status, name);
     if (member == nullptr)
         return refusal(Words::tr("%1 is no member of the cluster").arg(name), {});
+    if (!member->inProject)
+        return notInProject(name);
     if (!member->role.isEmpty())
         return std::nullopt;
     return refusal(Words::tr("Patroni on %1 gives no answer, and no other member lists it").arg(name),
@@ -36,6 +39,14 @@ bool choosesSource(const MemberStatus &member)
     return QVersionNumber::fromString(member.patroni) >= QVersionNumber(4, 1);
 }
 
+/// The candidates for a switchover, best first: one that is not in the project could not be managed as the leader.
+std::vector<CandidateVerdict> switchoverVerdicts(const ClusterStatus &status)
+{
+    std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, status.leader);
+    std::erase_if(verdicts, [&](const CandidateVerdict &one) { return !memberOf(status, one.member)->inProject; });
+    return verdicts;
+}
+
 /// "pg2: tag nofailover; pg3: it is not synchronous"
 QString whyNot(const std::vector<CandidateVerdict> &verdicts)
 {
@@ -45,11 +56,22 @@ QString whyNot(const std::vector<CandidateVerdict> &verdicts)
     return reasons.join(QStringLiteral("; "));
 }
 
+/// A switchover loses nothing only if the leader is there to shut down cleanly.
+std::optional<Error> refusedSwitchover(const ClusterStatus &status, const QString &to)
+{
+    if (status.leader.isEmpty())
+        return refusal(Words::tr("cluster %1 has no leader to switch over from").arg(status.cluster),
+                       Words::tr("a failover is what a cluster without a leader needs"));
+    if (const MemberStatus *candidate = memberOf(status, to); candidate != nullptr && !candidate->inProject)
+        return notInProject(to);
+    return uncheckedLeader(status);
+}
+
 OperationForecast forecastOf(const Switchover &operation, const Project &, const ClusterStatus &status)
 {
     OperationForecast f;
     f.danger = 1;
-    const std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, status.leader);
+    const std::vector<CandidateVerdict> verdicts = switchoverVerdicts(status);
     const bool anyCan = !verdicts.empty() && verdicts.front().can;
     const bool isOpen =
         operation.candidate.isEmpty() && operation.at.isValid(); // Patroni chooses when the time has come
@@ -60,11 +82,9 @@ OperationForecast forecastOf(const Switchover &operation, const Project &, const
     f.title = to.isEmpty() ? Words::tr("Switch over from %1").arg(status.leader)
                            : Words::tr("Switch over from %1 to %2")
                                  .arg(status.leader.isEmpty() ? Words::tr("(no leader)") : status.leader, named);
-    if (status.leader.isEmpty()) {
-        f.refused = refusal(Words::tr("cluster %1 has no leader to switch over from").arg(status.cluster),
-                            Words::tr("a failover is what a cluster without a leader needs"));
+    f.refused = refusedSwitchover(status, to);
+    if (f.refused)
         return f;
-    }
     if (to.isEmpty()) {
         f.refused = refusal(verdicts.empty()
                                 ? Words::tr("%1 has no replica that could take over").arg(status.cluster)
@@ -128,8 +148,8 @@ OperationForecast forecastOf(const Failover &operation, const Project &project, 
         {{Words::tr("what the lost leader had committed and %1 has not received").arg(operation.candidate), {}}}};
     const MemberStatus *leader = memberOf(status, status.leader);
     if (leader != nullptr && servesIn(leader->state)) {
-        f.refused = refusal(Words::tr("%1 leads and is healthy").arg(status.leader),
-                            Words::tr("a switchover does the same without loss"));
+        f.refused = uncheckedLeader(status).value_or(refusal(Words::tr("%1 leads and is healthy").arg(status.leader),
+                                                             Words::tr("a switchover does the same without loss")));
         return f;
     }
     const MemberStatus *candidate = memberOf(status, operation.candidate);
@@ -235,6 +255,10 @@ OperationForecast forecastOf(const RollingRestart &operation, const Project &pro
         order << std::get<Restart>(turn).member;
     f.effects << Words::tr("In this order: %1.").arg(order.join(QStringLiteral(", ")))
               << Words::tr("The next one begins when the one before serves again; the first that does not ends it.");
+    for (const MemberStatus &member : status.members) {
+        if (!member.inProject)
+            f.effects << Words::tr("%1 is not in the project and is not restarted.").arg(member.name);
+    }
     if (order.contains(status.leader))
         f.effects
             << Words::tr("%1 leads: writes stop until it is back. Nobody takes over meanwhile.").arg(status.leader);
@@ -414,7 +438,7 @@ Operation decided(const Operation &operation, const ClusterStatus &status)
     const auto *switchover = std::get_if<Switchover>(&operation);
     if (switchover == nullptr || !switchover->candidate.isEmpty() || switchover->at.isValid() || status.paused)
         return operation;
-    const std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, status.leader);
+    const std::vector<CandidateVerdict> verdicts = switchoverVerdicts(status);
     return verdicts.empty() || !verdicts.front().can ? operation : Switchover{verdicts.front().member};
 }
 

@@ -26,7 +26,10 @@ struct Words {
     return {ErrorKind::Blocked, what, hint, {}};
 }
 
-/// null: the project has no such member.
+/// The member to call about the whole cluster: the leader, or any other whose Patroni answers. "" = none answers.
+[[nodiscard]] QString anyMember(const ClusterStatus &status);
+
+/// null: neither the project nor Patroni has such a member.
 [[nodiscard]] inline const MemberStatus *memberOf(const ClusterStatus &status, const QString &name)
 {
     const auto found = std::find_if(status.members.begin(), status.members.end(),

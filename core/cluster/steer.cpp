@@ -129,6 +129,7 @@ Result<SteerOutcome> carryOut(const Operation &operation, const ClusterStatus &b
                     ClusterText::tr("stopped; %1 may have begun what it was asked for").arg(call.member));
     SteerOutcome outcome;
     outcome.answer = answer ? *answer : OperationAnswer{Answered::Unsure, answer.error().what};
+    outcome.answer.text = input.redactor.redact(outcome.answer.text);
     if (!outcome.answer.text.isEmpty())
         note(input, outcome.answer.text);
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/redactor.h"
 #include "core/cluster/operation.h"
 
 #include <functional>
@@ -23,6 +24,7 @@ struct SteerInput {
     std::chrono::milliseconds pause{1000}; ///< between two looks; longer when one took long
     /// May be empty. True: once it was asked for nobody waits for its end any more.
     std::function<bool()> isLeft{};
+    Redactor redactor{}; ///< for the answer of Patroni or the host
 };
 
 struct SteerOutcome {

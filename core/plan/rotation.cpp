@@ -42,13 +42,18 @@ bool isBeingReplaced(const Secrets &secrets, const QString &name)
     return !secrets.value(secret_name::replaced(name)).isEmpty();
 }
 
-bool forgetReplacedSecrets(Secrets &secrets)
+bool isReplacedValue(const QString &name)
 {
-    const QString mark = secret_name::replaced({});
+    return name.startsWith(secret_name::replaced({}));
+}
+
+bool forgetReplacedSecrets(Secrets &secrets, const Secrets &deployed)
+{
     const QStringList names = secrets.keys();
     const qsizetype before = secrets.size();
     for (const QString &name : names) {
-        if (name.startsWith(mark))
+        const QString current = name.mid(secret_name::replaced({}).size());
+        if (isReplacedValue(name) && secrets.value(current) == deployed.value(current))
             secrets.remove(name);
     }
     return secrets.size() != before;

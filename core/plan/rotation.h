@@ -15,7 +15,11 @@ namespace howdah {
 void replaceSecret(Secrets &secrets, const QString &name, const Secret &value);
 [[nodiscard]] bool isBeingReplaced(const Secrets &secrets, const QString &name);
 
-/// The new ones are in force everywhere. True when there were any.
-bool forgetReplacedSecrets(Secrets &secrets);
+/// Is this the name under which the old value of a secret is kept?
+[[nodiscard]] bool isReplacedValue(const QString &name);
+
+/// Ends the rotation after a deployment that put `deployed` in effect on every host: removes the old values from `secrets`. A secret that has
+/// been rotated again since keeps its old value. True if any was removed.
+bool forgetReplacedSecrets(Secrets &secrets, const Secrets &deployed);
 
 } // namespace howdah

@@ -1,5 +1,6 @@
 #include "core/recovery/recover.h"
 
+#include "core/base/redacted.h"
 #include "core/plan/context.h"
 #include "core/plan/etcd_member_commands.h"
 #include "core/recovery/etcd_commands.h"
@@ -412,7 +413,12 @@ Result<RecoverOutcome> recover(const RecoverInput &input, std::stop_token stop)
         return fail(*forecast.refused);
     if (const Result<> agreed = input.consent.covers(forecast.peril.losses); !agreed)
         return fail(agreed.error());
-    return Recovery(input, std::move(stop)).run();
+    Result<RecoverOutcome> outcome = Recovery(input, std::move(stop)).run();
+    if (!outcome)
+        return fail(redacted(outcome.error(), input.redactor));
+    for (QString &open : outcome->open)
+        open = input.redactor.redact(open);
+    return outcome;
 }
 
 } // namespace howdah

@@ -17,6 +17,7 @@ struct RecoverInput {
     std::function<ClusterFacts(std::stop_token)> look;
     SteerNote note;                        ///< may be empty
     std::chrono::milliseconds pause{1000}; ///< between two looks
+    Redactor redactor{};                   ///< for notes, errors and what is left open
 };
 
 struct RecoverOutcome {

@@ -4,6 +4,7 @@
 #include "core/facts/lsn.h"
 #include "core/facts/other_servers.h"
 #include "core/plan/context.h"
+#include "core/recovery/held_lock.h"
 #include "core/recovery/recovery_request.h"
 #include "core/recovery/recovery_text.h"
 #include "core/recovery/restore_commands.h"
@@ -205,11 +206,12 @@ RecoveryLook recoveryLook(const Project &project, const ClusterFacts &facts, con
     look.silentStore = status.store.silent;
     look.fullEtcd = status.etcd.isFull();
     look.paused = status.paused || (look.keys && look.keys->paused);
-    // The list may still name one that is gone: only who says so itself leads.
+    // The lock outlives a crash of its holder: a member that answers is the leader only if it says so itself.
     for (const MemberFound &member : look.members) {
         if (member.leads)
             look.leader = member.name;
     }
+    addLockHolder(look, status);
     return look;
 }
 

@@ -6,6 +6,7 @@
 #include "core/recovery/cut_restore.h"
 #include "core/recovery/diverged.h"
 #include "core/recovery/found_text.h"
+#include "core/recovery/held_lock.h"
 
 #include <QJsonArray>
 
@@ -426,6 +427,7 @@ RecoveryPicture recoveryPicture(const Project &project, const RecoveryLook &foun
         forecast.peril = {project.cluster, lossesOf(look, picture)};
     forecast.danger = picture.steps.empty() ? 0 : forecast.peril.isNone() ? 1 : 3;
     picture.summary = summaryOf(look, picture);
+    heedLeaderLock(project, look, picture);
     return picture;
 }
 

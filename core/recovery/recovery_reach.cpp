@@ -19,7 +19,7 @@ using namespace std::chrono_literals;
 void RecoveryReach::note(const QString &text) const
 {
     if (input_.note)
-        input_.note(text);
+        input_.note(input_.redactor.redact(text));
 }
 
 Result<std::shared_ptr<Transport>> RecoveryReach::connection(const QString &host) const

@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/base/moment.h"
 #include "core/cluster/copy_estimate.h"
+#include "core/cluster/leader_lock.h"
 #include "core/cluster/member_detail.h"
 #include "core/cluster/operation_parts.h"
 #include "core/cluster/restorable.h"
@@ -121,6 +122,8 @@ std::optional<Error> Restoring::refusedCluster() const
     QStringList away;
     for (const MemberStatus &member : status_.members) {
         const bool concerned = !order_.onlyCopy || member.name == order_.on;
+        if (!member.inProject && (concerned || member.name == status_.leader))
+            return notInProject(member.name);
         if (concerned && dataOf(member.name).isEmpty())
             away << member.name;
     }

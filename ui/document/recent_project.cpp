@@ -56,6 +56,9 @@ Verdict verdictOf(const ClusterStatus &status, const QDateTime &when)
                                      [](const MemberStatus &member) { return member.takesClients() == false; });
     if (silent != status.members.end())
         return {State::Problem, Words::tr("%1 takes no connections").arg(silent->name)};
+    const auto unlisted = std::ranges::find(status.members, false, &MemberStatus::inProject);
+    if (unlisted != status.members.end())
+        return {State::Warning, Words::tr("%1 is not in the project").arg(unlisted->name)};
     if (!status.isHealthy())
         return {State::Warning, Words::tr("A member does not follow")};
     if (status.paused)

@@ -48,6 +48,8 @@ public:
     void set(const Secrets &several);
     /// As set(), for what was generated: where the store has others by now, another program made them, and they are the cluster's.
     void complete(const Secrets &generated);
+    /// After a deployment that put `deployed` in effect on every host: removes the old values that an interrupted rotation left in the store.
+    void finishRotation(const Secrets &deployed);
     /// Tries the last failed reading or writing again.
     void retry();
 
@@ -75,6 +77,7 @@ private:
     QString projectId_;
     Secrets secrets_;
     Secrets entered_;    ///< by a person, and not stored yet
+    Secrets deployed_;   ///< as given to finishRotation()
     bool dirty_ = false; ///< the store may lack something
     bool loaded_ = false;
     bool goneWithout_ = false;

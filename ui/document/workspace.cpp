@@ -67,6 +67,9 @@ Workspace::Workspace(Access access, QObject *parent)
     connect(&deployment, &Deployment::finished, this, [this] {
         if (!monitor.isWatching())
             seenFault_.reset();
+        const std::optional<DeploymentEnd> &end = deployment.end();
+        if (end && !end->ofUpdate && end->left && end->left->isEmpty() && deployment.compared())
+            vault.finishRotation(deployment.compared()->inputs.secrets);
     });
     connect(&operations, &Operations::ended, this, changed);
     connect(&document, &ProjectDocument::changed, &knowledge, [this, doors = doorsOf(document.project())]() mutable {

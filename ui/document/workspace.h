@@ -73,7 +73,7 @@ public:
     /// Was this cluster ever seen with a leader, by this window or an earlier one?
     [[nodiscard]] bool hasServed() const { return served_ || !monitor.lastLeader().isEmpty(); }
     void setServed(bool served) { served_ = served; }
-    /// At Monitor's last look, unless a deployment has ended since: nothing is watched in Set up.
+    /// At Monitor's last look, unless a deployment has ended since.
     [[nodiscard]] const std::optional<SeenFault> &seenFault() const { return seenFault_; }
     void setSeenFault(std::optional<SeenFault> fault);
     /// Is any work under way that a closing window would end, or would no longer look at?

@@ -24,6 +24,8 @@ CandidateModel::Row CandidateModel::rowFor(const MemberView &member, const Candi
         row.verdict = row.can ? tr("Yes, with loss") : tr("No: %1").arg(member.stateText);
         return row;
     }
+    if (!member.inProject)
+        return {member, false, State::Problem, tr("No: %1").arg(member.reason)};
     row.state = row.can ? State::Ok : State::Problem;
     // The leader stops only after the candidate has all of its WAL.
     row.verdict = row.can ? tr("Yes, nothing is lost") : tr("No: %1").arg(verdict.reason);

@@ -1,6 +1,7 @@
 #include "ui/monitor/cluster_picture.h"
 
 #include "core/base/moment.h"
+#include "core/cluster/leader_lock.h"
 #include "core/cluster/member_detail.h"
 #include "core/cluster/what_if.h"
 #include "ui/monitor/monitor_findings.h"
@@ -51,8 +52,25 @@ std::vector<DiskUse> disksOf(const Project &project, const HostFacts &facts)
     return disks;
 }
 
+void judgeDisks(MemberView &member)
+{
+    for (const DiskUse &disk : member.disks) {
+        // A full disk explains a failed start better than the failure does.
+        if (disk.state != State::Ok && worse(disk.state, member.state) == disk.state) {
+            member.state = disk.state;
+            member.reason = Words::tr("%1 is %2 % full").arg(disk.mount).arg(qRound(disk.used * 100));
+        }
+    }
+}
+
 void judgeMember(MemberView &member, const MonitoredHost &host, const QString &why)
 {
+    if (!member.inProject) {
+        member.state = State::Warning;
+        member.reason = Words::tr("not in the project");
+        member.age.text = Words::tr("as reported by Patroni");
+        return;
+    }
     if (!member.reached) {
         member.state = State::Unknown;
         member.reason = why;
@@ -71,6 +89,9 @@ void judgeMember(MemberView &member, const MonitoredHost &host, const QString &w
         member.state = State::Problem;
         member.stateText = Words::tr("not in the cluster");
         member.reason = Words::tr("Patroni does not list it");
+    } else if (member.patroniSilent) {
+        member.state = State::Unknown;
+        member.stateText = Words::tr("Patroni does not answer");
     } else if (!member.runs) {
         member.state = member.stateText.contains(QLatin1String("fail")) || member.stateText == QLatin1String("crashed")
                            ? State::Problem
@@ -91,13 +112,7 @@ void judgeMember(MemberView &member, const MonitoredHost &host, const QString &w
     } else {
         member.state = State::Ok;
     }
-    for (const DiskUse &disk : member.disks) {
-        // A full disk explains a failed start better than the failure does.
-        if (disk.state != State::Ok && worse(disk.state, member.state) == disk.state) {
-            member.state = disk.state;
-            member.reason = Words::tr("%1 is %2 % full").arg(disk.mount).arg(qRound(disk.used * 100));
-        }
-    }
+    judgeDisks(member);
 }
 
 EdgeKind edgeTo(const MemberView &member, const ClusterStatus &status)
@@ -123,6 +138,8 @@ MemberView memberOf(const ClusterMonitor &monitor, const MemberStatus &status, q
     view.ledLast = monitor.status().leader.isEmpty() && monitor.lastLeader() == status.name;
     view.synchronous = status.role == QLatin1String("sync standby") || status.role == QLatin1String("quorum standby");
     view.runs = servesIn(status.state);
+    view.inProject = status.inProject;
+    view.patroniSilent = view.inProject && view.reached && view.runs && !status.patroniAnswers;
     view.stateText = status.state;
     view.timeline = status.timeline;
     view.lag = status.behind();
@@ -200,7 +217,10 @@ QString ClusterPicture::verdict() const
         return Words::tr("not deployed yet");
     if (leader.isEmpty())
         return Words::tr("no leader");
-    if (const MemberView *leading = member(leader); leading != nullptr && !leading->reached)
+    const MemberView *leading = member(leader);
+    if (leading != nullptr && !leading->inProject)
+        return Words::tr("the leader is not in the project");
+    if (leading != nullptr && (!leading->reached || leading->patroniSilent))
         return Words::tr("the leader does not answer");
     if (state() == State::Problem)
         return Words::tr("needs attention");
@@ -235,7 +255,10 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
     if (picture.undeployed)
         showUndeployed(picture);
     picture.repository = repositoryOf(monitor, now);
-    if (const MemberView *leader = picture.member(status.leader); leader != nullptr && leader->reached) {
+    const MemberView *leader = picture.member(status.leader);
+    if (leader != nullptr && leader->inProject && (leader->patroniSilent || monitor.host(leader->name).isLost())) {
+        picture.lockWait = silentLockHolder(leader->name, status.patroni.ttl, status.paused).what + QLatin1Char('.');
+    } else if (leader != nullptr && leader->inProject && leader->reached) {
         const HostLoss loss = ifHostDies(monitor.project(), status, status.leader);
         picture.whatIf = loss.sentence;
         picture.whatIfIsBad = !loss.serviceGoesOn;

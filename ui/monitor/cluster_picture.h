@@ -37,6 +37,8 @@ struct MemberView {
     bool synchronous = false;
     bool listed = false;  ///< by Patroni, whoever answered
     bool reached = false; ///< by this computer
+    bool inProject = true;
+    bool patroniSilent = false; ///< its host answers and Patroni lists it, but its own Patroni does not answer
     bool runs = false;
     QString stateText; ///< "streaming", "start failed", "not reached"
     int timeline = 0;
@@ -126,13 +128,13 @@ struct RepositoryView {
 struct MonitorFinding {
     State state = State::Warning;
     QString text;
-    bool resumable = false; ///< pause: resuming is the way out
+    bool resumable = false; ///< caused by the pause: resuming is the way out
     Alert alert{};          ///< what it comes from
 };
 
 /// The cluster as it is shown: the design, filled with what was seen, at one moment.
 struct ClusterPicture {
-    std::vector<MemberView> members; ///< in the project's order
+    std::vector<MemberView> members; ///< in the project's order, then those that only Patroni lists
     std::vector<BalancerView> balancers;
     EtcdView etcd;
     RepositoryView repository;
@@ -144,6 +146,7 @@ struct ClusterPicture {
     std::vector<MonitorFinding> findings; ///< worst first
     QString whatIf;                       ///< of the leader
     bool whatIfIsBad = false;
+    QString lockWait; ///< what Patroni is waiting for while the leader does not answer; "" = it answers
 
     [[nodiscard]] State state() const;     ///< of the worst finding, else Ok
     [[nodiscard]] QString verdict() const; ///< a few words beside the name of the cluster

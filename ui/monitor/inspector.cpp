@@ -35,6 +35,15 @@ QFrame *rule()
     return line;
 }
 
+/// Stands in for the host of a member that is not in the project.
+Host listedHost(const MemberView &member)
+{
+    Host host;
+    host.name = member.name;
+    host.address = member.address;
+    return host;
+}
+
 std::vector<FactRow> memberRows(const MemberView &member, const ClusterPicture &picture, const MemberDetail &detail)
 {
     std::vector<FactRow> rows;
@@ -242,14 +251,14 @@ void Inspector::show(const ClusterPicture &picture, const ClusterMonitor &monito
     host_ = host;
     const Host *found = monitor.project().findHost(host);
     setEnabled(found != nullptr);
-    if (found == nullptr)
+    const MemberView *member = picture.member(host);
+    if (found == nullptr && member == nullptr)
         return;
-    showHead(picture, *found);
+    showHead(picture, found != nullptr ? *found : listedHost(*member));
     showFacts(picture, monitor);
     showLag(picture, monitor, now);
     showPending(monitor.host(host), picture.member(host));
     showLoss(picture, monitor);
-    const MemberView *member = picture.member(host);
     diskSection_->setVisible(member != nullptr && !member->disks.empty());
     if (member != nullptr)
         disks_->setDisks(member->disks);
@@ -354,7 +363,7 @@ void Inspector::showPending(const MonitoredHost &seen, const MemberView *member)
 void Inspector::showLoss(const ClusterPicture &picture, const ClusterMonitor &monitor)
 {
     const MemberView *member = picture.member(host_);
-    const bool known = !picture.waiting && !monitor.host(host_).isLost();
+    const bool known = !picture.waiting && !monitor.host(host_).isLost() && (member == nullptr || member->inProject);
     const bool couldLead = member != nullptr && picture.leader.isEmpty() && member->runs && member->listed;
     lossSection_->setVisible((known && !picture.leader.isEmpty()) || couldLead);
     failover_->setVisible(couldLead);

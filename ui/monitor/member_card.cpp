@@ -85,10 +85,11 @@ QString MemberCard::stateLine(const MemberView &member)
 
 MemberCard::Brief MemberCard::briefOf(const MemberView &member)
 {
-    const QString text = !member.listed || !member.reached
-                             ? QStringLiteral("%1 · %2").arg(member.stateText, member.age.text)
-                         : member.leads ? stateLine(member)
-                                        : tr("%1 · lag %2").arg(member.stateText, lagText(member));
+    const QString text =
+        !member.listed || !member.reached
+            ? QStringLiteral("%1 · %2").arg(member.stateText, member.inProject ? member.age.text : member.reason)
+        : member.leads ? stateLine(member)
+                       : tr("%1 · lag %2").arg(member.stateText, lagText(member));
     return {member.pendingRestart ? tr("%1 · restart pending").arg(text) : text,
             member.lagOverLimit || member.pendingRestart};
 }

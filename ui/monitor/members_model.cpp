@@ -140,7 +140,7 @@ QVariant MembersModel::memberData(const MemberView &member, int column, int role
     case Name: return member.name;
     case RoleColumn: return member.chip.text;
     case StateColumn:
-        return member.reason.isEmpty() || !member.listed || !member.reached
+        return member.reason.isEmpty() || !member.listed || (!member.reached && member.inProject)
                    ? member.stateText
                    : QStringLiteral("%1, %2").arg(member.stateText, member.reason);
     case Timeline: return member.timeline > 0 ? QString::number(member.timeline) : QStringLiteral("–");

@@ -1,5 +1,6 @@
 #include "ui/monitor/monitor_actions.h"
 
+#include "core/cluster/leader_lock.h"
 #include "core/cluster/what_if.h"
 #include "ui/document/connection_dialog.h"
 #include "ui/monitor/backup_dialog.h"
@@ -203,7 +204,7 @@ void MonitorActions::updateCluster()
     const ClusterStatus &status = workspace_.monitor.status();
 
     OperationForecast move = seen(Switchover{});
-    if (move.refused && status.paused && !status.leader.isEmpty())
+    if (move.refused && status.paused && !status.leader.isEmpty() && !uncheckedLeader(status))
         move.refused.reset(); // paused: whom to take is chosen in the dialog
     judge(switchover, move);
     judge(cancelSwitchover, seen(CancelSwitchover{}));
@@ -243,6 +244,9 @@ void MonitorActions::updateMember()
     const Host *host = workspace_.monitor.project().findHost(member_);
     OperationForecast none;
     none.refused = Error{ErrorKind::Blocked, tr("Select a database host first"), {}, {}};
+    if (std::ranges::any_of(status.members,
+                            [&](const MemberStatus &one) { return one.name == member_ && !one.inProject; }))
+        none.refused = notInProject(member_);
     const bool database = host != nullptr && host->has(Role::Postgres);
     judge(cancelRestart, database ? seen(CancelRestart{member_}) : none);
     const auto scheduled = std::any_of(status.members.begin(), status.members.end(), [&](const MemberStatus &member) {
@@ -280,6 +284,8 @@ void MonitorActions::updateBackups()
         backup.refused = Error{ErrorKind::Blocked, tr("There is no backup repository"), {}, {}};
     else if (status.leader.isEmpty())
         backup.refused = Error{ErrorKind::Blocked, tr("There is no leader to back up"), {}, {}};
+    else if (status.unreachable.contains(status.leader) || project.findHost(status.leader) == nullptr)
+        backup.refused = uncheckedLeader(status);
     judge(backUp, backup);
     OperationForecast back{tr("Take %1 back to a moment, or make a copy as of then").arg(project.cluster), {}};
     back.refused = backup.refused;

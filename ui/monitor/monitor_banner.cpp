@@ -19,10 +19,19 @@ QString endOfPause(const QDateTime &promised, const QDateTime &now)
 }
 
 /// What has happened matters more than what would.
-QString secondLine(const ClusterPicture &picture)
+QString secondLine(const ClusterPicture &picture, const QDateTime &resumesAt)
 {
     const Alert worst = picture.findings.empty() ? Alert() : picture.findings.front().alert;
-    return worst.level == AlertLevel::Problem && !worst.cause.isEmpty() ? worst.cause.simplified() : picture.whatIf;
+    QStringList parts;
+    if (!picture.lockWait.isEmpty())
+        parts << picture.lockWait;
+    else if (worst.level == AlertLevel::Problem && !worst.cause.isEmpty())
+        parts << worst.cause.simplified();
+    else if (!picture.paused)
+        parts << picture.whatIf;
+    if (picture.paused && resumesAt.isValid())
+        parts << endOfPause(resumesAt, QDateTime::currentDateTime());
+    return parts.join(QStringLiteral(" · "));
 }
 
 } // namespace
@@ -103,9 +112,7 @@ void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &r
                                         : tr("Every member runs, and every host answers."));
     finding_->setAccessibleDescription(all.join(QLatin1Char('\n')));
     chip_->setToolTip(all.join(QLatin1Char('\n')));
-    whatIf_->setText(!picture.paused       ? secondLine(picture)
-                     : resumesAt.isValid() ? endOfPause(resumesAt, QDateTime::currentDateTime())
-                                           : QString());
+    whatIf_->setText(secondLine(picture, resumesAt));
     whatIf_->setVisible(!whatIf_->text().isEmpty());
     resume_->setVisible(resumable);
     review_->setVisible(!picture.findings.empty() && picture.findings.front().alert.kind == AlertKind::NotDeployed);

@@ -1,5 +1,6 @@
 #include "ui/monitor/monitor_page.h"
 
+#include "core/base/moment.h"
 #include "ui/monitor/activity_window.h"
 #include "ui/monitor/charts_window.h"
 #include "ui/monitor/etcd_strip.h"
@@ -10,6 +11,7 @@
 #include "ui/monitor/members_table.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_banner.h"
+#include "ui/monitor/monitor_findings.h"
 #include "ui/monitor/topology_view.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/monitor/watch_panel.h"
@@ -195,6 +197,7 @@ void MonitorPage::connectParts()
 
 void MonitorPage::start()
 {
+    stopped_ = false;
     tick_.start();
     actions_->setWatching(true);
     if (workspace_.monitor.isWatching() && workspace_.monitor.project() == workspace_.document.project())
@@ -205,9 +208,17 @@ void MonitorPage::start()
 
 void MonitorPage::stop()
 {
+    const bool wasWatching = workspace_.monitor.isWatching();
     tick_.stop();
     workspace_.monitor.stop();
     actions_->setWatching(false);
+    if (!wasWatching)
+        return;
+    stopped_ = true;
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    state_ = State::Unknown;
+    stateText_ = tr("not monitored since %1").arg(clockText(now, now));
+    Q_EMIT stateChanged(state_, stateText_);
 }
 
 void MonitorPage::setReadOnly(bool readOnly)
@@ -288,9 +299,10 @@ void MonitorPage::toggleEvents()
 
 QAction *MonitorPage::wayOut(const Alert &alert) const
 {
+    if (isResolvedByResume(alert, workspace_.monitor.status()))
+        return actions_->pause;
     switch (alert.kind) {
     case AlertKind::NoLeader: return actions_->failover;
-    case AlertKind::Paused: return actions_->pause;
     case AlertKind::ScheduledSwitchover: return actions_->cancelSwitchover;
     case AlertKind::PendingRestart:
     case AlertKind::OutdatedPostgres: return actions_->restart;
@@ -318,7 +330,7 @@ void MonitorPage::goOut(const Alert &alert)
 
 void MonitorPage::chooseSelection()
 {
-    if (workspace_.monitor.project().findHost(selected_) != nullptr)
+    if (workspace_.monitor.project().findHost(selected_) != nullptr || picture_.member(selected_) != nullptr)
         return;
     selected_ = picture_.leader;
     if (selected_.isEmpty() && !picture_.members.empty())
@@ -372,7 +384,7 @@ void MonitorPage::refresh()
 
     const State state = picture_.state();
     const QString text = picture_.verdict();
-    if (state != state_ || text != stateText_) {
+    if (!stopped_ && (state != state_ || text != stateText_)) {
         state_ = state;
         stateText_ = text;
         if (state == State::Problem || state == State::Warning)

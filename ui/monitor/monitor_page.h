@@ -33,7 +33,8 @@ public:
 
     /// Begins to watch the project's hosts; when the mode is entered. While it watches the same project already, nothing happens.
     void start();
-    void stop(); ///< when the mode is left
+    /// Ends the monitoring; stateChanged() then reports since when the cluster is not monitored.
+    void stop();
 
     /// With read-only on, nothing that changes a host can be asked for.
     void setReadOnly(bool readOnly);
@@ -96,7 +97,8 @@ private:
     State state_ = State::Waiting;
     QString stateText_;
     bool eventsWanted_ = true;
-    bool placed_ = false; ///< was a first view chosen?
+    bool stopped_ = false; ///< the picture is old, and is not reported as the state
+    bool placed_ = false;  ///< was a first view chosen?
 };
 
 } // namespace howdah::ui

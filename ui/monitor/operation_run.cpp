@@ -92,7 +92,8 @@ void OperationRun::start(const Operation &operation, const Consent &consent)
     const Project project = workspace_.monitor.project();
     const Secret password = workspace_.vault.secrets().value(QLatin1String(secret_name::restApi));
     work_.start(
-        [this, operation, consent, project, password, before = before_, connect = workspace_.access().connect,
+        [this, operation, consent, project, password, redactor = Redactor(workspace_.vault.secrets()), before = before_,
+         connect = workspace_.access().connect,
          knownHosts = workspace_.access().knownHostsFile](const std::stop_token &stop) {
             ClusterLink link(project, connect, knownHosts);
             if (const Result<> locked = link.lock(
@@ -108,7 +109,8 @@ void OperationRun::start(const Operation &operation, const Consent &consent)
                 [&](const std::stop_token &token) { return clusterStatus(project, link.look(token)); },
                 [this](const QString &text) { tell(text); },
                 std::chrono::milliseconds(1000),
-                [this, copies = std::holds_alternative<Reinitialize>(operation)] { return copies && closed_; }};
+                [this, copies = std::holds_alternative<Reinitialize>(operation)] { return copies && closed_; },
+                redactor};
             Result<SteerOutcome> outcome = steer(operation, input, stop);
             if (!outcome && outcome.error().kind == ErrorKind::Connect) {
                 const QString asked = callFor(operation, before).member;
@@ -126,7 +128,8 @@ void OperationRun::backUp(const QString &type)
     const Project project = workspace_.monitor.project();
     const QString leader = workspace_.monitor.status().leader;
     work_.start(
-        [this, project, leader, type, connect = workspace_.access().connect,
+        [this, project, leader, type, redactor = Redactor(workspace_.vault.secrets()),
+         connect = workspace_.access().connect,
          knownHosts = workspace_.access().knownHostsFile](const std::stop_token &stop) {
             ClusterLink link(project, connect, knownHosts);
             const std::shared_ptr<Transport> transport = link.to(leader, stop);
@@ -135,7 +138,7 @@ void OperationRun::backUp(const QString &type)
                     link.why(leader).value_or(Error{ErrorKind::Connect, tr("there is no leader to back up"), {}, {}}));
             tell(tr("%1 backup on %2").arg(type, leader));
             const Result<> done = howdah::backUp(
-                project, type, *transport, [this](const QString &text) { tell(text); }, stop);
+                project, type, *transport, redactor, [this](const QString &text) { tell(text); }, stop);
             if (!done)
                 return failure(explained(done.error()));
             return OperationEnd{OperationEnd::Kind::Done, tr("Backed up"), {}, {}};
@@ -150,19 +153,23 @@ void OperationRun::recover(const RecoveryPicture &picture, const Consent &consen
     const Project project = workspace_.monitor.project();
     const QString stamp = QDateTime::currentDateTimeUtc().toString(QStringLiteral("yyyyMMdd-HHmmss"));
     work_.start(
-        [this, project, picture, consent, stamp, connect = workspace_.access().connect,
+        [this, project, picture, consent, stamp, redactor = Redactor(workspace_.vault.secrets()),
+         connect = workspace_.access().connect,
          knownHosts = workspace_.access().knownHostsFile](const std::stop_token &stop) {
             ClusterLink link(project, connect, knownHosts);
             const QString task = picture.verdict == RecoveryVerdict::Restore ? QStringLiteral("restores cluster %1")
                                                                              : QStringLiteral("recovers cluster %1");
             if (const Result<> locked = link.lock(task.arg(project.cluster), stop); !locked)
                 return failure(locked.error());
-            const Result<RecoverOutcome> outcome = howdah::recover(
-                {project, picture, consent, stamp,
-                 [&](const QString &host, const std::stop_token &token) { return link.to(host, token); },
-                 [&](const std::stop_token &token) { return link.look(token); },
-                 [this](const QString &text) { tell(text); }},
-                stop);
+            RecoverInput input{project,
+                               picture,
+                               consent,
+                               stamp,
+                               [&](const QString &host, const std::stop_token &token) { return link.to(host, token); },
+                               [&](const std::stop_token &token) { return link.look(token); },
+                               [this](const QString &text) { tell(text); }};
+            input.redactor = redactor;
+            const Result<RecoverOutcome> outcome = howdah::recover(input, stop);
             if (!outcome)
                 return failure(outcome.error());
             QStringList more = outcome->open;

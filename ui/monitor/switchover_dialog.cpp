@@ -1,5 +1,6 @@
 #include "ui/monitor/switchover_dialog.h"
 
+#include "core/cluster/leader_lock.h"
 #include "ui/monitor/candidate_table.h"
 #include "ui/monitor/fact_grid.h"
 #include "ui/monitor/when_field.h"
@@ -47,11 +48,20 @@ void SwitchoverDialog::update()
                                                     ? tr("&Schedule for %1").arg(to.size() > 20 ? tr("later") : to)
                                                 : to.size() > 20 ? tr("&Switch over")
                                                                  : tr("&Switch over to %1").arg(to));
+    showFacts();
+}
+
+void SwitchoverDialog::showFacts()
+{
+    const QString &to = model_.chosen();
     const Project &project = workspace().monitor.project();
+    const bool isLeaderChecked = !uncheckedLeader(workspace().monitor.status());
     facts_->setRows(
         {{tr("No writes for"), tr("about %1 to %2 s").arg(2).arg(workspace().monitor.status().patroni.loopWait)},
-         {tr("Data loss"), tr("none: %1 stops when %2 has all of its WAL")
-                               .arg(workspace().monitor.status().leader, to.isEmpty() ? tr("the new leader") : to)},
+         {tr("Data loss"),
+          !isLeaderChecked ? tr("unknown")
+                           : tr("none: %1 stops when %2 has all of its WAL")
+                                 .arg(workspace().monitor.status().leader, to.isEmpty() ? tr("the new leader") : to)},
          {tr("Backups"),
           project.backup.type == RepositoryType::None ? tr("there are none") : tr("go on, on the next timeline")}});
 }
@@ -62,6 +72,7 @@ void SwitchoverDialog::follow()
     model_.follow(workspace().monitor, QDateTime::currentMSecsSinceEpoch());
     if (table_->currentIndex().row() != model_.rowOf(chosen) && !chosen.isEmpty())
         table_->choose(chosen);
+    showFacts();
     const QString leader = workspace().monitor.status().leader;
     setHeadline(tr("Which member should become the leader?"),
                 leader.isEmpty() ? tr("There is no leader now.") : tr("Leader now: %1").arg(leader));

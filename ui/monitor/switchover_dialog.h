@@ -23,6 +23,7 @@ protected:
 private:
     void choose(const QString &member);
     void update();
+    void showFacts();
 
     CandidateModel model_;
     CandidateTable *table_;

@@ -215,7 +215,9 @@ void WatchPanel::setAllowed(const std::function<bool(const Alert &)> &allowed)
 void WatchPanel::followAlert()
 {
     const MonitorFinding *finding = alerts_->at(alertTable_->currentIndex().row());
-    const QString text = finding == nullptr ? QString() : wayOutText(finding->alert);
+    const QString text = finding == nullptr   ? QString()
+                         : finding->resumable ? tr("Resume failover…")
+                                              : wayOutText(finding->alert);
     wayOut_->setText(text.isEmpty() ? tr("No way out from here") : text);
     wayOut_->setVisible(view() == Alerts && !text.isEmpty());
     wayOut_->setEnabled(!text.isEmpty() && (!allowed_ || allowed_(finding->alert)));

@@ -242,21 +242,29 @@ void MainWindow::makeSetup()
     });
     connect(hosts, &HostsPage::importRequested, menu_->file().import, &QAction::trigger);
     connect(review, &ReviewPage::deployRequested, this, [this](const auto &compared, const Consent &consent) {
-        const auto deploy = [this, compared, consent] { flow_->deploy(compared, consent); };
-        // Without its file nobody can deploy this cluster again.
-        if (workspace_->document.path().isEmpty() && !flow_->isReadOnly())
-            files_->save(deploy);
-        else
-            deploy();
+        saveBeforeDeploy([this, compared, consent] { flow_->deploy(compared, consent); });
     });
     connect(menu_, &MainMenu::updateWanted, flow_, &DeployFlow::update);
-    connect(deploy, &DeployPage::resumeRequested, flow_, &DeployFlow::resume);
+    connect(deploy, &DeployPage::resumeRequested, this, [this] { saveBeforeDeploy([this] { flow_->resume(); }); });
     connect(deploy, &DeployPage::monitorRequested, this, &MainWindow::showMonitor);
     connect(review, &ReviewPage::runRequested, this, [this] { goTo(Step::Deploy); });
     connect(deploy, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
-    connect(flow_, &DeployFlow::started, this, [this] { goTo(Step::Deploy); });
+    connect(flow_, &DeployFlow::started, this, [this] {
+        monitor_->stop();
+        goTo(Step::Deploy);
+        showDeployed();
+    });
     connect(flow_, &DeployFlow::refused, notices_, &NoticeArea::showError);
     connect(flow_, &DeployFlow::reviewNeeded, this, [this] { goTo(Step::Review); });
+}
+
+/// The file must describe what is on the hosts: Monitor and every later deployment rely on it.
+void MainWindow::saveBeforeDeploy(const std::function<void()> &deploy)
+{
+    if (flow_->isReadOnly())
+        deploy(); // reports the refusal
+    else
+        files_->ensureSaved(deploy);
 }
 
 void MainWindow::connectWork()
@@ -288,7 +296,8 @@ void MainWindow::connectWork()
     connect(&workspace_->deployment, &Deployment::finished, this, [this] {
         const StepStatus status = statusOf(Step::Deploy, *workspace_);
         const QString text = QStringLiteral("%1: %2").arg(workspace_->document.title(), status.line);
-        status_->say(status.state, text);
+        const bool isMonitored = workspace_->monitor.isWatching();
+        status_->say(status.state, status.state != State::Ok || isMonitored ? text : tr("%1; not monitored").arg(text));
         updateTitles();
         notifier_->tell(tr("Deployment"), text, status.state == State::Problem);
     });
@@ -310,7 +319,9 @@ void MainWindow::showMode(int mode)
         backups_->refresh();
         stack_->setCurrentWidget(mode == monitorMode ? static_cast<QWidget *>(monitor_) : backups_);
     } else {
-        monitor_->stop();
+        // A running cluster stays monitored. A deployment restarts services on purpose, and reports its own progress.
+        if (!workspace_->hasServed() || workspace_->deployment.isRunning())
+            monitor_->stop();
         stack_->setCurrentWidget(setup_);
         updateTitles();
     }
@@ -386,10 +397,11 @@ void MainWindow::closeProject()
 
 void MainWindow::showDeployed()
 {
-    if (!hasProject() || stack_->currentWidget() != setup_)
+    if (!hasProject() || stack_->currentWidget() != setup_ || workspace_->monitor.isWatching())
         return;
     const StepStatus deployed = statusOf(Step::Deploy, *workspace_);
-    modeBar_->setProject(workspace_->document.title(), deployed.state, deployed.line);
+    modeBar_->setProject(workspace_->document.title(), deployed.state,
+                         deployed.state == State::Ok ? tr("%1; not monitored").arg(deployed.line) : deployed.line);
 }
 
 void MainWindow::markProduction()

@@ -64,6 +64,7 @@ private:
     void makeStart();
     void connectStart();
     void makeSetup();
+    void saveBeforeDeploy(const std::function<void()> &deploy);
     void connectWork();
     void showStart();
     void showMode(int mode);

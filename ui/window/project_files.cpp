@@ -163,6 +163,15 @@ void ProjectFiles::save(const std::function<void()> &then)
         write(workspace_.document.path(), then);
 }
 
+void ProjectFiles::ensureSaved(const std::function<void()> &then)
+{
+    const ProjectDocument &document = workspace_.document;
+    if (document.isModified() || !QFileInfo::exists(document.path()) || watch_.isForeign())
+        save(then);
+    else
+        then();
+}
+
 void ProjectFiles::askToOverwrite(const QString &title, const QString &what, const QString &loss,
                                   const std::function<void()> &then)
 {

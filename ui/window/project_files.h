@@ -37,6 +37,8 @@ public:
     /// Asks for a name when there is none yet; `then` follows when it is saved.
     void save(const std::function<void()> &then = {});
     void saveAs(const std::function<void()> &then = {});
+    /// As save(), but a file that already holds the project is not rewritten, so it keeps its comments.
+    void ensureSaved(const std::function<void()> &then);
     /// `then` follows when there is nothing unsaved, or the DBA has saved it or given it up.
     void leave(const std::function<void()> &then);
 

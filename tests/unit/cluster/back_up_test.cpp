@@ -25,12 +25,13 @@ protected:
     Result<> make(const QString &type = "full")
     {
         FakeTransport transport(host_);
-        return backUp(project_, type, transport, [this](const QString &text) { notes_ << text; }, {});
+        return backUp(project_, type, transport, redactor_, [this](const QString &text) { notes_ << text; }, {});
     }
 
     Project project_;
     std::shared_ptr<FakeHost> host_ = std::make_shared<FakeHost>();
     QStringList notes_;
+    Redactor redactor_{{{"key", Secret(QByteArray("fake-bucket-key"))}}};
 };
 
 TEST_F(BackUp, StartsTheUnitOfTheTimers)
@@ -63,6 +64,18 @@ waiting for a checkpoint
 copying the data, as soon as the WAL before them is archived
 waiting until the backup's own WAL is archived
 removing what is older than the retention allows)");
+}
+
+TEST_F(BackUp, MasksSecretsInHostOutput)
+{
+    repositoryAnswers(39, "ERROR: [039]: unknown key fake-bucket-key");
+    EXPECT_EQ(make().error().evidence, "ERROR: [039]: unknown key •••••");
+
+    repositoryAnswers();
+    host_->expect({.contains = "systemctl start", .out = "P00   WARN: retry with fake-bucket-key\n", .status = 1});
+    host_->expect({.contains = "InvocationID", .out = "ERROR: fake-bucket-key was refused"});
+    EXPECT_EQ(make().error().evidence, "ERROR: ••••• was refused");
+    EXPECT_EQ(notes_.last(), "pgBackRest: retry with •••••");
 }
 
 TEST_F(BackUp, NothingIsStartedWhereTheRepositoryRefuses)

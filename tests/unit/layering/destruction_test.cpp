@@ -158,7 +158,7 @@ TEST(Destruction, EtcdIsMadeAnewInOnePlace)
     expectOnlyIn(QStringLiteral(R"(etcdctl --\S+ del)"), {QStringLiteral("core/recovery/etcd_commands.cpp")});
     expectOnlyIn(QStringLiteral(R"((forceEtcd|joinEtcd|forgetPosition)\(input_)"),
                  {QStringLiteral("core/recovery/recover.cpp")});
-    expectOnlyIn(QStringLiteral(R"(\brecover\(\s*\{)"),
+    expectOnlyIn(QStringLiteral(R"(\brecover\(\s*(\{|input\b))"),
                  {QStringLiteral("app/howdahctl/recovery_run.cpp"), QStringLiteral("ui/monitor/operation_run.cpp")});
 }
 

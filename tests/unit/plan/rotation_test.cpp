@@ -78,7 +78,7 @@ TEST(Rotation, LeavesAnOwnerThePasswordThatTheyHaveSet)
     EXPECT_NE(simulation.plan().find("pg1/passwords"), nullptr) << "it was asked for";
     simulation.run();
     EXPECT_TRUE(simulation.plan().isEmpty());
-    EXPECT_TRUE(forgetReplacedSecrets(simulation.inputs.secrets));
+    EXPECT_TRUE(forgetReplacedSecrets(simulation.inputs.secrets, simulation.inputs.secrets));
     EXPECT_TRUE(simulation.plan().isEmpty());
 }
 
@@ -152,8 +152,8 @@ TEST(Rotation, KeepsTheOldSecretUntilTheNewOneIsInForce)
     replaceSecret(secrets, "a", text("newer"));
     EXPECT_EQ(secrets.value("a"), text("new")) << "a run that was cut is finished first";
     EXPECT_EQ(secrets.value(secret_name::replaced("a")), text("one"));
-    EXPECT_TRUE(forgetReplacedSecrets(secrets));
-    EXPECT_FALSE(forgetReplacedSecrets(secrets));
+    EXPECT_TRUE(forgetReplacedSecrets(secrets, secrets));
+    EXPECT_FALSE(forgetReplacedSecrets(secrets, secrets));
     EXPECT_EQ(secrets.size(), 2);
 }
 

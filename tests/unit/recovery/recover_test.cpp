@@ -60,19 +60,24 @@ protected:
     {
         const RecoveryPicture picture = another ? *another : found_.picture();
         looks_.insert(looks_.begin(), before_.value_or(facts(false, {})));
-        return recover(
-            {found_.project, picture, Consent::typed(picture.forecast.peril, typed).value_or(Consent()), stamp,
-             [this](const QString &host, const std::stop_token &) -> std::shared_ptr<Transport> {
-                 return hosts_.contains(host) ? std::make_shared<FakeTransport>(hosts_.value(host)) : nullptr;
-             },
-             [this](const std::stop_token &) {
-                 const ClusterFacts next = looks_.front();
-                 if (looks_.size() > 1)
-                     looks_.erase(looks_.begin());
-                 return next;
-             },
-             [this](const QString &text) { notes_ << text; }, 1ms},
-            std::move(stop));
+        RecoverInput input{found_.project,
+                           picture,
+                           Consent::typed(picture.forecast.peril, typed).value_or(Consent()),
+                           stamp,
+                           [this](const QString &host, const std::stop_token &) -> std::shared_ptr<Transport> {
+                               return hosts_.contains(host) ? std::make_shared<FakeTransport>(hosts_.value(host))
+                                                            : nullptr;
+                           },
+                           [this](const std::stop_token &) {
+                               const ClusterFacts next = looks_.front();
+                               if (looks_.size() > 1)
+                                   looks_.erase(looks_.begin());
+                               return next;
+                           },
+                           [this](const QString &text) { notes_ << text; },
+                           1ms};
+        input.redactor.add(Secret(QByteArray("fake-stored-secret")));
+        return recover(input, std::move(stop));
     }
 
     void expect(const char *host, const char *display, const QByteArray &out = {})
@@ -103,6 +108,16 @@ TEST_F(Recover, StartsEtcdThenTheNewestThenTheOthers)
     EXPECT_EQ(outcome->systemIdentifier, "7711");
     EXPECT_TRUE(outcome->open.isEmpty()) << outcome->open.join('\n').toStdString();
     EXPECT_LT(notes_.indexOf("pg1 leads"), notes_.indexOf("Start Patroni on pg2"));
+}
+
+TEST_F(Recover, MasksSecretsInHostOutput)
+{
+    hosts_.value("pg1")->expect(
+        {.display = "systemctl --no-block start etcd", .as = "root", .err = "refused fake-stored-secret", .status = 1});
+    looks_ = {facts(false, {})};
+    const Result<RecoverOutcome> outcome = run();
+    ASSERT_FALSE(outcome);
+    EXPECT_EQ(outcome.error().evidence, "refused •••••");
 }
 
 TEST_F(Recover, WhatMayLoseDataWantsTheName)

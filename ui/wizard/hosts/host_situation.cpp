@@ -149,7 +149,9 @@ HostSituation situationOf(const Workspace &workspace, int row)
         situation.text = Tr::tr("Not checked");
     } else if (workspace.knowledge.itemsOf(host.name).empty()) {
         situation.state = workspace.check.isRunning() ? State::Running : State::Waiting;
-        situation.text = workspace.check.isRunning() ? Tr::tr("testing…") : Tr::tr("Answers");
+        situation.text = workspace.check.isRunning()
+                             ? Tr::tr("testing…")
+                             : Tr::tr("Answered %1").arg(answer.seen.toLocalTime().toString(QStringLiteral("HH:mm")));
     } else {
         situation.state = State::Ok;
         situation.text = Tr::tr("Ready");

@@ -1,0 +1,141 @@
+// The project file, the stored secrets and the status bar describe the cluster as it is now.
+
+#include "core/plan/rotation.h"
+#include "core/project/project_file.h"
+#include "core/secrets/memory_secret_store.h"
+#include "tests/support/ui/samples.h"
+#include "ui/document/recent_projects.h"
+#include "ui/monitor/monitor_page.h"
+#include "ui/window/main_window.h"
+#include "ui/wizard/review/review_page.h"
+
+#include <gmock/gmock.h>
+
+#include <QLabel>
+#include <QStatusBar>
+#include <QTemporaryDir>
+
+namespace howdah::test::current_state_test {
+namespace {
+
+using testing::HasSubstr;
+
+class CurrentState : public testing::Test {
+protected:
+    void SetUp() override
+    {
+        ASSERT_TRUE(saveProject(sampleProject(), path_));
+        QFile file(path_);
+        ASSERT_TRUE(file.open(QIODevice::Append));
+        file.write("# a comment\n");
+        file.close();
+        window_.openProject(path_);
+    }
+    void deploy()
+    {
+        auto compared = std::make_shared<ui::ComparedPlan>();
+        compared->project = window_.workspace().document.project();
+        Q_EMIT window_.findChild<ui::ReviewPage *>()->deployRequested(compared, {});
+        EXPECT_NE(window_.workspace().deployment.compared(), nullptr);
+    }
+    [[nodiscard]] std::string statusBar() const
+    {
+        QString text;
+        for (const QLabel *label : window_.statusBar()->findChildren<QLabel *>())
+            text += label->text();
+        return text.toStdString();
+    }
+
+    QTemporaryDir folder_;
+    const QString path_ = folder_.filePath("prod.howdah");
+    ui::RecentProjects recent_{folder_.filePath("settings.ini")};
+    ui::MainWindow window_{noAccess(), recent_};
+};
+
+TEST_F(CurrentState, AChangedProjectIsSavedBeforeItIsDeployed)
+{
+    window_.workspace().document.edit("Port", {}, [](Project &project) { project.postgres.port = 5444; });
+    deploy();
+    EXPECT_EQ(loadProject(path_).value_or(Project()).postgres.port, 5444);
+}
+
+TEST_F(CurrentState, AnUnchangedProjectFileKeepsItsComments)
+{
+    deploy();
+    QFile file(path_);
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    EXPECT_TRUE(file.readAll().endsWith("# a comment\n"));
+}
+
+TEST_F(CurrentState, ARunningClusterStaysMonitoredInSetUp)
+{
+    window_.workspace().setServed(true);
+    window_.showMonitor();
+    window_.goTo(ui::Step::Hosts);
+    EXPECT_TRUE(window_.workspace().monitor.isWatching());
+    EXPECT_TRUE(waitUntil([&] { return statusBar().find("not reached") != std::string::npos; })) << statusBar();
+    deploy();
+    EXPECT_FALSE(window_.workspace().monitor.isWatching());
+    EXPECT_THAT(statusBar(), HasSubstr("not monitored since"));
+}
+
+class InterruptedRotation : public testing::Test {
+protected:
+    void SetUp() override
+    {
+        Secrets secrets{{"postgres/rewind", Secret(QByteArray("fake-old"))}};
+        replaceSecret(secrets, "postgres/rewind", Secret(QByteArray("fake-new")));
+        ASSERT_TRUE(store_->store(id_, secrets));
+        workspace_->vault.setStore(store_);
+        workspace_->vault.close();
+        workspace_->vault.open(id_);
+        settle();
+        compared_->inputs.secrets = workspace_->vault.secrets();
+    }
+    void settle()
+    {
+        ASSERT_TRUE(waitUntil([&] { return workspace_->vault.status() == ui::SecretVault::Status::Open; }));
+    }
+    void endDeployment(const std::optional<Plan> &left)
+    {
+        ui::DeploymentEnd end;
+        end.left = left;
+        workspace_->deployment.replay(compared_, {}, end);
+        settle();
+    }
+    [[nodiscard]] bool isPending() const { return isBeingReplaced(*store_->load(id_), "postgres/rewind"); }
+
+    const QString id_ = "4711";
+    std::shared_ptr<MemorySecretStore> store_ = std::make_shared<MemorySecretStore>();
+    std::unique_ptr<ui::Workspace> workspace_ = workspaceFor(sampleProject());
+    std::shared_ptr<ui::ComparedPlan> compared_ = std::make_shared<ui::ComparedPlan>();
+};
+
+TEST_F(InterruptedRotation, IsFinishedByASuccessfulDeployment)
+{
+    endDeployment(std::nullopt);
+    EXPECT_TRUE(isPending());
+    endDeployment(Plan());
+    EXPECT_FALSE(isPending());
+}
+
+TEST_F(InterruptedRotation, StaysPendingIfAnotherProgramHasBegunANewOne)
+{
+    Secrets secrets = *store_->load(id_);
+    secrets.insert("postgres/rewind", Secret(QByteArray("fake-newer")));
+    ASSERT_TRUE(store_->store(id_, secrets));
+    endDeployment(Plan());
+    EXPECT_TRUE(isPending());
+}
+
+TEST_F(InterruptedRotation, StaysFinishedIfAnotherProgramHasFinishedIt)
+{
+    ASSERT_TRUE(store_->store(id_, {{"postgres/rewind", Secret(QByteArray("fake-new"))}}));
+    workspace_->vault.set("haproxy/stats-password", Secret(QByteArray("fake-typed")));
+    settle();
+    EXPECT_FALSE(isPending());
+    EXPECT_FALSE(isBeingReplaced(workspace_->vault.secrets(), "postgres/rewind"));
+}
+
+} // namespace
+} // namespace howdah::test::current_state_test
