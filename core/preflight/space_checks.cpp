@@ -6,6 +6,7 @@
 #include "core/preflight/mount_lookup.h"
 #include "core/preflight/preflight_text.h"
 
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -68,6 +69,8 @@ void checkSystem(const Project &project, const Host &host, const HostFacts &fact
 /// The device that will hold the data once it is formatted; its other properties are the planner's to judge.
 void checkDevice(const Host &host, const HostFacts &facts, const QString &mountPoint, PreflightItems &items)
 {
+    static const QRegularExpression instanceStorage(
+        QStringLiteral("Instance Storage|NVMe Direct Disk|EphemeralDisk|^nvme_card\\d*$"));
     const BlockDevice *device = facts.device(host.devices.value(mountPoint));
     if (device == nullptr)
         return;
@@ -75,6 +78,16 @@ void checkDevice(const Host &host, const HostFacts &facts, const QString &mountP
         items.problem(host.name, "disk",
                       PreflightText::tr("%1 for %2 has only %3").arg(device->path, mountPoint, size(device->size)),
                       PreflightText::tr("take a device of %1 at least").arg(size(forData)));
+    else if (instanceStorage.match(device->model).hasMatch())
+        items.warning(host.name, "disk",
+                      PreflightText::tr("%1 for %2 is instance storage (%3), which is erased when the instance stops")
+                          .arg(device->path, mountPoint, device->model),
+                      PreflightText::tr("Use a persistent volume, unless every member may lose its data at a stop."));
+    else if (host.devices.value(mountPoint).startsWith(QLatin1String("/dev/nvme")))
+        items.warning(host.name, "disk",
+                      PreflightText::tr("the device for %1 is named %2, and NVMe numbers can change at a reboot")
+                          .arg(mountPoint, device->path),
+                      PreflightText::tr("Use its name in /dev/disk/by-id in the project."));
     else
         items.ok(host.name, "disk",
                  PreflightText::tr("%1 of %2 for %3").arg(device->path, size(device->size), mountPoint));

@@ -1,6 +1,7 @@
 #include "core/resource/mounted_filesystem.h"
 
 #include "core/base/amount.h"
+#include "core/facts/fstab.h"
 #include "core/resource/directory.h"
 #include "core/resource/files.h"
 #include "core/resource/resource_text.h"
@@ -25,7 +26,16 @@ finish_xfs() {
 // The facts may be minutes old when this runs, so the device is looked at once more, by the tool that finds most.
 // Each look stands alone: in a pipe, a tool that fails would pass for one that finds nothing. wipefs itself takes a read
 // error for "nothing found", so the device is read before.
-constexpr auto formatScript = R"sh(device=$1 type=$2 uuid=$3 expected=$4 old=$5
+constexpr auto formatScript = R"sh(type=$2 uuid=$3 expected=$4 old=$5 serial=$6
+# A link that udev derives from the signature disappears with it.
+device=$(readlink -f -- "$1")
+if [ -n "$serial" ]; then
+    now=$(lsblk -n -d -o SERIAL -- "$device")
+    if [ "$(printf '%s' "$now" | tr -d '[:space:]')" != "$(printf '%s' "$serial" | tr -d '[:space:]')" ]; then
+        echo "$1 is not the planned device: its serial number is not $serial; nothing was changed" >&2
+        exit 1
+    fi
+fi
 mounted=$(lsblk -n -o MOUNTPOINT -- "$device")
 if [ -n "$(printf '%s' "$mounted" | tr -d '[:space:]')" ]; then
     echo "$device is mounted; nothing was changed" >&2
@@ -145,6 +155,30 @@ bool isOurs(const MountedFilesystem &wanted, const BlockDevice &device)
     return device.signature == wanted.type && device.uuid.compare(wanted.uuid, Qt::CaseInsensitive) == 0;
 }
 
+/// A reboot can give a kernel name such as /dev/nvme1n1 to another device, so the filesystem's UUID takes precedence over it. A stable name
+/// that leads to another device is the project's choice.
+const BlockDevice *deviceFor(const MountedFilesystem &wanted, const HostFacts &facts)
+{
+    const BlockDevice *named = facts.device(wanted.device);
+    if (named != nullptr && named->path != wanted.device)
+        return named;
+    const Mount *mount = facts.mountAt(wanted.mountPoint);
+    for (const BlockDevice *device : {mount != nullptr ? facts.device(mount->source) : nullptr, named}) {
+        if (device != nullptr && isOurs(wanted, *device))
+            return device;
+    }
+    const auto ours = std::find_if(facts.devices.begin(), facts.devices.end(),
+                                   [&](const BlockDevice &device) { return isOurs(wanted, device); });
+    return ours == facts.devices.end() ? named : &*ours;
+}
+
+/// The plan may reboot the host before it formats the device.
+QString stablePathOf(const BlockDevice &device)
+{
+    const QString link = QStringLiteral("/dev/disk/by-id/") + device.stableId;
+    return device.links.contains(link) ? link : device.path;
+}
+
 QString blankDevicesOf(const HostFacts &facts)
 {
     QStringList known;
@@ -233,11 +267,12 @@ void addFormat(Change &change, const MountedFilesystem &wanted, const HostFacts 
     const QString shown =
         blank ? ResourceText::tr("mkfs.%1 (UUID %2) %3, after one more look that it is blank")
               : ResourceText::tr("wipefs -a %3\nmkfs.%1 (UUID %2) %3, after one more look that it is not in use");
-    change.commands.push_back(Command::script(QString::fromLatin1(finishScript) + QString::fromLatin1(formatScript),
-                                              {device.path, wanted.type, wanted.uuid,
-                                               blank ? QStringLiteral("blank") : device.signature, device.uuid})
-                                  .within(600s)
-                                  .shownAs(shown.arg(wanted.type, wanted.uuid, device.path)));
+    change.commands.push_back(
+        Command::script(QString::fromLatin1(finishScript) + QString::fromLatin1(formatScript),
+                        {stablePathOf(device), wanted.type, wanted.uuid,
+                         blank ? QStringLiteral("blank") : device.signature, device.uuid, device.serial})
+            .within(600s)
+            .shownAs(shown.arg(wanted.type, wanted.uuid, device.path)));
 }
 
 /// /etc/fstab with the filesystem's line.
@@ -246,7 +281,8 @@ ManagedFile fstabFor(const MountedFilesystem &wanted, const HostFacts &facts)
     const FileFact &fstab = facts.file(QStringLiteral("/etc/fstab"));
     const QByteArray text = fstab.content ? fstab.content->reveal() : QByteArray();
     const QByteArray mountPoint = wanted.mountPoint.toUtf8();
-    const QByteArray line = QStringLiteral("UUID=%1 %2 %3 noatime,nofail,x-systemd.device-timeout=30s 0 %4")
+    // After the timeout nothing mounts the disk or starts Patroni. With nofail, logins do not wait for it.
+    const QByteArray line = QStringLiteral("UUID=%1 %2 %3 noatime,nofail,x-systemd.device-timeout=30min 0 %4")
                                 .arg(wanted.uuid, wanted.mountPoint, wanted.type,
                                      wanted.type == QLatin1String("ext4") ? QStringLiteral("2") : QStringLiteral("0"))
                                 .toUtf8();
@@ -268,15 +304,9 @@ void addFstabLine(Change &change, const MountedFilesystem &wanted, const HostFac
 
 } // namespace
 
-QByteArray fstabTarget(const QByteArray &line)
-{
-    const QByteArrayList fields = line.simplified().split(' ');
-    return fields.size() < 2 || fields[0].startsWith('#') ? QByteArray() : fields[1];
-}
-
 Check MountedFilesystem::check(const HostFacts &facts) const
 {
-    const BlockDevice *found = facts.device(device);
+    const BlockDevice *found = deviceFor(*this, facts);
     if (found == nullptr)
         return refuse(ResourceText::tr("%1 has no block device %2 for %3").arg(facts.host, device, mountPoint),
                       blankDevicesOf(facts));

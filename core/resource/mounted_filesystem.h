@@ -20,7 +20,4 @@ struct MountedFilesystem {
     void addToFstab(HostFacts &facts) const;
 };
 
-/// The mount point of a line of fstab; empty for comments and blank lines. Bytes, because comments may be of any encoding.
-[[nodiscard]] QByteArray fstabTarget(const QByteArray &line);
-
 } // namespace howdah

@@ -1,10 +1,10 @@
 #include "core/plan/recipes/etcd_voters.h"
 
+#include "core/facts/fstab.h"
 #include "core/plan/etcd_member_commands.h"
 #include "core/plan/plan_text.h"
 #include "core/project/file_marks.h"
 #include "core/resource/act.h"
-#include "core/resource/mounted_filesystem.h"
 #include "core/resource/service.h"
 
 #include <algorithm>
@@ -106,22 +106,6 @@ QString membersWith(const PlanContext &context, const EtcdVoters &voters, const 
             break;
     }
     return members.join(QLatin1Char(','));
-}
-
-/// An entry of fstab above etcd's data that is not mounted; "" = none.
-QString missingMount(const PlanContext &context, const Host &host)
-{
-    const HostFacts &facts = context.factsOf(host);
-    const QString data = context.paths.etcdData(context.platformOf(host).etcdDataParent);
-    const FileFact &fstab = facts.file(QStringLiteral("/etc/fstab"));
-    const QByteArrayList lines = fstab.content ? fstab.content->reveal().split('\n') : QByteArrayList();
-    for (const QByteArray &line : lines) {
-        const QString target = QString::fromUtf8(fstabTarget(line));
-        if (target.size() > 1 && (data + QLatin1Char('/')).startsWith(target + QLatin1Char('/'))
-            && facts.mountAt(target) == nullptr)
-            return target;
-    }
-    return {};
 }
 
 QString namesOf(const std::vector<const Host *> &hosts)
@@ -299,7 +283,8 @@ EtcdVoters etcdVoters(const PlanContext &context)
 void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, PlanBuilder &plan)
 {
     for (const Host *host : voters.joining) {
-        if (const QString target = missingMount(context, *host); !target.isEmpty())
+        const QString data = context.paths.etcdData(context.platformOf(*host).etcdDataParent);
+        if (const QString target = unmountedFstabEntry(data, context.factsOf(*host)); !target.isEmpty())
             plan.refuse(
                 Error{ErrorKind::Blocked,
                       PlanText::tr("%1 would join etcd anew, and %2, where its data belong, is not mounted there")

@@ -1,4 +1,6 @@
+#include "core/facts/fstab.h"
 #include "core/facts/patroni_file.h"
+#include "core/plan/filesystem_id.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/configured_repository.h"
 #include "core/plan/recipes/recipes.h"
@@ -50,6 +52,45 @@ bool refuseToDoubleRunningCluster(const PlanContext &context, PlanBuilder &plan)
     return false;
 }
 
+/// Whether the plan formats a new disk for the mount point, or refuses to: the filesystem that Howdah made for it is on no device.
+bool isFilesystemGone(const PlanContext &context, const Host &member, const QString &mountPoint)
+{
+    const DiskSettings &disks = context.project.disks;
+    const std::vector<BlockDevice> &devices = context.factsOf(member).devices;
+    const QString uuid = filesystemUuid(context.project, member, mountPoint);
+    return disks.mode == DiskMode::FormatAndMount && disks.mountPoints.contains(mountPoint)
+           && std::none_of(devices.begin(), devices.end(), [&](const BlockDevice &device) {
+                  return device.uuid.compare(uuid, Qt::CaseInsensitive) == 0;
+              });
+}
+
+/// Without a leader, the plan decides from the members' data which one starts first, and whether the cluster is new. It would take a member
+/// whose disk is not mounted for an empty one.
+bool refuseUnmountedData(const PlanContext &context, PlanBuilder &plan)
+{
+    if (std::any_of(context.facts.begin(), context.facts.end(), [](const HostFacts &host) { return saysLeader(host); }))
+        return false;
+    bool isRefused = false;
+    for (const Host *member : context.project.withRole(Role::Postgres)) {
+        const HostFacts &facts = context.factsOf(*member);
+        const QString data = context.dataDirectory(*member);
+        const QString mountPoint = unmountedFstabEntry(data, facts);
+        const bool wasDeployed = facts.file(context.paths.patroniConfig()).kind == FileKind::File;
+        if (mountPoint.isEmpty() || !wasDeployed || facts.control.contains(data)
+            || isFilesystemGone(context, *member, mountPoint))
+            continue;
+        plan.refuse(
+            Error{ErrorKind::Blocked,
+                  PlanText::tr("the cluster has no leader, and %1 is not mounted on %2, which may have the newest data")
+                      .arg(mountPoint, member->name),
+                  PlanText::tr("On %1, run: sudo mount %2. Then run howdahctl recover PROJECT, and deploy again.")
+                      .arg(member->name, mountPoint),
+                  {}});
+        isRefused = true;
+    }
+    return isRefused;
+}
+
 /// Of at most two clauses, each of which could stand alone.
 QString oneOrBoth(const QStringList &clauses)
 {
@@ -72,7 +113,8 @@ void refuseToReplaceLostCluster(const PlanContext &context, PlanBuilder &plan)
 {
     const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
     const std::vector<const Host *> voters = context.project.withRole(Role::Etcd);
-    if (members.empty() || !hasNoData(context) || refuseToDoubleRunningCluster(context, plan))
+    if (members.empty() || refuseUnmountedData(context, plan) || !hasNoData(context)
+        || refuseToDoubleRunningCluster(context, plan))
         return;
 
     const auto voter =

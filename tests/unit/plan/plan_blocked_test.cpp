@@ -226,6 +226,27 @@ TEST(Blocked, different_clusters_under_one_name)
               "pg2 and pg3 hold different clusters: system identifiers 7711140114283767723 and 42");
 }
 
+TEST(Blocked, a_cluster_without_a_leader_is_not_started_while_a_data_disk_is_unmounted)
+{
+    Simulation simulation = converged(fullProject());
+    HostFacts &member = simulation.facts["pg3"];
+    member.mounts.pop_back();
+    member.devices.back().mountPoints.clear();
+    member.files.remove(member.control.firstKey());
+    member.files["/data1"].empty = true;
+    member.control.clear();
+    member.patroni.reset();
+    member.postgres.reset();
+    EXPECT_TRUE(simulation.plan().blocked.empty()) << "beside a leader it is mounted, and follows";
+    for (HostFacts &host : simulation.facts)
+        host.patroni.reset();
+    EXPECT_THAT(onlyRefusal(simulation).hint.toStdString(), testing::HasSubstr("sudo mount /data1"));
+
+    member.devices.back().signature.clear();
+    member.devices.back().uuid.clear();
+    EXPECT_TRUE(simulation.plan().blocked.empty()) << "the disk was replaced by a blank one";
+}
+
 TEST(Blocked, etcd_remembers_a_cluster_that_no_member_has)
 {
     Simulation simulation = converged(plainProject());

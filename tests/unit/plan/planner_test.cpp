@@ -428,5 +428,18 @@ TEST(Planner, the_smallest_member_sizes_all_of_them)
     EXPECT_TRUE(config.contains("max_parallel_workers: \"2\"\n"));
 }
 
+TEST(Planner, the_data_disk_is_labeled_for_selinux_before_patroni_starts)
+{
+    const Project project = test::fullProject();
+    ClusterFacts facts = test::bareFacts(project);
+    const auto labels = [&] {
+        return test::textOf(howdah::plan(project, facts, test::markedInputs(project)))
+            .count("chcon -R -t postgresql_db_t /data1");
+    };
+    EXPECT_EQ(labels(), 0);
+    facts["pg2"].selinux = true;
+    EXPECT_EQ(labels(), 1);
+}
+
 } // namespace
 } // namespace howdah::test::planner_test

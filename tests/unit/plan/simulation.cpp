@@ -141,6 +141,8 @@ void Simulation::runScript(const Step &step, const Command &command)
         format(host, args);
     } else if (shown.contains(QLatin1String("\nmount /"))) {
         mount(host, args);
+    } else if (shown.contains(QLatin1String("chcon "))) {
+        EXPECT_NE(host.mountAt(args.first()), nullptr) << "the label would land below the mount";
     } else if (shown.contains(QLatin1String("etcdctl endpoint health"))) {
         etcdServes(host);
     } else if (shown.startsWith(QLatin1String("etcdctl member ")) || shown.startsWith(QLatin1String("start etcd once"))
@@ -307,7 +309,7 @@ void Simulation::changeUnit(HostFacts &host, const QString &verb, const QString 
 void Simulation::format(HostFacts &host, const QStringList &args)
 {
     for (BlockDevice &device : host.devices) {
-        if (device.path != args[0])
+        if (&device != host.device(args[0]))
             continue;
         EXPECT_TRUE(device.mountPoints.isEmpty()) << device.path.toStdString() << " is formatted while it is mounted";
         device.signature = args[1];

@@ -24,6 +24,24 @@ void PrintTo(const Case &each, std::ostream *out)
     *out << each.name;
 }
 
+/// Every host has a blank NVMe device for /data1; the name and the model are those of pg1.
+void formatsNvme(World &world, const char *name, const char *model)
+{
+    world.project.disks = {DiskMode::FormatAndMount, Filesystem::Ext4, {QStringLiteral("/data1")}, {}};
+    world.project.postgres.dataParent = QStringLiteral("/data1");
+    world.gather();
+    for (Host &host : world.project.hosts) {
+        const bool isFirst = host.name == QLatin1String("pg1");
+        host.devices.insert(QStringLiteral("/data1"), QLatin1String(isFirst ? name : "nvme-1"));
+        BlockDevice device;
+        device.path = QStringLiteral("/dev/nvme1n1");
+        device.stableId = QStringLiteral("nvme-1");
+        device.size = qint64{9} << 30;
+        device.model = QLatin1String(isFirst ? model : "");
+        world.facts[host.name].devices.push_back(device);
+    }
+}
+
 FileFact textFile(const char *text)
 {
     FileFact file;
@@ -207,6 +225,10 @@ const std::vector<Case> cases = {
                                      {QStringLiteral("7"), {}, 17, {}, {}, {}});
      },
      "pg1", "plan", problem, "already holds a PostgreSQL 17 cluster"},
+    {"InstanceStorage", [](World &w) { formatsNvme(w, "nvme-1", "Amazon EC2 NVMe Instance Storage"); }, "pg1", "disk",
+     Verdict::Warning, "instance storage"},
+    {"KernelNameOfAnNvme", [](World &w) { formatsNvme(w, "/dev/nvme1n1", "Amazon Elastic Block Store"); }, "pg1",
+     "disk", Verdict::Warning, "can change at a reboot"},
     {"NoSuchDevice",
      [](World &w) {
          w.project.disks = {DiskMode::FormatAndMount, Filesystem::Ext4, {QStringLiteral("/data1")}, {}};

@@ -20,6 +20,7 @@ struct Device {
     QByteArray signatures = ""; ///< wipefs -O TYPE
     QByteArray identity = "";   ///< wipefs -O UUID
     QByteArray table = "";      ///< lsblk -o PTUUID
+    QByteArray serial = "";     ///< lsblk -o SERIAL
     int lsblkStatus = 0;
     int wipefsStatus = 0;
     bool readable = true;
@@ -31,7 +32,7 @@ class FormatGuard : public testing::Test {
 protected:
     FormatGuard()
     {
-        for (const char *tool : {"tr", "sed", "head", "cat", "sh", "od"})
+        for (const char *tool : {"tr", "sed", "head", "cat", "sh", "od", "readlink"})
             QFile::link(QStringLiteral("/usr/bin/%1").arg(tool), bin_.filePath(tool));
         QFile disk(device());
         EXPECT_TRUE(disk.open(QIODevice::WriteOnly));
@@ -49,6 +50,7 @@ protected:
         BlockDevice disk;
         disk.path = device();
         disk.stableId = "serial:1";
+        disk.serial = serial_;
         disk.signature = signature;
         if (signature == "ext4" || signature == "gpt")
             disk.uuid = "99999999-2222-5333-8444-555555555555";
@@ -66,8 +68,9 @@ protected:
         const QByteArray note = "printf '%s\\n' \"${0##*/} $*\" >>" + log().toUtf8() + "\n";
         const auto exits = [](int status) { return "exit " + QByteArray::number(status) + "\n"; };
         test::writeProgram(bin_.path(), "lsblk",
-                           "case \" $* \" in *\" PTUUID \"*) printf '" + now.table + "\\n' ;; *) printf '" + now.mounted
-                               + "' ;; esac\n" + exits(now.lsblkStatus));
+                           "case \" $* \" in *\" SERIAL \"*) echo '" + now.serial + "' ;; *\" PTUUID \"*) printf '"
+                               + now.table + "\\n' ;; *) printf '" + now.mounted + "' ;; esac\n"
+                               + exits(now.lsblkStatus));
         test::writeProgram(bin_.path(), "wipefs",
                            "case \" $* \" in *\" -a \"*) " + note + exits(now.wipeStatus) + ";; *\" UUID \"*) printf '"
                                + now.identity + "'\n;; *) printf '" + now.signatures + "'\n;; esac\n"
@@ -90,6 +93,7 @@ protected:
     }
 
     QTemporaryDir bin_;
+    QString serial_;
 };
 
 TEST_F(FormatGuard, a_blank_device_is_formatted)
@@ -243,6 +247,39 @@ TEST_F(FormatGuard, a_permission_holds_for_what_was_reviewed_alone)
     // Cut after wiping, or between wiping and the end of mkfs: the next run finishes.
     EXPECT_EQ(format("ext4", {.signatures = ""}).status, 0);
     EXPECT_TRUE(done().contains("mkfs.xfs"));
+}
+
+TEST_F(FormatGuard, a_blank_disk_that_got_the_planned_name_at_a_reboot_is_left_alone)
+{
+    serial_ = "vol-1";
+    const ScriptRun run = format("", {.serial = "AWS-instance-store"});
+    EXPECT_NE(run.status, 0);
+    EXPECT_EQ(done(), QString());
+    EXPECT_EQ(format("", {.serial = "vol-1  "}).status, 0);
+    EXPECT_TRUE(done().contains("mkfs.xfs"));
+}
+
+TEST(RenumberedDevice, is_formatted_by_its_stable_name_and_found_again_by_its_uuid)
+{
+    HostFacts facts;
+    facts.devices.resize(2);
+    facts.devices[0].path = "/dev/nvme1n1";
+    facts.devices[0].stableId = "nvme-vol1";
+    facts.devices[0].links = {"/dev/disk/by-id/nvme-vol1"};
+    facts.devices[1].path = "/dev/nvme2n1";
+    const MountedFilesystem wanted{"/dev/nvme1n1", "/data1", "xfs", "11111111-2222-5333-8444-555555555555"};
+    const auto change = [&] {
+        const Check check = wanted.check(facts);
+        return std::holds_alternative<Change>(check) ? std::get<Change>(check) : Change();
+    };
+    ASSERT_FALSE(change().commands.empty());
+    EXPECT_TRUE(change().commands.front().argv().contains("/dev/disk/by-id/nvme-vol1"));
+
+    facts.devices[1].signature = wanted.type;
+    facts.devices[1].uuid = wanted.uuid;
+    EXPECT_EQ(change().summary.toStdString(), "Mount /dev/nvme2n1 at /data1");
+    facts.mounts.push_back({"/dev/nvme2n1", "/data1", "xfs", "rw"});
+    EXPECT_FALSE(std::holds_alternative<Blocked>(wanted.check(facts)));
 }
 
 TEST_F(FormatGuard, a_failing_mkfs_fails_the_step)

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "core/facts/facts.h"
+
+namespace howdah {
+
+/// The mount point of a line of fstab; empty for comments and blank lines. Bytes, because comments may be of any encoding.
+[[nodiscard]] QByteArray fstabTarget(const QByteArray &line);
+
+/// Whether `mountPoint` is `path` or a directory above it, and nothing is mounted there. False if the host reported no mounts.
+[[nodiscard]] bool isUnmountedAbove(const QString &mountPoint, const QString &path, const HostFacts &facts);
+
+/// The first mount point in /etc/fstab for which isUnmountedAbove() holds; "" = none. The facts must include that file.
+[[nodiscard]] QString unmountedFstabEntry(const QString &path, const HostFacts &facts);
+
+} // namespace howdah
