@@ -58,6 +58,11 @@ constexpr FailurePattern ofHost[] = {
                                             "postgres on a member, pgbackrest info lists the backups.")},
 
     // What the wait for a member has found out; the services complain of other things meanwhile.
+    {u"postgres cannot read the data directory (.+): (Permission denied|Input/output error)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the user postgres cannot read the data directory %1: %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Do not move or remove it. Check its owner and permissions, and dmesg for disk errors. If "
+                       "SELinux denies the access, run: sudo chcon -R -t postgresql_db_t %1. Then deploy again.")},
     {u"and Patroni copies nothing while the cluster is paused",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the data directory is incomplete, and Patroni copies nothing while the cluster is paused"),

@@ -95,13 +95,17 @@ begin_anew() {
         echo "$data was moved aside to $kept"
     fi
     systemctl start "$unit" || exit
-    anew='' began=$(date +%s)
+    anew='' failed_starts=0 began=$(date +%s)
 }
 # pg_rewind takes the place where the leader writes next for the end of what is to be replayed, so that a member that came back waits for
 # ever where nothing is written. The account is Patroni's own, read where Patroni has it.
 have_the_leader_write() {
     ask /cluster 2>/dev/null || return 0
-    timeout 10 python3 -c '
+    # The system's python3 may be another version than the one that Patroni's modules are installed for.
+    read -r shebang <"$(command -v patroni)"
+    [[ ${shebang:-} == '#!'*python* ]] || shebang=python3
+    read -ra python <<<"${shebang#'#!'}"
+    timeout 10 "${python[@]}" -c '
 import json, sys, yaml
 from patroni.psycopg import connect
 
@@ -140,6 +144,10 @@ judge_by_journal() {
         systemctl restart "$unit" || exit
         restarted=yes began=$(date +%s)
     fi
+    # Patroni reports a pg_control that it may not read as it does a missing one.
+    if [[ $told =~ global/pg_control\"[^:]*:\ (Permission\ denied|Input/output\ error) ]]; then
+        fail "postgres cannot read the data directory $data: ${BASH_REMATCH[1]}"
+    fi
     # In this order initdb makes pg_control, the map that every connection needs, and the database that Patroni connects to. A copy brings
     # pg_control last. Without it Patroni finds no system identifier. None of it was flushed when the power went.
     if often 'system ID is invalid' 2 || often 'FATAL: .*could not open file "global/pg_filenode.map"' 3 ||
@@ -177,8 +185,10 @@ give_up_if_certain() {
     if ask /patroni 2>/dev/null; then
         case "$answer" in
             *'"state": "start failed"'* | *'"state": "initdb failed"'* | *'"state": "custom bootstrap failed"'* | *'"state": "crashed"'*)
+                # Patroni tries again in every round of its loop, and is in other states meanwhile.
+                [ "$refused" -gt 0 ] || failed_starts=$((failed_starts + 1))
                 refused=$((refused + 1))
-                [ "$refused" -lt 10 ] || may_be_rewound || fail "PostgreSQL does not start" ;;
+                [[ $refused -lt 10 && $failed_starts -lt 4 ]] || may_be_rewound || fail "PostgreSQL does not start" ;;
             *) refused=0 ;;
         esac
         [[ $path == /health && $answer == *'"state": "starting"'* ]] || return 0
@@ -190,7 +200,7 @@ cut_off="Patroni was cut off from etcd while it made the cluster"
 # The eighth line of PostgreSQL's lock file. Reading it starts no process, and troubles no Patroni.
 server_is_up() { mapfile -t lock <"$data/postmaster.pid" && [[ ${lock[7]:-} == ready* ]]; } 2>/dev/null
 # Once a second, as the host has better things to do meanwhile; but the one question often as soon as the answer may be yes.
-refused=0 starting=0 looked=-5 checked=0 led=0 spoke=0 restarted='' began=$(date +%s) before=$(restarts)
+refused=0 failed_starts=0 starting=0 looked=-5 checked=0 led=0 spoke=0 restarted='' began=$(date +%s) before=$(restarts)
 until ask "$path" 2>/dev/null && [[ $answer == *" 200 "* ]]; do
     if [ "$SECONDS" -gt "$checked" ]; then
         checked=$SECONDS
@@ -199,6 +209,8 @@ until ask "$path" 2>/dev/null && [[ $answer == *" 200 "* ]]; do
     fi
     while sleep 0.1 && [ "$SECONDS" -eq "$checked" ] && ! server_is_up; do :; done
 done
+# Patroni does not sync the configuration files that it writes, so a power failure would leave them empty.
+trap '[ $? -ne 0 ] || sync -f "$data"' EXIT
 [ -n "$member$restarted" ] || [ "$path" = /primary ] || exit 0
 # It runs as a replica before it is promoted, and has the lead before that is done.
 leads() { ask /leader 2>/dev/null && [[ $answer == *" 200 "* && $answer != *'"role": "replica"'* ]]; }

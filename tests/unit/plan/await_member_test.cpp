@@ -32,6 +32,8 @@ protected:
                                + "; echo 'HTTP/1.0 200 OK' | tee " + answer("/primary") + ' ' + answer("/health") + ' '
                                + answer("/leader") + " >" + answer("/replica")
                                + ";;\nshow) echo 0;;\nis-failed) echo active; exit 1;;\nesac\n");
+        test::writeProgram(host_.path(), "sync", "echo \"$*\" >>" + path("synced") + "\n");
+        test::writeProgram(host_.path(), "patroni", "");
         test::writeProgram(host_.path(), "journalctl", "cat " + path("journal") + "\n");
         test::writeProgram(host_.path(), "patronictl", "cat >/dev/null; echo \"patronictl $3\" >>" + log() + "\n");
         // Patroni, to whom it speaks by openssl.
@@ -266,6 +268,50 @@ TEST_F(AwaitMember, one_that_waits_for_the_next_write_gets_it)
         done(),
         R"(/etc/patroni_shop.yml {"members": [{"name": "pg1", "role": "leader", "state": "running"}], "scope": "shop"})"
         "\n");
+}
+
+TEST_F(AwaitMember, the_write_uses_the_python_of_patroni)
+{
+    write("journal", "");
+    write("answer-patroni", R"(HTTP/1.0 200 OK {"state": "starting", "role": "replica"})");
+    write("patroni", "#! " + path("python3.12") + " -s\n");
+    for (const char *python : {"python3", "python3.12"})
+        test::writeProgram(host_.path(), python,
+                           "echo \"${0##*/} $1\" >>" + log() + "; echo 'HTTP/1.0 200 OK' >" + answer("/health") + "\n");
+    EXPECT_EQ(await(MemberStart::Rejoin).status, 0);
+    EXPECT_EQ(done(), "python3.12 -s\n");
+}
+
+TEST_F(AwaitMember, failed_starts_count_whatever_state_lies_between_them)
+{
+    write("journal", "");
+    // Each poll sees the other state. The member comes up in the end, so that the test always ends.
+    test::writeProgram(host_.path(), "openssl",
+                       "read -r _ question _; touch " + path("polls") + "; polls=$(wc -l <" + path("polls") + ")\n"
+                           + "[ $polls -lt 9 ] || { echo 'HTTP/1.0 200 OK'; exit; }\n"
+                           + "[ $question != /patroni ] || echo >>" + path("polls") + "\n"
+                           + "state='start failed'; [ $((polls % 2)) = 0 ] || state=stopped\n"
+                           + "echo \"HTTP/1.0 503 no {\\\"state\\\": \\\"$state\\\"}\"\n");
+    expectLeftAlone(await(MemberStart::Replica), "PostgreSQL does not start");
+}
+
+TEST_F(AwaitMember, a_data_directory_that_cannot_be_read_is_not_incomplete)
+{
+    write("journal", QByteArray("pg_controldata: error: could not open file \"" + data().toUtf8()
+                                + "/global/pg_control\" for reading: Permission denied\n" + incomplete)
+                         .repeated(2));
+    expectLeftAlone(await(MemberStart::Replica), "postgres cannot read the data directory");
+    EXPECT_EQ(done(), QByteArray());
+}
+
+TEST_F(AwaitMember, the_files_of_a_started_member_are_synced)
+{
+    for (const char *question : {"answer-primary", "answer-leader", "answer-replica"})
+        write(question, "HTTP/1.0 200 OK\n");
+    EXPECT_EQ(await(MemberStart::Bootstrap).status, 0);
+    EXPECT_EQ(await(MemberStart::Replica).status, 0);
+    ASSERT_TRUE(QFile::exists(host_.filePath("synced")));
+    EXPECT_EQ(test::contentOf(host_.filePath("synced")), QByteArray("-f " + data().toUtf8() + '\n').repeated(2));
 }
 
 TEST_F(AwaitMember, nobody_waits_for_ever_for_a_leader_to_copy_from)
