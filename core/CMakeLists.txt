@@ -46,7 +46,7 @@ qt_add_resources(howdah_facts fact_script PREFIX /facts BASE "${CMAKE_CURRENT_SO
     "${CMAKE_CURRENT_SOURCE_DIR}/facts/services.sh"
     "${CMAKE_CURRENT_SOURCE_DIR}/facts/other_servers.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/firewalls.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/recovery.sh"
     "${CMAKE_CURRENT_SOURCE_DIR}/facts/base_settings.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/requirements.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/member.sh"
-    "${CMAKE_CURRENT_SOURCE_DIR}/facts/facts.sh")
+    "${CMAKE_CURRENT_SOURCE_DIR}/facts/last_words.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/facts.sh")
 
 # And what a recipe runs that is more than a few lines.
 qt_add_resources(howdah_plan recipe_scripts PREFIX /recipes BASE "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes"

@@ -1,8 +1,23 @@
 #include "core/cluster/alert_rules.h"
 
+#include "core/cluster/data_disk.h"
+
 namespace howdah {
 
 namespace {
+
+/// Whether PostgreSQL is down on a host that answers, or may have been when the load balancer tried it: the hosts are not polled at the
+/// same instant, and a server in a crash loop is up for a moment.
+bool isOrWasJustDown(const AlertInput &input, const QString &member)
+{
+    constexpr qint64 justStarted = 15; // seconds
+    const HostFacts facts = input.facts.value(member);
+    if (!fullDataDisk(input.project, facts).isEmpty())
+        return true;
+    if (facts.live)
+        return facts.live->started > 0 && facts.clock / 1000 - facts.live->started < justStarted;
+    return facts.loginFault && facts.loginFault->kind == LoginFault::Kind::Silent;
+}
 
 void addBalancer(const AlertSight &sight, const BalancerStatus &balancer, std::vector<Alert> &found)
 {
@@ -22,6 +37,7 @@ void addBalancer(const AlertSight &sight, const BalancerStatus &balancer, std::v
     }
     if (!balancer.hasStatistics || status.leader.isEmpty())
         return;
+    const bool isDown = isOrWasJustDown(sight.input, status.leader);
     // Whoever led last by what the others say may be without power.
     if (balancer.primary.up() == 0 && sight.input.facts.contains(status.leader))
         add(balancer.host,
@@ -29,10 +45,12 @@ void addBalancer(const AlertSight &sight, const BalancerStatus &balancer, std::v
                 .arg(balancer.host)
                 .arg(balancer.primary.port)
                 .arg(status.leader),
-            AlertText::tr("its health checks of the members fail"),
-            AlertText::tr("Check that %1 reaches port %2 of the members.")
-                .arg(balancer.host)
-                .arg(sight.input.project.patroni.restPort));
+            isDown ? AlertText::tr("PostgreSQL is down on %1, or has only just started").arg(status.leader)
+                   : AlertText::tr("its health checks of the members fail"),
+            isDown ? AlertText::tr("Resolve the alerts for %1 first.").arg(status.leader)
+                   : AlertText::tr("Check that %1 reaches port %2 of the members.")
+                         .arg(balancer.host)
+                         .arg(sight.input.project.patroni.restPort));
     if (balancer.replicas.up() == 0 && status.members.size() > 1)
         add(balancer.host + QStringLiteral("/readers"),
             AlertText::tr("%1: port %2 leads to nobody: whoever reads there is locked out.")
@@ -48,7 +66,8 @@ void addClosed(const AlertSight &sight, const BalancerStatus &balancer, std::vec
     QStringList members;
     for (const BalancedPort *port : {&balancer.primary, &balancer.replicas}) {
         for (const BalancedServer &server : port->servers) {
-            if (server.up && server.closed && sight.input.facts.contains(server.member))
+            if (server.up && server.closed && sight.input.facts.contains(server.member)
+                && !isOrWasJustDown(sight.input, server.member))
                 members << server.member;
         }
     }

@@ -149,6 +149,10 @@ QString wayToALeader(const AlertSight &sight, const std::optional<HeldElection> 
         return AlertText::tr("Bring the etcd members back; Patroni then chooses by itself.");
     if (status.etcd.isFull())
         return AlertText::tr("Make room in etcd (Recover in the menu Cluster, or howdahctl recover).");
+    if (const std::optional<Alert> unmounted = firstUnmountedMember(sight.input))
+        return AlertText::tr("Do not fail over yet: %1 may have the latest commits, and its data disk is not mounted.")
+                   .arg(unmounted->host)
+               + QLatin1Char(' ') + unmounted->next;
     if (status.paused)
         return AlertText::tr("Resume automatic failover, or fail over to a member that you choose.");
     if (!lockedOut(sight.input).isEmpty())

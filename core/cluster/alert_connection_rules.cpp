@@ -6,6 +6,28 @@ namespace howdah {
 
 namespace {
 
+/// The server answers with an error of its own, which is not that it is starting or stopping.
+bool failsEverySession(const LoginFault &fault)
+{
+    return (fault.reason.startsWith(QLatin1String("FATAL: ")) || fault.reason.startsWith(QLatin1String("PANIC: ")))
+           && !fault.reason.contains(QLatin1String("the database system is"));
+}
+
+Alert brokenServer(const QString &member, const LoginFault &fault)
+{
+    const bool lostMemory = fault.reason.contains(QLatin1String("could not open shared memory segment"));
+    return alertOn(
+        member, AlertKind::NoConnections, AlertLevel::Problem,
+        AlertText::tr("%1 takes no new connections: %2.").arg(member, fault.reason),
+        lostMemory
+            ? AlertText::tr("the server’s files in /dev/shm were removed, for example by RemoveIPC of systemd-logind")
+            : AlertText::tr("Patroni sees nothing of it, as it keeps its connection"),
+        (lostMemory
+             ? AlertText::tr("Restart PostgreSQL: howdahctl restart PROJECT %1.")
+             : AlertText::tr("Fix the error. If logins still fail, restart PostgreSQL: howdahctl restart PROJECT %1."))
+            .arg(member));
+}
+
 /// Why a login came to nothing that PostgreSQL should have answered.
 void addLoginFault(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
 {
@@ -13,6 +35,10 @@ void addLoginFault(const AlertSight &sight, const MemberStatus &member, std::vec
     const bool leads = member.name == sight.input.status.leader;
     switch (fault.kind) {
     case LoginFault::Kind::Silent:
+        if (failsEverySession(fault)) {
+            found.push_back(brokenServer(member.name, fault));
+            return;
+        }
         found.push_back(alertOn(
             member.name, AlertKind::NoConnections, AlertLevel::Problem,
             AlertText::tr("%1 takes no new connections: %2.").arg(member.name, fault.reason),

@@ -22,6 +22,9 @@ bool isLastWayIn(const AlertInput &input, const QString &host)
 /// What it takes from clients if the host is down, and not only out of this computer's reach; "" = nothing.
 QString missedByClients(const AlertInput &input, const QString &host)
 {
+    if (input.status.leader == host && input.status.paused)
+        return AlertText::tr("it is the leader, and automatic failover is paused: if it is down, clients cannot write "
+                             "until you resume or fail over");
     if (input.status.leader == host)
         return AlertText::tr("it leads: if it is down, nobody can write until another member takes over, within %1 s")
             .arg(input.status.patroni.ttl + input.status.patroni.loopWait);

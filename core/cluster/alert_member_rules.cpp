@@ -132,12 +132,31 @@ void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector
                             AlertText::tr("Look at Patroni’s log on %1, and start its service.").arg(member.name)));
 }
 
+Alert stateAlert(const AlertInput &input, const MemberStatus &member)
+{
+    const bool isIdle = waitsForTheNextWrite(input.facts, member, input.status.leader);
+    if (const std::optional<Alert> explained = explainedOutage(input, member); explained && !isIdle)
+        return *explained;
+    const bool failed = member.state.contains(QLatin1String("fail")) || member.state == QLatin1String("crashed");
+    return alertOn(
+        member.name, AlertKind::MemberState, failed ? AlertLevel::Problem : AlertLevel::Warning,
+        AlertText::tr("%1: %2, PostgreSQL does not serve.").arg(member.name, member.state),
+        isIdle ? AlertText::tr("after pg_rewind it waits for the leader’s next write, and nothing is written")
+               : lastWordsOf(input, member.name),
+        isIdle   ? AlertText::tr("Write something on %1; SELECT txid_current() is enough.").arg(input.status.leader)
+        : failed ? AlertText::tr("Look at the logs of Patroni and PostgreSQL on %1.").arg(member.name)
+                 : AlertText::tr("Wait; if it stays so, look at its logs."));
+}
+
 void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
 {
-    const ClusterStatus &status = sight.input.status;
     const HostFacts facts = sight.input.facts.value(member.name);
     if (member.takesWrites) {
         addSecondWriter(sight, member, found);
+        return;
+    }
+    if (const std::optional<Alert> unmounted = unmountedMember(sight.input, member.name)) {
+        found.push_back(*unmounted);
         return;
     }
     if (!servesIn(member.state) && !strangerOn(sight.input.project.postgres.port, facts).isEmpty())
@@ -146,18 +165,9 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
         addMissing(sight, member, found);
         return;
     }
-    if (!servesIn(member.state)) {
-        const bool failed = member.state.contains(QLatin1String("fail")) || member.state == QLatin1String("crashed");
-        const bool isIdle = waitsForTheNextWrite(sight.input.facts, member, status.leader);
-        found.push_back(alertOn(
-            member.name, AlertKind::MemberState, failed ? AlertLevel::Problem : AlertLevel::Warning,
-            AlertText::tr("%1: %2, PostgreSQL does not serve.").arg(member.name, member.state),
-            isIdle ? AlertText::tr("after pg_rewind it waits for the leader’s next write, and nothing is written")
-                   : lastWordsOf(sight.input, member.name),
-            isIdle   ? AlertText::tr("Write something on %1; SELECT txid_current() is enough.").arg(status.leader)
-            : failed ? AlertText::tr("Look at the logs of Patroni and PostgreSQL on %1.").arg(member.name)
-                     : AlertText::tr("Wait; if it stays so, look at its logs.")));
-    }
+    // A server in a crash loop is up part of the time.
+    if (!servesIn(member.state) || facts.lastWords.contains(sight.input.project.patroniUnit()))
+        found.push_back(stateAlert(sight.input, member));
     addLag(sight, member, found);
     if (member.pendingRestart)
         found.push_back(alertOn(member.name, AlertKind::PendingRestart, AlertLevel::Warning,
@@ -216,13 +226,17 @@ void addTimelines(const AlertSight &sight, std::vector<Alert> &found)
         return;
     for (const MemberStatus &member : status.members) {
         if (member.timeline != 0 && member.timeline != leader->timeline)
-            found.push_back(alertOn(member.name, AlertKind::Timeline, AlertLevel::Warning,
-                                    AlertText::tr("%1 is on timeline %2, the leader on %3.")
-                                        .arg(member.name)
-                                        .arg(member.timeline)
-                                        .arg(leader->timeline),
-                                    AlertText::tr("it did not follow the last change of leader"),
-                                    AlertText::tr("If it stays so, reinitialize it.")));
+            found.push_back(
+                alertOn(member.name, AlertKind::Timeline, AlertLevel::Warning,
+                        AlertText::tr("%1 is on timeline %2, the leader on %3.")
+                            .arg(member.name)
+                            .arg(member.timeline)
+                            .arg(leader->timeline),
+                        AlertText::tr("it did not follow the last change of leader; after a crash of the old leader, "
+                                      "it may be waiting for the rest of an incomplete WAL record"),
+                        AlertText::tr("If the cluster is idle, run SELECT txid_current(), pg_switch_wal() on %1 "
+                                      "several times. If %2 stays on the old timeline, reinitialize it.")
+                            .arg(leader->name, member.name)));
     }
 }
 

@@ -28,6 +28,12 @@ struct AlertSight {
 /// "pg2 says: FATAL: …"; "" = the services there that do not serve say nothing of a failure.
 [[nodiscard]] QString lastWordsOf(const AlertInput &input, const QString &host);
 
+/// A member whose data disk is not mounted, and the first of all such members.
+[[nodiscard]] std::optional<Alert> unmountedMember(const AlertInput &input, const QString &host);
+[[nodiscard]] std::optional<Alert> firstUnmountedMember(const AlertInput &input);
+/// For a member whose PostgreSQL is down, if the cause is known: a full disk, a pause, or an error in its log.
+[[nodiscard]] std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus &member);
+
 [[nodiscard]] Alert nobodyReached(const AlertInput &input);
 /// Where no database host has anything of the cluster yet; then nothing else is missing.
 [[nodiscard]] std::optional<Alert> notDeployed(const AlertInput &input);

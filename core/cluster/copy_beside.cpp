@@ -20,18 +20,19 @@ is_in_use() {
     done
     return 1
 }
+overwrite='To replace the data directory without keeping the old one, use the overwrite option (howdahctl reinit --overwrite)'
 refuse() {
     echo "$1" >&2
     exit 1
 }
 if [ -L "$data/pg_wal" ] || [ -n "$(ls -A "$data/pg_tblspc")" ]; then
-    refuse "parts of $data lie elsewhere (pg_wal or tablespaces), and a copy would write over them"
+    refuse "parts of $data lie elsewhere (pg_wal or tablespaces), and a copy would write over them. $overwrite"
 fi
 there=$(du -sk "$data" | cut -f 1)
 if [ "$there" -gt "$needed" ]; then needed=$there; fi
 free=$(df -Pk "$data" | awk 'NR == 2 { print $4 }')
 if [ "$free" -le "$needed" ]; then
-    refuse "there is no room for a copy beside $data: it needs $((needed / 1024)) MiB, and $((free / 1024)) MiB are free"
+    refuse "there is no room for a copy beside $data: it needs $((needed / 1024)) MiB, and $((free / 1024)) MiB are free. $overwrite"
 fi
 if [ ! -e "$data/standby.signal" ] && is_in_use; then
     refuse "the server on $data follows nobody by now: it may lead"

@@ -24,6 +24,29 @@ QString unitOf(HostService service, const ClusterStatus &status)
     return QStringLiteral("haproxy.service");
 }
 
+// systemd would wait for a missing disk for as long as at boot, and then report only that "a dependency job" failed.
+constexpr auto mountAndStartScript = R"sh(set -f
+for needed in $(systemctl show -p Requires --value "$1"); do
+    case $needed in *.mount) ;; *) continue ;; esac
+    systemctl is-active -q -- "$needed" || timeout 30 systemctl start -- "$needed" 2>/dev/null || {
+        where=$(systemctl show -p Where --value -- "$needed")
+        echo "could not mount $where from $(systemctl show -p What --value -- "$needed"). Attach the disk if it is missing, and run: sudo mount $where" >&2
+        exit 1
+    }
+done
+systemctl start "$1"
+)sh";
+
+Command serviceCommand(const ServiceOrder &order, const ClusterStatus &status)
+{
+    const QString unit = unitOf(order.service, status);
+    if (order.start && order.service == HostService::Patroni)
+        return Command::script(QString::fromLatin1(mountAndStartScript), {unit})
+            .shownAs(QStringLiteral("systemctl start ") + unit);
+    return Command::program(
+        {QStringLiteral("systemctl"), order.start ? QStringLiteral("start") : QStringLiteral("stop"), unit});
+}
+
 constexpr std::chrono::seconds longCall{90};
 /// A leader's shutdown writes a checkpoint first.
 constexpr std::chrono::seconds serviceCall{330};
@@ -112,12 +135,7 @@ OperationCall callFor(const Operation &operation, const ClusterStatus &status)
                                                              std::nullopt, std::chrono::seconds(20)}};
             },
             [&](const ServiceOrder &one) {
-                return OperationCall{one.host,
-                                     {},
-                                     Command::program({QStringLiteral("systemctl"),
-                                                       one.start ? QStringLiteral("start") : QStringLiteral("stop"),
-                                                       unitOf(one.service, status)})
-                                         .within(serviceCall)};
+                return OperationCall{one.host, {}, serviceCommand(one, status).within(serviceCall)};
             },
         },
         operation);

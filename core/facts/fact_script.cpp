@@ -32,9 +32,10 @@ QByteArray partOf(const char *name)
 QByteArray scriptBody()
 {
     QByteArray body = partOf(":/facts/health.sh");
-    for (const char *part : {":/facts/reboot.sh", ":/facts/services.sh", ":/facts/other_servers.sh",
-                             ":/facts/firewalls.sh", ":/facts/recovery.sh", ":/facts/base_settings.sh",
-                             ":/facts/requirements.sh", ":/facts/member.sh", ":/facts/facts.sh"})
+    for (const char *part :
+         {":/facts/reboot.sh", ":/facts/services.sh", ":/facts/other_servers.sh", ":/facts/firewalls.sh",
+          ":/facts/recovery.sh", ":/facts/base_settings.sh", ":/facts/requirements.sh", ":/facts/member.sh",
+          ":/facts/last_words.sh", ":/facts/facts.sh"})
         body += partOf(part);
     return body;
 }

@@ -52,6 +52,15 @@ QString reasonIn(const QString &message)
     return reason;
 }
 
+/// Whether the server rejects the user or the database, and may accept other clients. The stem of "authentication" and the quoted name
+/// also match most translations of these messages.
+bool concernsOnlyThisLogin(const QString &message)
+{
+    static const QRegularExpression rejection(
+        QStringLiteral("no password supplied|FATAL: .*(?:[Aa]uth?enti|pg_hba|[\"»« ]postgres[\"»« ])"));
+    return rejection.match(message).hasMatch();
+}
+
 /// Of a log's line: etcd writes JSON, or in version 3.4 "TIME C | etcdmain: …"; PostgreSQL puts time and process first.
 QString messageIn(const QByteArray &line)
 {
@@ -62,7 +71,7 @@ QString messageIn(const QByteArray &line)
         return fault.isEmpty() ? message : message + QStringLiteral(": ") + fault;
     }
     const QString message = text(line).trimmed();
-    static const QRegularExpression begin(QStringLiteral("(?:FATAL|PANIC):  | [CE] \\| "));
+    static const QRegularExpression begin(QStringLiteral("(?:FATAL|PANIC|LOG):  | [CE] \\| "));
     const QRegularExpressionMatch found = begin.match(message);
     if (!found.hasMatch())
         return message;
@@ -150,8 +159,10 @@ std::optional<LoginFault> parseLoginFault(const QByteArray &answer)
     else if (says("FATAL:  the database system is") || says("timeout expired") || says("no answer within")
              || says("nothing listens") || says("Connection refused") || says("server closed the connection"))
         fault.kind = LoginFault::Kind::Silent;
-    else if (says("FATAL: ") || says("no password supplied"))
+    else if (concernsOnlyThisLogin(message))
         fault.kind = LoginFault::Kind::Barred;
+    else if (says("FATAL: ") || says("PANIC: "))
+        fault.kind = LoginFault::Kind::Silent;
     return fault;
 }
 

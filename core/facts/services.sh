@@ -310,22 +310,6 @@ closed_servers() {
     }
 }
 
-# PATTERN KIND UNITS…: the last line in the log of each one of that kind that fits, of the last ten minutes. What clients were refused explains
-# nothing.
-last_words() {
-    pattern=$1
-    kind=$2
-    shift 2
-    for unit; do
-        # shellcheck disable=SC2254 # a pattern
-        case $unit in $kind) ;; *) continue ;; esac
-        words=$(bounded 5 journalctl --no-pager -q -o cat -n 500 --since=-10min -u "$unit" | grep -E "$pattern" |
-            grep -vE 'terminating |the database system is |no pg_hba|authentication failed|replication terminated|connection slots|too many clients|does not exist$' |
-            tail -n 1)
-        [ -z "$words" ] || printf '%s\0%s\0' "$unit" "$words"
-    done
-}
-
 patroni() {
     client=
     # Of a cluster whose name is not known yet: the one that is there.
@@ -363,10 +347,10 @@ services() {
         [ "$live" = 0 ] || ! have bash || job closed-servers closed_servers
     fi
     if [ "$live" = 1 ] && have journalctl; then
-        [ "$etcd_port" -eq 0 ] || reach "$etcd_port" ||
-            with_units job last-words-etcd last_words '"level":"(fatal|panic|error)"| [CE] \| ' 'etcd*'
-        [ "$postgres_port" -eq 0 ] || reach "$postgres_port" ||
-            with_units job last-words-patroni last_words '(FATAL|PANIC):  |(Error|Exception): ' 'patroni*'
+        [ "$etcd_port" -eq 0 ] || reach "$etcd_port" || with_units job last-words-etcd last_words etcd_failure 'etcd*'
+        if reach "$rest_port"; then failure=postgres_failure; else failure=patroni_failure; fi
+        [ "$postgres_port" -eq 0 ] || { reach "$postgres_port" && with_data_directories server_is_stable; } ||
+            with_units job last-words-patroni last_words "$failure" 'patroni*'
     fi
     [ "$postgres_port" -ne 0 ] && have runuser || return
     for dir in /var/run/postgresql /run/postgresql /tmp; do

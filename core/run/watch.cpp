@@ -32,6 +32,9 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
         request.units.replaceInStrings(ClusterPaths(project.cluster).patroniUnit(), project.patroniUnit());
         request.dataDirectories = QStringList{project.patroni.foreign.dataDirectory};
     }
+    request.directories << request.dataDirectories;
+    if (host.has(Role::Postgres) || host.has(Role::Etcd))
+        request.files << QStringLiteral("/etc/fstab");
     request.binDir = whole.binDir;
     if (host.has(Role::Postgres)) // the servers come with them
         request.packages << QStringLiteral("patroni");

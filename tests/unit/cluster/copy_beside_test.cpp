@@ -101,6 +101,7 @@ TEST_F(CopyBeside, DataThatLieInSeveralPlacesAreNotTouched)
 {
     ASSERT_TRUE(QFile::link("/tablespace", data() + "/pg_tblspc/16385"));
     expectUntouched("tablespaces");
+    expectUntouched("--overwrite");
     ASSERT_TRUE(QFile::remove(data() + "/pg_tblspc/16385"));
     ASSERT_TRUE(QDir(data() + "/pg_wal").removeRecursively());
     ASSERT_TRUE(QFile::link("/wal", data() + "/pg_wal"));

@@ -116,6 +116,14 @@ TEST(LoginFault, is_read_off_what_psql_says)
     EXPECT_EQ(kindOf("psql: error: … failed: FATAL:  the database system is shutting down"), Kind::Silent);
     EXPECT_EQ(kindOf("psql: error: … failed: FATAL:  Peer authentication failed for user \"postgres\""), Kind::Barred);
     EXPECT_EQ(kindOf("psql: error: … failed: fe_sendauth: no password supplied"), Kind::Barred);
+    EXPECT_EQ(kindOf("psql: error: … failed: FATAL:  no pg_hba.conf entry for host \"[local]\""), Kind::Barred);
+    EXPECT_EQ(kindOf("psql: error: … failed: FATAL:  role \"postgres\" does not exist"), Kind::Barred);
+    EXPECT_EQ(kindOf("psql: error: … failed: FATAL:  Peer-Authentifizierung für Benutzer »postgres« fehlgeschlagen"),
+              Kind::Barred);
+    EXPECT_EQ(kindOf("psql: error: … failed: FATAL:  could not open shared memory segment \"/PostgreSQL.1\""),
+              Kind::Silent);
+    EXPECT_EQ(kindOf("psql: error: … failed: FATAL:  could not open file \"global/1262\": Permission denied"),
+              Kind::Silent);
     EXPECT_EQ(kindOf("ask: 5: psql: not found"), Kind::Unseen);
 }
 

@@ -28,12 +28,13 @@ Project twoHosts()
     return project;
 }
 
-TEST(WatchRequest, AsksForCertificatesAndNoOtherFiles)
+TEST(WatchRequest, AsksForCertificatesAndFstabAndNoOtherFiles)
 {
     const Project project = twoHosts();
     const FactRequest request = watchRequest(project, project.hosts.front(), Look::Services);
     EXPECT_EQ(request.files.filter(QStringLiteral(".pem")).size(), 2);
-    EXPECT_EQ(request.files.size(), 2) << "and no keys";
+    EXPECT_TRUE(request.files.contains("/etc/fstab"));
+    EXPECT_EQ(request.files.size(), 3) << "and no keys";
     EXPECT_EQ(request.packages, QStringList{"patroni"}) << "whose version is compared with the one that runs";
     EXPECT_EQ(request.restPort, 8008);
     EXPECT_TRUE(request.stanza.isEmpty());

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "core/facts/facts.h"
+#include "core/project/project.h"
+
+namespace howdah {
+
+/// The mount point, of /etc/fstab or of the project, that belongs above one of a member's possible data directories and is not mounted;
+/// "" = none. Nothing is known of that member's data then.
+[[nodiscard]] QString unmountedDataDisk(const Project &project, const QStringList &directories, const HostFacts &facts);
+
+/// The mount point of the data directory, if it has no space left for WAL; "" = it has.
+[[nodiscard]] QString fullDataDisk(const Project &project, const HostFacts &facts);
+
+/// The next step for each of the two. `candidate` is a member with free space to fail over to; "" = none, or no failover is needed.
+[[nodiscard]] QString unmountedDiskAdvice(const QString &host, const QString &mountPoint, bool isInFstab);
+[[nodiscard]] QString fullDiskAdvice(const QString &host, const QString &mountPoint, const QString &candidate);
+
+} // namespace howdah
