@@ -54,6 +54,7 @@ start_once "ETCD_INITIAL_CLUSTER=$cluster" ETCD_INITIAL_CLUSTER_STATE=existing
 # Should it lose its data, it must not begin by itself: the next deployment takes it in anew then.
 own=$(printf '%s\n' "$cluster" | tr , '\n' | grep "^$(sed -n 's/^ETCD_NAME=//p' "$settings")=")
 sed -i -e "s|^ETCD_INITIAL_CLUSTER=.*|ETCD_INITIAL_CLUSTER=$own|" -e 's/^ETCD_INITIAL_CLUSTER_STATE=.*/ETCD_INITIAL_CLUSTER_STATE=existing/' "$settings"
+sync -f "$settings"
 )sh";
 
 constexpr auto compactScript =

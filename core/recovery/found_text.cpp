@@ -8,6 +8,8 @@ namespace {
 
 QString dataText(const MemberFound &member)
 {
+    if (!member.unmounted.isEmpty())
+        return Words::tr("%1 is not mounted, so its data are unknown").arg(member.unmounted);
     switch (member.data) {
     case DataFound::Unknown: break;
     case DataFound::Absent: return Words::tr("no data directory %1; is its disk mounted?").arg(member.dataDirectory);
@@ -70,9 +72,12 @@ QString describe(const VoterFound &voter)
                          : voter.runs                            ? Words::tr("runs without a quorum")
                          : voter.unit == QLatin1String("failed") ? Words::tr("has failed")
                                                                  : Words::tr("off");
-    QString line =
-        Words::tr("etcd on %1: %2, %3")
-            .arg(voter.host, runs, voter.hasData ? Words::tr("has its data") : Words::tr("its data are gone"));
+    QString line = Words::tr("etcd on %1: %2, %3")
+                       .arg(voter.host, runs,
+                            voter.hasData ? Words::tr("has its data")
+                            : !voter.unmounted.isEmpty()
+                                ? Words::tr("%1 is not mounted, so its data are unknown").arg(voter.unmounted)
+                                : Words::tr("its data are gone"));
     if (voter.hasData && (voter.index > 0 || voter.revision > 0))
         line += Words::tr(" (term %1, index %2%3)")
                     .arg(voter.term)

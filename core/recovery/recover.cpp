@@ -136,6 +136,10 @@ Result<> Recovery::awaitLeader(const RecoveryStep &step)
                   "the cluster is paused: resume it (howdahctl resume PROJECT), or name the leader (howdahctl "
                   "failover PROJECT %1)")
                   .arg(step.host)
+        : !input_.picture.unknown.isEmpty()
+            ? RecoveryText::tr("%1 may lack commits that only %2 has. Bring %2 back, and run howdahctl recover again. "
+                               "To give up those commits instead: howdahctl failover PROJECT %1")
+                  .arg(step.host, input_.picture.unknown.join(QStringLiteral(", ")))
             : RecoveryText::tr(
                   "see howdahctl logs PROJECT %1. If Patroni holds it for too far behind, or for no synchronous "
                   "standby, name it: howdahctl failover PROJECT %1")

@@ -1,6 +1,8 @@
 #include "core/recovery/recovery_look.h"
 
 #include "core/cluster/cluster_status.h"
+#include "core/cluster/data_disk.h"
+#include "core/facts/fstab.h"
 #include "core/facts/lsn.h"
 #include "core/facts/other_servers.h"
 #include "core/plan/context.h"
@@ -84,6 +86,20 @@ void addRenamed(MemberFound &member, const QStringList &directories, const HostF
     }
 }
 
+void addFaults(MemberFound &member, const Project &project, const QStringList &directories, const HostFacts &facts)
+{
+    if (!facts.live)
+        member.failure = facts.lastWords.value(project.patroniUnit());
+    member.unmounted = unmountedDataDisk(project, directories, facts);
+    if (member.unmounted.isEmpty()) {
+        member.fullDisk = fullDataDisk(project, facts);
+        return;
+    }
+    member.isInFstab = !unmountedFstabEntry(member.unmounted, facts).isEmpty();
+    member.data = DataFound::Unreadable; // what lies below the empty mount point is not its data
+    member.recovering = false;
+}
+
 /// The mark of restored data is gone before the control data show the new timeline. A unit that has ended is "active (exited)".
 bool isBeingOpened(const HostFacts &facts)
 {
@@ -131,6 +147,7 @@ MemberFound memberFrom(const Project &project, const Host &host, const ClusterFa
                         && (isBeingOpened(facts) || (facts.recovering.contains(member.dataDirectory) && !member.led()));
     addRenamed(member, directories, facts);
     addRunning(member, facts);
+    addFaults(member, project, directories, facts);
     return member;
 }
 
@@ -151,6 +168,8 @@ VoterFound voterFrom(const Project &project, const Host &host, const ClusterFact
     voter.runs = voter.healthy || voter.answers || voter.unit == QLatin1String("active")
                  || voter.unit == QLatin1String("activating");
     voter.hasData = facts.etcdStore.has_value();
+    if (!voter.hasData && !voter.answers)
+        voter.unmounted = unmountedFstabEntry(etcdDataDirectory(project), facts);
     if (facts.etcdStore) {
         voter.term = facts.etcdStore->term;
         voter.index = facts.etcdStore->index;

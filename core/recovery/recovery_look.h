@@ -19,11 +19,11 @@ struct WalPosition {
 
 enum class DataFound {
     Unknown,    ///< the host did not answer
-    Absent,     ///< no such directory: its disk may not be mounted
+    Absent,     ///< no such directory
     Empty,      ///< a directory without entries
     Renamed,    ///< by a restore that was cut short
     Cluster,    ///< a data directory whose control file was read
-    Unreadable, ///< something is there, and it could not be read as a cluster's data
+    Unreadable, ///< something is there that could not be read as a cluster's data, or its disk is not mounted
 };
 
 /// A member of PostgreSQL, be it running or not.
@@ -47,6 +47,11 @@ struct MemberFound {
     bool isExact =
         false; ///< the WAL was read to its end, or its server says how far it is; otherwise it may go further
     std::vector<TimelineSwitch> switches{}; ///< of the timelines before
+
+    QString unmounted{};    ///< the mount point of its data, if nothing is mounted there; `data` is Unreadable then
+    bool isInFstab = false; ///< that mount point
+    QString fullDisk{};     ///< the mount point of its data, if it is full
+    QString failure{};      ///< the error that keeps PostgreSQL down, from its log
 
     [[nodiscard]] bool answered() const { return silence.isEmpty(); }
     [[nodiscard]] bool isOff() const { return !patroniRuns; }
@@ -73,6 +78,7 @@ struct VoterFound {
     quint64 term = 0;      ///< of Raft; 0 = not known
     quint64 index = 0;
     quint64 revision = 0;
+    QString unmounted{}; ///< a mount point of /etc/fstab above its data that is not mounted
 
     [[nodiscard]] bool answered() const { return silence.isEmpty(); }
 };

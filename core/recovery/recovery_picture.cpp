@@ -7,6 +7,7 @@
 #include "core/recovery/diverged.h"
 #include "core/recovery/found_text.h"
 #include "core/recovery/held_lock.h"
+#include "core/recovery/member_faults.h"
 
 #include <QJsonArray>
 
@@ -192,13 +193,30 @@ QStringList addLeaderSteps(const RecoveryLook &look, const std::vector<const Mem
     return stopped;
 }
 
+QString summaryWithoutSteps(const RecoveryLook &look, const RecoveryPicture &picture)
+{
+    QStringList sentences = memberFaults(look);
+    if (!look.leader.isEmpty())
+        sentences.prepend((sentences.isEmpty() ? Words::tr("%1 leads; there is nothing to recover.")
+                                               : Words::tr("%1 is the leader, and no service has to be started."))
+                              .arg(look.leader));
+    else if (!picture.unknown.isEmpty())
+        sentences << Words::tr("The data of %1 could not be read and may be the newest. If Patroni elects no leader, "
+                               "bring %1 back before you consider a failover.")
+                         .arg(picture.unknown.join(QStringLiteral(", ")));
+    else if (!sentences.isEmpty())
+        sentences << Words::tr("Patroni may still elect another member: see howdahctl status.");
+    else
+        sentences << Words::tr("Everything runs that is needed: the cluster chooses its leader by itself. Wait, and "
+                               "look again (howdahctl status).");
+    return sentences.join(QLatin1Char(' '));
+}
+
 QString summaryOf(const RecoveryLook &look, const RecoveryPicture &picture)
 {
     switch (picture.verdict) {
-    case RecoveryVerdict::Nothing: return Words::tr("%1 leads; there is nothing to recover.").arg(look.leader);
-    case RecoveryVerdict::Heals:
-        return Words::tr("Everything runs that is needed: the cluster chooses its leader by itself. Wait, and look "
-                         "again (howdahctl status).");
+    case RecoveryVerdict::Nothing:
+    case RecoveryVerdict::Heals: return summaryWithoutSteps(look, picture);
     case RecoveryVerdict::Start: {
         if (look.fullEtcd && look.hasQuorum())
             return Words::tr("etcd is out of space: it takes no writes, and nobody can be chosen to lead. Room can be "
@@ -240,6 +258,8 @@ bool anyData(const RecoveryLook &look)
 
 std::optional<Error> refusedFor(const RecoveryLook &look, const RecoveryPicture &picture, const QString &identifier)
 {
+    if (std::optional<Error> unmounted = refusedUnmountedDisk(look))
+        return unmounted;
     if (picture.etcd.refused)
         return picture.etcd.refused;
     const bool anybody =
@@ -338,7 +358,7 @@ void addMeaning(const RecoveryLook &look, const std::vector<const MemberFound *>
                 RecoveryPicture &picture)
 {
     QStringList &effects = picture.forecast.effects;
-    effects << picture.etcd.meaning;
+    effects << picture.etcd.meaning << memberFaults(look);
     if (!picture.newest.isEmpty()) {
         addUnknown(picture, *order.front(), effects);
         addUnread(look, *order.front(), effects);
@@ -420,6 +440,8 @@ RecoveryPicture recoveryPicture(const Project &project, const RecoveryLook &foun
             forecast.effects << meaning;
         addMeaning(look, order, identifier, picture);
         notePause(look, picture);
+        if (picture.steps.empty() && !forecast.refused)
+            forecast.refused = refusedWaiting(look, order);
     }
 
     picture.verdict = verdictOf(look, picture);

@@ -1,5 +1,7 @@
 #include "core/facts/gather.h"
+#include "core/recovery/etcd_commands.h"
 #include "core/recovery/found_text.h"
+#include "core/recovery/recovery_picture.h"
 #include "core/recovery/recovery_request.h"
 #include "tests/support/source_path.h"
 
@@ -39,6 +41,26 @@ protected:
         return facts ? *facts : HostFacts();
     }
     [[nodiscard]] RecoveryLook look() const { return recoveryLook(project_, facts_, failures_); }
+    [[nodiscard]] RecoveryPicture picture() const { return recoveryPicture(project_, look()); }
+    [[nodiscard]] std::string refusal() const
+    {
+        const std::optional<Error> refused = picture().forecast.refused;
+        return refused ? describe(*refused).toStdString() : std::string();
+    }
+    void addToFstab(const char *host, const QByteArray &mountPoint)
+    {
+        facts_[host].mounts = {{"/dev/vda", "/", "ext4", "rw", 100LL << 30, 60LL << 30}};
+        facts_[host].files["/etc/fstab"].content = Secret("UUID=2 " + mountPoint + " xfs nofail 0 0\n");
+    }
+    /// etcd has its quorum, and Patroni runs on both members.
+    void startServices()
+    {
+        for (HostFacts &facts : facts_) {
+            facts.etcdHealth = QJsonObject{{"health", "true"}};
+            facts.units["patroni_cold.service"].active = "active";
+        }
+        facts_["pg3"].live = LivePostgres();
+    }
 
     Project project_ = newProject();
     ClusterFacts facts_;
@@ -80,6 +102,59 @@ TEST_F(RecoveryLookTest, WithoutTheWalTheControlFileCounts)
     EXPECT_EQ(seen.member("pg3")->position, (WalPosition{1, 0x4000050})) << "the minimum recovery end";
     EXPECT_FALSE(seen.member("pg1")->isExact);
     EXPECT_THAT(describe(*seen.member("pg1")).toStdString(), HasSubstr("at least timeline 1"));
+}
+
+TEST_F(RecoveryLookTest, AnUnmountedDiskIsNotAnEmptyOne)
+{
+    facts_["pg1"].control.clear();
+    facts_["pg1"].files.clear();
+    addToFstab("pg1", "/var/lib/postgresql");
+    EXPECT_THAT(refusal(), HasSubstr("sudo mount /var/lib/postgresql"));
+    EXPECT_TRUE(picture().steps.empty());
+    EXPECT_TRUE(recoveryRequest(project_, project_.hosts.front()).files.contains("/etc/fstab"));
+
+    // Without its line in fstab the disk is given up: that requires the typed name, and the member is not started.
+    project_.disks.mode = DiskMode::FormatAndMount;
+    project_.disks.mountPoints = {"/var/lib/postgresql"};
+    facts_["pg1"].files.clear();
+    facts_["pg3"].mounts = {{"/dev/vdb", "/var/lib/postgresql", "xfs", "rw", 100LL << 30, 60LL << 30}};
+    const RecoveryPicture without = picture();
+    EXPECT_EQ(without.unknown, QStringList{"pg1"});
+    EXPECT_FALSE(without.forecast.peril.isNone());
+    for (const RecoveryStep &step : without.steps)
+        EXPECT_FALSE(step.act == RecoveryAct::StartPatroni && step.host == "pg1");
+}
+
+TEST_F(RecoveryLookTest, AnEtcdMemberWithAnUnmountedDiskIsNotReplaced)
+{
+    facts_["pg3"].etcdStore.reset();
+    addToFstab("pg3", "/var/lib/etcd");
+    EXPECT_THAT(refusal(), HasSubstr("sudo mount /var/lib/etcd"));
+}
+
+TEST_F(RecoveryLookTest, WaitingDoesNotFreeAFullDisk)
+{
+    startServices();
+    EXPECT_EQ(picture().verdict, RecoveryVerdict::Heals);
+    facts_["pg1"].mounts = {{"/dev/vda", "/", "ext4", "rw", 100LL << 30, 8 << 20}};
+    EXPECT_THAT(refusal(), HasSubstr("/ is full"));
+    EXPECT_THAT(refusal(), HasSubstr("howdahctl failover PROJECT pg3"));
+}
+
+TEST_F(RecoveryLookTest, WaitingDoesNotHelpWhenEveryMemberFailsToStart)
+{
+    startServices();
+    facts_["pg1"].lastWords = {{"patroni_cold.service", "FATAL: could not access file \"pg_cron\""}};
+    EXPECT_THAT(picture().summary.toStdString(), HasSubstr("pg_cron"));
+    facts_["pg3"].lastWords = facts_["pg1"].lastWords;
+    facts_["pg3"].live.reset();
+    EXPECT_THAT(refusal(), HasSubstr("pg_cron"));
+}
+
+TEST_F(RecoveryLookTest, TheSettingsOfARejoinedEtcdMemberAreSynced)
+{
+    const QString script = joinEtcd(project_, "stamp", "pg1=https://pg1:2380").argv().join(' ');
+    EXPECT_THAT(script.mid(script.lastIndexOf("sed -i")).toStdString(), HasSubstr("sync -f \"$settings\""));
 }
 
 TEST_F(RecoveryLookTest, DataThatAreNotThere)
