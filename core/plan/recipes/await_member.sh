@@ -212,8 +212,11 @@ done
 # Patroni does not sync the configuration files that it writes, so a power failure would leave them empty.
 trap '[ $? -ne 0 ] || sync -f "$data"' EXIT
 [ -n "$member$restarted" ] || [ "$path" = /primary ] || exit 0
-# It runs as a replica before it is promoted, and has the lead before that is done.
-leads() { ask /leader 2>/dev/null && [[ $answer == *" 200 "* && $answer != *'"role": "replica"'* ]]; }
+# A member holds the leader lock before its promotion is complete, and during crash recovery.
+leads() {
+    ask /leader 2>/dev/null && [[ $answer == *" 200 "* && $answer != *'"role": "replica"'* ]] &&
+        [[ ! $answer =~ \"state\":\ \"([^\"]*)\" || ${BASH_REMATCH[1]} == running ]]
+}
 another_leads() {
     ask /cluster 2>/dev/null &&
         grep -oE '"name": "[^"]*", "role": "(standby_)?leader"' <<<"$answer" | grep -vqF "\"name\": \"$member\""

@@ -257,6 +257,17 @@ TEST_F(AwaitMember, who_is_elected_is_waited_for_until_somebody_leads)
     EXPECT_EQ(done(), "slept\n") << "another leads: there is nothing to wait for";
 }
 
+TEST_F(AwaitMember, holding_the_leader_lock_during_crash_recovery_is_not_enough)
+{
+    write("answer-primary", "HTTP/1.0 200 OK\n");
+    write("answer-leader", R"(HTTP/1.0 200 OK {"state": "stopped", "role": "primary"})");
+    test::writeProgram(host_.path(), "sleep",
+                       R"(echo 'HTTP/1.0 200 OK {"state": "running", "role": "primary"}' >)" + answer("/leader")
+                           + "; echo slept >>" + log() + "\n");
+    EXPECT_EQ(await(MemberStart::Bootstrap).status, 0);
+    EXPECT_EQ(done(), "slept\n");
+}
+
 TEST_F(AwaitMember, one_that_waits_for_the_next_write_gets_it)
 {
     write("journal", "");
