@@ -136,17 +136,18 @@ command_heal() {
 }
 
 command_kill() {
-    local lossy='' flush_log='' names=() word
+    local lossy='' flush_log='' keep='' names=() word
     for word in "$@"; do
         case $word in
             --lossy) lossy=yes ;;
             --flush-log) flush_log=-f ;;
+            --keep-unsynced) keep=yes ;;
             *) names+=("$word") ;;
         esac
     done
-    if [ ${#names[@]} -eq 0 ] || [[ -n $flush_log && -z $lossy ]]; then die_usage 'kill [--lossy [--flush-log]] HOST...'; fi
+    if [ ${#names[@]} -eq 0 ] || [[ -n $keep && -n $lossy$flush_log ]]; then die_usage 'kill [--lossy] [--flush-log] HOST... | kill --keep-unsynced HOST...'; fi
     host_require "${names[@]}"
-    if [ -n "$lossy" ]; then hosts_power_off_lossy "$flush_log" "${names[@]}"; else hosts_power_off "${names[@]}"; fi
+    if [ -n "$keep" ]; then hosts_power_off "${names[@]}"; else hosts_power_off_lossy "$flush_log" "${names[@]}"; fi
 }
 
 command_start() {

@@ -74,7 +74,7 @@ host_data_mount() {
 hosts_power_off_lossy() {
     local option=$1 name path descriptor descriptors=()
     shift
-    command -v xfs_io >/dev/null || die "kill --lossy requires xfs_io; run tests/lab/install-deps"
+    command -v xfs_io >/dev/null || die "kill requires xfs_io; run tests/lab/install-deps"
     for name in "$@"; do
         path=$(host_data_mount "$name")
         [ -n "$path" ] || continue
