@@ -60,6 +60,20 @@ BucketFault clockFault(const HttpAnswer &answer, const QString &host)
             PreflightText::tr("set the clock, and let a time service keep it (os.time_sync)")};
 }
 
+/// The message names the missing permission, which may be one of KMS.
+BucketFault accessFault(const HttpAnswer &answer, const S3Settings &s3)
+{
+    const QString message = element(answer, "Message").left(500);
+    QString what = PreflightText::tr("the keys are valid, and may not do this in bucket %1").arg(s3.bucket);
+    if (!message.isEmpty())
+        what += QStringLiteral(": ") + message;
+    if (message.contains(QLatin1String("kms"), Qt::CaseInsensitive))
+        return {what, PreflightText::tr(
+                          "the bucket is encrypted with KMS: allow kms:GenerateDataKey and kms:Decrypt on its key")};
+    return {what, PreflightText::tr("its policy must allow s3:PutObject, s3:GetObject and s3:DeleteObject below "
+                                    "the path, and s3:ListBucket on the bucket")};
+}
+
 std::optional<BucketFault> namedFault(const QString &code, const HttpAnswer &answer, const S3Settings &s3,
                                       const QString &host)
 {
@@ -81,10 +95,7 @@ std::optional<BucketFault> namedFault(const QString &code, const HttpAnswer &ans
                            PreflightText::tr("create it (Howdah does not), or correct backup.s3.bucket; with an own S3 "
                                              "server, is uri_style: path meant?")};
     if (code == QLatin1String("AccessDenied") || code == QLatin1String("AllAccessDisabled"))
-        return BucketFault{
-            PreflightText::tr("the keys are valid, and may not do this in bucket %1").arg(s3.bucket),
-            PreflightText::tr("its policy must allow s3:PutObject, s3:GetObject and s3:DeleteObject below "
-                              "the path, and s3:ListBucket on the bucket")};
+        return accessFault(answer, s3);
     if (code == QLatin1String("AuthorizationHeaderMalformed") || code == QLatin1String("PermanentRedirect")
         || code == QLatin1String("TemporaryRedirect") || code == QLatin1String("IllegalLocationConstraintException"))
         return regionFault(answer, s3);

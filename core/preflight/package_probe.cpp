@@ -1,5 +1,6 @@
 #include "core/preflight/package_probe.h"
 
+#include "core/plan/recipes/hidden_packages.h"
 #include "core/plan/recipes/package_sources.h"
 #include "core/preflight/preflight_text.h"
 
@@ -23,7 +24,8 @@ directory=$(mktemp -d -p /run howdah-check.XXXXXX)
 trap 'rm -f "$directory/howdah.repo"; rmdir "$directory"' EXIT
 cat >"$directory/howdah.repo"
 export LC_ALL=C.UTF-8
-[ -z "$libraries" ] || set -- --setopt=crb.enabled=1 --setopt=powertools.enabled=1 --setopt='*codeready*builder*.enabled=1' "$@"
+[ -z "$libraries" ] || libraries=$(developer_repository)
+[ -z "$libraries" ] || set -- "--setopt=$libraries.enabled=1" "$@"
 dnf --assumeno --setopt=install_weak_deps=False --setopt='*.repo_gpgcheck=0' --setopt='*.module_hotfixes=1' \
     --setopt="reposdir=/etc/yum.repos.d,$directory" "$@" 2>&1 || :
 )sh";
@@ -89,7 +91,7 @@ void ask(const Question &question, Transport &transport, const std::stop_token &
                                           QStringLiteral("install"), QStringLiteral("--")}
                               + question.missing;
     const Result<CommandOutput> output = transport.run(
-        Command::script(QString::fromLatin1(solveScript), words)
+        Command::script(developerRepositoryFunction() + QString::fromLatin1(solveScript), words)
             .withInput(question.sources)
             .within(240s)
             .shownAs(QStringLiteral("dnf --assumeno install %1").arg(question.missing.join(QLatin1Char(' ')))),

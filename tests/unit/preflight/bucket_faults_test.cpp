@@ -92,4 +92,15 @@ TEST(ConnectionFault, AHostWithoutAnyAuthority)
     EXPECT_TRUE(fault.hint.contains(QStringLiteral("ca-certificates"))) << fault.hint.toStdString();
 }
 
+TEST(BucketFault, access_denied_by_kms_quotes_the_server_and_names_the_kms_permissions)
+{
+    const auto fault = faultIn(
+        {{"answer", "HTTP/1.1 403 Forbidden\r\n\r\n<Error><Code>AccessDenied</Code><Message>User: backup "
+                    "is not authorized to perform: kms:GenerateDataKey on resource: key/42</Message></Error>"}});
+    ASSERT_TRUE(fault);
+    const auto &[what, hint] = *fault;
+    EXPECT_TRUE(what.contains("key/42")) << what.toStdString();
+    EXPECT_TRUE(hint.contains("kms:Decrypt")) << hint.toStdString();
+}
+
 } // namespace howdah::test::bucket_faults_test

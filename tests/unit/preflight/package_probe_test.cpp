@@ -1,8 +1,11 @@
 #include "core/preflight/package_probe.h"
 #include "tests/support/fake_transport.h"
+#include "tests/support/local_script.h"
 #include "tests/unit/preflight/preflight_fixture.h"
 
 #include <gmock/gmock.h>
+
+#include <QTemporaryDir>
 
 namespace howdah::test::package_probe_test {
 
@@ -50,6 +53,24 @@ TEST(PackageProbe, what_dnf_says_against_it_is_told_in_its_words)
     EXPECT_THAT(item.text.toStdString(),
                 HasSubstr("Problem: conflicting requests; nothing provides libssh2 needed by"));
     EXPECT_THAT(item.text.toStdString(), Not(HasSubstr("skip-broken")));
+}
+
+// The EUS repository answers 404 unless the host is pinned to a minor release.
+TEST(PackageProbe, enables_only_the_codeready_repository_that_a_deployment_enables)
+{
+    RockyHost world;
+    world.project.postgres.extensions = QStringList{"postgis"};
+    world.probe("Operation aborted.\n");
+    const QTemporaryDir folder;
+    writeProgram(folder.path(), "dnf", R"sh(case $* in
+*repolist*) printf 'codeready-builder-for-rhel-9-x86_64-%s disabled\n' debug-rpms eus-rpms rpms ;;
+*) printf '%s\n' "$@" | grep enabled= ;;
+esac
+)sh");
+    QStringList argv = world.host->ran().front().argv();
+    argv.replaceInStrings("-p /run", "-p " + folder.path());
+    EXPECT_EQ(runHere(Command::program(argv), {}, folder.path()).out.toStdString(),
+              "--setopt=codeready-builder-for-rhel-9-x86_64-rpms.enabled=1\n");
 }
 
 TEST(PackageProbe, other_hosts_are_not_asked)
