@@ -36,5 +36,11 @@ found=$(whose)
     exit "$status"
 }
 echo "the making of stanza $stanza was cut off, and is brought to its end"
-repository --raw repo-put "backup/$stanza/backup.info" <"$aside/backup/$stanza/backup.info"
+repository --raw repo-put "backup/$stanza/backup.info" <"$aside/backup/$stanza/backup.info" || {
+    put=$?
+    # 48: no such command, from pgBackRest 2.60 on.
+    [ "$put" -eq 48 ] || exit "$put"
+    echo "the creation of stanza $stanza was interrupted, and this pgBackRest cannot complete it" >&2
+    exit "$status"
+}
 create "$@"

@@ -23,7 +23,7 @@ done
 case "$*" in
 *' repo-ls '*) [ ! -e ../unreachable ] || exit 49; ls "$word" 2>/dev/null; exit 0 ;;
 *' repo-get '*) cat "$word"; exit ;;
-*' --raw repo-put '*) mkdir -p "${word%/*}"; cat >"$word"; exit ;;
+*' --raw repo-put '*) [ ! -e ../without-repo-put ] || exit 48; mkdir -p "${word%/*}"; cat >"$word"; exit ;;
 esac
 ! rm ../locked 2>/dev/null || exit 50
 archive=archive/prod/archive.info backup=backup/prod/backup.info
@@ -73,6 +73,16 @@ TEST_F(CreateStanza, one_that_was_cut_off_is_finished_and_keeps_its_wal)
     EXPECT_EQ(in("backup/prod/backup.info"), "made\n");
     EXPECT_EQ(in("archive/prod/archive.info"), ours);
     EXPECT_EQ(in("archive/prod/17-1/wal"), ours);
+}
+
+TEST_F(CreateStanza, a_pgbackrest_without_repo_put_reports_the_interrupted_stanza)
+{
+    put("archive/prod/archive.info");
+    put("../without-repo-put");
+    const ScriptRun run = runHere(createStanza(fullProject()), {}, host_.path());
+    EXPECT_EQ(run.status, damaged);
+    EXPECT_TRUE(run.err.contains("cannot complete it")) << run.err.toStdString();
+    EXPECT_EQ(in("archive/prod/archive.info"), ours);
 }
 
 /// A new one would have another key than they are encrypted with, and pass for a repository without backups.
