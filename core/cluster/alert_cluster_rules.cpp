@@ -55,6 +55,8 @@ QString whyNobodyLeads(const AlertInput &input)
         return AlertText::tr("etcd is out of space and grants no lease, so Patroni cannot choose a leader");
     if (status.paused)
         return AlertText::tr("Patroni does not act: automatic failover is paused");
+    if (noCandidateHasWatchdog(status))
+        return AlertText::tr("Patroni requires a watchdog, and no running member can use one");
     if (const QStringList members = lockedOut(input); !members.isEmpty())
         return AlertText::tr("another server has PostgreSQL’s port on %1").arg(members.join(QStringLiteral(", ")));
     const bool anyRuns = std::any_of(status.members.begin(), status.members.end(),
@@ -155,6 +157,8 @@ QString wayToALeader(const AlertSight &sight, const std::optional<HeldElection> 
                + QLatin1Char(' ') + unmounted->next;
     if (status.paused)
         return AlertText::tr("Resume automatic failover, or fail over to a member that you choose.");
+    if (noCandidateHasWatchdog(status))
+        return watchdogRemedy(status);
     if (!lockedOut(sight.input).isEmpty())
         return AlertText::tr("Deploy again: the plan names that server, and keeps Debian’s own away for good.");
     return AlertText::tr("Wait for Patroni’s election, up to ttl; then look at the members’ logs, or fail over.");

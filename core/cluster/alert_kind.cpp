@@ -43,6 +43,7 @@ QString name(AlertKind kind)
     case AlertKind::ConnectionsUsed: return QStringLiteral("connections-used");
     case AlertKind::PortTaken: return QStringLiteral("port-taken");
     case AlertKind::NotAtBoot: return QStringLiteral("not-at-boot");
+    case AlertKind::Watchdog: return QStringLiteral("watchdog");
     case AlertKind::OutdatedPostgres: return QStringLiteral("outdated-postgres");
     case AlertKind::OutdatedPatroni: return QStringLiteral("outdated-patroni");
     case AlertKind::OutdatedCode: return QStringLiteral("outdated-code");

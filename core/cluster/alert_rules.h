@@ -59,6 +59,10 @@ void addMemberDifferences(const AlertSight &sight, std::vector<Alert> &found);
 void addVersions(const AlertSight &sight, std::vector<Alert> &found);
 /// Servers of somebody else on the cluster's port, services that do not start with their host.
 void addServers(const AlertSight &sight, std::vector<Alert> &found);
+/// Members whose Patroni requires a watchdog and cannot use one.
+void addWatchdogs(const AlertSight &sight, std::vector<Alert> &found);
+[[nodiscard]] bool noCandidateHasWatchdog(const ClusterStatus &status);
+[[nodiscard]] QString watchdogRemedy(const ClusterStatus &status);
 void addBalancers(const AlertSight &sight, std::vector<Alert> &found);
 void addBackupAlerts(const AlertSight &sight, std::vector<Alert> &found); ///< WAL that is not archived, too
 void addConnections(const AlertSight &sight,

@@ -58,6 +58,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addSlotAlerts(sight, found);
         addDatabaseAlerts(sight, found);
         addServers(sight, found);
+        addWatchdogs(sight, found);
         addVersions(sight, found);
         addSettings(sight, found);
         addMemberDifferences(sight, found);

@@ -81,6 +81,7 @@ enum class AlertKind {
     ConnectionsUsed,
     PortTaken,
     NotAtBoot,
+    Watchdog,
     OutdatedPostgres,
     OutdatedPatroni,
     OutdatedCode,

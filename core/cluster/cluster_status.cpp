@@ -253,6 +253,7 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
     }
     if (facts.patroni) {
         member.patroni = facts.patroni->value(QLatin1String("patroni"))[QLatin1String("version")].toString();
+        member.watchdogFailed = facts.patroni->value(QLatin1String("watchdog_failed")).toBool();
         member.systemIdentifier = facts.patroni->value(QLatin1String("database_system_identifier")).toString();
     }
     for (const QJsonValue listedEntry : listed) {

@@ -57,6 +57,8 @@ struct MemberStatus {
     bool inProject = true;
     /// Its own Patroni answered. If not, role and state are the last that it wrote to etcd, up to ttl ago.
     bool patroniAnswers = true;
+    /// Patroni requires a watchdog and cannot use one, so the member cannot become the leader.
+    bool watchdogFailed = false;
     /// Logical replication slots that are on it alone: Patroni takes only those along that its configuration names.
     QStringList ownSlots{};
     QString systemIdentifier{};             ///< of its data; "" = not told

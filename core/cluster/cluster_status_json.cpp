@@ -78,6 +78,7 @@ QJsonObject toJson(const ClusterStatus &status)
         object.insert(QStringLiteral("ahead_bytes"), numberOrNull(member.ahead));
         object.insert(QStringLiteral("takes_writes"), member.takesWrites);
         object.insert(QStringLiteral("in_project"), member.inProject);
+        object.insert(QStringLiteral("watchdog_failed"), member.watchdogFailed);
         object.insert(QStringLiteral("replay_lag_ms"), numberOrNull(member.replayDelay));
         object.insert(QStringLiteral("sessions"), numberOrNull(member.sessions));
         object.insert(QStringLiteral("max_sessions"), numberOrNull(member.maxSessions));
