@@ -62,9 +62,9 @@ apt update --error-on=any
 apt -y full-upgrade
 )sh";
 
-Command aptCommand(const char *script, const QStringList &arguments = {})
+Command aptCommand(const QString &script, const QStringList &arguments = {})
 {
-    return Command::script(QString::fromLatin1(aptPrelude) + QString::fromLatin1(script), arguments);
+    return Command::script(QString::fromLatin1(aptPrelude) + script, arguments);
 }
 
 // A directory of packages has no index, and what sources the host has cannot be reached. Their lists stay.
@@ -83,17 +83,16 @@ sources="-o Dir::Etc::SourceList=$directory/sources.list -o Dir::Etc::SourcePart
 
 Command aptInstall(const QStringList &names, const QString &directory)
 {
+    const QString install = QString::fromLatin1(aptInstallScript) + packageEpilogue();
     if (!directory.isEmpty()) {
-        const QString script = QString::fromLatin1(aptPrelude) + QString::fromLatin1(aptCarriedScript)
-                               + QString::fromLatin1(aptInstallScript);
-        return Command::script(script, QStringList(directory) + names)
+        return aptCommand(QString::fromLatin1(aptCarriedScript) + install, QStringList(directory) + names)
             .detached(QStringLiteral("packages"))
             .within(3600s)
             .shownAs(ResourceText::tr("apt-get install --no-install-recommends -- %1"
                                       "\n(from %2 alone; services are held back by policy-rc.d while this runs)")
                          .arg(names.join(QLatin1Char(' ')), directory));
     }
-    return aptCommand(aptInstallScript, names)
+    return aptCommand(install, names)
         .detached(QStringLiteral("packages"))
         .within(3600s)
         .shownAs(ResourceText::tr("apt-get update\napt-get install --no-install-recommends -- %1"
@@ -103,7 +102,7 @@ Command aptInstall(const QStringList &names, const QString &directory)
 
 Command aptUpgrade()
 {
-    return aptCommand(aptUpgradeScript)
+    return aptCommand(QString::fromLatin1(aptUpgradeScript) + packageEpilogue())
         .detached(QStringLiteral("os-upgrade"))
         .within(7200s)
         .shownAs(QStringLiteral("apt-get update\napt-get full-upgrade"));
@@ -111,7 +110,9 @@ Command aptUpgrade()
 
 Command aptRefresh()
 {
-    return aptCommand("apt update --error-on=any\n").within(900s).shownAs(QStringLiteral("apt-get update"));
+    return aptCommand(QStringLiteral("apt update --error-on=any\n"))
+        .within(900s)
+        .shownAs(QStringLiteral("apt-get update"));
 }
 
 } // namespace

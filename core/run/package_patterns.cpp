@@ -22,6 +22,11 @@ constexpr FailurePattern ofPackages[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Copy the files from the leader (dictionaries are in tsearch_data), generate the locales, and "
                        "create the directories with the owner postgres. Then deploy again.")},
+    {u"sshd cannot start with the installed libraries: (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "new SSH logins to this host fail after the package installation: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "From an open session or the host's console, install an openssh-server that matches the "
+                       "installed OpenSSL. Check it with sshd -t, then run again.")},
     {u"the update stops(?: after \\d+ s)?: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the update cannot go on: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "No further host was touched. howdahctl status says more; when that is settled, update again.")},
