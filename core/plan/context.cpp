@@ -55,6 +55,12 @@ QString PlanContext::dataParent(const Host &host) const
     return project.postgres.dataParent.isEmpty() ? platformOf(host).postgresHome : project.postgres.dataParent;
 }
 
+QString PlanContext::backupLogDirectory(const Host &host) const
+{
+    const QString &directory = platformOf(host).backupLogDirectory;
+    return directory.isEmpty() ? paths.backupLogs(dataParent(host)) : directory.arg(project.cluster);
+}
+
 bool saysLeader(const HostFacts &facts)
 {
     if (!facts.patroni)

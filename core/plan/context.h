@@ -57,6 +57,7 @@ struct ClusterPaths {
     static constexpr auto spareWal = "/usr/local/lib/howdah/spare-wal";
     static constexpr auto leadsHere = "/usr/local/lib/howdah/leads-here";
     static constexpr auto copyLeader = "/usr/local/lib/howdah/copy-leader";
+    static constexpr auto watchdog = "/dev/watchdog";
     static constexpr auto pc = "/usr/local/bin/pc";
 };
 
@@ -76,6 +77,7 @@ struct PlanContext {
     [[nodiscard]] QString secret(const char *name) const; ///< for rendering alone
     [[nodiscard]] QString dataParent(const Host &host) const;
     [[nodiscard]] QString dataDirectory(const Host &host) const { return paths.dataDirectory(dataParent(host)); }
+    [[nodiscard]] QString backupLogDirectory(const Host &host) const;
 };
 
 /// Why nothing that counts on Howdah's own files and units is done to this cluster; nullopt = it has them.

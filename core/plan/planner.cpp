@@ -145,6 +145,7 @@ FactRequest factRequest(const Project &project, const Host &host)
     request.upgrades = project.os.upgrade;
     request.units = platforms.units;
     request.files = platforms.files + QStringList{QStringLiteral("/etc/fstab")};
+    request.directories = platforms.directories;
     askForOtherUpdaters(request);
     request.users = {QStringLiteral("postgres"), QStringLiteral("etcd"), QStringLiteral("haproxy")};
     request.files << tlsRequest(project, host);
@@ -177,7 +178,7 @@ FactRequest factRequest(const Project &project, const Host &host)
             request.files << home + QStringLiteral("/hba_proto.txt");
             request.directories << paths.pgpass(home);
         }
-        request.directories << project.disks.mountPoints;
+        request.directories << project.disks.mountPoints << QLatin1String(ClusterPaths::watchdog);
         request.files << paths.patroniConfig() << ClusterPaths::unitFile(paths.patroniUnit())
                       << QLatin1String(ClusterPaths::copyLeader) << QLatin1String(ClusterPaths::pc);
         request.units << paths.patroniUnit();
@@ -241,6 +242,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     refuseMixedSorting(context, builder);
     refuseUnsafeChanges(context, builder);
     refuseToReplaceLostCluster(context, builder);
+    refuseUnsupportedBucket(context, builder);
     refuseUnsafeTakeOver(context, builder);
     planTakeOver(context, builder);
     planOperatingSystem(context, builder);
@@ -253,6 +255,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planPasswords(context, builder);
     planOtherServers(context, builder);
     planRequirements(context, builder);
+    planWatchdog(context, builder);
     planPatroni(context, builder);
     planHaproxy(context, builder);
     planBackups(context, builder);

@@ -67,6 +67,7 @@ Platform debianAndUbuntu()
     common.postgresHome = QStringLiteral("/var/lib/postgresql");
     common.etcdEnvironmentFile = QStringLiteral("/etc/default/etcd");
     common.haproxySocket = QStringLiteral("/run/haproxy/admin.sock");
+    common.haproxyLog = QStringLiteral("/dev/log local0");
     common.timeUnit = QStringLiteral("systemd-timesyncd.service");
     common.createClusterConfig = QStringLiteral("/etc/postgresql-common/createcluster.conf");
     common.localePackage = QStringLiteral("locales");

@@ -143,6 +143,9 @@ PlatformUnion allPlatforms(const Project &project)
             all.files << platform.etcdEnvironmentFile << platform.haproxyConfig << platform.createClusterConfig
                       << platform.pgdgFile << platform.repositoryFile << platform.repositoryKeyFile
                       << platform.accessFiles;
+            all.directories << platform.journalDirectory;
+            if (!platform.backupLogDirectory.isEmpty())
+                all.directories << platform.backupLogDirectory.arg(project.cluster);
             all.units << platform.etcdUnit << platform.haproxyUnit << platform.timeUnit;
             all.postgresHomes << platform.postgresHome;
             all.etcdEnvironmentFiles << platform.etcdEnvironmentFile;
@@ -153,7 +156,8 @@ PlatformUnion allPlatforms(const Project &project)
                 all.packages += platform.packageOfExtension(extension);
         }
     }
-    for (QStringList *list : {&all.files, &all.units, &all.packages, &all.postgresHomes, &all.etcdEnvironmentFiles}) {
+    for (QStringList *list :
+         {&all.files, &all.directories, &all.units, &all.packages, &all.postgresHomes, &all.etcdEnvironmentFiles}) {
         list->removeDuplicates();
         list->removeAll(QString());
     }

@@ -24,12 +24,14 @@ struct Platform {
     QString etcdEnvironmentFile; ///< read by etcd's own unit
     QString oldEtcd;             ///< version of the etcd that the system offers, where Patroni cannot use it
     bool collectsLogs = false;   ///< its initdb has PostgreSQL log to files, and not to the journal
-    bool followsEtcd = false;    ///< its etcd may be newer than 3.6, which has other names for some settings
+    QString journalDirectory;    ///< makes the systemd journal persistent; "" = it is persistent by default
+    QString backupLogDirectory;  ///< of pgBackRest, %1 = the cluster; "" = on the data disk
     QString etcdUnit;
     QString etcdDataParent = QStringLiteral("/var/lib/etcd");
     QString haproxyConfig = QStringLiteral("/etc/haproxy/haproxy.cfg");
     QString haproxyUnit = QStringLiteral("haproxy.service");
     QString haproxySocket; ///< of its statistics; its directory is there
+    QString haproxyLog;    ///< arguments of its log directive
     QString timeUnit;
     QString
         createClusterConfig; ///< file that keeps the packages from making a cluster of their own; "" = they make none
@@ -64,6 +66,7 @@ struct Platform {
 /// Paths, units and packages of every family, for the fact request: what a host is, is known only afterwards.
 struct PlatformUnion {
     QStringList files;
+    QStringList directories;
     QStringList units;
     QStringList packages;
     QStringList postgresHomes;

@@ -61,8 +61,12 @@ Platform everyRelease()
     common.postgresHome = QStringLiteral("/var/lib/pgsql");
     common.etcdEnvironmentFile = QStringLiteral("/etc/etcd/etcd.conf");
     common.collectsLogs = true;
-    common.followsEtcd = true;
-    common.haproxySocket = QStringLiteral("/var/lib/haproxy/stats");
+    common.journalDirectory = QStringLiteral("/var/log/journal");
+    // SELinux lets logrotate rotate only files that are labeled as logs.
+    common.backupLogDirectory = QStringLiteral("/var/log/pgbackrest_%1");
+    // With PGDG's package, SELinux denies root a socket in /var/lib/haproxy, and the chroot has no /dev/log.
+    common.haproxySocket = QStringLiteral("/run/haproxy.sock");
+    common.haproxyLog = QStringLiteral("stdout format short local0");
     common.timeUnit = QStringLiteral("chronyd.service");
     common.localePackage = QStringLiteral("glibc-langpack-%1");
     common.repositoryFile = QStringLiteral("/etc/yum.repos.d/howdah.repo");

@@ -46,9 +46,11 @@ void checkS3(const S3Settings &s3, Findings &findings)
         findings.problem("s3-bucket", field, Text::tr("\"%1\" is not a bucket name").arg(s3.bucket),
                          Text::tr("3 to 63 lower-case letters, digits, dots and dashes, without s3:// and path."));
     else if (s3.bucket.contains(QLatin1Char('.')) && s3.uriStyle == S3UriStyle::Host)
-        findings.warning("s3-bucket", field,
-                         Text::tr("a dot in the bucket's name: certificates for *.%1 do not cover it").arg(s3.endpoint),
-                         Text::tr("Set backup.s3.uri_style to path."));
+        findings.warning(
+            "s3-bucket", field,
+            Text::tr("a dot in the bucket's name: certificates for *.%1 do not cover it").arg(s3.endpoint),
+            Text::tr(
+                "Use a bucket without a dot, or set backup.s3.uri_style to path and use pgBackRest 2.58 or later."));
     checkEndpoint(s3, findings);
     if (!region.match(s3.region).hasMatch())
         findings.problem("s3-region", QStringLiteral("backup.s3.region"),

@@ -14,6 +14,7 @@ struct Due {
     QStringList start;
     QStringList restart;
     QStringList reload;
+    QStringList startOrReload;
     QStringList stopped; ///< by a restart
     bool wasUnderWay = false;
 
@@ -36,7 +37,12 @@ void Due::add(const Service &wanted, const QString &unit, const UnitFact &found)
         resetFailed << unit;
     // One that is still starting, or that its package has started meanwhile, has read the settings of before: a start would do nothing.
     const bool again = wanted.onChange == OnChange::Restart || (starting && wanted.onChange != OnChange::Nothing);
-    (again ? restart : start) << unit;
+    // A reboot after planning starts an enabled unit with its old settings, too. A package may have enabled the unit by then.
+    const bool mayBeBooted = !wanted.unitFileChanged || found.enabled == QLatin1String("enabled");
+    if (again)
+        restart << unit;
+    else
+        (wanted.onChange == OnChange::Reload && mayBeBooted ? startOrReload : start) << unit;
     wasUnderWay = wasUnderWay || (again && (runs || starting));
     if (runs)
         stopped << unit;
@@ -66,6 +72,7 @@ std::vector<Command> commandsFor(const Due &due, const Service &wanted)
     for (const auto &[words, units] :
          {std::pair{QStringLiteral("reset-failed"), due.resetFailed},
           std::pair{QStringLiteral("start") + how, due.start}, std::pair{QStringLiteral("restart") + how, due.restart},
+          std::pair{QStringLiteral("reload-or-restart") + how, due.startOrReload},
           std::pair{QStringLiteral("reload"), due.reload}}) {
         if (!units.isEmpty())
             commands.push_back(systemctl(words, units).within(wanted.limit));
@@ -78,7 +85,7 @@ QString inWords(const Due &due)
     QStringList done;
     if (!due.enable.isEmpty())
         done << ResourceText::tr("enable");
-    if (!due.start.isEmpty() || !due.restart.isEmpty())
+    if (!due.start.isEmpty() || !due.startOrReload.isEmpty() || !due.restart.isEmpty())
         done << (due.wasUnderWay ? ResourceText::tr("restart") : ResourceText::tr("start"));
     if (!due.reload.isEmpty())
         done << ResourceText::tr("reload");
@@ -107,6 +114,8 @@ Check Service::check(const HostFacts &facts) const
         return Unchanged{QStringLiteral("%1 is enabled and runs").arg(unit)};
     change.summary = QStringLiteral("%1: %2").arg(all.join(QStringLiteral(", ")), inWords(due));
     change.restarts = due.stopped;
+    if (!due.reload.isEmpty())
+        change.restarts += reloadInterrupts;
     return change;
 }
 

@@ -15,7 +15,8 @@ struct Service {
     bool unitFileChanged = false; ///< this plan writes the unit or a drop-in: the manager must read it again
     bool await = true;            ///< false: started with --no-block, because it waits for its peers
     std::chrono::seconds limit{60};
-    QStringList alike{}; ///< further units in the same commands: the manager reads its files once for all
+    QStringList alike{};            ///< further units in the same commands: the manager reads its files once for all
+    QStringList reloadInterrupts{}; ///< what a reload of the running unit interrupts, for Change::restarts
 
     [[nodiscard]] Check check(const HostFacts &facts) const;
 };

@@ -108,6 +108,10 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "nobody leads the cluster, so there is no data to copy"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Deploy again when a member leads. Where none comes to lead: howdahctl "
                                             "recover reads what every member has left.")},
+    {u"the watchdog cannot be used: (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the required watchdog cannot be used: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Give the host a watchdog that no other program uses, or set "
+                                            "patroni.watchdog to automatic. Then deploy again.")},
     {u"watchdog could not be activated|watchdog activation failed",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the project wants a watchdog, and this host has none that works"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "A virtual machine can be given one (/dev/watchdog); in a container there "

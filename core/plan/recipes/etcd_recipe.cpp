@@ -1,5 +1,6 @@
 #include "core/plan/recipes/recipes.h"
 
+#include "core/facts/upstream_version.h"
 #include "core/plan/etcd_member_commands.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/etcd_order.h"
@@ -107,16 +108,14 @@ void addEtcdDirectories(const PlanContext &context, const Host &host, StepBuilde
     step.add(Directory{context.paths.etcdData(parent), etcd, etcd, 0700, etcd});
 }
 
-Files etcdUnitFile(const Project &project, const Platform &platform, const QString &data)
+/// Does the installed etcd ignore the option names that it was started with? Units of earlier releases did not select them on every platform.
+bool ignoresItsOptions(const PlanContext &context, const Host &host)
 {
-    TemplateValues values;
-    values.flags = {{QStringLiteral("own"), project.etcd.ownService},
-                    {QStringLiteral("follows"), platform.followsEtcd}};
-    values.text = {{QStringLiteral("cluster"), project.cluster},
-                   {QStringLiteral("data_dir"), data},
-                   {QStringLiteral("settings"), platform.etcdEnvironmentFile}};
-    return Files{
-        {{ClusterPaths::etcdUnitFile(project), Secret(renderTemplate(QStringLiteral("etcd.service.conf"), values))}}};
+    const HostFacts &facts = context.factsOf(host);
+    const FileFact &unit = facts.file(ClusterPaths::etcdUnitFile(context.project));
+    const QString package = context.platformOf(host).packagesOf(Component::Etcd).value(0);
+    return upstreamVersion(facts.installed.value(package)) >= QVersionNumber(3, 7) && unit.content
+           && !unit.content->reveal().contains("ETCD_FEATURE_GATES");
 }
 
 /// An etcd that runs on settings of somebody else is not ours to reconfigure.
@@ -326,9 +325,9 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
             std::holds_alternative<Change>(settings.check(facts))
             || (project.security.tls && std::holds_alternative<Change>(Files{{tlsAuthority(context)}}.check(facts)));
         UnreadSettings unread(facts, platform.etcdUnit);
-        unread.expect(step, settingsChange);
+        unread.expect(step, settingsChange || ignoresItsOptions(context, *host));
         step.add(withCertificates(context, *host, settings));
-        const bool unitChanges = step.add(etcdUnitFile(project, platform, data));
+        const bool unitChanges = addEtcdUnitFile(context, *host, step);
         if (joins) {
             step.needs(addingStep(members, *host));
             joinEtcd(context, members, *host, step);

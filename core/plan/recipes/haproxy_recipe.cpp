@@ -70,6 +70,7 @@ QByteArray configText(const PlanContext &context, const Host &host)
     values.text = {
         {QStringLiteral("cluster"), project.cluster},
         {QStringLiteral("socket"), context.platformOf(host).haproxySocket},
+        {QStringLiteral("log"), context.platformOf(host).haproxyLog},
         {QStringLiteral("everywhere"), hasIpv6 ? QStringLiteral("::") : QStringLiteral("*")},
         {QStringLiteral("both"), hasIpv6 ? QStringLiteral(" v4v6") : QString()},
         {QStringLiteral("primary_port"), QString::number(project.haproxy.primaryPort)},
@@ -106,7 +107,37 @@ void awaitSafeRules(const PlanContext &context, StepBuilder &step)
         step.needs(stepId(*context.leader, "settings"));
 }
 
+/// A running HAProxy that has not read its file. Without any listener, not even sshd, the ports are unknown.
+bool missesItsPorts(const Project &project, const HostFacts &facts)
+{
+    return !facts.listeners.empty()
+           && !(facts.isListening(project.haproxy.primaryPort) && facts.isListening(project.haproxy.replicaPort));
+}
+
+/// systemctl returns from a reload before HAProxy has bound its ports.
+Command awaitHaproxyPorts(const Project &project)
+{
+    const QStringList ports{QString::number(project.haproxy.primaryPort), QString::number(project.haproxy.replicaPort)};
+    return Command::script(QStringLiteral(R"sh(tries=0
+for port; do
+    until grep -qsE ":$(printf %04X "$port") 0+:0000 0A " /proc/net/tcp /proc/net/tcp6; do
+        tries=$((tries + 1))
+        [ "$tries" -lt 150 ] || { echo "HAProxy does not listen on port $port after 30 s" >&2 && exit 1; }
+        sleep 0.2
+    done
+done
+)sh"),
+                           ports)
+        .shownAs(PlanText::tr("check /proc/net/tcp for ports %1").arg(ports.join(QStringLiteral(", "))));
+}
+
 } // namespace
+
+// The hour is hard-stop-after in haproxy.cfg.
+QString haproxyReloadInterruption()
+{
+    return PlanText::tr("HAProxy sessions that are still open 1 hour after the reload");
+}
 
 void planHaproxy(const PlanContext &context, PlanBuilder &plan)
 {
@@ -142,7 +173,12 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
                           .within(std::chrono::seconds(300))},
                      {},
                      {}});
-        step.add(Service{platform.haproxyUnit, settings.any() ? OnChange::Reload : OnChange::Nothing});
+        const bool reloads = settings.any() || missesItsPorts(context.project, facts);
+        step.add(Service{.unit = platform.haproxyUnit,
+                         .onChange = reloads ? OnChange::Reload : OnChange::Nothing,
+                         .reloadInterrupts = {haproxyReloadInterruption()}});
+        if (missesItsPorts(context.project, facts))
+            step.follow(PlanText::tr("Wait until HAProxy listens"), awaitHaproxyPorts(context.project));
         settings.settle(step);
         step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), platform.haproxyUnit,
                                             QStringLiteral("-n"), QStringLiteral("40"), QStringLiteral("--no-pager"),

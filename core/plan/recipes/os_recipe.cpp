@@ -92,6 +92,23 @@ void planTime(const PlanContext &context, const Host &host, PlanBuilder &plan)
     plan.add(std::move(step));
 }
 
+/// PostgreSQL logs to the systemd journal, and what explains a crash or a watchdog reset was written before the reboot.
+void planPersistentJournal(const PlanContext &context, const Host &host, PlanBuilder &plan)
+{
+    const QString &directory = context.platformOf(host).journalDirectory;
+    const HostFacts &facts = context.factsOf(host);
+    StepBuilder step(stepId(host, "journal"), facts, PlanText::tr("Keep the systemd journal across reboots"));
+    if (!directory.isEmpty() && facts.file(directory).kind == FileKind::Absent) {
+        // systemd-tmpfiles sets the group, the ACLs and the SELinux label.
+        const auto script =
+            QStringLiteral("mkdir -p %1\nsystemd-tmpfiles --create --prefix %1 || :\njournalctl --flush");
+        step.add(Act::always(
+            PlanText::tr("Create %1").arg(directory),
+            {Command::script(script.arg(QStringLiteral("\"$1\"")), {directory}).shownAs(script.arg(directory))}));
+    }
+    plan.add(std::move(step));
+}
+
 /// Where voters of etcd are down and just enough are left, one more that restarts would stop the cluster.
 void refuseToLoseQuorum(const PlanContext &context, PlanBuilder &plan)
 {
@@ -137,6 +154,7 @@ void planOperatingSystem(const PlanContext &context, PlanBuilder &plan)
         if (context.project.os.upgrade)
             planUpgrade(context, host, plan);
         planTime(context, host, plan);
+        planPersistentJournal(context, host, plan);
     }
 }
 

@@ -106,6 +106,7 @@ void planPackages(const PlanContext &context, PlanBuilder &plan)
         step.needs({stepId(host, "os"), stepId(host, "reboot")});
 
         keepOtherUpdatersAway(context, host, step);
+        holdBackPackagedEtcd(context, host, step);
         const bool isCarried = !context.project.packages.folder.isEmpty();
         const Packages packages{wantedPackages(context.project, host, facts).value_or(QStringList()),
                                 isCarried ? QLatin1String(CarriedPackages::directory) : QString()};

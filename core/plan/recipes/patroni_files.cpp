@@ -138,6 +138,16 @@ const char *watchdogMode(WatchdogMode mode)
     return "automatic";
 }
 
+/// After one failure to open the device, a running Patroni tries again only if the device settings change. Naming the default device is such
+/// a change; without it, a leader that ran with "automatic" and no device would demote itself on reload.
+Map watchdogSection(WatchdogMode mode)
+{
+    Map section{{QStringLiteral("mode"), watchdogMode(mode)}};
+    if (mode == WatchdogMode::Required)
+        section.emplace_back(QStringLiteral("device"), ClusterPaths::watchdog);
+    return section;
+}
+
 /// Patroni drops whatever slot it does not know as soon as nobody reads from it, and a subscriber lacks what came since.
 constexpr QLatin1String ignoredSlots("ignore_slots");
 
@@ -355,7 +365,7 @@ Map patroniConfig(const PlanContext &context, const Host &host)
         {QStringLiteral("etcd3"), etcdClient(project)},
         {QStringLiteral("bootstrap"), Map{{QStringLiteral("dcs"), bootstrapDcs}, {QStringLiteral("initdb"), initdb}}},
         {QStringLiteral("postgresql"), postgresql},
-        {QStringLiteral("watchdog"), Map{{QStringLiteral("mode"), watchdogMode(project.patroni.watchdog)}}},
+        {QStringLiteral("watchdog"), watchdogSection(project.patroni.watchdog)},
         {QStringLiteral("tags"), memberTags(context, host)},
     };
 }

@@ -172,6 +172,8 @@ void addDirectories(const PlanContext &context, const Host &host, StepBuilder &s
         step.add(Directory{parent, postgres, postgres, 0755});
     if (backup.type != RepositoryType::None)
         step.add(Directory{context.paths.backupLogs(parent), postgres, postgres, 0750, postgres});
+    if (backup.type != RepositoryType::None && !context.platformOf(host).backupLogDirectory.isEmpty())
+        step.add(Directory{context.backupLogDirectory(host), postgres, postgres, 0750});
     if (backup.type == RepositoryType::Posix)
         step.add(Directory{backup.path, postgres, postgres, 0750});
 }
@@ -218,6 +220,22 @@ bool isLockedOut(const HostFacts &facts)
            && facts.patroni->value(QLatin1String("state")).toString() == QLatin1String("unknown");
 }
 
+/// Is the cluster without a leader, and this member without its required watchdog?
+bool awaitsWatchdog(const PlanContext &context, const HostFacts &facts)
+{
+    return nobodyLeads(context) && facts.patroni && facts.patroni->value(QLatin1String("watchdog_failed")).toBool();
+}
+
+OnChange howToApply(const PlanContext &context, const HostFacts &facts, const UnreadSettings &settings)
+{
+    // A Patroni that has demoted itself for lack of a watchdog ignores the device until it is restarted.
+    if (awaitsWatchdog(context, facts) && context.project.patroni.watchdog == WatchdogMode::Required)
+        return OnChange::Restart;
+    if (!settings.any())
+        return OnChange::Nothing;
+    return isLockedOut(facts) ? OnChange::Restart : OnChange::Reload;
+}
+
 /// For a member that is started, or that does not run yet.
 Act waitUntilItRuns(const PlanContext &context, const Host &host)
 {
@@ -250,6 +268,9 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     StepBuilder before(stepId(host, "patroni-files"), facts, PlanText::tr("Lay down Patroni's configuration"));
     StepBuilder &files = runs ? step : before;
     files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time")});
+    // No member is configured to require a watchdog until every member has one.
+    for (const Host *member : context.project.withRole(Role::Postgres))
+        files.needs(stepId(*member, "watchdog"));
     if (!runs)
         step.needs(stepId(host, "patroni-files"));
     step.needs({stepId(host, "firewall"), stepId(host, "take-over"), stepId(host, "requirements")});
@@ -303,14 +324,13 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
 
     if (leads && !runs)
         refuseOldBackups(context, step);
-    const OnChange takeOver = !settings.any()      ? OnChange::Nothing
-                              : isLockedOut(facts) ? OnChange::Restart
-                                                   : OnChange::Reload;
+    const OnChange takeOver = howToApply(context, facts, settings);
     const bool starts = step.add(Service{context.paths.patroniUnit(), takeOver, unitChanges, true, 60s});
     awaitShownCertificate(context, host, settings, step);
     settings.settle(step);
     // Who is to make the cluster may run, and never come to lead it.
-    if ((starts && !runs) || !saysRunning(facts) || (leads && !context.initialized && !saysLeader(facts)))
+    if ((starts && !runs) || !saysRunning(facts) || (leads && !context.initialized && !saysLeader(facts))
+        || awaitsWatchdog(context, facts))
         step.add(waitUntilItRuns(context, host));
     step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), context.paths.patroniUnit(),
                                         QStringLiteral("-n"), QStringLiteral("80"), QStringLiteral("--no-pager"),

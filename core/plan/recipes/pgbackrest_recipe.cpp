@@ -78,7 +78,8 @@ QByteArray configText(const PlanContext &context, const Host &host)
         {QStringLiteral("retain_days"), QString::number(backup.retainDays)},
         {QStringLiteral("retain_diff"), QString::number(backup.retainDifferential)},
         {QStringLiteral("process_max"), QString::number(std::clamp(context.factsOf(host).cores / 2, 1, 8))},
-        {QStringLiteral("log_path"), context.paths.backupLogs(context.dataParent(host))},
+        {QStringLiteral("log_path"), context.backupLogDirectory(host)},
+        {QStringLiteral("lock_path"), context.paths.backupLogs(context.dataParent(host))},
         {QStringLiteral("stanza"), project.cluster},
         {QStringLiteral("repository_here"), QLatin1String(ClusterPaths::pgbackrestHere)},
         {QStringLiteral("pg_path"), context.dataDirectory(host)},
@@ -108,7 +109,7 @@ Command diagnoseBackup(const PlanContext &context, const Host &host)
 {
     return Command::script(
         QStringLiteral("journalctl -u \"$1\" -n 40 --no-pager -o cat; tail -n 40 -- \"$2\"/*.log 2>/dev/null"),
-        {context.paths.patroniUnit(), context.paths.backupLogs(context.dataParent(host))});
+        {context.paths.patroniUnit(), context.backupLogDirectory(host)});
 }
 
 Command pgbackrest(const Project &project, const QStringList &words)
@@ -207,6 +208,7 @@ void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &pla
     TemplateValues values;
     values.text = {{QStringLiteral("cluster"), context.project.cluster},
                    {QStringLiteral("data_parent"), context.dataParent(host)},
+                   {QStringLiteral("bin_dir"), context.platformOf(host).binDir},
                    {QStringLiteral("pg_port"), QString::number(context.project.postgres.port)}};
 
     StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), PlanText::tr("Schedule backups"));
@@ -278,9 +280,8 @@ std::vector<ManagedFile> backupFiles(const PlanContext &context, const Host &hos
         {QLatin1String(ClusterPaths::spareWal), Secret(renderTemplate(QStringLiteral("spare-wal"), {})),
          QStringLiteral("root"), QStringLiteral("root"), 0755},
         {context.paths.backupLogRotation(),
-         Secret(renderTemplate(
-             QStringLiteral("logrotate_CLUSTER"),
-             {{{QStringLiteral("log_path"), context.paths.backupLogs(context.dataParent(host))}}, {}, {}}))},
+         Secret(renderTemplate(QStringLiteral("logrotate_CLUSTER"),
+                               {{{QStringLiteral("log_path"), context.backupLogDirectory(host)}}, {}, {}}))},
         {stagesBackupConfig(context, host) ? take_over::stagedBackupConfig
                                            : QLatin1String(ClusterPaths::pgbackrestConfig),
          Secret(configText(context, host)), postgres, postgres, 0600}};

@@ -14,7 +14,7 @@ void refuseToReplaceLostCluster(const PlanContext &context, PlanBuilder &plan);
 
 /// One recipe a component: each adds its steps for every host that the component concerns. Pure, like the planner.
 
-void planOperatingSystem(const PlanContext &context, PlanBuilder &plan); ///< <host>/os, <host>/reboot, <host>/time
+void planOperatingSystem(const PlanContext &context, PlanBuilder &plan); ///< <host>/os, /reboot, /time, /journal
 void planFirewall(const PlanContext &context, PlanBuilder &plan);        ///< <host>/firewall
 void planPackages(const PlanContext &context, PlanBuilder &plan);        ///< <host>/packages
 void planDisks(const PlanContext &context, PlanBuilder &plan);           ///< <host>/disks
@@ -22,6 +22,7 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan);            ///< <h
 void planRevocation(const PlanContext &context, PlanBuilder &plan);      ///< <host>/etcd-revoked
 void planStartFromBackup(const PlanContext &context, PlanBuilder &plan); ///< <leader>/restore
 void planOtherServers(const PlanContext &context, PlanBuilder &plan);    ///< <host>/other-servers
+void planWatchdog(const PlanContext &context, PlanBuilder &plan);        ///< <host>/watchdog
 void planPatroni(const PlanContext &context, PlanBuilder &plan);         ///< <host>/patroni
 void planBackups(const PlanContext &context,
                  PlanBuilder &plan); ///< <leader>/repository, /stanza, /first-backup, <host>/backup-schedule
@@ -40,6 +41,18 @@ void planRepositoryAccess(const PlanContext &context, PlanBuilder &plan); ///< <
 
 /// Ends when the host's etcd serves with its quorum, or keeps failing.
 [[nodiscard]] Command awaitEtcd(const Project &project);
+
+/// Writes etcd's unit or drop-in, which selects option names by the version that starts. True if the file changes.
+bool addEtcdUnitFile(const PlanContext &context, const Host &host, StepBuilder &step);
+
+/// Before etcd is installed: keeps the packaged service from starting at boot until it is configured.
+void holdBackPackagedEtcd(const PlanContext &context, const Host &host, StepBuilder &step);
+
+/// What a reload of HAProxy interrupts, for Change::restarts.
+[[nodiscard]] QString haproxyReloadInterruption();
+
+/// Refuses a bucket name that a member's pgBackRest would reject.
+void refuseUnsupportedBucket(const PlanContext &context, PlanBuilder &plan);
 
 /// `pgbackrest stanza-create`, such that it can be cut at any point and repeated.
 [[nodiscard]] Command createStanza(const Project &project, const QStringList &options = {});

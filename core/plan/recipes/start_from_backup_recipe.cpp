@@ -116,7 +116,7 @@ void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
     refuseRunningPatroni(context, step);
     step.add(RestoreFromBackup{&context.project, data, context.platformOf(leader).binDir});
     step.diagnoseWith(Command::script(QStringLiteral("tail -n 40 -- \"$1\"/*.log 2>/dev/null"),
-                                      {context.paths.backupLogs(context.dataParent(leader))}));
+                                      {context.backupLogDirectory(leader)}));
     plan.add(std::move(step));
 }
 

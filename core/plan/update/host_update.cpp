@@ -98,6 +98,10 @@ bool HostUpdate::restartsHaproxy() const
 void HostUpdate::addTo(StepBuilder &step)
 {
     keepOtherUpdatersAway(context_, host_, step);
+    // The new etcd may need other option names, and a cluster of an earlier release has no unit that selects them.
+    if (restartsEtcd() && (addEtcdUnitFile(context_, host_, step) || facts_.unit(platform_.etcdUnit).needsReload))
+        step.add(Act::always(PlanText::tr("Reload the systemd configuration"),
+                             {Command::program({QStringLiteral("systemctl"), QStringLiteral("daemon-reload")})}));
     addLeaving(step);
     // A run that is cut behind the packages leaves these marks, and the next one begins with the restarts.
     patroni_.expect(step, restartsPostgres());
@@ -178,7 +182,8 @@ void HostUpdate::addRestarts(StepBuilder &step) const
     }
     if (restartsHaproxy())
         step.add(Act::always(PlanText::tr("Have HAProxy begin anew"),
-                             {startAnew(QStringLiteral("reload-or-restart"), platform_.haproxyUnit)}));
+                             {startAnew(QStringLiteral("reload-or-restart"), platform_.haproxyUnit)},
+                             {haproxyReloadInterruption()}));
 }
 
 } // namespace howdah

@@ -59,6 +59,30 @@ QString between(const QString &text, const QString &from, const QString &to)
     return pattern.match(text).captured(1);
 }
 
+/// False if the script is another one.
+bool preparesHost(HostFacts &host, const QString &shown, const QStringList &args)
+{
+    if (shown.contains(QLatin1String("modprobe softdog"))) {
+        host.files[args.first()] = directoryOf(args[1], "root", 0600, true);
+        host.files[args.first()].kind = FileKind::Other;
+    } else if (shown.contains(QLatin1String("journalctl --flush"))) {
+        host.files[args.first()] = directoryOf("root", "systemd-journal", 02755, false);
+    } else if (shown.contains(QLatin1String("/proc/net/tcp"))) {
+        EXPECT_TRUE(host.isListening(args.first().toInt()));
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void haproxyListens(HostFacts &host, const Project &project)
+{
+    for (const int port : {project.haproxy.primaryPort, project.haproxy.replicaPort}) {
+        if (!host.isListening(port))
+            host.listeners.push_back({"0.0.0.0", port, "haproxy"});
+    }
+}
+
 } // namespace
 
 FileFact directoryOf(const QString &owner, const QString &group, int mode, bool empty)
@@ -130,6 +154,8 @@ void Simulation::runScript(const Step &step, const Command &command)
     } else if (shown.contains(QLatin1String("apt-get full-upgrade"))) {
         host.upgradable = 0;
         host.rebootRequired = true;
+    } else if (shown.startsWith(QLatin1String("dnf -y "))) {
+        dnf(host, args);
     } else if (shown.startsWith(QLatin1String("ln -s /opt/vendor/"))) {
         for (const QString &program : args.mid(1))
             host.files["/usr/bin/" + program].kind = FileKind::Link;
@@ -172,7 +198,7 @@ void Simulation::runScript(const Step &step, const Command &command)
         reloadFirewalld(host, args.first());
     } else if (shown.contains(restApi)) {
         memberRuns(*project.findHost(step.host));
-    } else {
+    } else if (!preparesHost(host, shown, args)) {
         ADD_FAILURE() << step.id.toStdString() << ": a script that is not simulated:\n" << shown.toStdString();
     }
 }
@@ -286,9 +312,11 @@ void Simulation::changeUnit(HostFacts &host, const QString &verb, const QString 
 {
     UnitFact &unit = host.units[name];
     unit.load = "loaded";
+    if (name == QLatin1String("haproxy.service") && verb.startsWith(QLatin1String("reload")))
+        haproxyListens(host, project);
     if (verb == QLatin1String("enable")) {
         unit.enabled = "enabled";
-    } else if (verb == QLatin1String("start") || verb == QLatin1String("restart")) {
+    } else if (verb.endsWith(QLatin1String("start"))) {
         unit.active = "active";
         if (name == QLatin1String("systemd-timesyncd.service") || name == QLatin1String("chronyd.service"))
             host.timeService = name;

@@ -127,6 +127,7 @@ TEST(Template, a_section_that_is_not_opened_needs_no_values)
     TemplateValues values{{{"cluster", "prod"},
                            {"everywhere", "*"},
                            {"both", ""},
+                           {"log", "/dev/log local0"},
                            {"socket", "/run/haproxy/admin.sock"},
                            {"primary_port", "5000"},
                            {"replica_port", "5001"},
