@@ -13,7 +13,6 @@
 
 namespace howdah {
 
-using Clock = std::chrono::steady_clock;
 using namespace std::chrono_literals;
 
 void RecoveryReach::note(const QString &text) const
@@ -114,7 +113,7 @@ void RecoveryReach::look()
 bool RecoveryReach::until(std::chrono::seconds limit, const std::function<bool()> &isSo,
                           const std::function<bool()> &goesOn)
 {
-    auto deadline = Clock::now() + limit;
+    auto deadline = std::chrono::steady_clock::now() + limit;
     while (true) {
         look();
         if (isStopped())
@@ -122,8 +121,8 @@ bool RecoveryReach::until(std::chrono::seconds limit, const std::function<bool()
         if (isSo())
             return true;
         if (goesOn && goesOn())
-            deadline = Clock::now() + limit;
-        if (Clock::now() >= deadline || !pauseFor(input_.pause, stop()))
+            deadline = std::chrono::steady_clock::now() + limit;
+        if (std::chrono::steady_clock::now() >= deadline || !pauseFor(input_.pause, stop()))
             return false;
     }
 }

@@ -507,12 +507,12 @@
         <translation>wird getestet…</translation>
     </message>
     <message>
-        <source>Answers</source>
-        <translation>Antwortet</translation>
-    </message>
-    <message>
         <source>Ready</source>
         <translation>Bereit</translation>
+    </message>
+    <message>
+        <source>Answered %1</source>
+        <translation>Antwort um %1</translation>
     </message>
 </context>
 <context>
@@ -866,6 +866,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Needs attention</source>
         <translation>Braucht Aufmerksamkeit</translation>
+    </message>
+    <message>
+        <source>%1 is not in the project</source>
+        <translation>%1 steht nicht im Projekt</translation>
     </message>
 </context>
 <context>
@@ -1381,10 +1385,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Lassen Sie diese Clients mit Passwörtern herein, bis sie Zertifikate dieser CA haben.</translation>
     </message>
     <message>
-        <source>pgBackRest on %1 archives nothing from the take-over on, until pg1-path is the new data directory in: %2.</source>
-        <translation>pgBackRest auf %1 archiviert ab der Übernahme nichts, bis pg1-path das neue Datenverzeichnis ist, in: %2.</translation>
-    </message>
-    <message>
         <source>the member %1 (%2) would stay behind, and could come to lead beside the others</source>
         <translation>das Mitglied %1 (%2) bliebe zurück und könnte neben den anderen die Führung übernehmen</translation>
     </message>
@@ -1467,6 +1467,66 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>mv %1 %1.before-give-back-&lt;time&gt;</source>
         <translation>mv %1 %1.before-give-back-&lt;Zeit&gt;</translation>
+    </message>
+    <message>
+        <source>The commands restore and reinit are not available for a cluster with tablespaces.</source>
+        <translation>Die Befehle restore und reinit sind für einen Cluster mit Tablespaces nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>pgBackRest is configured on %1. If you add a backup section, Howdah replaces /etc/pgbackrest.conf and keeps the original. Otherwise, archiving fails after the take-over until you set pg1-path to the new data directory in: %2.</source>
+        <translation>Auf %1 ist pgBackRest konfiguriert. Wenn Sie einen Abschnitt backup ergänzen, ersetzt Howdah /etc/pgbackrest.conf und bewahrt das Original auf. Andernfalls schlägt die Archivierung nach der Übernahme fehl, bis Sie pg1-path hier auf das neue Datenverzeichnis setzen: %2.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL on %1 will start without its current environment variables. If archive_command or an extension needs them, set them on every member in a systemd drop-in for patroni_%2.service: %3.</source>
+        <translation>PostgreSQL auf %1 wird ohne seine bisherigen Umgebungsvariablen starten. Wenn archive_command oder eine Erweiterung sie braucht, setzen Sie sie auf jedem Mitglied in einem systemd-Drop-in für patroni_%2.service: %3.</translation>
+    </message>
+    <message>
+        <source>pg_wal on %1 is a link to %2. The take-over keeps the link, but new members, restore and reinit store WAL in the data directory.</source>
+        <translation>pg_wal auf %1 ist ein Link auf %2. Die Übernahme behält den Link, aber neue Mitglieder, restore und reinit speichern WAL im Datenverzeichnis.</translation>
+    </message>
+    <message>
+        <source>The primary’s configuration replaces that of %1, which differs in: %2.</source>
+        <translation>Die Konfiguration des Primary ersetzt die von %1, die hierin abweicht: %2.</translation>
+    </message>
+    <message>
+        <source>Restore the original files from %1</source>
+        <translation>Die Originaldateien aus %1 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>restore each replaced file, except %1</source>
+        <translation>jede ersetzte Datei wiederherstellen, außer %1</translation>
+    </message>
+    <message>
+        <source>Verify archiving</source>
+        <translation>Archivierung prüfen</translation>
+    </message>
+    <message>
+        <source>Archive one WAL segment with the original configuration</source>
+        <translation>Ein WAL-Segment mit der ursprünglichen Konfiguration archivieren</translation>
+    </message>
+    <message>
+        <source>unless archive_mode is off: SELECT pg_switch_wal(), and wait for the archiver</source>
+        <translation>sofern archive_mode nicht off ist: SELECT pg_switch_wal(), und auf den Archiver warten</translation>
+    </message>
+    <message>
+        <source>rule %1 of pg_hba.conf contains a name that is not valid UTF-8</source>
+        <translation>Regel %1 von pg_hba.conf enthält einen Namen, der kein gültiges UTF-8 ist</translation>
+    </message>
+    <message>
+        <source>Rename the role or database, or write the rule without that name.</source>
+        <translation>Benennen Sie die Rolle oder Datenbank um, oder schreiben Sie die Regel ohne diesen Namen.</translation>
+    </message>
+    <message>
+        <source>%1 was not added to postgres.client_networks, because its clients could bypass these rules through a load balancer: %2.</source>
+        <translation>%1 wurde nicht in postgres.client_networks eingetragen, weil Clients von dort diese Regeln über einen Load-Balancer umgehen könnten: %2.</translation>
+    </message>
+    <message>
+        <source>listen_addresses on %1 changes from &apos;%2&apos; to &apos;%3&apos;. With postgres.listen: cluster, a member listens only on 127.0.0.1 and its cluster_address.</source>
+        <translation>listen_addresses auf %1 ändert sich von &apos;%2&apos; in &apos;%3&apos;. Mit postgres.listen: cluster lauscht ein Mitglied nur auf 127.0.0.1 und seiner cluster_address.</translation>
+    </message>
+    <message>
+        <source>The load balancers will reject these clients of %1 until you add their networks to postgres.client_networks: %2.</source>
+        <translation>Die Load-Balancer werden diese Clients von %1 abweisen, bis Sie ihre Netze in postgres.client_networks eintragen: %2.</translation>
     </message>
 </context>
 <context>
@@ -1702,14 +1762,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>%1 is on timeline %2, the leader on %3.</source>
         <translation>%1 ist auf Timeline %2, der Leader auf %3.</translation>
-    </message>
-    <message>
-        <source>it did not follow the last change of leader</source>
-        <translation>es ist dem letzten Wechsel des Leaders nicht gefolgt</translation>
-    </message>
-    <message>
-        <source>If it stays so, reinitialize it.</source>
-        <translation>Bleibt es so, neu aufbauen.</translation>
     </message>
     <message>
         <source>%1 could not archive %2: %3 WAL files wait on it.</source>
@@ -2024,10 +2076,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Geht es so weiter, ist seine Platte in %1 voll.</translation>
     </message>
     <message>
-        <source>the repository does not answer: pgBackRest waits for it, and nothing after the last archived WAL can be restored</source>
-        <translation>das Repository antwortet nicht: pgBackRest wartet darauf, und nichts nach dem letzten archivierten WAL lässt sich wiederherstellen</translation>
-    </message>
-    <message>
         <source>more is written than the repository takes in the same time</source>
         <translation>es wird mehr geschrieben, als das Repository in derselben Zeit aufnimmt</translation>
     </message>
@@ -2321,6 +2369,350 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>It connects anew within a minute. If not, look at its network and at PostgreSQL’s log on %1.</source>
         <translation>Es verbindet sich binnen einer Minute neu. Sehen Sie sonst nach seinem Netz und in das Log von PostgreSQL auf %1.</translation>
+    </message>
+    <message>
+        <source>Find the error of archive_command in the PostgreSQL log on %1. The command must work on every member.</source>
+        <translation>Suchen Sie den Fehler von archive_command im Log von PostgreSQL auf %1. Der Befehl muss auf jedem Mitglied funktionieren.</translation>
+    </message>
+    <message>
+        <source>the repository does not answer: archive_command waits for it, and nothing after the last archived WAL can be restored</source>
+        <translation>das Repository antwortet nicht: archive_command wartet darauf, und nichts nach dem letzten archivierten WAL lässt sich wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Backups: %1 cannot read the repository: %2.</source>
+        <translation>Backups: %1 kann das Repository nicht lesen: %2.</translation>
+    </message>
+    <message>
+        <source>archiving and backups fail while it is the leader, and it cannot run a restore</source>
+        <translation>Archivierung und Backups schlagen fehl, solange dieses Mitglied der Leader ist, und es kann keine Wiederherstellung ausführen</translation>
+    </message>
+    <message>
+        <source>Deploy to restore its pgBackRest configuration. If the error remains, check that host&apos;s instance role and route to the bucket, or its mount of the repository.</source>
+        <translation>Rollen Sie aus, um seine pgBackRest-Konfiguration wiederherzustellen. Bleibt der Fehler, prüfen Sie auf diesem Host die Instanzrolle und die Route zum Bucket oder die Einhängung des Repositorys.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is down on %1, or has only just started</source>
+        <translation>PostgreSQL läuft auf %1 nicht oder wurde gerade erst gestartet</translation>
+    </message>
+    <message>
+        <source>Resolve the alerts for %1 first.</source>
+        <translation>Beheben Sie zuerst die Alarme für %1.</translation>
+    </message>
+    <message>
+        <source>Do not fail over yet: %1 may have the latest commits, and its data disk is not mounted.</source>
+        <translation>Führen Sie noch keinen Failover aus: %1 hat womöglich die letzten Commits, und seine Datenplatte ist nicht eingehängt.</translation>
+    </message>
+    <message>
+        <source>the server’s files in /dev/shm were removed, for example by RemoveIPC of systemd-logind</source>
+        <translation>die Dateien des Servers in /dev/shm wurden entfernt, zum Beispiel durch RemoveIPC von systemd-logind</translation>
+    </message>
+    <message>
+        <source>Restart PostgreSQL: howdahctl restart PROJECT %1.</source>
+        <translation>Starten Sie PostgreSQL neu: howdahctl restart PROJECT %1.</translation>
+    </message>
+    <message>
+        <source>Fix the error. If logins still fail, restart PostgreSQL: howdahctl restart PROJECT %1.</source>
+        <translation>Beheben Sie den Fehler. Wenn Anmeldungen weiter scheitern, starten Sie PostgreSQL neu: howdahctl restart PROJECT %1.</translation>
+    </message>
+    <message>
+        <source>Extend the range in that database: %1.</source>
+        <translation>Erweitern Sie den Wertebereich in dieser Datenbank: %1.</translation>
+    </message>
+    <message>
+        <source>Extend the range in that database; this locks and rewrites the table: %1.</source>
+        <translation>Erweitern Sie den Wertebereich in dieser Datenbank; das sperrt die Tabelle und schreibt sie neu: %1.</translation>
+    </message>
+    <message>
+        <source>Sequence %1 in database %2 has used %3 % of its range.</source>
+        <translation>Die Sequenz %1 in der Datenbank %2 hat %3 % ihres Wertebereichs verbraucht.</translation>
+    </message>
+    <message>
+        <source>inserts fail when it reaches the limit</source>
+        <translation>an der Grenze schlagen Einfügungen fehl</translation>
+    </message>
+    <message>
+        <source>Roles with an MD5 password cannot log in with it: %1.</source>
+        <translation>Rollen mit einem MD5-Passwort können sich damit nicht anmelden: %1.</translation>
+    </message>
+    <message>
+        <source>pg_hba.conf requires SCRAM-SHA-256</source>
+        <translation>pg_hba.conf verlangt SCRAM-SHA-256</translation>
+    </message>
+    <message>
+        <source>Set each password again in psql on the leader: SET password_encryption = &apos;scram-sha-256&apos;; \password %1</source>
+        <translation>Setzen Sie jedes Passwort in psql auf dem Leader neu: SET password_encryption = &apos;scram-sha-256&apos;; \password %1</translation>
+    </message>
+    <message>
+        <source>The sequences of some databases could not be checked.</source>
+        <translation>Die Sequenzen einiger Datenbanken konnten nicht geprüft werden.</translation>
+    </message>
+    <message>
+        <source>If this persists, query pg_sequences in each database on the leader.</source>
+        <translation>Bleibt es dabei, fragen Sie auf dem Leader pg_sequences in jeder Datenbank ab.</translation>
+    </message>
+    <message>
+        <source>%1 is %2 on %3.</source>
+        <translation>%1 ist %2 auf %3.</translation>
+    </message>
+    <message>
+        <source>Run on %1: ALTER SYSTEM RESET %2; SELECT pg_reload_conf().</source>
+        <translation>Führen Sie auf %1 aus: ALTER SYSTEM RESET %2; SELECT pg_reload_conf().</translation>
+    </message>
+    <message>
+        <source>Set %1 to %2 in postgres.parameters and deploy.</source>
+        <translation>Setzen Sie %1 in postgres.parameters auf %2, und rollen Sie aus.</translation>
+    </message>
+    <message>
+        <source>autovacuum does not remove dead rows or update statistics</source>
+        <translation>autovacuum entfernt keine toten Zeilen und aktualisiert keine Statistiken</translation>
+    </message>
+    <message>
+        <source>queries ignore damaged pages and can return wrong results</source>
+        <translation>Abfragen ignorieren beschädigte Seiten und können falsche Ergebnisse liefern</translation>
+    </message>
+    <message>
+        <source>a power failure can corrupt the database</source>
+        <translation>ein Stromausfall kann die Datenbank beschädigen</translation>
+    </message>
+    <message>
+        <source>a power failure can corrupt pages, and pg_rewind cannot rejoin a former leader</source>
+        <translation>ein Stromausfall kann Seiten beschädigen, und pg_rewind kann einen früheren Leader nicht wieder aufnehmen</translation>
+    </message>
+    <message>
+        <source>it is the leader, and automatic failover is paused: if it is down, clients cannot write until you resume or fail over</source>
+        <translation>er ist der Leader, und der automatische Failover ist pausiert: Ist er ausgefallen, können Clients erst wieder schreiben, wenn Sie fortsetzen oder einen Failover ausführen</translation>
+    </message>
+    <message>
+        <source>it did not follow the last change of leader; after a crash of the old leader, it may be waiting for the rest of an incomplete WAL record</source>
+        <translation>es ist dem letzten Wechsel des Leaders nicht gefolgt; nach einem Absturz des alten Leaders wartet es womöglich auf den Rest eines unvollständigen WAL-Eintrags</translation>
+    </message>
+    <message>
+        <source>If the cluster is idle, run SELECT txid_current(), pg_switch_wal() on %1 several times. If %2 stays on the old timeline, reinitialize it.</source>
+        <translation>Wenn der Cluster untätig ist, führen Sie auf %1 mehrmals SELECT txid_current(), pg_switch_wal() aus. Bleibt %2 auf der alten Timeline, initialisieren Sie es neu.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL cannot start on %1: %2 is not mounted.</source>
+        <translation>PostgreSQL kann auf %1 nicht starten: %2 ist nicht eingehängt.</translation>
+    </message>
+    <message>
+        <source>the data directory is on that disk, which was missing or late at boot, or was unmounted</source>
+        <translation>das Datenverzeichnis liegt auf dieser Platte, die beim Booten fehlte, zu spät erschien oder ausgehängt wurde</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is down on %1: %2 is full.</source>
+        <translation>PostgreSQL läuft auf %1 nicht: %2 ist voll.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is stopped on %1, and Patroni does not start it while the cluster is paused.</source>
+        <translation>PostgreSQL ist auf %1 gestoppt, und Patroni startet es nicht, solange der Cluster pausiert ist.</translation>
+    </message>
+    <message>
+        <source>Resume automatic failover: in Monitor, or howdahctl resume PROJECT.</source>
+        <translation>Setzen Sie den automatischen Failover fort: im Monitor oder mit howdahctl resume PROJECT.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL has failed on %1.</source>
+        <translation>PostgreSQL ist auf %1 ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Fix the error, then resume automatic failover: howdahctl resume PROJECT.</source>
+        <translation>Beheben Sie den Fehler, und setzen Sie dann den automatischen Failover fort: howdahctl resume PROJECT.</translation>
+    </message>
+    <message>
+        <source>Fix the error; Patroni keeps trying to start PostgreSQL. For the full log, run howdahctl logs PROJECT %1.</source>
+        <translation>Beheben Sie den Fehler; Patroni versucht weiter, PostgreSQL zu starten. Das ganze Log zeigt howdahctl logs PROJECT %1.</translation>
+    </message>
+    <message>
+        <source>The leader %1 is not in the project.</source>
+        <translation>Der Leader %1 steht nicht im Projekt.</translation>
+    </message>
+    <message>
+        <source>%1 is a member of the cluster but is not in the project.</source>
+        <translation>%1 ist Mitglied des Clusters, steht aber nicht im Projekt.</translation>
+    </message>
+    <message>
+        <source>the project file may be out of date; only what Patroni reports about this member is known</source>
+        <translation>die Projektdatei ist möglicherweise veraltet; über dieses Mitglied ist nur bekannt, was Patroni meldet</translation>
+    </message>
+    <message>
+        <source>Open the current project file, or add %1 to the project as a database host.</source>
+        <translation>Öffnen Sie die aktuelle Projektdatei, oder fügen Sie %1 dem Projekt als Datenbank-Host hinzu.</translation>
+    </message>
+    <message>
+        <source>HAProxy on %1 is not configured with this member and routes no writes to it</source>
+        <translation>HAProxy auf %1 ist nicht mit diesem Mitglied konfiguriert und leitet keine Schreibzugriffe dorthin</translation>
+    </message>
+    <message>
+        <source>Take a full backup now: howdahctl backup PROJECT --type full.</source>
+        <translation>Erstellen Sie jetzt ein Vollbackup: howdahctl backup PROJECT --type full.</translation>
+    </message>
+    <message>
+        <source>Backups: the newest backup, %1, is not in the history of the cluster&apos;s timeline %2.</source>
+        <translation>Backups: Das neueste Backup, %1, gehört nicht zur Historie der Timeline %2 des Clusters.</translation>
+    </message>
+    <message>
+        <source>it cannot be restored to the present</source>
+        <translation>es lässt sich nicht bis zur Gegenwart wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Backups: WAL file %1 is missing from the archive (%2 missing since backup %3).</source>
+        <translation>Backups: Die WAL-Datei %1 fehlt im Archiv (fehlend seit Backup %3: %2).</translation>
+    </message>
+    <message>
+        <source>a restore stops at the gap and loses all later transactions</source>
+        <translation>eine Wiederherstellung endet an der Lücke und verliert alle späteren Transaktionen</translation>
+    </message>
+    <message>
+        <source>Backups: only the newest 128 GiB of WAL were checked for gaps.</source>
+        <translation>Backups: Nur die neuesten 128 GiB WAL wurden auf Lücken geprüft.</translation>
+    </message>
+    <message>
+        <source>more WAL was written since backup %1</source>
+        <translation>seit Backup %1 wurde mehr WAL geschrieben</translation>
+    </message>
+    <message>
+        <source>Take backups more often; this also shortens a restore.</source>
+        <translation>Erstellen Sie häufiger Backups; das verkürzt auch eine Wiederherstellung.</translation>
+    </message>
+    <message>
+        <source>Backups: the archive contains timeline %1, but the cluster is on timeline %2.</source>
+        <translation>Backups: Das Archiv enthält Timeline %1, aber der Cluster ist auf Timeline %2.</translation>
+    </message>
+    <message>
+        <source>another server, such as a restore test, was promoted with archiving on; restores and restarted replicas may follow its timeline</source>
+        <translation>ein anderer Server, etwa ein Wiederherstellungstest, wurde mit aktiver Archivierung hochgestuft; Wiederherstellungen und neu gestartete Replikas können seiner Timeline folgen</translation>
+    </message>
+    <message>
+        <source>Stop that server. Then switch over (howdahctl switchover PROJECT), which starts a later timeline.</source>
+        <translation>Stoppen Sie diesen Server. Führen Sie dann einen Switchover aus (howdahctl switchover PROJECT); er beginnt eine spätere Timeline.</translation>
+    </message>
+    <message>
+        <source>Stop that server. Then move the history files and directories of timeline %1 and later out of %2 in the repository, and remove those history files from pg_wal on each member.</source>
+        <translation>Stoppen Sie diesen Server. Verschieben Sie dann im Repository die History-Dateien und Verzeichnisse ab Timeline %1 aus %2, und entfernen Sie diese History-Dateien auf jedem Mitglied aus pg_wal.</translation>
+    </message>
+    <message>
+        <source>Afterwards, restart Patroni on any replica that is stuck in startup.</source>
+        <translation>Starten Sie danach Patroni auf jeder Replika neu, die beim Start hängt.</translation>
+    </message>
+    <message>
+        <source>Backups: the newest backup, %1, cannot be restored: %2 is missing (%3 missing in total).</source>
+        <translation>Backups: Das neueste Backup, %1, lässt sich nicht wiederherstellen: %2 fehlt (insgesamt fehlend: %3).</translation>
+    </message>
+    <message>
+        <source>files were removed from the repository, for example by a lifecycle rule of the bucket</source>
+        <translation>Dateien wurden aus dem Repository entfernt, etwa durch eine Lifecycle-Regel des Buckets</translation>
+    </message>
+    <message>
+        <source>Backups: the check for missing files did not complete.</source>
+        <translation>Backups: Die Prüfung auf fehlende Dateien wurde nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>If this persists, run pgbackrest --stanza=%1 verify as postgres on %2.</source>
+        <translation>Bleibt es dabei, führen Sie auf %2 als postgres pgbackrest --stanza=%1 verify aus.</translation>
+    </message>
+    <message>
+        <source>To drop the slot, remove it from postgres.slots if it is listed there, and run on %1: SELECT pg_drop_replication_slot(&apos;%2&apos;).</source>
+        <translation>Um den Slot zu löschen, entfernen Sie ihn gegebenenfalls aus postgres.slots, und führen Sie auf %1 aus: SELECT pg_drop_replication_slot(&apos;%2&apos;).</translation>
+    </message>
+    <message>
+        <source>%1: the replication slot of member %2 is invalidated.</source>
+        <translation>%1: Der Replikationsslot des Mitglieds %2 ist ungültig.</translation>
+    </message>
+    <message>
+        <source>the slot no longer retains WAL, and PostgreSQL 18 and later refuse to stream from it</source>
+        <translation>der Slot hält kein WAL mehr zurück, und PostgreSQL streamt ab Version 18 nicht mehr über ihn</translation>
+    </message>
+    <message>
+        <source>Deploy the project to recreate the slot. If %1 still does not stream, reinitialize it.</source>
+        <translation>Rollen Sie das Projekt aus, um den Slot neu anzulegen. Streamt %1 dann noch nicht, initialisieren Sie das Mitglied neu.</translation>
+    </message>
+    <message>
+        <source>%1: replication slot %2 is invalidated.</source>
+        <translation>%1: Der Replikationsslot %2 ist ungültig.</translation>
+    </message>
+    <message>
+        <source>its consumer cannot resume and must be resynchronized with a new slot</source>
+        <translation>sein Abnehmer kann nicht fortfahren und muss mit einem neuen Slot neu synchronisiert werden</translation>
+    </message>
+    <message>
+        <source>%1: replication slot %2 retains %3 of WAL.</source>
+        <translation>%1: Der Replikationsslot %2 hält %3 WAL zurück.</translation>
+    </message>
+    <message>
+        <source>%1: replication slot %2 is inactive and retains %3 of WAL.</source>
+        <translation>%1: Der Replikationsslot %2 ist inaktiv und hält %3 WAL zurück.</translation>
+    </message>
+    <message>
+        <source>it is invalidated after another %1</source>
+        <translation>nach weiteren %1 wird er ungültig</translation>
+    </message>
+    <message>
+        <source>WAL accumulates until the disk is full</source>
+        <translation>WAL sammelt sich an, bis die Platte voll ist</translation>
+    </message>
+    <message>
+        <source>Check that its consumer is running and keeps up.</source>
+        <translation>Prüfen Sie, ob sein Abnehmer läuft und Schritt hält.</translation>
+    </message>
+    <message>
+        <source>End the transaction, or terminate the session: howdahctl activity PROJECT %1 --terminate %2.</source>
+        <translation>Beenden Sie die Transaktion oder die Sitzung: howdahctl activity PROJECT %1 --terminate %2.</translation>
+    </message>
+    <message>
+        <source>%1: session %2 of %3 has been idle in a transaction for %4.</source>
+        <translation>%1: Die Sitzung %2 von %3 ist in einer Transaktion untätig (Dauer: %4).</translation>
+    </message>
+    <message>
+        <source>it keeps its locks and can prevent VACUUM from removing dead rows</source>
+        <translation>sie behält ihre Sperren und kann VACUUM daran hindern, tote Zeilen zu entfernen</translation>
+    </message>
+    <message>
+        <source>%1: session %2 of %3 has been waiting for a lock for %4.</source>
+        <translation>%1: Die Sitzung %2 von %3 wartet auf eine Sperre (Dauer: %4).</translation>
+    </message>
+    <message>
+        <source>other sessions may queue behind it until all connections are in use</source>
+        <translation>weitere Sitzungen können sich dahinter stauen, bis alle Verbindungen belegt sind</translation>
+    </message>
+    <message>
+        <source>Find and end the blocking transaction: howdahctl activity PROJECT %1.</source>
+        <translation>Suchen und beenden Sie die blockierende Transaktion: howdahctl activity PROJECT %1.</translation>
+    </message>
+    <message>
+        <source>session %1 holds back the xmin horizon</source>
+        <translation>die Sitzung %1 hält den xmin-Horizont zurück</translation>
+    </message>
+    <message>
+        <source>standby %1 holds back the xmin horizon</source>
+        <translation>der Standby %1 hält den xmin-Horizont zurück</translation>
+    </message>
+    <message>
+        <source>End the oldest transaction on that standby.</source>
+        <translation>Beenden Sie die älteste Transaktion auf diesem Standby.</translation>
+    </message>
+    <message>
+        <source>replication slot %1 holds back the xmin horizon</source>
+        <translation>der Replikationsslot %1 hält den xmin-Horizont zurück</translation>
+    </message>
+    <message>
+        <source>Start the slot&apos;s consumer or end its oldest transaction. Drop the slot if it is unused.</source>
+        <translation>Starten Sie den Abnehmer des Slots, oder beenden Sie dessen älteste Transaktion. Löschen Sie den Slot, wenn er ungenutzt ist.</translation>
+    </message>
+    <message>
+        <source>%1: VACUUM cannot remove the dead rows of the last %2 million transactions.</source>
+        <translation>%1: VACUUM kann die toten Zeilen der letzten %2 Millionen Transaktionen nicht entfernen.</translation>
+    </message>
+    <message>
+        <source>Prepared transaction %1 in database %2 has been open for %3.</source>
+        <translation>Die vorbereitete Transaktion %1 in der Datenbank %2 ist noch offen (Dauer: %3).</translation>
+    </message>
+    <message>
+        <source>it keeps its locks and prevents VACUUM from removing dead rows, even after a restart</source>
+        <translation>sie behält ihre Sperren und hindert VACUUM daran, tote Zeilen zu entfernen, auch nach einem Neustart</translation>
+    </message>
+    <message>
+        <source>Check the outcome with its transaction manager. Then run COMMIT PREPARED %1 or ROLLBACK PREPARED %1 in that database.</source>
+        <translation>Klären Sie das Ergebnis mit ihrem Transaktionsmanager. Führen Sie dann in dieser Datenbank COMMIT PREPARED %1 oder ROLLBACK PREPARED %1 aus.</translation>
     </message>
 </context>
 <context>
@@ -2669,6 +3061,66 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>asking %1</source>
         <translation>fragt %1</translation>
     </message>
+    <message>
+        <source>%1 (held by a prepared transaction)</source>
+        <translation>%1 (von einer vorbereiteten Transaktion gehalten)</translation>
+    </message>
+    <message>
+        <source>%1 is not in the project</source>
+        <translation>%1 steht nicht im Projekt</translation>
+    </message>
+    <message>
+        <source>Patroni on %1 does not answer</source>
+        <translation>Patroni auf %1 antwortet nicht</translation>
+    </message>
+    <message>
+        <source>Patroni reports not ready</source>
+        <translation>laut Patroni nicht bereit</translation>
+    </message>
+    <message>
+        <source>Patroni returns an error</source>
+        <translation>Patroni meldet einen Fehler</translation>
+    </message>
+    <message>
+        <source>TLS handshake failed</source>
+        <translation>TLS-Handshake fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Patroni is unreachable</source>
+        <translation>Patroni ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>keine Antwort</translation>
+    </message>
+    <message>
+        <source>waiting for health checks</source>
+        <translation>wartet auf Zustandsprüfungen</translation>
+    </message>
+    <message>
+        <source>On %1, attach the disk if it is missing, and run: sudo mount %2. Then run howdahctl recover PROJECT.</source>
+        <translation>Schließen Sie auf %1 die Platte an, falls sie fehlt, und führen Sie aus: sudo mount %2. Führen Sie dann howdahctl recover PROJECT aus.</translation>
+    </message>
+    <message>
+        <source>On %1, add the disk to /etc/fstab, and run: sudo mount %2. Then run howdahctl recover PROJECT.</source>
+        <translation>Tragen Sie auf %1 die Platte in /etc/fstab ein, und führen Sie aus: sudo mount %2. Führen Sie dann howdahctl recover PROJECT aus.</translation>
+    </message>
+    <message>
+        <source>Free space in %2 on %1, or enlarge the disk; Patroni then starts PostgreSQL again. Do not delete files in pg_wal.</source>
+        <translation>Schaffen Sie in %2 auf %1 Platz, oder vergrößern Sie die Platte; Patroni startet PostgreSQL dann wieder. Löschen Sie keine Dateien in pg_wal.</translation>
+    </message>
+    <message>
+        <source>To resume writes sooner, fail over to %1, which has free space: howdahctl failover PROJECT %1. Commits that %1 has not received are lost.</source>
+        <translation>Um früher wieder schreiben zu können, führen Sie einen Failover auf %1 aus, wo Platz frei ist: howdahctl failover PROJECT %1. Commits, die %1 nicht erhalten hat, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>recreated the invalidated replication slot of %1</source>
+        <translation>der ungültige Replikationsslot von %1 wurde neu angelegt</translation>
+    </message>
+    <message>
+        <source>could not recreate the invalidated replication slot of %1: %2</source>
+        <translation>der ungültige Replikationsslot von %1 ließ sich nicht neu anlegen: %2</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Diagnosis</name>
@@ -2795,14 +3247,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Run again: what an interruption left is then moved aside and made anew. If this comes again, the cluster had a leader once: look at the directory before you move it aside yourself; a replica can be copied anew (howdahctl reinit).</source>
         <translation>Starten Sie den Vorgang erneut: Was ein Abbruch hinterlassen hat, wird dann beiseitegelegt und neu angelegt. Kommt die Meldung wieder, hatte der Cluster schon einmal einen Leader: Sehen Sie sich das Verzeichnis an, bevor Sie es selbst beiseitelegen; eine Replika lässt sich neu kopieren (howdahctl reinit).</translation>
-    </message>
-    <message>
-        <source>the log in the repository ends before that moment, or a file of it is missing</source>
-        <translation>das WAL im Repository endet vor diesem Zeitpunkt, oder eine Datei davon fehlt</translation>
-    </message>
-    <message>
-        <source>Choose an earlier moment. On a member, as postgres: pgbackrest verify finds gaps.</source>
-        <translation>Wählen Sie einen früheren Zeitpunkt. Auf einem Mitglied, als postgres: pgbackrest verify findet Lücken.</translation>
     </message>
     <message>
         <source>the data are on a timeline that the cluster has left behind</source>
@@ -3732,6 +4176,82 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>A Patroni reads its certificate anew with systemctl reload of its unit on that host. Then run again.</source>
         <translation>Ein Patroni liest sein Zertifikat mit systemctl reload seiner Unit auf jenem Host neu. Starten Sie den Lauf dann erneut.</translation>
     </message>
+    <message>
+        <source>WAL segment %1 is missing from the repository, so the recovery target was not reached; the latest recoverable time is %2</source>
+        <translation>Das WAL-Segment %1 fehlt im Repository, daher wurde das Recovery-Ziel nicht erreicht; der späteste wiederherstellbare Zeitpunkt ist %2</translation>
+    </message>
+    <message>
+        <source>Put the segment back, or restore to %2 and lose the later transactions. A target after a newer backup does not need the segment.</source>
+        <translation>Stellen Sie das Segment wieder bereit, oder stellen Sie auf %2 wieder her und verlieren Sie die späteren Transaktionen. Ein Ziel nach einem neueren Backup braucht das Segment nicht.</translation>
+    </message>
+    <message>
+        <source>the archived WAL of this timeline ends before the recovery target; the latest recoverable time is %1</source>
+        <translation>das archivierte WAL dieser Timeline endet vor dem Recovery-Ziel; der späteste wiederherstellbare Zeitpunkt ist %1</translation>
+    </message>
+    <message>
+        <source>Check that archiving works (howdahctl status), or restore to %1.</source>
+        <translation>Prüfen Sie, ob die Archivierung funktioniert (howdahctl status), oder stellen Sie auf %1 wieder her.</translation>
+    </message>
+    <message>
+        <source>the restore is incomplete: it ends at %1</source>
+        <translation>die Wiederherstellung ist unvollständig: Sie endet bei %1</translation>
+    </message>
+    <message>
+        <source>Nothing was written to the repository. Repair it and deploy again, or accept the loss: the next deploy shows it and requires the cluster name (--confirm).</source>
+        <translation>In das Repository wurde nichts geschrieben. Reparieren Sie es und rollen Sie erneut aus, oder akzeptieren Sie den Verlust: Der nächste Rollout zeigt ihn und verlangt den Clusternamen (--confirm).</translation>
+    </message>
+    <message>
+        <source>WAL file %1 could not be read from the repository</source>
+        <translation>die WAL-Datei %1 konnte nicht aus dem Repository gelesen werden</translation>
+    </message>
+    <message>
+        <source>Check access to the repository (howdahctl check) and try again. If the file is damaged, replace it, or move it out of the repository to restore up to it.</source>
+        <translation>Prüfen Sie den Zugriff auf das Repository (howdahctl check) und versuchen Sie es erneut. Ist die Datei beschädigt, ersetzen Sie sie, oder entfernen Sie sie aus dem Repository, um bis zu ihr wiederherzustellen.</translation>
+    </message>
+    <message>
+        <source>database %1 does not open in the restored data: %2</source>
+        <translation>die Datenbank %1 lässt sich in den wiederhergestellten Daten nicht öffnen: %2</translation>
+    </message>
+    <message>
+        <source>If it was being dropped at the recovery target, choose an earlier target. Otherwise install what it needs on this host.</source>
+        <translation>Wurde sie zum Recovery-Ziel gerade gelöscht, wählen Sie ein früheres Ziel. Installieren Sie andernfalls auf diesem Host, was sie benötigt.</translation>
+    </message>
+    <message>
+        <source>every suitable backup is damaged: %1</source>
+        <translation>jedes geeignete Backup ist beschädigt: %1</translation>
+    </message>
+    <message>
+        <source>Put the missing files back, for example from older versions in the bucket. If the cluster is running, take a full backup now.</source>
+        <translation>Stellen Sie die fehlenden Dateien wieder bereit, etwa aus älteren Versionen im Bucket. Läuft der Cluster, erstellen Sie jetzt ein Voll-Backup.</translation>
+    </message>
+    <message>
+        <source>the repository has no suitable backup (%1)</source>
+        <translation>das Repository enthält kein geeignetes Backup (%1)</translation>
+    </message>
+    <message>
+        <source>Check the repository path, the credentials and the passphrase. As postgres on a member, pgbackrest info lists the backups.</source>
+        <translation>Prüfen Sie Repository-Pfad, Zugangsdaten und Passphrase. pgbackrest info listet als postgres auf einem Mitglied die Backups auf.</translation>
+    </message>
+    <message>
+        <source>the user postgres cannot read the data directory %1: %2</source>
+        <translation>der Benutzer postgres kann das Datenverzeichnis %1 nicht lesen: %2</translation>
+    </message>
+    <message>
+        <source>Do not move or remove it. Check its owner and permissions, and dmesg for disk errors. If SELinux denies the access, run: sudo chcon -R -t postgresql_db_t %1. Then deploy again.</source>
+        <translation>Verschieben oder löschen Sie es nicht. Prüfen Sie Besitzer und Rechte sowie dmesg auf Plattenfehler. Wenn SELinux den Zugriff verweigert, führen Sie aus: sudo chcon -R -t postgresql_db_t %1. Rollen Sie dann erneut aus.</translation>
+    </message>
+    <message>
+        <source>the host lacks what the leader uses: %1</source>
+        <translation>dem Host fehlt, was der Leader verwendet: %1</translation>
+    </message>
+    <message>
+        <source>Install the packages in the versions that the leader has, and deploy again. If only newer versions are available, remove this host from the project, run howdahctl update, and add it again.</source>
+        <translation>Installieren Sie die Pakete in den Versionen des Leaders, und rollen Sie erneut aus. Gibt es nur neuere Versionen, entfernen Sie diesen Host aus dem Projekt, führen Sie howdahctl update aus, und fügen Sie ihn wieder hinzu.</translation>
+    </message>
+    <message>
+        <source>Copy the files from the leader (dictionaries are in tsearch_data), generate the locales, and create the directories with the owner postgres. Then deploy again.</source>
+        <translation>Kopieren Sie die Dateien vom Leader (Wörterbücher liegen in tsearch_data), erzeugen Sie die Locales, und legen Sie die Verzeichnisse mit dem Eigentümer postgres an. Rollen Sie dann erneut aus.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Events</name>
@@ -3865,6 +4385,154 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Try again; when it stays so, the host ended the script.</source>
         <translation>Versuchen Sie es erneut; bleibt es so, hat der Host das Skript beendet.</translation>
+    </message>
+    <message>
+        <source>the WAL position of the backup or the timeline history of the leader is unknown</source>
+        <translation>die WAL-Position des Backups oder die Timeline-Historie des Leaders ist unbekannt</translation>
+    </message>
+    <message>
+        <source>database %1</source>
+        <translation>Datenbank %1</translation>
+    </message>
+    <message>
+        <source>tablespace %1</source>
+        <translation>Tablespace %1</translation>
+    </message>
+    <message>
+        <source>replication slot %1</source>
+        <translation>Replikationsslot %1</translation>
+    </message>
+    <message>
+        <source>parameter %1</source>
+        <translation>Parameter %1</translation>
+    </message>
+    <message>
+        <source>%1 lacks a writable directory %2, which %3 uses.</source>
+        <translation>Auf %1 fehlt ein beschreibbares Verzeichnis %2; verwendet von: %3.</translation>
+    </message>
+    <message>
+        <source>Create the directory on %1, owned by postgres.</source>
+        <translation>Legen Sie das Verzeichnis auf %1 mit dem Eigentümer postgres an.</translation>
+    </message>
+    <message>
+        <source>%1 lacks the library %2, which %3 uses.</source>
+        <translation>Auf %1 fehlt die Bibliothek %2; verwendet von: %3.</translation>
+    </message>
+    <message>
+        <source>Install its package on %1, in the version that the database uses.</source>
+        <translation>Installieren Sie ihr Paket auf %1 in der Version, die die Datenbank verwendet.</translation>
+    </message>
+    <message>
+        <source>%1 lacks the locale %2, which %3 uses.</source>
+        <translation>Auf %1 fehlt die Locale %2; verwendet von: %3.</translation>
+    </message>
+    <message>
+        <source>Install or generate the locale on %1. If PostgreSQL is running there, restart it.</source>
+        <translation>Installieren oder erzeugen Sie die Locale auf %1. Wenn PostgreSQL dort läuft, starten Sie es neu.</translation>
+    </message>
+    <message>
+        <source>%1 lacks the text search file %2, which %3 uses.</source>
+        <translation>Auf %1 fehlt die Textsuchedatei %2; verwendet von: %3.</translation>
+    </message>
+    <message>
+        <source>Copy it from the leader to the tsearch_data directory of PostgreSQL on %1.</source>
+        <translation>Kopieren Sie sie vom Leader in das Verzeichnis tsearch_data von PostgreSQL auf %1.</translation>
+    </message>
+    <message>
+        <source>%1 lacks the file %2, which %3 uses.</source>
+        <translation>Auf %1 fehlt die Datei %2; verwendet von: %3.</translation>
+    </message>
+    <message>
+        <source>Copy it from the leader to %1, readable by postgres.</source>
+        <translation>Kopieren Sie sie vom Leader auf %1, lesbar für postgres.</translation>
+    </message>
+    <message>
+        <source>The text search file %1 differs between %2 and the leader %3.</source>
+        <translation>Die Textsuchedatei %1 unterscheidet sich zwischen %2 und dem Leader %3.</translation>
+    </message>
+    <message>
+        <source>Use the same file on all members.</source>
+        <translation>Verwenden Sie auf allen Mitgliedern dieselbe Datei.</translation>
+    </message>
+    <message>
+        <source>%1 sorts text with %2 and the leader %3 with %4, so indexes in %5 may return wrong results.</source>
+        <translation>%1 sortiert Text mit %2 und der Leader %3 mit %4; Indexe in %5 können daher falsche Ergebnisse liefern.</translation>
+    </message>
+    <message>
+        <source>Use the same operating system release on all members, or run REINDEX after a promotion.</source>
+        <translation>Verwenden Sie auf allen Mitgliedern dieselbe Betriebssystemversion, oder führen Sie nach einer Beförderung REINDEX aus.</translation>
+    </message>
+    <message>
+        <source>Provide it on %1 as on %2.</source>
+        <translation>Stellen Sie das auf %1 so bereit wie auf %2.</translation>
+    </message>
+    <message>
+        <source>Install that version of its package on all members, or run ALTER EXTENSION … UPDATE in the database.</source>
+        <translation>Installieren Sie diese Version ihres Pakets auf allen Mitgliedern, oder führen Sie in der Datenbank ALTER EXTENSION … UPDATE aus.</translation>
+    </message>
+    <message>
+        <source>Copy the values of %1 from %2 to the end of postgresql.base.conf in the data directory of %3, and reload that member.</source>
+        <translation>Kopieren Sie die Werte von %1 von %2 an das Ende von postgresql.base.conf im Datenverzeichnis von %3, und laden Sie die Konfiguration dieses Mitglieds neu.</translation>
+    </message>
+    <message>
+        <source>The leader %1 discards WAL instead of archiving it; %2 is set up to archive.</source>
+        <translation>Der Leader %1 verwirft WAL, statt es zu archivieren; auf %2 ist die Archivierung eingerichtet.</translation>
+    </message>
+    <message>
+        <source>Then take a new base backup, because the archive has a gap.</source>
+        <translation>Erstellen Sie danach ein neues Basis-Backup, denn das Archiv hat eine Lücke.</translation>
+    </message>
+    <message>
+        <source>As leader, %1 would discard WAL instead of archiving it as %2 does.</source>
+        <translation>Als Leader würde %1 WAL verwerfen, statt es wie %2 zu archivieren.</translation>
+    </message>
+    <message>
+        <source>%1 has different archive settings than the leader %2.</source>
+        <translation>%1 hat andere Archiveinstellungen als der Leader %2.</translation>
+    </message>
+    <message>
+        <source>%1 and the leader %2 have different values for: %3.</source>
+        <translation>%1 und der Leader %2 haben verschiedene Werte für: %3.</translation>
+    </message>
+    <message>
+        <source>Set them in postgres.parameters and deploy, or make postgresql.base.conf in the data directory the same on both members and reload them.</source>
+        <translation>Setzen Sie sie in postgres.parameters und rollen Sie aus, oder gleichen Sie postgresql.base.conf im Datenverzeichnis beider Mitglieder an und laden Sie deren Konfiguration neu.</translation>
+    </message>
+    <message>
+        <source>The user name map %1 in pg_ident.conf differs between %2 and the leader %3.</source>
+        <translation>Die Benutzernamen-Zuordnung %1 in pg_ident.conf unterscheidet sich zwischen %2 und dem Leader %3.</translation>
+    </message>
+    <message>
+        <source>Make pg_ident.conf in the data directory the same on both members, and reload them.</source>
+        <translation>Gleichen Sie pg_ident.conf im Datenverzeichnis beider Mitglieder an, und laden Sie deren Konfiguration neu.</translation>
+    </message>
+    <message>
+        <source>%1 cannot read the backup repository, so as leader it could not archive WAL: %2</source>
+        <translation>%1 kann das Backup-Repository nicht lesen und könnte als Leader kein WAL archivieren: %2</translation>
+    </message>
+    <message>
+        <source>Check the network route and the credentials for the repository on %1.</source>
+        <translation>Prüfen Sie auf %1 die Netzwerkroute und die Zugangsdaten für das Repository.</translation>
+    </message>
+    <message>
+        <source>Not all databases on %1 could be read, so the comparison of the members is incomplete.</source>
+        <translation>Auf %1 konnten nicht alle Datenbanken gelesen werden; der Vergleich der Mitglieder ist daher unvollständig.</translation>
+    </message>
+    <message>
+        <source>Check that the user postgres can connect to every database on %1.</source>
+        <translation>Prüfen Sie, ob sich der Benutzer postgres auf %1 mit jeder Datenbank verbinden kann.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>look for the libraries, locales, dictionaries and paths that the leader uses</source>
+        <translation>die Bibliotheken, Locales, Wörterbücher und Pfade suchen, die der Leader verwendet</translation>
+    </message>
+    <message>
+        <source>could not check the libraries, locales, dictionaries and paths that the leader uses</source>
+        <translation>die Bibliotheken, Locales, Wörterbücher und Pfade, die der Leader verwendet, konnten nicht geprüft werden</translation>
     </message>
 </context>
 <context>
@@ -4364,10 +5032,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Inventory von Ansible</translation>
     </message>
     <message>
-        <source>Howdah makes the owners of databases alone; make these roles yourself: %1.</source>
-        <translation>Howdah legt nur die Besitzer von Datenbanken an; legen Sie diese Rollen selbst an: %1.</translation>
-    </message>
-    <message>
         <source>backups by WAL-G</source>
         <translation>Backups mit WAL-G</translation>
     </message>
@@ -4386,10 +5050,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>an etcd that is there already</source>
         <translation>ein etcd, das es schon gibt</translation>
-    </message>
-    <message>
-        <source>the standby cluster</source>
-        <translation>der Standby-Cluster</translation>
     </message>
     <message>
         <source>schemas and privileges</source>
@@ -4434,14 +5094,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Hosts without a group were left out: %1.</source>
         <translation>Hosts ohne Gruppe wurden weggelassen: %1.</translation>
-    </message>
-    <message>
-        <source>%1:%2: the group %3 is not the cluster&apos;s and was left out: %4.</source>
-        <translation>%1:%2: Die Gruppe %3 gehört nicht zum Cluster und wurde weggelassen: %4.</translation>
-    </message>
-    <message>
-        <source>Likewise left out were the groups %1.</source>
-        <translation>Ebenso weggelassen wurden die Gruppen %1.</translation>
     </message>
     <message>
         <source>this is a project file of Howdah already</source>
@@ -4506,10 +5158,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Encrypted with ansible-vault, and left out: %1.</source>
         <translation>Mit ansible-vault verschlüsselt und weggelassen: %1.</translation>
-    </message>
-    <message>
-        <source>Secrets that Howdah has no use for were left out: %1.</source>
-        <translation>Geheimnisse, die Howdah nicht braucht, wurden weggelassen: %1.</translation>
     </message>
     <message>
         <source>the file is not a map of variables</source>
@@ -4652,10 +5300,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>„%1“ steht für mehr als %2 Hosts</translation>
     </message>
     <message>
-        <source>Not carried over from %1: %2.</source>
-        <translation>Nicht übernommen aus %1: %2.</translation>
-    </message>
-    <message>
         <source>the cluster would have %1 hosts</source>
         <translation>der Cluster hätte %1 Hosts</translation>
     </message>
@@ -4760,16 +5404,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Inventory von pigsty</translation>
     </message>
     <message>
-        <source>Of %1 extensions those of the databases were taken; add others to postgres.extensions.</source>
-        <translation>Von %1 Erweiterungen wurden die der Datenbanken übernommen; tragen Sie weitere in postgres.extensions ein.</translation>
-    </message>
-    <message>
         <source>Collections of extensions have no counterpart: name those that you use in postgres.extensions (%1).</source>
         <translation>Für Sammlungen von Erweiterungen gibt es keine Entsprechung: Nennen Sie die, die Sie benutzen, in postgres.extensions (%1).</translation>
-    </message>
-    <message>
-        <source>Howdah makes the owners of databases alone; make these roles yourself, or name one as owner: %1.</source>
-        <translation>Howdah legt nur die Besitzer von Datenbanken an; legen Sie diese Rollen selbst an, oder nennen Sie eine als Besitzer: %1.</translation>
     </message>
     <message>
         <source>PgBouncer, which its ports 5433 and 5434 lead to: applications come to PostgreSQL itself</source>
@@ -4804,10 +5440,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Geben Sie ihm einen, etwa prod.</translation>
     </message>
     <message>
-        <source>Not carried over from postgresql_cluster: %1.</source>
-        <translation>Nicht übernommen aus postgresql_cluster: %1.</translation>
-    </message>
-    <message>
         <source>a disk has no mount_point</source>
         <translation>eine Platte hat keinen mount_point</translation>
     </message>
@@ -4838,10 +5470,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>The cluster &quot;%1&quot; is named &quot;%2&quot; here: lower case, digits, _ and - only.</source>
         <translation>Der Cluster „%1“ heißt hier „%2“: nur Kleinbuchstaben, Ziffern, _ und -.</translation>
-    </message>
-    <message>
-        <source>The whole world was let in to PostgreSQL. Howdah wants the networks of the clients: name them in postgres.client_networks.</source>
-        <translation>PostgreSQL ließ die ganze Welt herein. Howdah verlangt die Netze der Clients: Nennen Sie sie in postgres.client_networks.</translation>
     </message>
     <message>
         <source>Left out of %1: %2. %3</source>
@@ -4910,6 +5538,158 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>&quot;%1&quot; must hold maps</source>
         <translation>„%1“ muss Gruppen von Schlüsseln enthalten</translation>
+    </message>
+    <message>
+        <source>pg_hba rules not imported, because Howdah writes its own for local connections and replication: %1. Add those that other clients need to postgres.hba.</source>
+        <translation>pg_hba-Regeln nicht importiert, weil Howdah für lokale Verbindungen und Replikation eigene schreibt: %1. Tragen Sie Regeln, die andere Clients brauchen, in postgres.hba ein.</translation>
+    </message>
+    <message>
+        <source>pg_hba rules not imported, because an earlier rule always matches first: %1.</source>
+        <translation>pg_hba-Regeln nicht importiert, weil immer eine frühere Regel zutrifft: %1.</translation>
+    </message>
+    <message>
+        <source>pg_hba rules not imported, because PostgreSQL rejects a connection that matches no rule: %1.</source>
+        <translation>pg_hba-Regeln nicht importiert, weil PostgreSQL eine Verbindung ohne passende Regel ohnehin abweist: %1.</translation>
+    </message>
+    <message>
+        <source>pg_hba rules not imported, because they allow every address: %1. List the networks of the clients in postgres.client_networks.</source>
+        <translation>pg_hba-Regeln nicht importiert, weil sie jede Adresse zulassen: %1. Tragen Sie die Netze der Clients in postgres.client_networks ein.</translation>
+    </message>
+    <message>
+        <source>Clients in these networks must now use TLS: %1. To allow unencrypted connections, set security.plain_clients.</source>
+        <translation>Clients in diesen Netzen müssen jetzt TLS verwenden: %1. Setzen Sie security.plain_clients, um unverschlüsselte Verbindungen zuzulassen.</translation>
+    </message>
+    <message>
+        <source>all %1 hosts</source>
+        <translation>alle %1 Hosts</translation>
+    </message>
+    <message>
+        <source>all hosts except %1</source>
+        <translation>alle Hosts außer %1</translation>
+    </message>
+    <message>
+        <source>%1:%2: not imported from the group %3, including their variables: %4.</source>
+        <translation>%1:%2: aus der Gruppe %3 samt ihren Variablen nicht importiert: %4.</translation>
+    </message>
+    <message>
+        <source>the file is empty or contains only comments</source>
+        <translation>die Datei ist leer oder enthält nur Kommentare</translation>
+    </message>
+    <message>
+        <source>Specify an Ansible inventory, a pigsty.yml or a patroni.yml.</source>
+        <translation>Geben Sie ein Ansible-Inventory, eine pigsty.yml oder eine patroni.yml an.</translation>
+    </message>
+    <message>
+        <source>The member list %1 was not imported: the hosts are those of the inventory.</source>
+        <translation>Die Mitgliederliste %1 wurde nicht importiert: Die Hosts stammen aus dem Inventory.</translation>
+    </message>
+    <message>
+        <source>%1 (line %2)</source>
+        <translation>%1 (Zeile %2)</translation>
+    </message>
+    <message>
+        <source>Not imported from %1: %2.</source>
+        <translation>Nicht importiert aus %1: %2.</translation>
+    </message>
+    <message>
+        <source>The tag %1 of %2 is the text &quot;%3&quot;, which Patroni treats as true; it was imported as true.</source>
+        <translation>Das Tag %1 von %2 ist der Text „%3“, den Patroni als wahr wertet; es wurde als true importiert.</translation>
+    </message>
+    <message>
+        <source>Howdah does not support delayed replicas (recovery_min_apply_delay). The only member was imported as the leader; replicas that you add are not delayed.</source>
+        <translation>Howdah unterstützt keine verzögerten Replikate (recovery_min_apply_delay). Das einzige Mitglied wurde als Leader importiert; Replikate, die Sie hinzufügen, sind nicht verzögert.</translation>
+    </message>
+    <message>
+        <source>%1 lists %2 at %3, port %4; the project uses %5, port %6.</source>
+        <translation>%1 nennt für %2 die Adresse %3, Port %4; das Projekt verwendet %5, Port %6.</translation>
+    </message>
+    <message>
+        <source>The members of the cluster %1 were not imported.</source>
+        <translation>Die Mitglieder des Clusters %1 wurden nicht importiert.</translation>
+    </message>
+    <message>
+        <source>Patroni ignores these parameters in a member&apos;s own configuration, but they take effect in the new cluster: %1.</source>
+        <translation>Patroni ignoriert diese Parameter in der eigenen Konfiguration eines Mitglieds, im neuen Cluster werden sie aber wirksam: %1.</translation>
+    </message>
+    <message>
+        <source>Only the port of %1.listen (%2) was imported: each member listens on its own address.</source>
+        <translation>Von %1.listen (%2) wurde nur der Port importiert: Jedes Mitglied lauscht auf seiner eigenen Adresse.</translation>
+    </message>
+    <message>
+        <source>Of pg_extensions, only those that a database uses were imported. Add any others that you need to postgres.extensions: %1.</source>
+        <translation>Von pg_extensions wurden nur die importiert, die eine Datenbank verwendet. Tragen Sie weitere bei Bedarf in postgres.extensions ein: %1.</translation>
+    </message>
+    <message>
+        <source>%1 is %2; the data directory of the new cluster is %3.</source>
+        <translation>%1 ist %2; das Datenverzeichnis des neuen Clusters ist %3.</translation>
+    </message>
+    <message>
+        <source>Howdah creates only the roles that own a database. Create these roles after the deployment: %1.</source>
+        <translation>Howdah legt nur Rollen an, denen eine Datenbank gehört. Legen Sie diese Rollen nach dem Deployment an: %1.</translation>
+    </message>
+    <message>
+        <source>synchronous_mode is quorum; the new cluster uses one synchronous standby instead.</source>
+        <translation>synchronous_mode ist quorum; der neue Cluster verwendet stattdessen einen synchronen Standby.</translation>
+    </message>
+    <message>
+        <source>The incremental backup at &quot;%1&quot; was imported as a differential backup.</source>
+        <translation>Das inkrementelle Backup um „%1“ wurde als differenzielles Backup importiert.</translation>
+    </message>
+    <message>
+        <source>To import the member as an ordinary replica, remove the setting from a copy of the file.</source>
+        <translation>Um das Mitglied als gewöhnliches Replikat zu importieren, entfernen Sie die Einstellung aus einer Kopie der Datei.</translation>
+    </message>
+    <message>
+        <source>a standby cluster</source>
+        <translation>einen Standby-Cluster</translation>
+    </message>
+    <message>
+        <source>Import the primary cluster. To create an independent cluster with these settings, remove the setting from a copy of the file.</source>
+        <translation>Importieren Sie den primären Cluster. Um einen eigenständigen Cluster mit diesen Einstellungen anzulegen, entfernen Sie die Einstellung aus einer Kopie der Datei.</translation>
+    </message>
+    <message>
+        <source>a Citus cluster</source>
+        <translation>einen Citus-Cluster</translation>
+    </message>
+    <message>
+        <source>To import one group as an independent cluster, remove the setting and the other groups from a copy of the files.</source>
+        <translation>Um eine Gruppe als eigenständigen Cluster zu importieren, entfernen Sie die Einstellung und die anderen Gruppen aus einer Kopie der Dateien.</translation>
+    </message>
+    <message>
+        <source>a cascading replica</source>
+        <translation>ein kaskadierendes Replikat</translation>
+    </message>
+    <message>
+        <source>a delayed replica</source>
+        <translation>ein verzögertes Replikat</translation>
+    </message>
+    <message>
+        <source>a replica that does not stream</source>
+        <translation>ein Replikat ohne Streaming</translation>
+    </message>
+    <message>
+        <source>several instances on one host</source>
+        <translation>mehrere Instanzen auf einem Host</translation>
+    </message>
+    <message>
+        <source>Give each member its own host in a copy of the files.</source>
+        <translation>Geben Sie in einer Kopie der Dateien jedem Mitglied einen eigenen Host.</translation>
+    </message>
+    <message>
+        <source>a server other than PostgreSQL</source>
+        <translation>einen anderen Server als PostgreSQL</translation>
+    </message>
+    <message>
+        <source>To create a PostgreSQL cluster on these hosts, remove the setting from a copy of the file.</source>
+        <translation>Um auf diesen Hosts einen PostgreSQL-Cluster anzulegen, entfernen Sie die Einstellung aus einer Kopie der Datei.</translation>
+    </message>
+    <message>
+        <source>cannot import the cluster: %1 describes %2, which Howdah does not support</source>
+        <translation>der Cluster kann nicht importiert werden: %1 beschreibt %2, was Howdah nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>cannot import the cluster: the members %1 and %2 are both on %3, and Howdah supports one member per host</source>
+        <translation>der Cluster kann nicht importiert werden: Die Mitglieder %1 und %2 liegen beide auf %3, und Howdah unterstützt ein Mitglied je Host</translation>
     </message>
 </context>
 <context>
@@ -5915,10 +6695,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>der Zeitpunkt wird an dem erkannt, was danach kommt</translation>
     </message>
     <message>
-        <source>Restore a copy on %1, as of %2</source>
-        <translation>Auf %1 eine Kopie wiederherstellen, Stand %2</translation>
-    </message>
-    <message>
         <source>beside its data; the cluster serves on</source>
         <translation>neben seinen Daten; der Cluster arbeitet weiter</translation>
     </message>
@@ -6041,10 +6817,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>those are renamed</source>
         <translation>diese werden umbenannt</translation>
-    </message>
-    <message>
-        <source>a new timeline begins</source>
-        <translation>eine neue Timeline beginnt</translation>
     </message>
     <message>
         <source>a restore was cut short, and its copy may lead on %1, whose data cannot be seen</source>
@@ -6185,6 +6957,110 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Patroni itself goes by it from its next look on: %1.</source>
         <translation>Patroni selbst richtet sich ab seinem nächsten Blick danach: %1.</translation>
+    </message>
+    <message>
+        <source>%1 is a member of the cluster but is not in the project</source>
+        <translation>%1 ist Mitglied des Clusters, steht aber nicht im Projekt</translation>
+    </message>
+    <message>
+        <source>open the current project file, or add %1 to the project</source>
+        <translation>öffnen Sie die aktuelle Projektdatei, oder fügen Sie %1 dem Projekt hinzu</translation>
+    </message>
+    <message>
+        <source>%1 holds the leader lock but is not in the project, so its health cannot be checked</source>
+        <translation>%1 hält die Leader-Sperre, steht aber nicht im Projekt; sein Zustand lässt sich daher nicht prüfen</translation>
+    </message>
+    <message>
+        <source>%1 does not answer but holds the leader lock for up to %2 s; automatic failover is paused, so fail over or resume when the lock has expired</source>
+        <translation>%1 antwortet nicht, hält aber noch bis zu %2 s die Leader-Sperre; der automatische Failover ist pausiert: Führen Sie nach Ablauf der Sperre einen Failover aus, oder beenden Sie die Pause</translation>
+    </message>
+    <message>
+        <source>%1 does not answer but holds the leader lock; Patroni is waiting up to %2 s for the lock to expire before it elects a new leader</source>
+        <translation>%1 antwortet nicht, hält aber die Leader-Sperre; Patroni wartet bis zu %2 s auf ihren Ablauf und wählt dann einen neuen Leader</translation>
+    </message>
+    <message>
+        <source>wait for the lock to expire. If it does not, %1 is still running and renews it: check the connection from this computer to %1</source>
+        <translation>warten Sie, bis die Sperre abläuft. Läuft sie nicht ab, läuft %1 noch und erneuert sie: Prüfen Sie die Verbindung von diesem Rechner zu %1</translation>
+    </message>
+    <message>
+        <source>%1 is not in the project and is not restarted.</source>
+        <translation>%1 steht nicht im Projekt und wird nicht neu gestartet.</translation>
+    </message>
+    <message>
+        <source>Unlogged tables are emptied. Howdah could not check whether %1 has any.</source>
+        <translation>Ungeloggte Tabellen werden geleert. Howdah konnte nicht prüfen, ob %1 welche hat.</translation>
+    </message>
+    <message>
+        <source>These unlogged tables and sequences lose their contents: %1. To keep them, run ALTER TABLE … SET LOGGED first.</source>
+        <translation>Diese ungeloggten Tabellen und Sequenzen verlieren ihren Inhalt: %1. Um ihn zu behalten, führen Sie vorher ALTER TABLE … SET LOGGED aus.</translation>
+    </message>
+    <message>
+        <source>%1 is not mounted, so its data are unknown</source>
+        <translation>%1 ist nicht eingehängt, daher sind die Daten unbekannt</translation>
+    </message>
+    <message>
+        <source>it is not in the project</source>
+        <translation>es steht nicht im Projekt</translation>
+    </message>
+    <message>
+        <source>Only if the disk is lost for good, remove its line from /etc/fstab instead: that gives up the data that only %1 has.</source>
+        <translation>Nur wenn die Platte endgültig verloren ist, entfernen Sie stattdessen ihre Zeile aus /etc/fstab: Damit geben Sie die Daten auf, die nur %1 hat.</translation>
+    </message>
+    <message>
+        <source>%1 is not mounted on %2, which may have the newest data</source>
+        <translation>%1 ist auf %2 nicht eingehängt, wo die neuesten Daten liegen können</translation>
+    </message>
+    <message>
+        <source>%1 is not mounted on %2</source>
+        <translation>%1 ist auf %2 nicht eingehängt</translation>
+    </message>
+    <message>
+        <source>%1 cannot accept writes: %2 is full</source>
+        <translation>%1 kann keine Schreibzugriffe annehmen: %2 ist voll</translation>
+    </message>
+    <message>
+        <source>PostgreSQL starts on no member; %1 reports: %2</source>
+        <translation>PostgreSQL startet auf keinem Mitglied; %1 meldet: %2</translation>
+    </message>
+    <message>
+        <source>Fix the error, on %1 first: it has the newest data. For the full log, run howdahctl logs PROJECT %1.</source>
+        <translation>Beheben Sie den Fehler, zuerst auf %1: Dort liegen die neuesten Daten. Das ganze Log zeigt howdahctl logs PROJECT %1.</translation>
+    </message>
+    <message>
+        <source>%1 is not started, because %2 is not mounted.</source>
+        <translation>%1 wird nicht gestartet, weil %2 nicht eingehängt ist.</translation>
+    </message>
+    <message>
+        <source>%1 is full on %2.</source>
+        <translation>%1 ist auf %2 voll.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is down on %1 after an error: %2.</source>
+        <translation>PostgreSQL läuft auf %1 nach einem Fehler nicht: %2.</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, and no service has to be started.</source>
+        <translation>%1 ist der Leader, und kein Dienst muss gestartet werden.</translation>
+    </message>
+    <message>
+        <source>The data of %1 could not be read and may be the newest. If Patroni elects no leader, bring %1 back before you consider a failover.</source>
+        <translation>Die Daten von %1 konnten nicht gelesen werden und sind womöglich die neuesten. Wenn Patroni keinen Leader wählt, holen Sie %1 zurück, bevor Sie einen Failover erwägen.</translation>
+    </message>
+    <message>
+        <source>Patroni may still elect another member: see howdahctl status.</source>
+        <translation>Patroni kann noch ein anderes Mitglied wählen: siehe howdahctl status.</translation>
+    </message>
+    <message>
+        <source>Restore and verify a copy on %1, as of %2</source>
+        <translation>Auf %1 eine Kopie mit Stand %2 wiederherstellen und prüfen</translation>
+    </message>
+    <message>
+        <source>Archive the new timeline of %1</source>
+        <translation>Die neue Timeline von %1 archivieren</translation>
+    </message>
+    <message>
+        <source>the repository is not changed before this step</source>
+        <translation>vor diesem Schritt wird das Repository nicht geändert</translation>
     </message>
 </context>
 <context>
@@ -7404,10 +8280,6 @@ locale-gen --keep-existing</translation>
         <translation>pgbackrest repo-ls backup/%1, was leer sein muss</translation>
     </message>
     <message>
-        <source>pgbackrest --pg1-path=%1.from-backup restore, replay the log to its end, give Patroni&apos;s roles their passwords, and mv %1.from-backup %1</source>
-        <translation>pgbackrest --pg1-path=%1.from-backup restore, das Log bis zum Ende einspielen, Patronis Rollen ihre Passwörter geben, und mv %1.from-backup %1</translation>
-    </message>
-    <message>
         <source>keep its settings in %1
 if another Patroni runs it: pause that cluster
 CHECKPOINT; stop it
@@ -7466,6 +8338,142 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>an etcd of fewer than three voters cannot spare one: set the address and etcd.peer_port back, give three hosts the role etcd and deploy; then change the address, and deploy again</source>
         <translation>ein etcd mit weniger als drei Stimmen kann keine entbehren: Setzen Sie die Adresse und etcd.peer_port zurück, geben Sie drei Hosts die Rolle etcd und rollen Sie aus; ändern Sie dann die Adresse, und rollen Sie erneut aus</translation>
+    </message>
+    <message>
+        <source>the packages in %1, named by packages.folder, are larger than the limit of %2</source>
+        <translation>die Pakete in %1 (packages.folder) überschreiten die Grenze von %2</translation>
+    </message>
+    <message>
+        <source>remove the packages that the hosts do not need</source>
+        <translation>entfernen Sie die Pakete, die die Hosts nicht brauchen</translation>
+    </message>
+    <message>
+        <source>allows clients to bypass the rule &quot;%1&quot; through a load balancer</source>
+        <translation>erlaubt Clients, die Regel „%1“ über einen Load-Balancer zu umgehen</translation>
+    </message>
+    <message>
+        <source>PostgreSQL sees only the load balancer&apos;s address: exclude these clients from postgres.client_networks, or add the same rule for that address</source>
+        <translation>PostgreSQL sieht nur die Adresse des Load-Balancers: Nehmen Sie diese Clients aus postgres.client_networks aus, oder ergänzen Sie dieselbe Regel für diese Adresse</translation>
+    </message>
+    <message>
+        <source>the pg_hba.conf rule &quot;%1&quot; can match the load balancer %2 (%3), so its clients could log in without a password</source>
+        <translation>die Regel „%1“ in pg_hba.conf kann auf den Load-Balancer %2 (%3) passen; seine Clients könnten sich ohne Passwort anmelden</translation>
+    </message>
+    <message>
+        <source>change the rule&apos;s method to scram-sha-256, or add this rule before it: %1</source>
+        <translation>ändern Sie die Methode der Regel in scram-sha-256, oder setzen Sie diese Regel davor: %1</translation>
+    </message>
+    <message>
+        <source>Label %1 for PostgreSQL, unless it has an SELinux label</source>
+        <translation>%1 für PostgreSQL kennzeichnen, sofern es kein SELinux-Label hat</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is a symbolic link, so its stanzas cannot be checked</source>
+        <translation>%1 auf %2 ist ein symbolischer Link; die Stanzas darin lassen sich nicht prüfen</translation>
+    </message>
+    <message>
+        <source>replace the link with a copy of its target</source>
+        <translation>ersetzen Sie den Link durch eine Kopie seines Ziels</translation>
+    </message>
+    <message>
+        <source>pgBackRest on %1 would read %2 instead of Howdah&apos;s %3</source>
+        <translation>pgBackRest auf %1 würde %2 statt Howdahs %3 lesen</translation>
+    </message>
+    <message>
+        <source>run &quot;mv --backup=numbered %1 %2&quot; on that host: pgBackRest also reads the file there, and Howdah keeps the original when it replaces it</source>
+        <translation>führen Sie auf diesem Host „mv --backup=numbered %1 %2“ aus: pgBackRest liest die Datei auch dort, und Howdah bewahrt das Original auf, wenn es sie ersetzt</translation>
+    </message>
+    <message>
+        <source>pgBackRest on %1 would merge the files in %2 into Howdah&apos;s %3</source>
+        <translation>pgBackRest auf %1 würde die Dateien in %2 mit Howdahs %3 zusammenführen</translation>
+    </message>
+    <message>
+        <source>move their settings into %1, whose original Howdah keeps, and rename the directory</source>
+        <translation>übertragen Sie deren Einstellungen nach %1, dessen Original Howdah aufbewahrt, und benennen Sie das Verzeichnis um</translation>
+    </message>
+    <message>
+        <source>replaces %1 on %2 and keeps the original as %3</source>
+        <translation>ersetzt %1 auf %2 und bewahrt das Original als %3 auf</translation>
+    </message>
+    <message>
+        <source>the existing backups need that file and any passphrase in it: copy it to a safe place</source>
+        <translation>die bisherigen Backups brauchen diese Datei und eine darin enthaltene Passphrase: Kopieren Sie sie an einen sicheren Ort</translation>
+    </message>
+    <message>
+        <source>the cluster has no leader, and %1 is not mounted on %2, which may have the newest data</source>
+        <translation>der Cluster hat keinen Leader, und %1 ist auf %2 nicht eingehängt, wo die neuesten Daten liegen können</translation>
+    </message>
+    <message>
+        <source>On %1, run: sudo mount %2. Then run howdahctl recover PROJECT, and deploy again.</source>
+        <translation>Führen Sie auf %1 aus: sudo mount %2. Führen Sie dann howdahctl recover PROJECT aus, und rollen Sie erneut aus.</translation>
+    </message>
+    <message>
+        <source>Recreate invalidated replication slots</source>
+        <translation>Ungültige Replikationsslots neu anlegen</translation>
+    </message>
+    <message>
+        <source>Drop and recreate the replication slot of %1</source>
+        <translation>Den Replikationsslot von %1 löschen und neu anlegen</translation>
+    </message>
+    <message>
+        <source>write %1</source>
+        <translation>%1 schreiben</translation>
+    </message>
+    <message>
+        <source>Store the primary&apos;s settings and pg_ident.conf, which replace those of %1</source>
+        <translation>Einstellungen und pg_ident.conf des Primary speichern; sie ersetzen die von %1</translation>
+    </message>
+    <message>
+        <source>Verify access to the backup repository</source>
+        <translation>Zugriff auf das Backup-Repository prüfen</translation>
+    </message>
+    <message>
+        <source>Read the stanza from bucket %1</source>
+        <translation>Die Stanza aus dem Bucket %1 lesen</translation>
+    </message>
+    <message>
+        <source>Compare the host with the leader</source>
+        <translation>Den Host mit dem Leader vergleichen</translation>
+    </message>
+    <message>
+        <source>Verify that %1 can run the databases of %2</source>
+        <translation>Prüfen, ob %1 die Datenbanken von %2 betreiben kann</translation>
+    </message>
+    <message>
+        <source>empties these unlogged tables and sequences: %1</source>
+        <translation>leert diese ungeloggten Tabellen und Sequenzen: %1</translation>
+    </message>
+    <message>
+        <source>to keep their contents, run ALTER TABLE … SET LOGGED first</source>
+        <translation>um ihren Inhalt zu behalten, führen Sie vorher ALTER TABLE … SET LOGGED aus</translation>
+    </message>
+    <message>
+        <source>empties all unlogged tables; not every database could be checked for them</source>
+        <translation>leert alle ungeloggten Tabellen; nicht jede Datenbank konnte darauf geprüft werden</translation>
+    </message>
+    <message>
+        <source>may promote %1. %2</source>
+        <translation>befördert möglicherweise %1. %2</translation>
+    </message>
+    <message>
+        <source>pgbackrest --pg1-path=%1 restore, replay all WAL, verify the result, and set the passwords of Patroni&apos;s roles</source>
+        <translation>pgbackrest --pg1-path=%1 restore, alles WAL nachspielen, das Ergebnis prüfen und die Passwörter der Patroni-Rollen setzen</translation>
+    </message>
+    <message>
+        <source>start PostgreSQL once on %1 to archive the new timeline</source>
+        <translation>PostgreSQL einmal auf %1 starten, um die neue Timeline zu archivieren</translation>
+    </message>
+    <message>
+        <source>the data of %1 that the restore cannot reach: it ends at %2</source>
+        <translation>die Daten von %1, die die Wiederherstellung nicht erreicht: Sie endet bei %2</translation>
+    </message>
+    <message>
+        <source>changes listen_addresses on %1 from &apos;%2&apos; to &apos;%3&apos;</source>
+        <translation>ändert listen_addresses auf %1 von &apos;%2&apos; in &apos;%3&apos;</translation>
+    </message>
+    <message>
+        <source>with postgres.listen: cluster, a member listens only on 127.0.0.1 and its cluster_address</source>
+        <translation>mit postgres.listen: cluster lauscht ein Mitglied nur auf 127.0.0.1 und seiner cluster_address</translation>
     </message>
 </context>
 <context>
@@ -8381,6 +9389,58 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <source>postgres -C: read the project&apos;s parameters</source>
         <translation>postgres -C: die Parameter des Projekts lesen</translation>
     </message>
+    <message>
+        <source>lifecycle rule &quot;%1&quot; deletes or archives the backups regardless of their age</source>
+        <translation>die Lifecycle-Regel „%1“ löscht oder archiviert die Backups unabhängig von ihrem Alter</translation>
+    </message>
+    <message>
+        <source>lifecycle rule &quot;%1&quot; deletes or archives backup files after %2 days; backup.retain_days is %3</source>
+        <translation>die Lifecycle-Regel „%1“ löscht oder archiviert Backup-Dateien nach %2 Tagen; backup.retain_days ist %3</translation>
+    </message>
+    <message>
+        <source>exclude %1 from the rule, or limit it to noncurrent versions: pgBackRest expires backups itself and needs some files indefinitely</source>
+        <translation>nehmen Sie %1 von der Regel aus, oder beschränken Sie sie auf nicht aktuelle Versionen: pgBackRest entfernt abgelaufene Backups selbst und braucht manche Dateien unbegrenzt</translation>
+    </message>
+    <message>
+        <source>the lifecycle rules of bucket %1 cannot be read</source>
+        <translation>die Lifecycle-Regeln des Buckets %1 lassen sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>grant s3:GetLifecycleConfiguration to the key, or verify that no rule deletes current objects in %1</source>
+        <translation>geben Sie dem Schlüssel s3:GetLifecycleConfiguration, oder prüfen Sie, dass keine Regel aktuelle Objekte in %1 löscht</translation>
+    </message>
+    <message>
+        <source>the leader&apos;s libraries are verified after the packages are installed</source>
+        <translation>die Bibliotheken des Leaders werden geprüft, nachdem die Pakete installiert sind</translation>
+    </message>
+    <message>
+        <source>no difference from the leader %1</source>
+        <translation>kein Unterschied zum Leader %1</translation>
+    </message>
+    <message>
+        <source>pgBackRest cannot read the repository: %1</source>
+        <translation>pgBackRest kann das Repository nicht lesen: %1</translation>
+    </message>
+    <message>
+        <source>deploy to restore its configuration; if the error remains, check this host&apos;s instance role and route to the bucket</source>
+        <translation>rollen Sie aus, um seine Konfiguration wiederherzustellen; bleibt der Fehler, prüfen Sie die Instanzrolle dieses Hosts und seine Route zum Bucket</translation>
+    </message>
+    <message>
+        <source>%1 for %2 is instance storage (%3), which is erased when the instance stops</source>
+        <translation>%1 für %2 ist Instanzspeicher (%3), der beim Stoppen der Instanz gelöscht wird</translation>
+    </message>
+    <message>
+        <source>Use a persistent volume, unless every member may lose its data at a stop.</source>
+        <translation>Verwenden Sie ein dauerhaftes Volume, außer jedes Mitglied darf beim Stoppen seine Daten verlieren.</translation>
+    </message>
+    <message>
+        <source>the device for %1 is named %2, and NVMe numbers can change at a reboot</source>
+        <translation>das Gerät für %1 ist als %2 angegeben, und NVMe-Nummern können sich bei einem Neustart ändern</translation>
+    </message>
+    <message>
+        <source>Use its name in /dev/disk/by-id in the project.</source>
+        <translation>Verwenden Sie im Projekt seinen Namen in /dev/disk/by-id.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ProjectReader</name>
@@ -8672,6 +9732,22 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <source>the file is no YAML: the lines before this one are not of the form &quot;key: value&quot;</source>
         <translation>die Datei ist kein YAML: Die Zeilen vor dieser haben nicht die Form „Schlüssel: Wert“</translation>
     </message>
+    <message>
+        <source>&quot;%1&quot; begins with a typographic quote (%2), which is read as part of the value</source>
+        <translation>„%1“ beginnt mit einem typografischen Anführungszeichen (%2), das als Teil des Werts gelesen wird</translation>
+    </message>
+    <message>
+        <source>Replace the quotes with straight ones (&quot;), or remove them.</source>
+        <translation>Ersetzen Sie die Anführungszeichen durch gerade (&quot;), oder entfernen Sie sie.</translation>
+    </message>
+    <message>
+        <source>the key &quot;%1&quot; appears twice in one list item</source>
+        <translation>der Schlüssel „%1“ kommt in einem Listeneintrag zweimal vor</translation>
+    </message>
+    <message>
+        <source>If the next host or other item begins here, start it with a dash (&quot;- &quot;), aligned with the dash in line %1. Otherwise remove one of the two keys.</source>
+        <translation>Beginnt hier der nächste Host oder ein anderer Eintrag, setzen Sie einen Strich („- “) davor, bündig mit dem Strich in Zeile %1. Entfernen Sie andernfalls einen der beiden Schlüssel.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Recovery</name>
@@ -8738,10 +9814,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>; the cluster was not changed</source>
         <translation>; der Cluster wurde nicht geändert</translation>
-    </message>
-    <message>
-        <source>what was copied is in %1: the same moment, asked for on that member, goes on with it</source>
-        <translation>was schon kopiert ist, liegt in %1: Verlangen Sie auf diesem Mitglied denselben Zeitpunkt noch einmal, geht es damit weiter</translation>
     </message>
     <message>
         <source>; Patroni was started again with the data of before</source>
@@ -8836,12 +9908,24 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>pgbackrest --pg1-path=%1 --type=time --target=&apos;%2&apos; restore, und das Log einspielen</translation>
     </message>
     <message>
-        <source>start PostgreSQL once on %1 with recovery_target_action=promote</source>
-        <translation>PostgreSQL einmal auf %1 mit recovery_target_action=promote starten</translation>
-    </message>
-    <message>
         <source>timeline %1, %2</source>
         <translation>Timeline %1, %2</translation>
+    </message>
+    <message>
+        <source>%1 may lack commits that only %2 has. Bring %2 back, and run howdahctl recover again. To give up those commits instead: howdahctl failover PROJECT %1</source>
+        <translation>Auf %1 fehlen womöglich Commits, die nur %2 hat. Holen Sie %2 zurück, und führen Sie howdahctl recover erneut aus. Um diese Commits stattdessen aufzugeben: howdahctl failover PROJECT %1</translation>
+    </message>
+    <message>
+        <source>Any files that were restored remain in %1; a restore to the same target on that member reuses them.</source>
+        <translation>Bereits wiederhergestellte Dateien bleiben in %1; eine Wiederherstellung auf dasselbe Ziel auf diesem Mitglied verwendet sie weiter.</translation>
+    </message>
+    <message>
+        <source>the cluster has switched to a new timeline</source>
+        <translation>der Cluster hat auf eine neue Timeline gewechselt</translation>
+    </message>
+    <message>
+        <source>start PostgreSQL once on %1 to archive the new timeline</source>
+        <translation>PostgreSQL einmal auf %1 starten, um die neue Timeline zu archivieren</translation>
     </message>
 </context>
 <context>
@@ -9186,6 +10270,14 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <source>Either the host was installed anew or somebody stands in between. Compare on the host&apos;s console: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. If that prints the new fingerprint, the host is genuine; only then remove the old key: `ssh-keygen -f %1 -R &apos;%2&apos;`.</source>
         <translation>Entweder wurde der Host neu installiert, oder jemand steht dazwischen. Vergleichen Sie auf der Konsole des Hosts: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Zeigt das den neuen Fingerabdruck, ist der Host echt; nur dann entfernen Sie den alten Schlüssel: `ssh-keygen -f %1 -R &apos;%2&apos;`.</translation>
     </message>
+    <message>
+        <source>The SSH account or its password has expired on %1.</source>
+        <translation>Das SSH-Konto oder sein Passwort ist auf %1 abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Log in with ssh in a terminal and set a new password. If the account itself has expired, an administrator must extend it with chage.</source>
+        <translation>Melden Sie sich in einem Terminal mit ssh an, und setzen Sie ein neues Passwort. Ist das Konto selbst abgelaufen, muss ein Administrator es mit chage verlängern.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::RequiredSecrets</name>
@@ -9528,6 +10620,14 @@ mkfs.%1 (UUID %2) %3, after one more look that it is not in use</source>
         <translation>wipefs -a %3
 mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird</translation>
     </message>
+    <message>
+        <source>keep the original of %1 in %2</source>
+        <translation>das Original von %1 in %2 aufbewahren</translation>
+    </message>
+    <message>
+        <source>Change %1 (original kept in %2)</source>
+        <translation>%1 ändern (Original bleibt in %2)</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Run</name>
@@ -9862,6 +10962,30 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>PostgreSQL&apos;s state is “%1”</source>
         <translation>PostgreSQL hat den Zustand „%1“</translation>
+    </message>
+    <message>
+        <source>Skipped damaged backups (%1) and used an older backup.</source>
+        <translation>Beschädigte Backups (%1) wurden übersprungen, ein älteres Backup wurde verwendet.</translation>
+    </message>
+    <message>
+        <source>Restored backup %1 on timeline %2. No later transaction was replayed.</source>
+        <translation>Backup %1 wurde auf Timeline %2 wiederhergestellt. Keine spätere Transaktion wurde nachgespielt.</translation>
+    </message>
+    <message>
+        <source>Restored backup %1 along timeline %2. Last replayed commit: %3.</source>
+        <translation>Backup %1 wurde entlang Timeline %2 wiederhergestellt. Letzter nachgespielter Commit: %3.</translation>
+    </message>
+    <message>
+        <source>Every database opens.</source>
+        <translation>Jede Datenbank lässt sich öffnen.</translation>
+    </message>
+    <message>
+        <source>These databases do not open: %1.</source>
+        <translation>Diese Datenbanken lassen sich nicht öffnen: %1.</translation>
+    </message>
+    <message>
+        <source>Resynchronize these subscriptions: %1. Their publishers do not resend the changes that arrived after the recovery target.</source>
+        <translation>Synchronisieren Sie diese Subscriptions neu: %1. Ihre Publisher senden die Änderungen nach dem Recovery-Ziel nicht erneut.</translation>
     </message>
 </context>
 <context>
@@ -10242,6 +11366,21 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>its lag of %1 and the last writes</source>
         <translation>%1 Rückstand und die letzten Schreibzugriffe</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::WholeFile</name>
+    <message>
+        <source>%1 cannot be read: it is larger than the limit of %2</source>
+        <translation>%1 kann nicht gelesen werden: Die Datei überschreitet die Grenze von %2</translation>
+    </message>
+    <message>
+        <source>check that this is the right file</source>
+        <translation>prüfen Sie, ob dies die richtige Datei ist</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2</source>
+        <translation>%1 kann nicht gelesen werden: %2</translation>
     </message>
 </context>
 <context>
@@ -11371,10 +12510,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>kein Netz von Clients: Außer den Mitgliedern kommt niemand hinein</translation>
     </message>
     <message>
-        <source>no client network: clients get in through load balancers alone, and where these have a firewall, nobody does</source>
-        <translation>kein Netz von Clients: Hinein kommt man nur über Load-Balancer, und wo diese eine Firewall haben, niemand</translation>
-    </message>
-    <message>
         <source>Name the networks of the applications in postgres.client_networks, such as 10.1.0.0/16.</source>
         <translation>Nennen Sie die Netze der Anwendungen in postgres.client_networks, etwa 10.1.0.0/16.</translation>
     </message>
@@ -11497,6 +12632,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>%1 etcd members survive no more failures than %2 do, namely %3, and have one more host that can fail</source>
         <translation>%1 etcd-Mitglieder überstehen nur so viele Ausfälle wie %2, nämlich %3, und haben einen Host mehr, der ausfallen kann</translation>
+    </message>
+    <message>
+        <source>ttl is %1 seconds: if the leader&apos;s host fails, the cluster has no leader for up to %2 h %3 min</source>
+        <translation>ttl beträgt %1 Sekunden: Fällt der Host des Leaders aus, hat der Cluster bis zu %2 h %3 min keinen Leader</translation>
+    </message>
+    <message>
+        <source>Specify ttl in seconds, not milliseconds; the default is 30.</source>
+        <translation>Geben Sie ttl in Sekunden an, nicht in Millisekunden; die Vorgabe ist 30.</translation>
+    </message>
+    <message>
+        <source>no client network: the load balancers reject all clients except the cluster&apos;s own hosts</source>
+        <translation>kein Client-Netz: Die Load-Balancer weisen alle Clients außer den Hosts des Clusters ab</translation>
     </message>
 </context>
 <context>
@@ -12775,6 +13922,22 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>gets no WAL</source>
         <translation>bekommt kein WAL</translation>
     </message>
+    <message>
+        <source>not in the project</source>
+        <translation>nicht im Projekt</translation>
+    </message>
+    <message>
+        <source>as reported by Patroni</source>
+        <translation>laut Patroni</translation>
+    </message>
+    <message>
+        <source>Patroni does not answer</source>
+        <translation>Patroni antwortet nicht</translation>
+    </message>
+    <message>
+        <source>the leader is not in the project</source>
+        <translation>der Leader steht nicht im Projekt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ConfigDialog</name>
@@ -13284,6 +14447,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Deploy asks once more and names what will be erased.</source>
         <translation>„Ausrollen“ fragt noch einmal und nennt, was gelöscht wird.</translation>
+    </message>
+    <message>
+        <source>Repair the repository and deploy again, or accept the loss.</source>
+        <translation>Reparieren Sie das Repository und rollen Sie erneut aus, oder akzeptieren Sie den Verlust.</translation>
     </message>
 </context>
 <context>
@@ -15824,6 +16991,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Under way: %1</source>
         <translation>Läuft: %1</translation>
     </message>
+    <message>
+        <source>%1; not monitored</source>
+        <translation>%1; nicht überwacht</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MemberCard</name>
@@ -16319,6 +17490,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>%1 does not answer: %2.</source>
         <translation>%1 antwortet nicht: %2.</translation>
     </message>
+    <message>
+        <source>Patroni on %1 does not answer.</source>
+        <translation>Patroni auf %1 antwortet nicht.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorPage</name>
@@ -16349,6 +17524,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>&amp;Table</source>
         <translation>&amp;Tabelle</translation>
+    </message>
+    <message>
+        <source>not monitored since %1</source>
+        <translation>nicht überwacht seit %1</translation>
     </message>
 </context>
 <context>
@@ -18857,6 +20036,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>The hosts are being changed. They can be compared again when that has ended.</source>
         <translation>Die Hosts werden gerade geändert. Danach lassen sie sich wieder vergleichen.</translation>
     </message>
+    <message>
+        <source>Deploy and accept the loss</source>
+        <translation>Ausrollen und Verlust akzeptieren</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RoleField</name>
@@ -19552,6 +20735,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Time of the switchover</source>
         <translation>Zeit des Switchovers</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
     </message>
 </context>
 <context>
