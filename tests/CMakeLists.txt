@@ -91,10 +91,10 @@ howdah_add_suites()
 # `monitor-12` with that of `debian-12`; `failures`, `operations` and `monitor` with that of `deploy`. The other lab has no way out, and each
 # of its scenarios begins with hosts of its own.
 if(NOT HOWDAH_SANITIZE)
-    set(scenarios debian-12 operations-12 monitor-12 deploy failures operations operations-more monitor window firewall cold-start red-hat ubuntu update
+    set(scenarios bare-reboot debian-12 operations-12 monitor-12 deploy failures operations operations-more monitor window firewall cold-start red-hat ubuntu update
         update-el9 take-over take-over-el9 take-over-patroni)
     set(scenarios_second tls break-in interruptions refusals fresh-copy older-timeline frozen-patroni settings room another-postgres set-by-hand new-address rotation growth
-        restore-faults member-faults leader-lock health-checks differing-members take-over-files
+        restore-faults member-faults leader-lock health-checks differing-members take-over-files watchdog
         third-leader half-a-stanza external-etcd imports questions by-hand)
     if(NOT HOWDAH_BUILD_DESKTOP)
         list(REMOVE_ITEM scenarios monitor-12 monitor window)

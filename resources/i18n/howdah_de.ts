@@ -2714,6 +2714,22 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Check the outcome with its transaction manager. Then run COMMIT PREPARED %1 or ROLLBACK PREPARED %1 in that database.</source>
         <translation>Klären Sie das Ergebnis mit ihrem Transaktionsmanager. Führen Sie dann in dieser Datenbank COMMIT PREPARED %1 oder ROLLBACK PREPARED %1 aus.</translation>
     </message>
+    <message>
+        <source>Patroni requires a watchdog, and no running member can use one</source>
+        <translation>Patroni verlangt einen Watchdog, und kein laufendes Mitglied kann einen benutzen</translation>
+    </message>
+    <message>
+        <source>Deploy again to prepare the watchdog. If this alert remains, restart %1 on the member. To run without a watchdog, set patroni.watchdog to automatic and deploy.</source>
+        <translation>Deployen Sie erneut, um den Watchdog vorzubereiten. Bleibt diese Warnung, starten Sie %1 auf dem Mitglied neu. Für den Betrieb ohne Watchdog setzen Sie patroni.watchdog auf automatic und deployen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot become the leader.</source>
+        <translation>%1 kann nicht Leader werden.</translation>
+    </message>
+    <message>
+        <source>Patroni requires a watchdog and cannot use /dev/watchdog</source>
+        <translation>Patroni verlangt einen Watchdog und kann /dev/watchdog nicht benutzen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -4251,6 +4267,30 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Copy the files from the leader (dictionaries are in tsearch_data), generate the locales, and create the directories with the owner postgres. Then deploy again.</source>
         <translation>Kopieren Sie die Dateien vom Leader (Wörterbücher liegen in tsearch_data), erzeugen Sie die Locales, und legen Sie die Verzeichnisse mit dem Eigentümer postgres an. Rollen Sie dann erneut aus.</translation>
+    </message>
+    <message>
+        <source>the required watchdog cannot be used: %1</source>
+        <translation>der verlangte Watchdog ist nicht benutzbar: %1</translation>
+    </message>
+    <message>
+        <source>Give the host a watchdog that no other program uses, or set patroni.watchdog to automatic. Then deploy again.</source>
+        <translation>Geben Sie dem Host einen Watchdog, den kein anderes Programm benutzt, oder setzen Sie patroni.watchdog auf automatic. Deployen Sie dann erneut.</translation>
+    </message>
+    <message>
+        <source>new SSH logins to this host fail after the package installation: %1</source>
+        <translation>neue SSH-Anmeldungen an diesem Host schlagen seit der Paketinstallation fehl: %1</translation>
+    </message>
+    <message>
+        <source>From an open session or the host&apos;s console, install an openssh-server that matches the installed OpenSSL. Check it with sshd -t, then run again.</source>
+        <translation>Installieren Sie aus einer offenen Sitzung oder über die Konsole des Hosts einen openssh-server, der zum installierten OpenSSL passt. Prüfen Sie ihn mit sshd -t, und starten Sie dann erneut.</translation>
+    </message>
+    <message>
+        <source>the creation of stanza %1 was interrupted, and this pgBackRest version cannot complete it</source>
+        <translation>das Anlegen der Stanza %1 wurde unterbrochen, und diese Version von pgBackRest kann es nicht abschließen</translation>
+    </message>
+    <message>
+        <source>The stanza contains no backup. Set another backup.path and deploy again.</source>
+        <translation>Die Stanza enthält kein Backup. Setzen Sie einen anderen backup.path, und deployen Sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -8475,6 +8515,54 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <source>with postgres.listen: cluster, a member listens only on 127.0.0.1 and its cluster_address</source>
         <translation>mit postgres.listen: cluster lauscht ein Mitglied nur auf 127.0.0.1 und seiner cluster_address</translation>
     </message>
+    <message>
+        <source>pgBackRest %1 on %2 cannot use bucket %3, because its name contains a dot</source>
+        <translation>pgBackRest %1 auf %2 kann den Bucket %3 nicht benutzen, weil sein Name einen Punkt enthält</translation>
+    </message>
+    <message>
+        <source>set backup.s3.bucket to a bucket without a dot, or install pgBackRest 2.58 or later</source>
+        <translation>setzen Sie backup.s3.bucket auf einen Bucket ohne Punkt, oder installieren Sie pgBackRest 2.58 oder neuer</translation>
+    </message>
+    <message>
+        <source>check /proc/net/tcp for ports %1</source>
+        <translation>/proc/net/tcp auf die Ports %1 prüfen</translation>
+    </message>
+    <message>
+        <source>HAProxy sessions that are still open 1 hour after the reload</source>
+        <translation>HAProxy-Sitzungen, die 1 Stunde nach dem Neuladen noch offen sind</translation>
+    </message>
+    <message>
+        <source>Wait until HAProxy listens</source>
+        <translation>Warten, bis HAProxy Verbindungen annimmt</translation>
+    </message>
+    <message>
+        <source>Keep the systemd journal across reboots</source>
+        <translation>Das systemd-Journal über Neustarts hinweg aufbewahren</translation>
+    </message>
+    <message>
+        <source>Create %1</source>
+        <translation>%1 anlegen</translation>
+    </message>
+    <message>
+        <source>Prepare the watchdog</source>
+        <translation>Watchdog vorbereiten</translation>
+    </message>
+    <message>
+        <source>patroni.watchdog is required, but %1 is a container without %2, so it could not be the leader</source>
+        <translation>patroni.watchdog ist required, aber %1 ist ein Container ohne %2 und könnte daher nicht Leader sein</translation>
+    </message>
+    <message>
+        <source>set patroni.watchdog to automatic</source>
+        <translation>setzen Sie patroni.watchdog auf automatic</translation>
+    </message>
+    <message>
+        <source>Make %1 available to Patroni</source>
+        <translation>%1 für Patroni bereitstellen</translation>
+    </message>
+    <message>
+        <source>Reload the systemd configuration</source>
+        <translation>Die Konfiguration von systemd neu laden</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Platform</name>
@@ -9440,6 +9528,10 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>Use its name in /dev/disk/by-id in the project.</source>
         <translation>Verwenden Sie im Projekt seinen Namen in /dev/disk/by-id.</translation>
+    </message>
+    <message>
+        <source>the bucket is encrypted with KMS: allow kms:GenerateDataKey and kms:Decrypt on its key</source>
+        <translation>der Bucket ist mit KMS verschlüsselt: Erlauben Sie kms:GenerateDataKey und kms:Decrypt für seinen Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -10628,6 +10720,12 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Change %1 (original kept in %2)</source>
         <translation>%1 ändern (Original bleibt in %2)</translation>
     </message>
+    <message>
+        <source>dnf -y %1
+(if this replaces OpenSSL, openssh-server is upgraded with it)</source>
+        <translation>dnf -y %1
+(wird dabei OpenSSL ersetzt, wird openssh-server mit aktualisiert)</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Run</name>
@@ -11516,10 +11614,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>a dot in the bucket&apos;s name: certificates for *.%1 do not cover it</source>
         <translation>ein Punkt im Namen des Buckets: Zertifikate für *.%1 decken ihn nicht ab</translation>
-    </message>
-    <message>
-        <source>Set backup.s3.uri_style to path.</source>
-        <translation>backup.s3.uri_style auf path setzen.</translation>
     </message>
     <message>
         <source>the S3 repository has no region</source>
@@ -12644,6 +12738,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>no client network: the load balancers reject all clients except the cluster&apos;s own hosts</source>
         <translation>kein Client-Netz: Die Load-Balancer weisen alle Clients außer den Hosts des Clusters ab</translation>
+    </message>
+    <message>
+        <source>Use a bucket without a dot, or set backup.s3.uri_style to path and use pgBackRest 2.58 or later.</source>
+        <translation>Verwenden Sie einen Bucket ohne Punkt, oder setzen Sie backup.s3.uri_style auf path und verwenden Sie pgBackRest 2.58 oder neuer.</translation>
     </message>
 </context>
 <context>
