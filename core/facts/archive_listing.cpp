@@ -38,8 +38,12 @@ TimelineEnds timelineEnds(const QString &history)
     TimelineEnds ends;
     for (const QString &line : history.split(QLatin1Char('\n'))) {
         const QStringList words = line.simplified().split(QLatin1Char(' '));
-        if (const std::optional<quint64> end = lsnFrom(words.value(1)); end && words.first().toInt() > 0)
+        if (const std::optional<quint64> end = lsnFrom(words.value(1)); end && words.first().toInt() > 0) {
+            // After a recovery to before an earlier switch, the history still lists that switch.
+            for (quint64 &earlier : ends)
+                earlier = std::min(earlier, *end);
             ends.insert(words.first().toInt(), *end);
+        }
     }
     return ends;
 }

@@ -16,7 +16,7 @@ import sys
 import tempfile
 import threading
 import time
-from typing import Any, Dict, List, NamedTuple, Optional, Set, Tuple
+from typing import Any, Dict, List, NamedTuple, Optional, Set
 
 ORDER: Dict[str, Any] = json.loads(sys.argv[1])
 COPY: str = ORDER["copy"]
@@ -39,6 +39,10 @@ class Stop(Exception):
 
 class Damaged(Exception):
     """This backup cannot be restored; an older one may be intact."""
+
+
+class Unsuitable(Exception):
+    """This backup ends after the target."""
 
 
 def parse_lsn(text: str) -> int:
@@ -81,7 +85,7 @@ def program(name: str) -> str:
 
 def psql(socket: str, statements: str, database: str = "postgres") -> "subprocess.CompletedProcess[str]":
     options = "-c search_path=pg_catalog -c default_transaction_read_only=off -c statement_timeout=0 -c log_statement=none " \
-              "-c log_min_duration_statement=-1 -c log_min_error_statement=panic -c pg_stat_statements.track_utility=off"
+              "-c log_min_messages=panic -c log_min_error_statement=panic -c pg_stat_statements.track_utility=off"
     return run([program("psql"), "-XAtqw0z", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "-h", socket, "-p", str(ORDER["port"])], statements,
                PGDATABASE=database, PGUSER="postgres", PGCLIENTENCODING="SQL_ASCII", PGOPTIONS=options, PGCONNECT_TIMEOUT="60")
 
@@ -119,7 +123,9 @@ class Archive:
         if self.histories.get(timeline, []) is None:
             text = output_of(run(pgbackrest("repo-get", "%s/%08X.history" % (self.folder, timeline))))
             rows = re.findall(r"(?m)^(\d+)\t(\S+)\t(.*)$", text)
-            self.histories[timeline] = [Fork(int(parent), parse_lsn(lsn), reason) for parent, lsn, reason in rows]
+            # After a recovery to before an earlier fork, the file still lists that fork. The positions then do not ascend.
+            self.histories[timeline] = [Fork(int(parent), min(parse_lsn(later[1]) for later in rows[index:]), reason)
+                                        for index, (parent, _, reason) in enumerate(rows)]
         return self.histories.get(timeline) or []
 
     def contains(self, timeline: int, backup: Backup) -> bool:
@@ -146,27 +152,36 @@ class Archive:
         names = (self.segment(timeline, number) for number in range(self.number(backup["archive"]["start"]), last + 1))
         return next((name for name in names if name not in self.segments), None)
 
+    def commits_in(self, segment: str) -> List[Commit]:
+        if segment not in self.commits:
+            file = self.scratch + "/" + segment
+            if run(["sh", "-c", fetch_command().replace("%f", segment).replace("%p", file)]).returncode != 0:
+                raise Stop("restore-fetch", segment)
+            dump = run([program("pg_waldump"), "--rmgr=Transaction", file])
+            os.unlink(file)
+            text = dump.stdout if re.search("WAL record|could not find", dump.stderr) else output_of(dump)  # the end of the WAL is an error, too
+            rows = re.findall(r"lsn: (\S+), prev \S+ desc: (?:COMMIT|ABORT)(?:_PREPARED \d+:)? " + TIME, text)
+            self.commits[segment] = [Commit(parse_time(seconds, fraction), parse_lsn(lsn)) for lsn, seconds, fraction in rows]
+        return self.commits[segment]
+
     def last_commit(self, timeline: int, before: int = 1 << 64) -> Optional[Commit]:
         """The last transaction that ended in the history of the timeline."""
-        for name in reversed([name for name in self.path(timeline) if self.number(name) * self.size < before]):
-            if name not in self.commits:
-                file = self.scratch + "/" + name
-                if run(["sh", "-c", fetch_command().replace("%f", name).replace("%p", file)]).returncode != 0:
-                    raise Stop("restore-fetch", name)
-                dump = run([program("pg_waldump"), "--rmgr=Transaction", file]).stdout  # it reports the end of the WAL as an error
-                os.unlink(file)
-                rows = re.findall(r"lsn: (\S+), prev \S+ desc: (?:COMMIT|ABORT)(?:_PREPARED \d+:)? " + TIME, dump)
-                self.commits[name] = [Commit(parse_time(seconds, fraction), parse_lsn(lsn)) for lsn, seconds, fraction in rows]
-            found = [commit for commit in self.commits[name] if commit.lsn < before]
-            if found:
-                return found[-1]
-        return None
+        names = (name for name in reversed(self.path(timeline)) if self.number(name) * self.size < before)
+        return next((commit for name in names for commit in reversed(self.commits_in(name)) if commit.lsn < before), None)
 
     def active_timeline(self) -> int:
         """The timeline with the latest commit, among those that contain the newest backup. The highest number may be that of a restore test."""
         own = int(self.backups[0]["archive"]["stop"][:8], 16)
         candidates = [timeline for timeline in sorted({own, *self.timelines()}) if self.contains(timeline, self.backups[0])]
         return max(candidates, key=lambda timeline: ((self.last_commit(timeline) or Commit(0, 0)).time, timeline))
+
+    def overlaps(self, timeline: int, other: int, commit: Commit) -> bool:
+        """Whether the other timeline had this commit while both were being written, as with a restore test or split-brain."""
+        ours, theirs = ({**{fork.timeline: fork.lsn for fork in self.forks(each)}, each: 1 << 64} for each in (timeline, other))
+        diverged = max((min(ours[common], theirs[common]) for common in ours.keys() & theirs.keys()), default=1 << 64)
+        names = (name for name in self.path(timeline) if self.number(name) >= diverged // self.size)
+        since = (own for name in names for own in self.commits_in(name) if own.lsn >= diverged)
+        return commit.lsn >= diverged and next(since, commit).time < commit.time
 
     def later_timelines(self, timeline: int, backup: Backup, reached: float, end: int) -> List[str]:
         """Describes each timeline with commits that the replay left out and that no later write superseded."""
@@ -177,7 +192,8 @@ class Archive:
             if commit is None:
                 continue
             skipped = fork is not None and commit.lsn >= fork.lsn and (fork.reason != FAILOVER or commit.lsn > end)
-            if skipped or commit.time > reached + 1e-6:
+            is_concurrent = other != timeline and commit.time > backup["timestamp"]["stop"] and self.overlaps(timeline, other, commit)
+            if skipped or is_concurrent or commit.time > reached + 1e-6:
                 found.append("timeline %d has commits until %s" % (other, time_text(commit.time)))
         return found
 
@@ -229,7 +245,7 @@ class Server:
 def unusable_databases(socket: str) -> Dict[str, str]:
     """The error of each database that does not open. Empty if the server itself does not answer."""
     errors = {}
-    for name in values_of(psql(socket, "SELECT datname FROM pg_database WHERE datallowconn").stdout):
+    for name in values_of(psql(socket, "SELECT datname FROM pg_database WHERE datallowconn OR datconnlimit = -2").stdout):  # -2: partly dropped
         result = psql(socket, "SELECT count(*) FROM pg_class", name)
         if "timescaledb-" in result.stderr and socket != ORDER["live_socket"]:  # this host has only a newer version of its library
             psql(socket, "ALTER EXTENSION timescaledb UPDATE", name)
@@ -314,6 +330,8 @@ class Restore:
         unread = server.logged(r'FATAL: .*could not restore file "(\S+)" from archive')
         if unread:
             raise Stop("restore-fetch", unread.group(1))
+        if server.logged("stop point is before consistent recovery point"):  # pgBackRest reports the end of a backup in whole seconds
+            raise Unsuitable()
         if not is_open and not server.logged("recovery ended before configured recovery target"):
             sys.exit(1)
         return is_open
@@ -338,14 +356,14 @@ class Restore:
             self.replay(backup, [])
         elif gap and self.archive.number(gap) * self.archive.size <= self.end:  # PostgreSQL has read an ancestor's version of that segment
             raise Stop("restore-gap", "%s %s" % (gap, time_text(backup["timestamp"]["stop"])))
-        # A database that the running cluster cannot open either does not prevent the restore.
-        tolerated = set(unusable_databases(ORDER["live_socket"])) if self.unusable else set()
-        if set(self.unusable) - tolerated:
+        if self.unusable:
             # Recovery stops before the first commit after the target. DROP DATABASE removes the files before it commits.
             commit = self.archive.last_commit(self.timeline, self.end) if self.last_commit else None
-            if commit is None or abs(commit.time - (self.last_commit or 0)) < 1e-5:
+            if abs((commit.time if commit else 0) - (self.last_commit or 0)) < 1e-5:
                 is_after_backup = commit and commit.lsn // self.archive.size > self.archive.number(backup["archive"]["stop"])
                 self.replay(backup, ["--type=lsn", "--target=%X/%X" % divmod(commit.lsn, 1 << 32)] if commit and is_after_backup else ["--type=immediate"])
+        # A database that the running cluster cannot open either does not prevent the restore.
+        tolerated = set(unusable_databases(ORDER["live_socket"])) if self.unusable else set()
         for name in sorted(set(self.unusable) - tolerated):
             raise Stop("restore-database", "%s %s" % (json.dumps(name), self.unusable[name]))
         self.record_target(target_text)
@@ -363,6 +381,9 @@ class Restore:
         reached = self.reached(backup)
         gap = self.archive.first_gap(self.timeline, backup)
         problems = ["WAL segment %s is missing" % gap] if gap else []
+        newest = self.archive.backups[0]
+        if self.archive.number(newest["archive"]["stop"]) > self.end // self.archive.size:
+            problems.append("the WAL ends before backup %s" % newest["label"])
         problems += self.archive.later_timelines(self.timeline, backup, reached, self.end)
         problems += ["database %s does not open: %s" % (json.dumps(name), error) for name, error in sorted(self.unusable.items())]
         summary = "%s on timeline %d; %s" % (time_text(reached), self.timeline, "; ".join(problems))
@@ -383,6 +404,8 @@ class Restore:
                     self.recover_to_end(backup)
                 else:
                     self.recover_to_target(backup, self.target)
+            except Unsuitable:
+                continue
             except Damaged:
                 self.report["damaged"].append(backup["label"])
                 continue

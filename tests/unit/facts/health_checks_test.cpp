@@ -143,6 +143,15 @@ TEST_F(RepositoryCheck, FindsABackupAfterTheTimelineSwitch)
     EXPECT_TRUE(check().archive.backupDiverged);
 }
 
+TEST_F(RepositoryCheck, FollowsARecoveryToBeforeAnEarlierSwitchover)
+{
+    put("position", R"({"timeline": "00000003", "segment_size": 16777216, "lsn": "0/7000100", "waiting": {}, )"
+                    R"("history": "1\t0/6000100\tno target\n2\t0/5000100\tbefore\n"})");
+    put("archive/demo/17-1/00000003.history");
+    put(segment(3, 6));
+    EXPECT_EQ(check().archive.missing.first, "000000030000000000000005");
+}
+
 TEST_F(RepositoryCheck, FindsALaterTimeline)
 {
     put(segment(3, 7));

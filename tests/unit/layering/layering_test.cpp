@@ -324,7 +324,7 @@ TEST(Layering, who_may_reveal_a_secret_is_known)
 {
     // A new name here is a decision: the value leaves the type that protects it.
     static const QRegularExpression allowed(QStringLiteral(
-        R"(^core/(base/(secret|redactor)|project/connection_string|remote/|secrets/|tls/|resource/(files|mounted_filesystem)|plan/(context|recipes/)|cluster/(proof|rest_request|running_cluster|running_balancer)|preflight/|facts/|run/)|^ui/(wizard/postgres/passwords_card|document/secret_vault))"));
+        R"(^core/(base/(secret|redactor)|project/connection_string|remote/|secrets/|tls/|resource/(files|mounted_filesystem|originals)|plan/(context|recipes/)|cluster/(proof|rest_request|running_cluster|running_balancer)|preflight/|facts/|run/)|^ui/(wizard/postgres/passwords_card|document/secret_vault))"));
     for (const char *folder : {"core", "ui", "app"}) {
         for (const QString &path : sourcesBelow(QLatin1String(folder))) {
             static const QRegularExpression reveals(QStringLiteral(R"((\.|->)reveal\(\))"));

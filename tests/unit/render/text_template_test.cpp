@@ -115,7 +115,7 @@ TEST(TemplateDeathTest, an_unknown_template_is_a_mistake_of_the_program)
 TEST(TemplateDeathTest, a_name_without_a_value_is_a_mistake_of_the_program)
 {
     GTEST_FLAG_SET(death_test_style, "threadsafe");
-    EXPECT_DEATH(static_cast<void>(renderTemplate("etcd.service.conf", {})), "data_dir");
+    EXPECT_DEATH(static_cast<void>(renderTemplate("etcd.service.conf", {})), "cluster");
     // Inside a section, too.
     const TemplateValues misspelt{{{"cluster", "prod"}}, {}, {{"rules", {{{"rul", "x"}}}}}};
     EXPECT_DEATH(static_cast<void>(renderTemplate("hba_proto.txt", misspelt)), "rule");

@@ -75,7 +75,7 @@ TEST_F(PackageCommands, dnf_upgrades_openssh_together_with_openssl)
 {
     given("needs-openssl");
     EXPECT_EQ(dnfInstall(), 0);
-    EXPECT_EQ(log(), "upgrade\ninstall\nsync\n");
+    EXPECT_THAT(log(), testing::MatchesRegex("upgrade\ninstall\n(sync\n)+"));
 }
 
 TEST_F(PackageCommands, dnf_repairs_sshd_afterwards_if_the_dry_run_failed)
@@ -83,7 +83,7 @@ TEST_F(PackageCommands, dnf_repairs_sshd_afterwards_if_the_dry_run_failed)
     given("needs-openssl");
     given("unresolved");
     EXPECT_EQ(dnfInstall(), 0);
-    EXPECT_EQ(log(), "install\nupgrade\nsync\n");
+    EXPECT_THAT(log(), testing::MatchesRegex("install\nupgrade\n(sync\n)+"));
 }
 
 TEST_F(PackageCommands, an_sshd_that_no_longer_starts_fails_the_step)

@@ -105,7 +105,7 @@ TEST(PlanModel, KeepsTheRulesOfItemModels)
     EXPECT_EQ(pg1.data(CountRole).toInt(), model.rowCount(pg1));
     const QModelIndex entry = model.index(0, 0, pg1);
     ASSERT_NE(model.item(entry), nullptr);
-    EXPECT_EQ(entry.data(Qt::AccessibleTextRole).toString(), "createcluster.conf on pg1, new, 2 added, 0 removed");
+    EXPECT_EQ(entry.data(Qt::AccessibleTextRole).toString(), "howdah.conf on pg1, new, 3 added, 0 removed");
     model.setGroups({});
     EXPECT_EQ(model.rowCount(), 0);
 }
