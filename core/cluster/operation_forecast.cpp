@@ -67,6 +67,16 @@ std::optional<Error> refusedSwitchover(const ClusterStatus &status, const QStrin
     return uncheckedLeader(status);
 }
 
+Error unfitCandidate(const ClusterStatus &status, const QString &to)
+{
+    const MemberStatus *candidate = memberOf(status, to);
+    return refusal(Words::tr("%1 cannot take over: %2")
+                       .arg(to, candidate == nullptr  ? Words::tr("it is no member")
+                                : to == status.leader ? Words::tr("it is the leader")
+                                                      : Words::tr("its state is \"%1\"").arg(candidate->state)),
+                   Words::tr("name a running replica"));
+}
+
 OperationForecast forecastOf(const Switchover &operation, const Project &, const ClusterStatus &status)
 {
     OperationForecast f;
@@ -94,12 +104,7 @@ OperationForecast forecastOf(const Switchover &operation, const Project &, const
     }
     const MemberStatus *candidate = memberOf(status, to);
     if (candidate == nullptr || to == status.leader || !servesIn(candidate->state)) {
-        f.refused =
-            refusal(Words::tr("%1 cannot take over: %2")
-                        .arg(to, candidate == nullptr  ? Words::tr("it is no member")
-                                 : to == status.leader ? Words::tr("it is the leader")
-                                                       : Words::tr("its state is \"%1\"").arg(candidate->state)),
-                    Words::tr("name a running replica"));
+        f.refused = unfitCandidate(status, to);
         return f;
     }
     if (status.paused && operation.candidate.isEmpty()) {

@@ -154,14 +154,14 @@ std::optional<LoginFault> parseLoginFault(const QByteArray &answer)
     const auto says = [&](const char *words) { return message.contains(QLatin1String(words)); };
     LoginFault fault;
     fault.reason = reasonIn(message);
+    const bool isDown = says("FATAL:  the database system is") || says("timeout expired") || says("no answer within")
+                        || says("nothing listens") || says("Connection refused")
+                        || says("server closed the connection");
     if (says("too many clients") || says("connection slots"))
         fault.kind = LoginFault::Kind::Full;
-    else if (says("FATAL:  the database system is") || says("timeout expired") || says("no answer within")
-             || says("nothing listens") || says("Connection refused") || says("server closed the connection"))
-        fault.kind = LoginFault::Kind::Silent;
-    else if (concernsOnlyThisLogin(message))
+    else if (!isDown && concernsOnlyThisLogin(message))
         fault.kind = LoginFault::Kind::Barred;
-    else if (says("FATAL: ") || says("PANIC: "))
+    else if (isDown || says("FATAL: ") || says("PANIC: "))
         fault.kind = LoginFault::Kind::Silent;
     return fault;
 }

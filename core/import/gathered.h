@@ -2,6 +2,7 @@
 
 #include "core/import/found_secrets.h"
 #include "core/import/key_ledger.h"
+#include "core/project/project.h"
 
 namespace howdah::importing {
 

@@ -135,6 +135,32 @@ Result<PlanInputs> readPlanInputs(const Project &project, Secrets secrets)
     return inputs;
 }
 
+namespace {
+
+void askForBackups(const Project &project, FactRequest &request)
+{
+    const ClusterPaths paths(project.cluster);
+    // Also of a project without backups: it may have had some.
+    for (const QString &type : {QStringLiteral("full"), QStringLiteral("diff")}) {
+        request.files << ClusterPaths::unitFile(paths.backupTimer(type));
+        request.units << paths.backupTimer(type);
+    }
+    if (project.backup.type != RepositoryType::None) {
+        request.files << QLatin1String(ClusterPaths::pgbackrestConfig) << QLatin1String(ClusterPaths::pgbackrestCa)
+                      << QLatin1String(ClusterPaths::pgbackrestHere) << QLatin1String(ClusterPaths::spareWal)
+                      << QLatin1String(ClusterPaths::leadsHere) << ClusterPaths::unitFile(paths.backupService())
+                      << paths.backupLogRotation();
+        if (project.backup.type == RepositoryType::Posix)
+            request.directories << project.backup.path;
+        if (project.backup.startFromBackup)
+            request.files << incompleteRestoreFile(project);
+        askForExistingPgbackrest(request);
+        request.stanza = project.cluster;
+    }
+}
+
+} // namespace
+
 FactRequest factRequest(const Project &project, const Host &host)
 {
     const PlatformUnion platforms = allPlatforms(project);
@@ -192,23 +218,7 @@ FactRequest factRequest(const Project &project, const Host &host)
             for (const char *program : {"patroni", "patronictl", "pgbackrest"})
                 request.directories << QStringLiteral("/usr/bin/") + QLatin1String(program);
         }
-        // Also of a project without backups: it may have had some.
-        for (const QString &type : {QStringLiteral("full"), QStringLiteral("diff")}) {
-            request.files << ClusterPaths::unitFile(paths.backupTimer(type));
-            request.units << paths.backupTimer(type);
-        }
-        if (project.backup.type != RepositoryType::None) {
-            request.files << QLatin1String(ClusterPaths::pgbackrestConfig) << QLatin1String(ClusterPaths::pgbackrestCa)
-                          << QLatin1String(ClusterPaths::pgbackrestHere) << QLatin1String(ClusterPaths::spareWal)
-                          << QLatin1String(ClusterPaths::leadsHere) << ClusterPaths::unitFile(paths.backupService())
-                          << paths.backupLogRotation();
-            if (project.backup.type == RepositoryType::Posix)
-                request.directories << project.backup.path;
-            if (project.backup.startFromBackup)
-                request.files << incompleteRestoreFile(project);
-            askForExistingPgbackrest(request);
-            request.stanza = project.cluster;
-        }
+        askForBackups(project, request);
     }
     for (QStringList *list :
          {&request.packages, &request.files, &request.directories, &request.units, &request.dataDirectories}) {

@@ -251,6 +251,26 @@ Act waitUntilItRuns(const PlanContext &context, const Host &host)
                        {awaitMember(context, host, start, mayBeginAnew(context, host, start))});
 }
 
+/// The steps of the leader that must finish before Patroni starts on this host.
+void needLeader(const PlanContext &context, const Host &host, StepBuilder &step)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const bool leads = context.leader == &host;
+    const bool isNewReplica =
+        !leads && context.leader != nullptr
+        && (!context.initialized || (saysLeader(context.factsOf(*context.leader)) && !saysRunning(facts)));
+    // Patroni on an empty member would make a new cluster if it came first, and those that hold the data could no longer join.
+    if (!leads && nobodyLeads(context) && !facts.control.contains(context.dataDirectory(host)))
+        step.needs(stepId(*context.leader, "patroni"));
+    if (isNewReplica) // without a stanza, each restore_command would wait a minute for it
+        step.needs({stepId(*context.leader, "patroni"), stepId(*context.leader, "roles"),
+                    stepId(*context.leader, "settings"), stepId(*context.leader, "repository")});
+    if (isNewReplica && isAdoptedAgain(context) && host.adopt.isEmpty()) // it could not catch up from an older backup
+        step.needs(stepId(*context.leader, "first-backup"));
+    if (leads)
+        step.needs(stepId(host, "restore"));
+}
+
 void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
@@ -280,19 +300,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     if (!rivalsFor(context.project.postgres.port, facts).empty())
         step.needs(stepId(host, "other-servers"));
     needEtcd(context, step);
-    const bool isNewReplica =
-        !leads && context.leader != nullptr
-        && (!context.initialized || (saysLeader(context.factsOf(*context.leader)) && !saysRunning(facts)));
-    // Patroni on an empty member would make a new cluster if it came first, and those that hold the data could no longer join.
-    if (!leads && nobodyLeads(context) && !facts.control.contains(context.dataDirectory(host)))
-        step.needs(stepId(*context.leader, "patroni"));
-    if (isNewReplica) // without a stanza, each restore_command would wait a minute for it
-        step.needs({stepId(*context.leader, "patroni"), stepId(*context.leader, "roles"),
-                    stepId(*context.leader, "settings"), stepId(*context.leader, "repository")});
-    if (isNewReplica && isAdoptedAgain(context) && host.adopt.isEmpty()) // it could not catch up from an older backup
-        step.needs(stepId(*context.leader, "first-backup"));
-    if (leads)
-        step.needs(stepId(host, "restore"));
+    needLeader(context, host, step);
 
     refuseForeign(context, host, step);
     addDirectories(context, host, files);

@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include <QJsonDocument>
 #include <QRegularExpression>
 
 namespace howdah::test {
@@ -135,6 +136,31 @@ void Simulation::carryOut(const Step &step, const Command &command)
         runProgram(step, command);
 }
 
+bool Simulation::usesRepository(const Step &step, const Command &command, const QStringList &args)
+{
+    HostFacts &host = facts[step.host];
+    const QString shown = command.display();
+    if (shown.contains(QLatin1String(" stanza-create ("))) {
+        pgbackrest(shown.section(" (", 0, 0).split(' '));
+    } else if (shown.startsWith(QLatin1String("pgbackrest repo-ls"))) {
+        EXPECT_FALSE(host.patroni) << "too late: the cluster is made";
+    } else if (shown.endsWith(QLatin1String("/archive.info"))) {
+        EXPECT_TRUE(host.backupInfo || !host.patroni) << step.id.toStdString() << ": there is no stanza to read";
+    } else if (shown.startsWith(QLatin1String("SHOW archive_command"))) {
+        EXPECT_TRUE(host.patroniConfig->value("postgresql")["parameters"]["archive_command"].toString().startsWith(
+            "pgbackrest "));
+    } else if (shown.contains(QLatin1String(".from-backup restore"))) {
+        EXPECT_EQ(command.mode(), CommandMode::Detached);
+    } else if (shown.startsWith(QLatin1String("mv ")) && args.first().endsWith(QLatin1String(".from-backup"))) {
+        EXPECT_FALSE(host.control.contains(args.last())) << "it would replace data";
+    } else if (shown.endsWith(QLatin1String("to archive the new timeline"))) {
+        restore(host, args);
+    } else {
+        return false;
+    }
+    return true;
+}
+
 void Simulation::runScript(const Step &step, const Command &command)
 {
     HostFacts &host = facts[step.host];
@@ -174,23 +200,8 @@ void Simulation::runScript(const Step &step, const Command &command)
     } else if (shown.startsWith(QLatin1String("etcdctl member ")) || shown.startsWith(QLatin1String("start etcd once"))
                || shown.contains(QLatin1String("/member "))) {
         changeVoters(step, shown, args);
-    } else if (shown.contains(QLatin1String(" stanza-create ("))) {
-        pgbackrest(shown.section(" (", 0, 0).split(' '));
     } else if (shown.contains(QLatin1String("howdah-kept")) || shown.startsWith(QLatin1String("end the watch"))) {
         EXPECT_FALSE(host.control.isEmpty()) << "without data, nothing names a library";
-    } else if (shown.startsWith(QLatin1String("pgbackrest repo-ls"))) {
-        EXPECT_FALSE(host.patroni) << "too late: the cluster is made";
-    } else if (shown.endsWith(QLatin1String("/archive.info"))) {
-        EXPECT_TRUE(host.backupInfo || !host.patroni) << step.id.toStdString() << ": there is no stanza to read";
-    } else if (shown.startsWith(QLatin1String("SHOW archive_command"))) {
-        EXPECT_TRUE(host.patroniConfig->value("postgresql")["parameters"]["archive_command"].toString().startsWith(
-            "pgbackrest "));
-    } else if (shown.contains(QLatin1String(".from-backup restore"))) {
-        EXPECT_EQ(command.mode(), CommandMode::Detached);
-    } else if (shown.startsWith(QLatin1String("mv ")) && args.first().endsWith(QLatin1String(".from-backup"))) {
-        EXPECT_FALSE(host.control.contains(args.last())) << "it would replace data";
-    } else if (shown.endsWith(QLatin1String("to archive the new timeline"))) {
-        restore(host, args);
     } else if (shown.startsWith(QLatin1String("pg_ctlcluster"))) {
         host.packagedClusters.front().runs = false;
         host.listeners.clear();
@@ -198,7 +209,7 @@ void Simulation::runScript(const Step &step, const Command &command)
         reloadFirewalld(host, args.first());
     } else if (shown.contains(restApi)) {
         memberRuns(*project.findHost(step.host));
-    } else if (!preparesHost(host, shown, args)) {
+    } else if (!usesRepository(step, command, args) && !preparesHost(host, shown, args)) {
         ADD_FAILURE() << step.id.toStdString() << ": a script that is not simulated:\n" << shown.toStdString();
     }
 }

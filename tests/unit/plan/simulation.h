@@ -29,6 +29,7 @@ private:
     QJsonArray voters_; ///< as the running etcd lists them
 
     void carryOut(const Step &step, const Command &command);
+    bool usesRepository(const Step &step, const Command &command, const QStringList &args);
     void runScript(const Step &step, const Command &command);
     void runProgram(const Step &step, const Command &command);
     static void aptInstall(HostFacts &host, const QString &shown, const QStringList &args);
