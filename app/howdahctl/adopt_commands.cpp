@@ -29,7 +29,8 @@ AdoptCommands::AdoptCommands(CLI::App &app, Arguments &arguments, CommonOptions 
     addresses("--balancer", wish_.balancers, "A host that shall be a load balancer; may be given again")
         ->allow_extra_args(false);
     CLI::Option *output = arguments.text(reading, "-o,--output", output_, "Project file to write", projectKind);
-    reading->add_flag("--check", "Only say what would change, and what is in the way; so it is without -o")
+    reading->add_flag("--check")
+        ->description("Only say what would change, and what is in the way; so it is without -o")
         ->excludes(output);
     arguments.text(reading, "--cluster", wish_.cluster, "What the cluster shall be called; else prod");
     reading->add_option("--port", wish_.port, "Of PostgreSQL; else 5432")->check(CLI::Range(1, 65535));
