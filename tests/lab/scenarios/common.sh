@@ -201,8 +201,8 @@ build_earlier() {
     rm -rf "$folder"
     mkdir -p "$folder/source"
     git -C "$root" archive "$1" | tar -x -C "$folder/source"
-    {
-        cmake -S "$folder/source" -B "$folder/build" -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-O0 -DCMAKE_UNITY_BUILD=ON -DBUILD_TESTING=OFF -DHOWDAH_BUILD_DESKTOP=OFF
+    { # with its own preset, which is how that release was tested
+        cmake -S "$folder/source" -B "$folder/build" --preset joined -DHOWDAH_WERROR=OFF -DBUILD_TESTING=OFF -DHOWDAH_BUILD_DESKTOP=OFF
         cmake --build "$folder/build" --target howdahctl
     } >"$work/earlier.log" 2>&1 || die "$1 cannot be built: $(tail -n 20 "$work/earlier.log")"
     ok "$1 is built"
