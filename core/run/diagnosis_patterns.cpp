@@ -35,7 +35,7 @@ constexpr FailurePattern ofHost[] = {
          "the archived WAL of this timeline ends before the recovery target; the latest recoverable time is %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check that archiving works (howdahctl status), or restore to %1.")},
     {u"^howdah-error restore-incomplete (.*)",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the restore is incomplete: it ends at %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the restore is incomplete: recovery ends at %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Nothing was written to the repository. Repair it and deploy again, or accept the loss: the "
                        "next deploy shows it and requires the cluster name (--confirm).")},

@@ -4209,7 +4209,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Prüfen Sie, ob die Archivierung funktioniert (howdahctl status), oder stellen Sie auf %1 wieder her.</translation>
     </message>
     <message>
-        <source>the restore is incomplete: it ends at %1</source>
+        <source>the restore is incomplete: recovery ends at %1</source>
         <translation>die Wiederherstellung ist unvollständig: Sie endet bei %1</translation>
     </message>
     <message>
@@ -8504,8 +8504,8 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>PostgreSQL einmal auf %1 starten, um die neue Timeline zu archivieren</translation>
     </message>
     <message>
-        <source>the data of %1 that the restore cannot reach: it ends at %2</source>
-        <translation>die Daten von %1, die die Wiederherstellung nicht erreicht: Sie endet bei %2</translation>
+        <source>all changes to %1 that the restore cannot recover (recovery ends at %2)</source>
+        <translation>alle Änderungen an %1, die sich nicht wiederherstellen lassen (die Wiederherstellung endet bei %2)</translation>
     </message>
     <message>
         <source>changes listen_addresses on %1 from &apos;%2&apos; to &apos;%3&apos;</source>

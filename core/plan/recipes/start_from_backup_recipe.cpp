@@ -66,7 +66,7 @@ struct RestoreFromBackup {
                 .detached(QStringLiteral("restore-end"))
                 .shownAs(PlanText::tr("start PostgreSQL once on %1 to archive the new timeline").arg(data))};
         if (!incomplete.isEmpty())
-            change.losses = {{PlanText::tr("the data of %1 that the restore cannot reach: it ends at %2")
+            change.losses = {{PlanText::tr("all changes to %1 that the restore cannot recover (recovery ends at %2)")
                                   .arg(project->cluster, incomplete)}};
         return change;
     }
