@@ -3,6 +3,7 @@
 #include "core/facts/facts_text.h"
 #include "core/facts/json.h"
 #include "core/facts/lsn.h"
+#include "core/facts/recovery_parser.h"
 
 #include <QSet>
 
@@ -36,14 +37,11 @@ using TimelineEnds = QMap<int, quint64>; ///< the LSN at which the primary's his
 TimelineEnds timelineEnds(const QString &history)
 {
     TimelineEnds ends;
-    for (const QString &line : history.split(QLatin1Char('\n'))) {
-        const QStringList words = line.simplified().split(QLatin1Char(' '));
-        if (const std::optional<quint64> end = lsnFrom(words.value(1)); end && words.first().toInt() > 0) {
-            // After a recovery to before an earlier switch, the history still lists that switch.
-            for (quint64 &earlier : ends)
-                earlier = std::min(earlier, *end);
-            ends.insert(words.first().toInt(), *end);
-        }
+    for (const TimelineSwitch &next : switchesIn(history.toUtf8())) {
+        // After a recovery to before an earlier switch, the history still lists that switch.
+        for (quint64 &earlier : ends)
+            earlier = std::min(earlier, next.end);
+        ends.insert(next.timeline, next.end);
     }
     return ends;
 }

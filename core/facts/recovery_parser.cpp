@@ -35,6 +35,13 @@ void readEnd(const QString &line, quint64 fileSize, WalFact &wal)
     }
 }
 
+QByteArray fromBase64(const QJsonValue &value)
+{
+    return QByteArray::fromBase64(value.toString().toLatin1());
+}
+
+} // namespace
+
 /// "1\t0/3000148\tno recovery target specified" a line; others are comments.
 std::vector<TimelineSwitch> switchesIn(const QByteArray &history)
 {
@@ -49,13 +56,6 @@ std::vector<TimelineSwitch> switchesIn(const QByteArray &history)
     }
     return switches;
 }
-
-QByteArray fromBase64(const QJsonValue &value)
-{
-    return QByteArray::fromBase64(value.toString().toLatin1());
-}
-
-} // namespace
 
 Result<QMap<QString, WalFact>> parseWal(const QByteArray &body)
 {
