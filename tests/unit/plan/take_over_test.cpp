@@ -292,6 +292,16 @@ TEST_F(ExistingSetup, after_a_give_back_a_new_member_waits_for_a_new_backup)
     EXPECT_FALSE(waitsFor(planned(), "pg2/first-backup", "pg3/patroni"));
 }
 
+TEST_F(ExistingSetup, matches_the_golden_plans)
+{
+    expectGoldenWithScripts("adoption", planned());
+    renamed("pg2", "primary\n");
+    renamed("pg1", "standby\n");
+    put("/var/lib/howdah/originals.pending", "");
+    put("/var/lib/howdah/archiving-unverified", "");
+    expectGoldenWithScripts("give_back", planGiveBack(project, facts, {}));
+}
+
 TEST_F(ExistingSetup, give_back_restores_files_and_verifies_archiving_until_it_works)
 {
     put("/var/lib/howdah/originals.pending", "");

@@ -97,6 +97,13 @@ TEST_F(Update, takes_one_host_after_another_and_the_leader_last)
     EXPECT_THAT(text, HasSubstr("apt-get install --no-install-recommends -- postgresql-17=17.10-1\n"));
 }
 
+TEST_F(Update, matches_the_golden_plan)
+{
+    for (const char *package : {"postgresql-17", "etcd-server", "haproxy"})
+        offers(package, "17.10-1");
+    expectGoldenWithScripts("update", plan());
+}
+
 TEST_F(Update, interrupts_no_database_for_a_program_that_no_database_needs)
 {
     offers("haproxy", "3.0.12-1");
