@@ -26,6 +26,7 @@ howdah_core_library(adopt howdah_plan howdah_cluster)
 howdah_core_library(cluster howdah_base howdah_project howdah_facts howdah_tls)
 howdah_core_library(recovery howdah_run howdah_cluster)
 howdah_core_library(history howdah_run howdah_cluster)
+howdah_core_library(workflow howdah_recovery howdah_adopt)
 
 target_link_libraries(howdah_project PRIVATE yaml-cpp::yaml-cpp)
 target_link_libraries(howdah_secrets PRIVATE Qt6Keychain::Qt6Keychain PkgConfig::sodium OpenSSL::Crypto)
@@ -40,21 +41,17 @@ qt_add_resources(howdah_render templates PREFIX /templates BASE "${CMAKE_SOURCE_
 # So is what PostgreSQL knows of its parameters.
 qt_add_resources(howdah_project parameters PREFIX /parameters BASE "${CMAKE_CURRENT_SOURCE_DIR}/project" FILES "${CMAKE_CURRENT_SOURCE_DIR}/project/parameters.txt")
 
-# So is the script that gathers the facts of a host.
-qt_add_resources(howdah_facts fact_script PREFIX /facts BASE "${CMAKE_CURRENT_SOURCE_DIR}/facts" FILES "${CMAKE_CURRENT_SOURCE_DIR}/facts/reboot.sh"
-    "${CMAKE_CURRENT_SOURCE_DIR}/facts/health.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/check_databases.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/check_repository.sh"
-    "${CMAKE_CURRENT_SOURCE_DIR}/facts/services.sh"
-    "${CMAKE_CURRENT_SOURCE_DIR}/facts/other_servers.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/firewalls.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/recovery.sh"
-    "${CMAKE_CURRENT_SOURCE_DIR}/facts/base_settings.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/requirements.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/member.sh"
-    "${CMAKE_CURRENT_SOURCE_DIR}/facts/last_words.sh" "${CMAKE_CURRENT_SOURCE_DIR}/facts/facts.sh")
-
-# And what a recipe runs that is more than a few lines.
-qt_add_resources(howdah_plan recipe_scripts PREFIX /recipes BASE "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes"
-    FILES "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/await_member.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/refuse_old_backups.sh"
-          "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/verified_restore.py" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/old_server.sh"
-          "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/verify_archiving.sh"
-          "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/take_over.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/read_server.sh"
-          "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/old_patroni.sh" "${CMAKE_CURRENT_SOURCE_DIR}/plan/recipes/create_stanza.sh")
+# So are the scripts that run on hosts, each by its file name.
+function(howdah_scripts target name folder)
+    file(GLOB_RECURSE scripts CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.sh" "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.py")
+    foreach(script IN LISTS scripts)
+        cmake_path(GET script FILENAME alias)
+        set_source_files_properties("${script}" PROPERTIES QT_RESOURCE_ALIAS "${alias}")
+    endforeach()
+    qt_add_resources(${target} ${name} PREFIX /${folder} FILES ${scripts})
+endfunction()
+howdah_scripts(howdah_facts fact_script facts)
+howdah_scripts(howdah_plan recipe_scripts plan)
 
 add_library(howdah_core INTERFACE)
-target_link_libraries(howdah_core INTERFACE howdah_adopt howdah_import howdah_run howdah_preflight howdah_cluster howdah_recovery howdah_history)
+target_link_libraries(howdah_core INTERFACE howdah_adopt howdah_import howdah_run howdah_preflight howdah_cluster howdah_workflow howdah_history)

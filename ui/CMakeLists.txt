@@ -5,7 +5,11 @@ set(CMAKE_AUTOMOC ON) # here and in app/howdah alone: core has no Q_OBJECT, and 
 
 # howdah_ui_library(FOLDER LIBS...): "wizard/hosts" becomes howdah_ui_wizard_hosts.
 function(howdah_ui_library folder)
-    file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp" "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.h")
+    set(glob GLOB_RECURSE)
+    if(folder STREQUAL "wizard") # each of its folders is a library
+        set(glob GLOB)
+    endif()
+    file(${glob} sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp" "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.h")
     string(REPLACE "/" "_" name "${folder}")
     set(target howdah_ui_${name})
     add_library(${target} STATIC ${sources})

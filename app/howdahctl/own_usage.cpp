@@ -2,7 +2,7 @@
 
 #include "app/howdahctl/arguments.h"
 
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "core/project/required_secrets.h"
 
 #include <QDir>

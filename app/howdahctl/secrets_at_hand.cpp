@@ -1,7 +1,7 @@
 #include "app/howdahctl/secrets_at_hand.h"
 
-#include "app/howdahctl/console.h"
-#include "app/howdahctl/terminal_interaction.h"
+#include "app/howdahctl/terminal/console.h"
+#include "app/howdahctl/terminal/terminal_interaction.h"
 
 #include "core/base/whole_file.h"
 #include "core/secrets/chosen_secret_store.h"

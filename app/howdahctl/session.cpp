@@ -1,17 +1,17 @@
 #include "app/howdahctl/session.h"
 
-#include "app/howdahctl/console.h"
 #include "app/howdahctl/secrets_at_hand.h"
-#include "app/howdahctl/terminal_interaction.h"
+#include "app/howdahctl/terminal/console.h"
+#include "app/howdahctl/terminal/terminal_interaction.h"
 
 #include "core/plan/rotation.h"
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 #include "core/recovery/recovery_request.h"
 #include "core/remote/ssh/ssh_transport.h"
-#include "core/run/settled_survey.h"
-#include "core/run/watch.h"
+#include "core/run/survey/settled_survey.h"
+#include "core/run/survey/watch.h"
 #include "core/secrets/generate.h"
 #include "core/tls/cluster_certificates.h"
 

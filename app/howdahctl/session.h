@@ -1,13 +1,13 @@
 #pragma once
 
 #include "app/howdahctl/command_line.h"
-#include "app/howdahctl/interrupt.h"
+#include "app/howdahctl/terminal/interrupt.h"
 
 #include "core/base/redactor.h"
 #include "core/plan/planner.h"
 #include "core/project/purpose.h"
-#include "core/run/run_lock.h"
-#include "core/run/survey.h"
+#include "core/run/lock/run_lock.h"
+#include "core/run/survey/survey.h"
 #include "core/secrets/secret_store.h"
 
 #include <memory>

@@ -1,6 +1,6 @@
 #include "app/howdahctl/time_argument.h"
 
-#include "app/howdahctl/console.h"
+#include "app/howdahctl/terminal/console.h"
 #include "core/base/moment.h"
 
 namespace howdah::ctl {

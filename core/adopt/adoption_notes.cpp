@@ -1,6 +1,6 @@
 #include "core/adopt/adoption_parts.h"
 
-#include "core/plan/recipes/locale.h"
+#include "core/plan/recipes/os/locale.h"
 #include "core/project/connection_string.h"
 
 namespace howdah {

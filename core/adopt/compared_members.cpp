@@ -1,7 +1,7 @@
 #include "core/adopt/compared_members.h"
 
-#include "core/facts/member_comparison.h"
-#include "core/facts/requirements.h"
+#include "core/facts/member/member_comparison.h"
+#include "core/facts/member/requirements.h"
 
 #include <algorithm>
 

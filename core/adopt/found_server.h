@@ -24,7 +24,7 @@ struct FoundPatroni {
     QJsonObject config; ///< the dynamic one, without PostgreSQL's part
 };
 
-/// A PostgreSQL that runs on a host, as core/plan/recipes/read_server.sh tells of it.
+/// A PostgreSQL that runs on a host, as core/plan/recipes/adoption/read_server.sh tells of it.
 struct FoundServer {
     QString data;           ///< "" = none runs at that port
     QStringList otherPorts; ///< at which others do

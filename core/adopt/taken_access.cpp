@@ -1,8 +1,8 @@
 #include "core/adopt/adoption_parts.h"
 
-#include "core/plan/recipes/access_rules.h"
-#include "core/plan/recipes/balancer_access.h"
-#include "core/plan/recipes/take_over.h"
+#include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/haproxy/balancer_access.h"
+#include "core/plan/recipes/patroni/access_rules.h"
 #include "core/project/hba_line.h"
 #include "core/project/network_address.h"
 

@@ -1,6 +1,6 @@
 #include "core/adopt/adoption_parts.h"
 
-#include "core/cluster/live_settings.h"
+#include "core/cluster/config/live_settings.h"
 #include "core/plan/context.h"
 
 #include <QSet>

@@ -1,6 +1,6 @@
 #include "core/adopt/adoption_parts.h"
 
-#include "core/plan/recipes/locale.h"
+#include "core/plan/recipes/os/locale.h"
 #include "core/plan/tuning.h"
 #include "core/platform/platform.h"
 #include "core/project/found_databases.h"

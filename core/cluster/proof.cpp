@@ -1,7 +1,7 @@
 #include "core/cluster/proof.h"
 
 #include "core/cluster/cluster_text.h"
-#include "core/facts/find_psql.h"
+#include "core/facts/postgres/find_psql.h"
 #include "core/project/tls_names.h"
 
 #include <QStringList>

@@ -3,8 +3,8 @@
 #include "core/base/pause.h"
 #include "core/cluster/ask_server.h"
 #include "core/cluster/cluster_text.h"
-#include "core/cluster/operation_parts.h"
-#include "core/facts/lost_slot.h"
+#include "core/cluster/operation/operation_parts.h"
+#include "core/facts/postgres/lost_slot.h"
 #include "core/project/member_slot.h"
 
 namespace howdah {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/redactor.h"
-#include "core/cluster/operation.h"
+#include "core/cluster/operation/operation.h"
 
 #include <functional>
 

@@ -1,8 +1,8 @@
 #include "core/facts/fact_script.h"
 
 #include "core/base/sql_text.h"
-#include "core/facts/find_psql.h"
-#include "core/facts/firewall_parser.h"
+#include "core/facts/host/firewall_parser.h"
+#include "core/facts/postgres/find_psql.h"
 #include "core/remote/command.h"
 
 #include <QFile>

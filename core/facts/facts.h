@@ -1,12 +1,12 @@
 #pragma once
 
 #include "core/base/secret.h"
-#include "core/facts/firewall_facts.h"
-#include "core/facts/live_facts.h"
-#include "core/facts/member_facts.h"
-#include "core/facts/packaged_cluster.h"
-#include "core/facts/recovery_facts.h"
-#include "core/facts/setting_facts.h"
+#include "core/facts/host/firewall_facts.h"
+#include "core/facts/live/live_facts.h"
+#include "core/facts/member/member_facts.h"
+#include "core/facts/postgres/packaged_cluster.h"
+#include "core/facts/postgres/recovery_facts.h"
+#include "core/facts/postgres/setting_facts.h"
 
 #include <QByteArray>
 #include <QJsonArray>

@@ -1,9 +1,9 @@
 #include "core/facts/gather.h"
 
-#include "core/facts/clock_skew.h"
 #include "core/facts/fact_script.h"
 #include "core/facts/facts_text.h"
-#include "core/facts/host_parser.h"
+#include "core/facts/host/clock_skew.h"
+#include "core/facts/host/host_parser.h"
 #include "core/facts/sections.h"
 
 #include <chrono>

@@ -2,11 +2,11 @@
 
 #include "core/history/history_text.h"
 #include "core/project/tls_names.h"
-#include "core/run/journal.h"
-#include "core/run/journal_folder.h"
+#include "core/run/journal/journal.h"
+#include "core/run/journal/journal_folder.h"
 #include "core/run/report.h"
-#include "core/run/survey.h"
-#include "core/run/watch.h"
+#include "core/run/survey/survey.h"
+#include "core/run/survey/watch.h"
 
 #include <QFileInfo>
 

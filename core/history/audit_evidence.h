@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/cluster_journal.h"
+#include "core/cluster/journal/cluster_journal.h"
 #include "core/facts/facts.h"
 #include "core/project/project.h"
 #include "core/remote/transport.h"

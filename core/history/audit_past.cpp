@@ -1,8 +1,8 @@
 #include "core/history/audit_sections.h"
 
 #include "core/base/amount.h"
-#include "core/cluster/events.h"
-#include "core/cluster/restorable.h"
+#include "core/cluster/journal/events.h"
+#include "core/cluster/status/restorable.h"
 
 namespace howdah::audit {
 

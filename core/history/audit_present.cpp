@@ -1,7 +1,7 @@
 #include "core/history/audit_sections.h"
 
 #include "core/base/amount.h"
-#include "core/cluster/member_detail.h"
+#include "core/cluster/status/member_detail.h"
 #include "core/tls/certificate.h"
 
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 #include "core/history/audit_report.h"
 
 #include "core/base/redactor.h"
-#include "core/cluster/alerts.h"
+#include "core/cluster/alerts/alerts.h"
 #include "core/history/audit_sections.h"
 
 namespace howdah {

@@ -3,7 +3,7 @@
 #include "core/base/line_splitter.h"
 #include "core/base/pause.h"
 #include "core/history/history_text.h"
-#include "core/run/survey.h"
+#include "core/run/survey/survey.h"
 
 #include <thread>
 #include <utility>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/redactor.h"
-#include "core/cluster/journal_line.h"
+#include "core/cluster/journal/journal_line.h"
 #include "core/history/merged_log.h"
 #include "core/remote/transport.h"
 

@@ -1,6 +1,6 @@
 #include "core/history/reading.h"
 
-#include "core/cluster/member_detail.h"
+#include "core/cluster/status/member_detail.h"
 
 #include <algorithm>
 

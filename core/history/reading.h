@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/cluster_status.h"
+#include "core/cluster/status/cluster_status.h"
 
 #include <array>
 

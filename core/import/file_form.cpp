@@ -1,10 +1,10 @@
 #include "core/import/file_form.h"
 
+#include "core/import/ansible/references.h"
 #include "core/import/import_text.h"
-#include "core/import/member_list.h"
-#include "core/import/references.h"
+#include "core/import/patroni/member_list.h"
 #include "core/import/yaml_numbers.h"
-#include "core/project/yaml_parser.h"
+#include "core/project/file/yaml_parser.h"
 
 #include <QRegularExpression>
 

@@ -2,7 +2,7 @@
 
 #include "core/base/result.h"
 #include "core/import/foreign_file.h"
-#include "core/project/yaml_value.h"
+#include "core/project/file/yaml_value.h"
 
 namespace howdah::importing {
 

@@ -2,7 +2,7 @@
 
 #include "core/base/unicode.h"
 #include "core/import/import_text.h"
-#include "core/project/yaml_parser.h"
+#include "core/project/file/yaml_parser.h"
 
 #include <QDir>
 #include <QFile>

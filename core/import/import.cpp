@@ -1,15 +1,15 @@
 #include "core/import/import.h"
 
+#include "core/import/ansible/inventory_import.h"
+#include "core/import/ansible/inventory_parsers.h"
 #include "core/import/file_form.h"
 #include "core/import/import_text.h"
-#include "core/import/inventory_import.h"
-#include "core/import/inventory_parsers.h"
-#include "core/import/patroni_import.h"
+#include "core/import/patroni/patroni_import.h"
 #include "core/import/project_values.h"
 #include "core/import/repository_options.h"
 #include "core/import/topology.h"
 #include "core/project/calendar.h"
-#include "core/project/yaml_parser.h"
+#include "core/project/file/yaml_parser.h"
 
 #include <algorithm>
 

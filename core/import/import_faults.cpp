@@ -1,7 +1,7 @@
 #include "core/import/import_faults.h"
 
 #include "core/import/import_text.h"
-#include "core/project/yaml_parser.h"
+#include "core/project/file/yaml_parser.h"
 
 namespace howdah::importing {
 

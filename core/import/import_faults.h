@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/project/yaml_value.h"
+#include "core/project/file/yaml_value.h"
 
 #include <QStringList>
 

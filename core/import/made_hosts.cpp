@@ -1,12 +1,12 @@
-#include "core/import/inventory_import.h"
+#include "core/import/ansible/inventory_import.h"
 
-#include "core/import/ansible_access.h"
-#include "core/import/cluster_hosts.h"
+#include "core/import/ansible/ansible_access.h"
+#include "core/import/ansible/cluster_hosts.h"
 #include "core/import/import_text.h"
-#include "core/import/member_tags.h"
+#include "core/import/patroni/member_tags.h"
 #include "core/import/topology.h"
+#include "core/project/file/yaml_parser.h"
 #include "core/project/network_address.h"
-#include "core/project/yaml_parser.h"
 
 #include <QRegularExpression>
 

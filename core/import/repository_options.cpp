@@ -1,9 +1,9 @@
 #include "core/import/repository_options.h"
 
+#include "core/import/ansible/references.h"
 #include "core/import/cron_schedule.h"
 #include "core/import/import_text.h"
 #include "core/import/project_values.h"
-#include "core/import/references.h"
 #include "core/project/required_secrets.h"
 
 #include <QRegularExpression>

@@ -1,8 +1,8 @@
 #include "core/import/value_reader.h"
 
+#include "core/import/ansible/references.h"
 #include "core/import/import_text.h"
 #include "core/import/key_ledger.h"
-#include "core/import/references.h"
 
 #include <QRegularExpression>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/import/host_variables.h"
+#include "core/import/ansible/host_variables.h"
 #include "core/import/import_faults.h"
 
 #include <QMap>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/project/yaml_value.h"
+#include "core/project/file/yaml_value.h"
 
 namespace howdah::importing {
 

@@ -1,7 +1,7 @@
 #include "core/plan/context.h"
 
-#include "core/facts/lsn.h"
-#include "core/plan/recipes/take_over.h"
+#include "core/facts/postgres/lsn.h"
+#include "core/plan/recipes/adoption/take_over.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "core/plan/firewall_rules.h"
 
-#include "core/facts/firewall_parser.h"
+#include "core/facts/host/firewall_parser.h"
 #include "core/plan/needed_ports.h"
 #include "core/project/network_address.h"
 #include "core/resource/firewall_access.h"

@@ -2,7 +2,7 @@
 
 #include "core/plan/plan_builder.h"
 #include "core/plan/plan_text.h"
-#include "core/plan/recipes/take_over.h"
+#include "core/plan/recipes/adoption/take_over.h"
 
 #include <algorithm>
 #include <tuple>

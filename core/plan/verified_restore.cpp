@@ -1,8 +1,8 @@
 #include "core/plan/verified_restore.h"
 
 #include "core/plan/context.h"
+#include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipe_script.h"
-#include "core/plan/recipes/role_sql.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

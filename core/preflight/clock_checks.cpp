@@ -1,7 +1,7 @@
 #include "core/preflight/fact_checks.h"
 
 #include "core/base/amount.h"
-#include "core/facts/clock_skew.h"
+#include "core/facts/host/clock_skew.h"
 #include "core/preflight/preflight_text.h"
 
 #include <cstdlib>

@@ -1,10 +1,10 @@
 #include "core/preflight/member_probe.h"
 
-#include "core/facts/member_comparison.h"
-#include "core/facts/requirements.h"
-#include "core/plan/recipes/locale.h"
-#include "core/plan/recipes/requirements_recipe.h"
-#include "core/plan/recipes/take_over.h"
+#include "core/facts/member/member_comparison.h"
+#include "core/facts/member/requirements.h"
+#include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/os/locale.h"
+#include "core/plan/recipes/postgres/requirements_recipe.h"
 #include "core/preflight/preflight_text.h"
 #include "core/resource/packages.h"
 

@@ -1,7 +1,7 @@
 #include "core/preflight/mirror_probe.h"
 
 #include "core/plan/planner.h"
-#include "core/preflight/port_scripts.h"
+#include "core/preflight/ports/port_scripts.h"
 #include "core/preflight/preflight_text.h"
 
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 #include "core/preflight/package_probe.h"
 
-#include "core/plan/recipes/hidden_packages.h"
-#include "core/plan/recipes/package_sources.h"
+#include "core/plan/recipes/packages/hidden_packages.h"
+#include "core/plan/recipes/packages/package_sources.h"
 #include "core/preflight/preflight_text.h"
 
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/plan/planner.h"
-#include "core/preflight/port_matrix.h"
+#include "core/preflight/ports/port_matrix.h"
 #include "core/preflight/preflight_item.h"
 
 namespace howdah {

@@ -1,6 +1,6 @@
 #include "core/preflight/fact_checks.h"
 
-#include "core/facts/other_servers.h"
+#include "core/facts/postgres/other_servers.h"
 #include "core/platform/platform.h"
 #include "core/preflight/preflight_text.h"
 #include "core/project/required_secrets.h"

@@ -1,7 +1,7 @@
 #include "core/preflight/preflight.h"
 
-#include "core/facts/repository_access.h"
-#include "core/preflight/bucket_probe.h"
+#include "core/facts/live/repository_access.h"
+#include "core/preflight/backup/bucket_probe.h"
 #include "core/preflight/member_probe.h"
 #include "core/preflight/mirror_probe.h"
 #include "core/preflight/package_probe.h"

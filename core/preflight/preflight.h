@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/preflight/fact_checks.h"
-#include "core/preflight/port_matrix.h"
+#include "core/preflight/ports/port_matrix.h"
 
 namespace howdah {
 

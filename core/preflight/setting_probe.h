@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/preflight/port_matrix.h"
+#include "core/preflight/ports/port_matrix.h"
 
 namespace howdah {
 

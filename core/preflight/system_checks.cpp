@@ -1,7 +1,7 @@
 #include "core/preflight/fact_checks.h"
 
 #include "core/base/amount.h"
-#include "core/plan/recipes/locale.h"
+#include "core/plan/recipes/os/locale.h"
 #include "core/platform/platform.h"
 #include "core/preflight/preflight_text.h"
 

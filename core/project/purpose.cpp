@@ -1,6 +1,6 @@
 #include "core/project/purpose.h"
 
-#include "core/project/project_reading.h"
+#include "core/project/file/project_reading.h"
 
 #include <QRegularExpression>
 #include <QStringList>

@@ -1,6 +1,6 @@
 #include "core/project/validation.h"
 
-#include "core/project/rules.h"
+#include "core/project/rules/rules.h"
 
 #include <QRegularExpression>
 #include <QStringList>

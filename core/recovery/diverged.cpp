@@ -1,7 +1,7 @@
 #include "core/recovery/diverged.h"
 
-#include "core/cluster/operation_parts.h"
-#include "core/facts/lsn.h"
+#include "core/cluster/operation/operation_parts.h"
+#include "core/facts/postgres/lsn.h"
 
 #include <QLocale>
 

@@ -1,6 +1,6 @@
 #include "core/recovery/etcd_picture.h"
 
-#include "core/cluster/operation_parts.h"
+#include "core/cluster/operation/operation_parts.h"
 
 #include <algorithm>
 #include <tuple>

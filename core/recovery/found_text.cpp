@@ -1,6 +1,6 @@
 #include "core/recovery/found_text.h"
 
-#include "core/cluster/operation_parts.h"
+#include "core/cluster/operation/operation_parts.h"
 
 namespace howdah {
 

@@ -1,7 +1,7 @@
 #include "core/recovery/held_lock.h"
 
-#include "core/cluster/leader_lock.h"
-#include "core/cluster/operation_parts.h"
+#include "core/cluster/operation/leader_lock.h"
+#include "core/cluster/operation/operation_parts.h"
 
 namespace howdah {
 

@@ -1,7 +1,7 @@
 #include "core/recovery/member_faults.h"
 
-#include "core/cluster/data_disk.h"
-#include "core/cluster/operation_parts.h"
+#include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/status/data_disk.h"
 
 #include <algorithm>
 

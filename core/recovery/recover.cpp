@@ -9,7 +9,7 @@
 #include "core/recovery/restore_commands.h"
 #include "core/recovery/restore_picture.h"
 #include "core/recovery/ways_into_copy.h"
-#include "core/run/diagnosis.h"
+#include "core/run/diagnosis/diagnosis.h"
 
 #include <algorithm>
 

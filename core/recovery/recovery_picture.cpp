@@ -1,7 +1,7 @@
 #include "core/recovery/recovery_picture.h"
 
-#include "core/cluster/held_election.h"
-#include "core/cluster/operation_parts.h"
+#include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/status/held_election.h"
 #include "core/plan/context.h"
 #include "core/recovery/cut_restore.h"
 #include "core/recovery/diverged.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/operation.h"
+#include "core/cluster/operation/operation.h"
 #include "core/recovery/etcd_picture.h"
 
 namespace howdah {

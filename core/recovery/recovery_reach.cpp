@@ -3,8 +3,8 @@
 #include "core/base/line_splitter.h"
 #include "core/base/pause.h"
 #include "core/recovery/recovery_text.h"
-#include "core/run/command_runner.h"
-#include "core/run/diagnosis.h"
+#include "core/run/diagnosis/diagnosis.h"
+#include "core/run/engine/command_runner.h"
 #include "core/run/host_note.h"
 
 #include <QRegularExpression>

@@ -2,7 +2,7 @@
 
 #include "core/plan/context.h"
 #include "core/recovery/restore_commands.h"
-#include "core/run/watch.h"
+#include "core/run/survey/watch.h"
 
 namespace howdah {
 

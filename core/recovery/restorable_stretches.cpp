@@ -1,7 +1,7 @@
 #include "core/recovery/restorable_stretches.h"
 
 #include "core/base/moment.h"
-#include "core/cluster/operation_parts.h"
+#include "core/cluster/operation/operation_parts.h"
 
 namespace howdah {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/cluster/events.h"
-#include "core/cluster/restorable.h"
+#include "core/cluster/journal/events.h"
+#include "core/cluster/status/restorable.h"
 #include "core/recovery/left_branch.h"
 
 namespace howdah {

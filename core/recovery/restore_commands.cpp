@@ -3,7 +3,7 @@
 #include "core/plan/context.h"
 #include "core/plan/verified_restore.h"
 #include "core/recovery/recovery_text.h"
-#include "core/run/detached_script.h"
+#include "core/run/engine/detached_script.h"
 
 namespace howdah {
 

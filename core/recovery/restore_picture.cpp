@@ -2,11 +2,11 @@
 
 #include "core/base/amount.h"
 #include "core/base/moment.h"
-#include "core/cluster/copy_estimate.h"
-#include "core/cluster/leader_lock.h"
-#include "core/cluster/member_detail.h"
-#include "core/cluster/operation_parts.h"
-#include "core/cluster/restorable.h"
+#include "core/cluster/operation/copy_estimate.h"
+#include "core/cluster/operation/leader_lock.h"
+#include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/restorable.h"
 #include "core/plan/context.h"
 #include "core/recovery/left_branch.h"
 

@@ -1,6 +1,6 @@
 #include "core/resource/firewall_access.h"
 
-#include "core/facts/firewall_parser.h"
+#include "core/facts/host/firewall_parser.h"
 #include "core/render/text_template.h"
 #include "core/resource/files.h"
 #include "core/resource/resource_text.h"

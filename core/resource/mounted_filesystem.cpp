@@ -1,7 +1,7 @@
 #include "core/resource/mounted_filesystem.h"
 
 #include "core/base/amount.h"
-#include "core/facts/fstab.h"
+#include "core/facts/host/fstab.h"
 #include "core/resource/directory.h"
 #include "core/resource/files.h"
 #include "core/resource/resource_text.h"

@@ -1,8 +1,8 @@
 #include "core/run/cluster_link.h"
 
 #include "core/facts/gather.h"
-#include "core/run/survey.h"
-#include "core/run/watch.h"
+#include "core/run/survey/survey.h"
+#include "core/run/survey/watch.h"
 
 #include <mutex>
 #include <thread>

@@ -2,7 +2,7 @@
 
 #include "core/facts/facts.h"
 #include "core/project/project.h"
-#include "core/run/run_lock.h"
+#include "core/run/lock/run_lock.h"
 
 #include <optional>
 

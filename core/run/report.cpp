@@ -1,6 +1,6 @@
 #include "core/run/report.h"
 
-#include "core/run/event_json.h"
+#include "core/run/journal/event_json.h"
 
 #include <QDateTime>
 #include <QJsonArray>

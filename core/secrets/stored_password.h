@@ -6,7 +6,7 @@
 
 namespace howdah {
 
-/// Does this password open the role? `stored` is what PostgreSQL keeps of the role's password, as core/facts/services.sh hands it on: nobody
+/// Does this password open the role? `stored` is what PostgreSQL keeps of the role's password, as core/facts/live/services.sh hands it on: nobody
 /// could log in with it. "SCRAM-SHA-256$<iterations>:<salt>$<StoredKey>", or of an older md5 hash the SHA-256 of that.
 [[nodiscard]] bool opensRole(const Secret &password, const QString &role, const Secret &stored);
 

@@ -2,16 +2,7 @@
 # takes is Qt's. Daily work does without: there each source shall say itself what it includes, and clang-tidy goes by that tree.
 
 include_guard(GLOBAL)
-
-function(howdah_targets_below directory result)
-    get_property(targets DIRECTORY "${directory}" PROPERTY BUILDSYSTEM_TARGETS)
-    get_property(subdirectories DIRECTORY "${directory}" PROPERTY SUBDIRECTORIES)
-    foreach(subdirectory IN LISTS subdirectories)
-        howdah_targets_below("${subdirectory}" below)
-        list(APPEND targets ${below})
-    endforeach()
-    set(${result} ${targets} PARENT_SCOPE)
-endfunction()
+include(HowdahTargets)
 
 # Unoptimised, each source would generate again the code of every inline function and template that it uses: half of all that is compiled.
 # That of the precompiled headers goes into one object instead, of which each program keeps what it calls.

@@ -4,17 +4,17 @@
 // that a source would come to; what is used here is generated once for all of them. A value that is missing costs time, and nothing else.
 // These functions are compiled and never called: what they would do does not matter.
 
-#include "core/cluster/alerts.h"
-#include "core/cluster/cluster_journal.h"
-#include "core/cluster/events.h"
-#include "core/cluster/operation.h"
+#include "core/cluster/alerts/alerts.h"
+#include "core/cluster/journal/cluster_journal.h"
+#include "core/cluster/journal/events.h"
+#include "core/cluster/operation/operation.h"
 #include "core/plan/planner.h"
 #include "core/preflight/preflight.h"
 #include "core/project/validation.h"
-#include "core/run/executor.h"
+#include "core/run/engine/executor.h"
 #include "core/run/report.h"
-#include "core/run/survey.h"
-#include "core/run/watch.h"
+#include "core/run/survey/survey.h"
+#include "core/run/survey/watch.h"
 
 namespace howdah::common_values {
 

@@ -4,7 +4,7 @@
 //   bench_log_view [LINES]          all cases, with ratios; run it with QT_QPA_PLATFORM=offscreen on an idle machine
 
 #include "ui/theme/appearance.h"
-#include "ui/widgets/log_view.h"
+#include "ui/widgets/viewers/log_view.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

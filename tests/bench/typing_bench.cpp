@@ -2,7 +2,7 @@
 // same keys in a bare QLineEdit. Prints milliseconds (median, 99th percentile, longest) and the ratio.
 
 #include "tests/support/ui/samples.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/theme/appearance.h"
 #include "ui/window/main_window.h"
 

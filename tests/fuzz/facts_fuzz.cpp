@@ -1,7 +1,7 @@
 #include "core/adopt/found_server.h"
 #include "core/facts/gather.h"
+#include "core/facts/host/look_inside.h"
 #include "core/facts/json.h"
-#include "core/facts/look_inside.h"
 #include "tests/fuzz/bytes.h"
 
 // What a host prints is foreign: whatever it is, the answer is facts or an error, never a crash or an endless loop.

@@ -1,5 +1,5 @@
 #include "core/import/import.h"
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "core/project/validation.h"
 #include "tests/fuzz/bytes.h"
 

@@ -1,4 +1,4 @@
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "core/project/required_secrets.h"
 #include "core/project/validation.h"
 #include "tests/fuzz/bytes.h"

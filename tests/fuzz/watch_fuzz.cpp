@@ -1,8 +1,8 @@
-#include "core/cluster/alerts.h"
-#include "core/cluster/events.h"
-#include "core/cluster/restorable.h"
-#include "core/facts/live_parser.h"
-#include "core/facts/service_parser.h"
+#include "core/cluster/alerts/alerts.h"
+#include "core/cluster/journal/events.h"
+#include "core/cluster/status/restorable.h"
+#include "core/facts/live/live_parser.h"
+#include "core/facts/live/service_parser.h"
 #include "tests/fuzz/bytes.h"
 #include "tests/fuzz/parts.h"
 

@@ -16,7 +16,7 @@
 #include "tests/unit/ui/wizard_network/scenes.h"
 #include "tests/unit/ui/wizard_postgres/scenes.h"
 #include "tests/unit/ui/wizard_review/scenes.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/theme/appearance.h"
 #include "ui/window/main_window.h"
 #include "ui/window/translations.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/cluster/cluster_journal.h"
-#include "core/cluster/cluster_status.h"
+#include "core/cluster/journal/cluster_journal.h"
+#include "core/cluster/status/cluster_status.h"
 
 #include <QObject>
 

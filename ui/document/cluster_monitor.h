@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/cluster/alerts.h"
-#include "core/cluster/events.h"
-#include "core/run/watch.h"
+#include "core/cluster/alerts/alerts.h"
+#include "core/cluster/journal/events.h"
+#include "core/run/survey/watch.h"
 #include "ui/document/cluster_log.h"
 
 #include <QDateTime>

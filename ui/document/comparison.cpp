@@ -1,7 +1,7 @@
 #include "ui/document/comparison.h"
 
-#include "core/run/disks_to_wipe.h"
 #include "core/tls/cluster_certificates.h"
+#include "core/workflow/deploy/disks_to_wipe.h"
 #include "ui/document/hand_over.h"
 
 namespace howdah::ui {

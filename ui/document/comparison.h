@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/plan/planner.h"
-#include "core/run/maintenance_window.h"
-#include "core/run/survey.h"
+#include "core/run/survey/survey.h"
+#include "core/workflow/maintenance_window.h"
 #include "ui/document/background.h"
 #include "ui/document/host_knowledge.h"
 

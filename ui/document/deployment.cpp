@@ -1,14 +1,14 @@
 #include "ui/document/deployment.h"
 
-#include "core/cluster/await_healthy.h"
-#include "core/plan/update/update.h"
-#include "core/run/after_run.h"
-#include "core/run/confirm_plan.h"
-#include "core/run/executor.h"
-#include "core/run/journal.h"
-#include "core/run/journal_folder.h"
-#include "core/run/run_lock.h"
-#include "core/run/settled_survey.h"
+#include "core/cluster/status/await_healthy.h"
+#include "core/run/engine/executor.h"
+#include "core/run/journal/journal.h"
+#include "core/run/journal/journal_folder.h"
+#include "core/run/lock/run_lock.h"
+#include "core/run/survey/settled_survey.h"
+#include "core/workflow/deploy/after_run.h"
+#include "core/workflow/deploy/confirm_plan.h"
+#include "core/workflow/update/update.h"
 
 #include <utility>
 

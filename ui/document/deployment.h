@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/cluster/cluster_status.h"
 #include "core/cluster/proof.h"
-#include "core/facts/unmet_settings.h"
+#include "core/cluster/status/cluster_status.h"
+#include "core/facts/postgres/unmet_settings.h"
 #include "core/run/event.h"
 #include "core/run/report.h"
 #include "ui/document/comparison.h"

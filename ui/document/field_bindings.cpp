@@ -1,6 +1,6 @@
 #include "ui/document/field_bindings.h"
 
-#include "ui/widgets/size_field.h"
+#include "ui/widgets/forms/size_field.h"
 
 #include <QRegularExpression>
 #include <QScopedValueRollback>

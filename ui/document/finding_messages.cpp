@@ -1,7 +1,7 @@
 #include "ui/document/finding_messages.h"
 
 #include "ui/document/sentence.h"
-#include "ui/widgets/field_labels.h"
+#include "ui/widgets/forms/field_labels.h"
 
 namespace howdah::ui {
 

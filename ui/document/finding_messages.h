@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/project/validation.h"
-#include "ui/widgets/form.h"
+#include "ui/widgets/forms/form.h"
 
 namespace howdah::ui {
 

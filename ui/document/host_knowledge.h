@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/preflight/preflight.h"
-#include "core/run/survey.h"
+#include "core/run/survey/survey.h"
 
 #include <QDateTime>
 #include <QObject>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/run/step_times.h"
+#include "core/run/journal/step_times.h"
 #include "ui/document/background.h"
 
 namespace howdah::ui {

@@ -1,6 +1,6 @@
 #include "ui/document/sentence.h"
 
-#include "ui/widgets/field_labels.h"
+#include "ui/widgets/forms/field_labels.h"
 
 #include <algorithm>
 

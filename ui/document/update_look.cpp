@@ -1,6 +1,6 @@
 #include "ui/document/update_look.h"
 
-#include "core/run/update_survey.h"
+#include "core/workflow/update/update_survey.h"
 
 namespace howdah::ui {
 

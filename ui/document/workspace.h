@@ -6,8 +6,8 @@
 #include "ui/document/host_check.h"
 #include "ui/document/operations.h"
 #include "ui/document/project_document.h"
-#include "ui/document/secret_vault.h"
-#include "ui/document/window_interaction.h"
+#include "ui/document/questions/window_interaction.h"
+#include "ui/document/secrets/secret_vault.h"
 
 namespace howdah::ui {
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/cluster/operation.h"
+#include "core/cluster/operation/operation.h"
 #include "ui/document/workspace.h"
-#include "ui/monitor/pause_keeper.h"
+#include "ui/monitor/operations/pause_keeper.h"
 
 #include <QAction>
 #include <QPointer>

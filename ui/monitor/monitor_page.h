@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/document/workspace.h"
-#include "ui/monitor/cluster_picture.h"
+#include "ui/monitor/topology/cluster_picture.h"
 #include "ui/widgets/page.h"
 
 #include <QTimer>

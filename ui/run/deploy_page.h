@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/run/time_left.h"
+#include "core/run/journal/time_left.h"
 #include "ui/document/run_history.h"
 #include "ui/document/workspace.h"
 #include "ui/run/failure_card.h"

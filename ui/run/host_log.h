@@ -1,8 +1,8 @@
 #pragma once
 
 #include "ui/run/run_timeline.h"
-#include "ui/widgets/log_view.h"
 #include "ui/widgets/state.h"
+#include "ui/widgets/viewers/log_view.h"
 
 #include <QFrame>
 

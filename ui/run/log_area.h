@@ -2,7 +2,7 @@
 
 #include "ui/document/background.h"
 #include "ui/run/run_timeline.h"
-#include "ui/widgets/log_view.h"
+#include "ui/widgets/viewers/log_view.h"
 
 #include <QWidget>
 

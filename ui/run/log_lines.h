@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/run/run_timeline.h"
-#include "ui/widgets/log_buffer.h"
+#include "ui/widgets/viewers/log_buffer.h"
 
 #include <optional>
 #include <utility>

@@ -1,8 +1,8 @@
 #include "ui/run/proof_list.h"
 
 #include "core/base/moment.h"
-#include "core/cluster/await_healthy.h"
-#include "core/cluster/setting_text.h"
+#include "core/cluster/config/setting_text.h"
+#include "core/cluster/status/await_healthy.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/running_cluster.h"
+#include "core/cluster/discovery/running_cluster.h"
 #include "ui/document/background.h"
 #include "ui/document/workspace.h"
 

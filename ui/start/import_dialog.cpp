@@ -3,7 +3,7 @@
 #include "ui/start/import_preview.h"
 #include "ui/start/path_field.h"
 #include "ui/start/summary_view.h"
-#include "ui/widgets/form.h"
+#include "ui/widgets/forms/form.h"
 #include "ui/widgets/inline_question.h"
 #include "ui/widgets/text.h"
 

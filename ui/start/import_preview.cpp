@@ -1,10 +1,10 @@
 #include "ui/start/import_preview.h"
 
 #include "core/import/hidden_secrets.h"
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "ui/widgets/card.h"
-#include "ui/widgets/code_view.h"
-#include "ui/widgets/syntax.h"
+#include "ui/widgets/viewers/code_view.h"
+#include "ui/widgets/viewers/syntax.h"
 
 #include <QComboBox>
 #include <QFileInfo>

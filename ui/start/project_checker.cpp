@@ -1,8 +1,8 @@
 #include "ui/start/project_checker.h"
 
-#include "core/project/project_file.h"
-#include "core/run/survey.h"
-#include "core/run/watch.h"
+#include "core/project/file/project_file.h"
+#include "core/run/survey/survey.h"
+#include "core/run/survey/watch.h"
 
 #include <QTimer>
 

@@ -2,7 +2,7 @@
 
 #include "core/remote/transport.h"
 #include "ui/document/background.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 
 #include <QSet>
 #include <QStringList>

@@ -1,6 +1,6 @@
 #include "ui/start/project_model.h"
 
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "ui/start/seen_text.h"
 #include "ui/widgets/data_role.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/document/background.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 
 #include <QAbstractListModel>
 #include <QSet>

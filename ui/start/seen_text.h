@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/document/recent_project.h"
+#include "ui/document/files/recent_project.h"
 
 namespace howdah::ui {
 

@@ -3,7 +3,7 @@
 #include "ui/start/import_summary.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/card.h"
-#include "ui/widgets/field_labels.h"
+#include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/text.h"
 
 #include <QGridLayout>

@@ -2,8 +2,8 @@
 
 #include "core/base/moment.h"
 #include "ui/document/workspace.h"
-#include "ui/monitor/pause_keeper.h"
-#include "ui/widgets/open_editor.h"
+#include "ui/monitor/operations/pause_keeper.h"
+#include "ui/widgets/forms/open_editor.h"
 #include "ui/window/project_files.h"
 
 #include <QMessageBox>

@@ -1,6 +1,6 @@
 #include "ui/window/main_menu.h"
 
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/theme/icons.h"
 #include "ui/window/help_window.h"

@@ -1,9 +1,9 @@
 #include "ui/window/main_window.h"
 
-#include "ui/document/question_stack.h"
-#include "ui/document/recent_projects.h"
-#include "ui/document/vault_card.h"
-#include "ui/monitor/backup_view.h"
+#include "ui/document/files/recent_projects.h"
+#include "ui/document/questions/question_stack.h"
+#include "ui/document/secrets/vault_card.h"
+#include "ui/monitor/backups/backup_view.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/run/deploy_page.h"

@@ -1,6 +1,6 @@
 #include "ui/window/notice_area.h"
 
-#include "ui/widgets/field_labels.h"
+#include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/inline_question.h"
 
 #include <QPushButton>

@@ -1,8 +1,8 @@
 #include "ui/window/project_files.h"
 
-#include "core/project/project_file.h"
-#include "ui/document/file_cards.h"
-#include "ui/widgets/open_editor.h"
+#include "core/project/file/project_file.h"
+#include "ui/document/files/file_cards.h"
+#include "ui/widgets/forms/open_editor.h"
 #include "ui/window/notice_area.h"
 
 #include <QAbstractButton>

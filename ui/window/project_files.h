@@ -1,10 +1,10 @@
 #pragma once
 
-#include "core/project/project_reading.h"
-#include "ui/document/file_watch.h"
-#include "ui/document/project_lock.h"
-#include "ui/document/recent_projects.h"
-#include "ui/document/recovery_copy.h"
+#include "core/project/file/project_reading.h"
+#include "ui/document/files/file_watch.h"
+#include "ui/document/files/project_lock.h"
+#include "ui/document/files/recent_projects.h"
+#include "ui/document/files/recovery_copy.h"
 #include "ui/document/workspace.h"
 
 #include <QPointer>

@@ -1,7 +1,7 @@
 #include "ui/window/project_targets.h"
 
 #include "core/project/parameter_table.h"
-#include "ui/widgets/field_labels.h"
+#include "ui/widgets/forms/field_labels.h"
 #include "ui/wizard/postgres/passwords_card.h"
 #include "ui/wizard/postgres/postgres_page.h"
 #include "ui/wizard/setup_view.h"

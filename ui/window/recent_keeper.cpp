@@ -1,6 +1,6 @@
 #include "ui/window/recent_keeper.h"
 
-#include "core/cluster/served_mark.h"
+#include "core/cluster/journal/served_mark.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "ui/window/start_flow.h"
 
-#include "core/cluster/served_mark.h"
+#include "core/cluster/journal/served_mark.h"
 #include "ui/start/connect_dialog.h"
 #include "ui/start/import_dialog.h"
 #include "ui/start/local_lab.h"

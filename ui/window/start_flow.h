@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/document/workspace.h"
 
 namespace howdah::ui {

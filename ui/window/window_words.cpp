@@ -1,6 +1,6 @@
 #include "ui/window/window_words.h"
 
-#include "ui/document/secret_vault.h"
+#include "ui/document/secrets/secret_vault.h"
 
 #include <QCoreApplication>
 #include <QMimeData>

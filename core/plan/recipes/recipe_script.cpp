@@ -13,7 +13,7 @@ namespace howdah {
 QString recipeScript(const QString &name)
 {
     initRecipeScripts();
-    QFile file(QStringLiteral(":/recipes/") + name);
+    QFile file(QStringLiteral(":/plan/") + name);
     const bool opened = file.open(QIODevice::ReadOnly);
     Q_ASSERT(opened);
     return opened ? QString::fromUtf8(file.readAll()) : QString();

@@ -1,10 +1,10 @@
 // What detached_test.cpp holds against an emulation, held against a real systemd: HOWDAH_LAB_SSH names the words that run a command there
 // as root, for example HOWDAH_LAB_SSH='tests/lab/lab ssh pg1 sudo'. The host is restarted.
 
-#include "core/run/detached.h"
-#include "core/run/reboot.h"
-#include "core/run/run_lock.h"
-#include "core/run/run_lock_script.h"
+#include "core/run/engine/detached.h"
+#include "core/run/engine/reboot.h"
+#include "core/run/lock/run_lock.h"
+#include "core/run/lock/run_lock_script.h"
 
 #include "tests/unit/run/shell_transport.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/alerts.h"
+#include "core/cluster/alerts/alerts.h"
 
 #include <functional>
 

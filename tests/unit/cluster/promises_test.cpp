@@ -1,8 +1,8 @@
 // Compatibility of `howdahctl status -o json`, of the top queries and of the cluster journal.
 
-#include "core/cluster/cluster_journal.h"
-#include "core/cluster/served_mark.h"
-#include "core/cluster/top_queries.h"
+#include "core/cluster/activity/top_queries.h"
+#include "core/cluster/journal/cluster_journal.h"
+#include "core/cluster/journal/served_mark.h"
 #include "core/tls/cluster_certificates.h"
 #include "tests/support/promised_fields.h"
 #include "tests/unit/cluster/live_cluster.h"

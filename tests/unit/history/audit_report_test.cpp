@@ -1,7 +1,7 @@
 #include "core/history/audit_report.h"
 
-#include "core/run/journal.h"
-#include "core/run/journal_folder.h"
+#include "core/run/journal/journal.h"
+#include "core/run/journal/journal_folder.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gmock/gmock.h>

@@ -1,12 +1,12 @@
 // The small translations between other programs' forms and ours.
 
+#include "core/import/ansible/group_meaning.h"
+#include "core/import/ansible/references.h"
 #include "core/import/cron_schedule.h"
-#include "core/import/group_meaning.h"
 #include "core/import/hidden_secrets.h"
 #include "core/import/import.h"
-#include "core/import/member_list.h"
+#include "core/import/patroni/member_list.h"
 #include "core/import/project_values.h"
-#include "core/import/references.h"
 #include "core/project/calendar.h"
 #include "core/project/required_secrets.h"
 

@@ -2,7 +2,7 @@
 // typed; without it these are hosts.cfg and vars.yml.
 
 #include "core/import/import.h"
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "core/project/validation.h"
 
 #include "tests/support/case_files.h"

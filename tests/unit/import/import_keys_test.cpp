@@ -1,8 +1,8 @@
 // Seeded properties: no key of an input file vanishes without a note, in any source format.
 
 #include "core/import/import.h"
-#include "core/project/project_file.h"
-#include "core/project/yaml_parser.h"
+#include "core/project/file/project_file.h"
+#include "core/project/file/yaml_parser.h"
 
 #include "tests/support/case_files.h"
 

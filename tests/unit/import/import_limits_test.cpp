@@ -1,7 +1,7 @@
 // What a large company, a wrong file and a hostile one come to.
 
 #include "core/import/import.h"
-#include "core/project/yaml_parser.h"
+#include "core/project/file/yaml_parser.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "core/import/inventory_words.h"
+#include "core/import/ansible/inventory_words.h"
 
 #include <gtest/gtest.h>
 

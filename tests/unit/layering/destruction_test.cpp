@@ -92,13 +92,13 @@ TEST(Destruction, ThatResourceSaysWhatItDestroysAndAsksForPermission)
 TEST(Destruction, PatroniIsAskedToDestroyInOnePlace)
 {
     expectOnlyIn(QStringLiteral(R"re("/(failover|reinitialize|switchover)")re"),
-                 {QStringLiteral("core/cluster/operation_call.cpp")});
+                 {QStringLiteral("core/cluster/operation/operation_call.cpp")});
 }
 
 TEST(Destruction, AnOperationIsCarriedOutBySteerAlone)
 {
-    expectOnlyIn(QStringLiteral(R"(\bsteer\(operation)"),
-                 {QStringLiteral("app/howdahctl/operate.cpp"), QStringLiteral("ui/monitor/operation_run.cpp")});
+    expectOnlyIn(QStringLiteral(R"(\bsteer\(operation)"), {QStringLiteral("app/howdahctl/commands/operate.cpp"),
+                                                           QStringLiteral("ui/monitor/operations/operation_run.cpp")});
     // Others look at a call, to show it or to name its member.
     expectOnlyIn(QStringLiteral(R"(= callFor\(operation, before\);)"), {QStringLiteral("core/cluster/steer.cpp")});
 }
@@ -109,10 +109,11 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
 {
     expectOnlyIn(QStringLiteral(R"(\brm -(r|rf|fr|R)\b)"),
                  {QStringLiteral("core/facts/facts.sh"), QStringLiteral("core/cluster/proof.cpp"),
-                  QStringLiteral("core/plan/recipes/create_stanza.sh"),
-                  QStringLiteral("core/plan/recipes/patroni_files.cpp"),
+                  QStringLiteral("core/plan/recipes/pgbackrest/create_stanza.sh"),
+                  QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp"),
                   QStringLiteral("core/recovery/ways_into_copy.cpp")});
-    expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"), {QStringLiteral("core/plan/recipes/patroni_files.cpp")});
+    expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),
+                 {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
     // Of a copy that is under way or was cut off, before it had the name of a data directory.
     expectOnlyIn(words({QStringLiteral(R"(\bfind \S.* -delete\b)"), QStringLiteral(R"(\bremoveRecursively\()")}),
                  {QStringLiteral("templates/copy-leader")});
@@ -139,8 +140,9 @@ TEST(Destruction, NoDatabaseRepositoryOrClusterIsDropped)
 // Its script does so only while Patroni says that nobody ever led the cluster, and nothing was written after initdb.
 TEST(Destruction, PatronisKeysAreRemovedInOnePlace)
 {
-    expectOnlyIn(QStringLiteral(R"(patronictl -c \S+ remove)"), {QStringLiteral("core/plan/recipes/await_member.sh")});
-    QFile file(test::sourcePath() + QStringLiteral("/core/plan/recipes/await_member.sh"));
+    expectOnlyIn(QStringLiteral(R"(patronictl -c \S+ remove)"),
+                 {QStringLiteral("core/plan/recipes/patroni/await_member.sh")});
+    QFile file(test::sourcePath() + QStringLiteral("/core/plan/recipes/patroni/await_member.sh"));
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QByteArray text = file.readAll();
     const qsizetype guard = text.indexOf("nobody_ever_led || fail");
@@ -159,7 +161,8 @@ TEST(Destruction, EtcdIsMadeAnewInOnePlace)
     expectOnlyIn(QStringLiteral(R"((forceEtcd|joinEtcd|forgetPosition)\(input_)"),
                  {QStringLiteral("core/recovery/recover.cpp")});
     expectOnlyIn(QStringLiteral(R"(\brecover\(\s*(\{|input\b))"),
-                 {QStringLiteral("app/howdahctl/recovery_run.cpp"), QStringLiteral("ui/monitor/operation_run.cpp")});
+                 {QStringLiteral("app/howdahctl/commands/recovery_run.cpp"),
+                  QStringLiteral("ui/monitor/operations/operation_run.cpp")});
 }
 
 namespace {
@@ -181,8 +184,9 @@ qsizetype placeIn(const QString &path, const char *head, const char *text)
 // place has no other copy.
 TEST(Destruction, DataGiveWayToARestoreInOnePlace)
 {
-    expectOnlyIn(QStringLiteral(R"(--type=time\b)"), {QStringLiteral("core/recovery/restore_commands.cpp"),
-                                                      QStringLiteral("core/plan/recipes/verified_restore.py")});
+    expectOnlyIn(QStringLiteral(R"(--type=time\b)"),
+                 {QStringLiteral("core/recovery/restore_commands.cpp"),
+                  QStringLiteral("core/plan/recipes/pgbackrest/verified_restore.py")});
     expectOnlyIn(QStringLiteral(R"((putDataAside|takeCopy|endRecovery)\((step|input_))"),
                  {QStringLiteral("core/recovery/recover.cpp")});
 }
@@ -196,7 +200,7 @@ TEST(Destruction, WhoeverDestroysAsksTheGuardFirst)
         const char *guard;
         const char *act;
     };
-    for (const Place &place : {Place{QStringLiteral("core/run/executor.cpp"), "Result<RunReport> execute(",
+    for (const Place &place : {Place{QStringLiteral("core/run/engine/executor.cpp"), "Result<RunReport> execute(",
                                      "consent.covers(plan.losses())", "HostWorker>("},
                                Place{QStringLiteral("core/cluster/steer.cpp"), "Result<SteerOutcome> steer(",
                                      "consent.covers(seen.peril.losses)", "carryOut("},
@@ -211,11 +215,12 @@ TEST(Destruction, WhoeverDestroysAsksTheGuardFirst)
 // Nobody else runs a step, and nobody agrees for a person: a consent comes from what was typed.
 TEST(Destruction, ThereIsNoWayPastTheGuard)
 {
-    expectOnlyIn(QStringLiteral(R"(\bHostWorker>\()"), {QStringLiteral("core/run/executor.cpp")});
-    expectOnlyIn(QStringLiteral(R"(\brunStep\(step)"), {QStringLiteral("core/run/executor.cpp")});
+    expectOnlyIn(QStringLiteral(R"(\bHostWorker>\()"), {QStringLiteral("core/run/engine/executor.cpp")});
+    expectOnlyIn(QStringLiteral(R"(\brunStep\(step)"), {QStringLiteral("core/run/engine/executor.cpp")});
     expectOnlyIn(QStringLiteral(R"(Consent::typed\()"),
-                 {QStringLiteral("core/base/guard.cpp"), QStringLiteral("app/howdahctl/agreement.cpp"),
-                  QStringLiteral("ui/monitor/operation_dialog.cpp"), QStringLiteral("ui/monitor/recovery_dialog.cpp"),
+                 {QStringLiteral("core/base/guard.cpp"), QStringLiteral("app/howdahctl/terminal/agreement.cpp"),
+                  QStringLiteral("ui/monitor/operations/operation_dialog.cpp"),
+                  QStringLiteral("ui/monitor/backups/recovery_dialog.cpp"),
                   QStringLiteral("ui/wizard/review/review_page.cpp")});
     expectOnlyIn(QStringLiteral(R"(\bagreed_ =)"),
                  {QStringLiteral("core/base/guard.cpp"), QStringLiteral("ui/window/deploy_flow.cpp")});

@@ -191,7 +191,7 @@ TEST(Layering, pages_do_not_know_each_other)
 {
     const auto pageOf = [](const QString &path) {
         const QStringList parts = path.split(QLatin1Char('/'));
-        return parts.size() == 4 && parts[1] == QLatin1String("wizard") ? parts[2] : QString();
+        return parts.size() >= 4 && parts[1] == QLatin1String("wizard") ? parts[2] : QString();
     };
     for (const Include &include : includesBelow(QStringLiteral("ui/wizard"))) {
         if (include.system || pageOf(include.name).isEmpty())
@@ -246,7 +246,7 @@ std::vector<Confined> confinedLibraries()
         {"libssh", "^libssh/", {QStringLiteral("core/remote/ssh/")}},
         {"yaml-cpp",
          "^yaml-cpp/",
-         {QStringLiteral("core/project/yaml_parser.cpp"), QStringLiteral("core/project/yaml_writer.cpp"),
+         {QStringLiteral("core/project/file/yaml_parser.cpp"), QStringLiteral("core/project/file/yaml_writer.cpp"),
           QStringLiteral("core/render/yaml.cpp")}},
         {"mustache", "mustache", {QStringLiteral("core/render/text_template.cpp")}},
         {"dtl", "^dtl", {QStringLiteral("core/base/")}},
@@ -324,7 +324,7 @@ TEST(Layering, who_may_reveal_a_secret_is_known)
 {
     // A new name here is a decision: the value leaves the type that protects it.
     static const QRegularExpression allowed(QStringLiteral(
-        R"(^core/(base/(secret|redactor)|project/connection_string|remote/|secrets/|tls/|resource/(files|mounted_filesystem|originals)|plan/(context|recipes/)|cluster/(proof|rest_request|running_cluster|running_balancer)|preflight/|facts/|run/)|^ui/(wizard/postgres/passwords_card|document/secret_vault))"));
+        R"(^core/(base/(secret|redactor)|project/connection_string|remote/|secrets/|tls/|resource/(files|mounted_filesystem|originals)|plan/(context|recipes/)|cluster/(proof|rest_request|discovery/)|preflight/|facts/|run/)|^ui/(wizard/postgres/passwords_card|document/secrets/secret_vault))"));
     for (const char *folder : {"core", "ui", "app"}) {
         for (const QString &path : sourcesBelow(QLatin1String(folder))) {
             static const QRegularExpression reveals(QStringLiteral(R"((\.|->)reveal\(\))"));

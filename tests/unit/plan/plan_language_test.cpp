@@ -1,6 +1,6 @@
 // A plan speaks the language of the program, and does the same to the hosts in every one.
 
-#include "core/plan/update/update.h"
+#include "core/workflow/update/update.h"
 #include "tests/support/source_path.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"

@@ -4,7 +4,7 @@
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
-#include "core/plan/recipes/access_rules.h"
+#include "core/plan/recipes/patroni/access_rules.h"
 #include "core/project/tls_names.h"
 
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
-#include "core/project/yaml_parser.h"
+#include "core/project/file/yaml_parser.h"
 
 #include <gtest/gtest.h>
 

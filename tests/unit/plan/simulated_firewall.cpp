@@ -1,6 +1,6 @@
 #include "tests/unit/plan/simulated_firewall.h"
 
-#include "core/facts/firewall_parser.h"
+#include "core/facts/host/firewall_parser.h"
 #include "tests/unit/plan/plan_fixture.h"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 #include "tests/unit/plan/simulation.h"
 
 #include "core/plan/context.h"
-#include "core/project/yaml_parser.h"
+#include "core/project/file/yaml_parser.h"
 #include "tests/unit/plan/simulated_firewall.h"
 
 #include <gtest/gtest.h>

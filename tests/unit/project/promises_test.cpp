@@ -1,11 +1,11 @@
 // Project files of earlier releases, each with a key or a word that somebody may have in a file of theirs. Beside each lies what it meant:
 // NAME.means, as the writer of that release wrote it. Nothing updates these: a file that is read otherwise changes a running cluster.
 
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
+#include "core/project/file/yaml_parser.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 #include "core/project/validation.h"
-#include "core/project/yaml_parser.h"
 #include "tests/support/case_files.h"
 #include "tests/support/promised_fields.h"
 

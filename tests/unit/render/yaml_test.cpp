@@ -1,6 +1,6 @@
 #include "core/render/yaml.h"
 
-#include "core/project/yaml_parser.h"
+#include "core/project/file/yaml_parser.h"
 
 #include <gtest/gtest.h>
 

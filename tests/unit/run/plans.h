@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/plan/plan.h"
-#include "core/run/executor.h"
+#include "core/run/engine/executor.h"
 
 #include <mutex>
 

@@ -1,10 +1,10 @@
 // What a run's journal and its summary consist of: scripts read both.
 
-#include "core/run/event_json.h"
-#include "core/run/journal.h"
-#include "core/run/journal_folder.h"
+#include "core/run/journal/event_json.h"
+#include "core/run/journal/journal.h"
+#include "core/run/journal/journal_folder.h"
+#include "core/run/journal/step_times.h"
 #include "core/run/report.h"
-#include "core/run/step_times.h"
 #include "tests/support/promised_fields.h"
 
 #include <gtest/gtest.h>

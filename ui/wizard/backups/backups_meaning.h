@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/project/project.h"
-#include "ui/widgets/meaning_card.h"
+#include "ui/widgets/forms/meaning_card.h"
 
 namespace howdah::ui {
 

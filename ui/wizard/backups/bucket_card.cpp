@@ -3,7 +3,7 @@
 #include "core/base/moment.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/card.h"
-#include "ui/widgets/field_labels.h"
+#include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 

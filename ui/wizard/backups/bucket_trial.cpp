@@ -1,7 +1,7 @@
 #include "ui/wizard/backups/bucket_trial.h"
 
 #include "core/facts/gather.h"
-#include "core/preflight/bucket_probe.h"
+#include "core/preflight/backup/bucket_probe.h"
 
 #include <algorithm>
 #include <thread>

@@ -3,9 +3,9 @@
 #include "core/base/moment.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/forms/type_to_confirm.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
-#include "ui/widgets/type_to_confirm.h"
 #include "ui/wizard/disks/disks_page.h"
 #include "ui/wizard/disks/inside_section.h"
 

@@ -8,7 +8,7 @@
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/empty_text.h"
-#include "ui/widgets/field_labels.h"
+#include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/disks/choose_alike.h"
 #include "ui/wizard/disks/device_inspector.h"

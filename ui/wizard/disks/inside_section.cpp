@@ -1,7 +1,7 @@
 #include "ui/wizard/disks/inside_section.h"
 
 #include "core/base/moment.h"
-#include "core/run/survey.h"
+#include "core/run/survey/survey.h"
 #include "ui/widgets/text.h"
 
 #include <QGridLayout>

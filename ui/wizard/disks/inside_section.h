@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/facts/look_inside.h"
+#include "core/facts/host/look_inside.h"
 #include "ui/document/workspace.h"
 
 #include <QWidget>

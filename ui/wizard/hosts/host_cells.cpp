@@ -2,7 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/moment.h"
-#include "core/preflight/port_holder.h"
+#include "core/preflight/ports/port_holder.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/hosts/host_situation.h"
 #include "ui/wizard/hosts/words.h"

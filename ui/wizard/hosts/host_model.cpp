@@ -2,7 +2,7 @@
 
 #include "core/base/moment.h"
 #include "ui/widgets/data_role.h"
-#include "ui/widgets/field_labels.h"
+#include "ui/widgets/forms/field_labels.h"
 #include "ui/wizard/hosts/host_edits.h"
 #include "ui/wizard/hosts/words.h"
 

@@ -1,8 +1,8 @@
 #include "ui/wizard/hosts/ssh_form.h"
 
 #include "ui/document/finding_messages.h"
-#include "ui/widgets/field_labels.h"
-#include "ui/widgets/form.h"
+#include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/forms/form.h"
 
 #include <QDir>
 #include <QFileDialog>

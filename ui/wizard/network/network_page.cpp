@@ -6,7 +6,7 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"
-#include "ui/widgets/field_labels.h"
+#include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/network/connection_text.h"
 #include "ui/wizard/network/network_meaning.h"

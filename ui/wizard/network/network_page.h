@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/document/workspace.h"
-#include "ui/widgets/form_page.h"
+#include "ui/widgets/forms/form_page.h"
 
 class QTableView;
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/document/field_bindings.h"
-#include "ui/widgets/form_page.h"
+#include "ui/widgets/forms/form_page.h"
 
 #include <QWidget>
 

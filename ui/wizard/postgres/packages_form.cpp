@@ -1,5 +1,5 @@
 #include "core/project/parameter_table.h"
-#include "ui/widgets/file_field.h"
+#include "ui/widgets/forms/file_field.h"
 #include "ui/wizard/postgres/postgres_page.h"
 #include "ui/wizard/postgres/sections.h"
 

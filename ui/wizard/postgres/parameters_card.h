@@ -1,7 +1,7 @@
 #pragma once
 
 #include "ui/document/workspace.h"
-#include "ui/widgets/form.h"
+#include "ui/widgets/forms/form.h"
 
 #include <QWidget>
 

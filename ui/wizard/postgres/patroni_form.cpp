@@ -1,4 +1,4 @@
-#include "ui/widgets/size_field.h"
+#include "ui/widgets/forms/size_field.h"
 #include "ui/wizard/postgres/postgres_page.h"
 #include "ui/wizard/postgres/sections.h"
 

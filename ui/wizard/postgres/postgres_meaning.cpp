@@ -1,6 +1,6 @@
 #include "ui/wizard/postgres/postgres_meaning.h"
 
-#include "core/cluster/what_if.h"
+#include "core/cluster/alerts/what_if.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/postgres/postgres_page.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/widgets/meaning_card.h"
+#include "ui/widgets/forms/meaning_card.h"
 #include "ui/wizard/postgres/member_size.h"
 
 namespace howdah::ui {

@@ -2,7 +2,7 @@
 
 #include "ui/document/field_bindings.h"
 #include "ui/document/finding_messages.h"
-#include "ui/widgets/meaning_card.h"
+#include "ui/widgets/forms/meaning_card.h"
 #include "ui/wizard/postgres/databases_form.h"
 #include "ui/wizard/postgres/parameters_card.h"
 #include "ui/wizard/postgres/passwords_card.h"

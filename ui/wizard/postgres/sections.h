@@ -2,7 +2,7 @@
 
 #include "ui/document/field_bindings.h"
 #include "ui/document/workspace.h"
-#include "ui/widgets/form_page.h"
+#include "ui/widgets/forms/form_page.h"
 
 namespace howdah::ui {
 

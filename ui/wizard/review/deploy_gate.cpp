@@ -1,10 +1,10 @@
 #include "ui/wizard/review/deploy_gate.h"
 
-#include "core/cluster/setting_text.h"
-#include "core/facts/unmet_settings.h"
+#include "core/cluster/config/setting_text.h"
+#include "core/facts/postgres/unmet_settings.h"
 #include "core/plan/verified_restore.h"
 #include "ui/document/sentence.h"
-#include "ui/widgets/field_labels.h"
+#include "ui/widgets/forms/field_labels.h"
 #include "ui/wizard/review/plan_items.h"
 
 #include <QCoreApplication>

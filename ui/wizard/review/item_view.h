@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/widgets/diff_view.h"
+#include "ui/widgets/viewers/diff_view.h"
 #include "ui/wizard/review/plan_items.h"
 
 #include <QWidget>

@@ -2,7 +2,7 @@
 
 #include "core/plan/plan.h"
 #include "core/project/project.h"
-#include "ui/widgets/diff_lines.h"
+#include "ui/widgets/viewers/diff_lines.h"
 
 #include <QStringList>
 

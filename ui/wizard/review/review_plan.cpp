@@ -1,5 +1,5 @@
 #include "core/base/moment.h"
-#include "core/run/time_left.h"
+#include "core/run/journal/time_left.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"

@@ -1,8 +1,8 @@
 #include "ui/wizard/review/update_dialog.h"
 
 #include "core/base/moment.h"
-#include "core/plan/update/update.h"
-#include "ui/document/question_stack.h"
+#include "core/workflow/update/update.h"
+#include "ui/document/questions/question_stack.h"
 #include "ui/document/sentence.h"
 #include "ui/widgets/inline_question.h"
 #include "ui/widgets/text.h"

@@ -1,6 +1,6 @@
 #include "ui/wizard/review/update_view.h"
 
-#include "core/plan/update/update.h"
+#include "core/workflow/update/update.h"
 #include "ui/wizard/review/item_view.h"
 #include "ui/wizard/review/plan_model.h"
 

@@ -1,4 +1,4 @@
-#include "core/run/after_run.h"
+#include "core/workflow/deploy/after_run.h"
 
 #include "tests/unit/plan/plan_fixture.h"
 #include "tests/unit/plan/simulation.h"

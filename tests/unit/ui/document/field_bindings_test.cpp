@@ -1,8 +1,8 @@
 #include "ui/document/field_bindings.h"
 
 #include "tests/support/ui/samples.h"
-#include "ui/document/secret_field.h"
-#include "ui/widgets/size_field.h"
+#include "ui/document/secrets/secret_field.h"
+#include "ui/widgets/forms/size_field.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 #include "ui/document/project_document.h"
 
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "tests/support/ui/samples.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "tests/support/ui/samples.h"
-#include "ui/document/file_cards.h"
+#include "ui/document/files/file_cards.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 
 #include "tests/support/ui/samples.h"
 

@@ -1,4 +1,4 @@
-#include "ui/document/vault_card.h"
+#include "ui/document/secrets/vault_card.h"
 
 #include "core/secrets/memory_secret_store.h"
 #include "core/secrets/sealed_secret_store.h"

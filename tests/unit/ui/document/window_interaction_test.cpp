@@ -1,4 +1,4 @@
-#include "ui/document/window_interaction.h"
+#include "ui/document/questions/window_interaction.h"
 
 #include "tests/support/ui/samples.h"
 

@@ -1,7 +1,7 @@
 #include "tests/unit/ui/monitor/monitor_fixture.h"
+#include "ui/monitor/alerts/monitor_banner.h"
+#include "ui/monitor/alerts/watch_panel.h"
 #include "ui/monitor/monitor_actions.h"
-#include "ui/monitor/monitor_banner.h"
-#include "ui/monitor/watch_panel.h"
 
 #include <gmock/gmock.h>
 

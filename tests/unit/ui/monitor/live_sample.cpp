@@ -1,6 +1,6 @@
 #include "tests/unit/ui/monitor/live_sample.h"
 
-#include "core/cluster/cluster_status.h"
+#include "core/cluster/status/cluster_status.h"
 
 namespace howdah::test {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/cluster/activity.h"
-#include "core/run/watch.h"
+#include "core/cluster/activity/activity.h"
+#include "core/run/survey/watch.h"
 #include "ui/document/workspace.h"
 
 namespace howdah::test {

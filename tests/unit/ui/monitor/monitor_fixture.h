@@ -2,8 +2,8 @@
 
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
-#include "ui/monitor/member_card.h"
 #include "ui/monitor/monitor_page.h"
+#include "ui/monitor/topology/member_card.h"
 
 #include <gtest/gtest.h>
 

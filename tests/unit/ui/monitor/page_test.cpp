@@ -1,11 +1,11 @@
 #include "tests/unit/ui/monitor/monitor_fixture.h"
-#include "ui/monitor/failover_dialog.h"
-#include "ui/monitor/leader_news.h"
-#include "ui/monitor/members_model.h"
-#include "ui/monitor/members_table.h"
+#include "ui/monitor/alerts/leader_news.h"
+#include "ui/monitor/alerts/monitor_banner.h"
 #include "ui/monitor/monitor_actions.h"
-#include "ui/monitor/monitor_banner.h"
-#include "ui/monitor/topology_view.h"
+#include "ui/monitor/operations/failover_dialog.h"
+#include "ui/monitor/topology/members_model.h"
+#include "ui/monitor/topology/members_table.h"
+#include "ui/monitor/topology/topology_view.h"
 #include "ui/widgets/text.h"
 
 #include <QAccessible>

@@ -1,8 +1,8 @@
 #include "ui/run/deploy_page.h"
 
 #include "core/facts/gather.h"
-#include "core/run/journal.h"
-#include "core/run/journal_folder.h"
+#include "core/run/journal/journal.h"
+#include "core/run/journal/journal_folder.h"
 #include "tests/support/source_path.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/plan/plan_fixture.h"

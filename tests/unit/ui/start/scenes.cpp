@@ -1,6 +1,6 @@
 #include "tests/unit/ui/start/scenes.h"
 
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "tests/support/ui/samples.h"
 #include "ui/start/start_page.h"
 

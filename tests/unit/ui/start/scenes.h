@@ -1,7 +1,7 @@
 #pragma once
 
 #include "tests/support/ui/scene.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 
 #include <QTemporaryDir>
 

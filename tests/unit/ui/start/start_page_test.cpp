@@ -1,6 +1,6 @@
 #include "ui/start/start_page.h"
 
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "tests/support/ui/samples.h"
 #include "tests/support/ui/scene.h"
 #include "tests/unit/ui/start/scenes.h"

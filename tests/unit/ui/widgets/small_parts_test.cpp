@@ -1,7 +1,7 @@
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/empty_text.h"
-#include "ui/widgets/form.h"
-#include "ui/widgets/form_page.h"
+#include "ui/widgets/forms/form.h"
+#include "ui/widgets/forms/form_page.h"
 #include "ui/widgets/text.h"
 
 #include <gtest/gtest.h>

@@ -1,10 +1,10 @@
 // The project file, the stored secrets and the status bar describe the cluster as it is now.
 
 #include "core/plan/rotation.h"
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "core/secrets/memory_secret_store.h"
 #include "tests/support/ui/samples.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/window/main_window.h"
 #include "ui/wizard/review/review_page.h"

@@ -1,9 +1,9 @@
 #include "tests/support/source_path.h"
 #include "tests/support/ui/samples.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/start/summary_view.h"
-#include "ui/widgets/field_labels.h"
-#include "ui/widgets/form.h"
+#include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/forms/form.h"
 #include "ui/window/main_window.h"
 
 #include <gtest/gtest.h>

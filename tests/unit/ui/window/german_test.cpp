@@ -2,7 +2,7 @@
 
 #include "core/base/amount.h"
 #include "tests/support/ui/samples.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/run/run_timeline.h"
 #include "ui/widgets/text.h"
 #include "ui/window/main_window.h"

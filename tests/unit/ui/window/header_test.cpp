@@ -1,6 +1,6 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/start/connect_dialog.h"
 #include "ui/start/start_page.h"
 #include "ui/window/main_window.h"

@@ -1,8 +1,8 @@
 // A window starts over what the last session has left: whoever lost power is to get at his clusters all the same.
 
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "tests/support/ui/samples.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/window/main_window.h"
 
 #include <gtest/gtest.h>

@@ -1,10 +1,10 @@
 // The settings and recovery copies that earlier releases of the desktop program wrote open with all their content.
 
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "tests/support/promised_fields.h"
 #include "tests/support/source_path.h"
-#include "ui/document/recent_projects.h"
-#include "ui/document/recovery_copy.h"
+#include "ui/document/files/recent_projects.h"
+#include "ui/document/files/recovery_copy.h"
 #include "ui/start/fresh_switch.h"
 #include "ui/theme/preferences.h"
 #include "ui/window/read_only_memory.h"

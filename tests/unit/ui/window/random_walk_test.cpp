@@ -5,10 +5,10 @@
 //
 // HOWDAH_WALK_SEED is that of the first walk; HOWDAH_WALK_STEPS=FILE keeps what was done. What it finds becomes a test of its own.
 
-#include "core/project/project_file.h"
+#include "core/project/file/project_file.h"
 #include "tests/support/ui/samples.h"
 #include "tests/support/ui/shared_keys.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/theme/appearance.h"
 #include "ui/window/main_window.h"
 

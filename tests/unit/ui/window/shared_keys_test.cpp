@@ -1,12 +1,12 @@
 #include "tests/support/ui/shared_keys.h"
 
 #include "tests/support/ui/samples.h"
-#include "ui/document/file_cards.h"
-#include "ui/document/recent_projects.h"
+#include "ui/document/files/file_cards.h"
+#include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
-#include "ui/widgets/file_field.h"
-#include "ui/widgets/form.h"
+#include "ui/widgets/forms/file_field.h"
+#include "ui/widgets/forms/form.h"
 #include "ui/window/main_window.h"
 #include "ui/window/notice_area.h"
 

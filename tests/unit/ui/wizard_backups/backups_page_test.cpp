@@ -3,7 +3,7 @@
 #include "core/project/required_secrets.h"
 #include "core/secrets/memory_secret_store.h"
 #include "tests/support/ui/samples.h"
-#include "ui/document/secret_field.h"
+#include "ui/document/secrets/secret_field.h"
 #include "ui/wizard/backups/backups_meaning.h"
 #include "ui/wizard/backups/bucket_card.h"
 #include "ui/wizard/backups/schedule_field.h"

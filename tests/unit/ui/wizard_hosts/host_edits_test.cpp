@@ -1,7 +1,7 @@
 #include "ui/wizard/hosts/host_edits.h"
 
 #include "tests/support/ui/samples.h"
-#include "ui/wizard/hosts/design_chips.h"
+#include "ui/wizard/hosts/design/design_chips.h"
 
 #include <gtest/gtest.h>
 

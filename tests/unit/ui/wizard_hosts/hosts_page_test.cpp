@@ -1,8 +1,8 @@
 #include "ui/wizard/hosts/hosts_page.h"
 
 #include "tests/unit/ui/wizard_hosts/situations.h"
-#include "ui/wizard/hosts/details_card.h"
-#include "ui/wizard/hosts/findings_line.h"
+#include "ui/wizard/hosts/design/findings_line.h"
+#include "ui/wizard/hosts/details/details_card.h"
 #include "ui/wizard/hosts/group_header.h"
 #include "ui/wizard/hosts/host_cells.h"
 #include "ui/wizard/hosts/paste_hosts_dialog.h"

@@ -1,9 +1,9 @@
-#include "ui/document/question_stack.h"
+#include "ui/document/questions/question_stack.h"
 
 #include "tests/unit/ui/wizard_hosts/situations.h"
-#include "ui/document/host_key_card.h"
-#include "ui/document/secret_card.h"
-#include "ui/wizard/hosts/changed_key_card.h"
+#include "ui/document/questions/host_key_card.h"
+#include "ui/document/questions/secret_card.h"
+#include "ui/wizard/hosts/details/changed_key_card.h"
 #include "ui/wizard/hosts/hosts_page.h"
 
 #include <gtest/gtest.h>

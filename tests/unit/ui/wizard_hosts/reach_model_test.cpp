@@ -1,8 +1,8 @@
-#include "ui/wizard/hosts/reach_model.h"
+#include "ui/wizard/hosts/reach/reach_model.h"
 
 #include "tests/unit/ui/wizard_hosts/situations.h"
 #include "ui/widgets/data_role.h"
-#include "ui/wizard/hosts/details.h"
+#include "ui/wizard/hosts/details/details.h"
 
 #include <gtest/gtest.h>
 

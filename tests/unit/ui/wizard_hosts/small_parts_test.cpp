@@ -1,4 +1,4 @@
-#include "ui/document/fingerprint.h"
+#include "ui/document/questions/fingerprint.h"
 #include "ui/wizard/hosts/column_widths.h"
 #include "ui/wizard/hosts/ssh_aliases.h"
 #include "ui/wizard/hosts/words.h"

@@ -5,7 +5,7 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"
-#include "ui/widgets/type_to_confirm.h"
+#include "ui/widgets/forms/type_to_confirm.h"
 #include "ui/wizard/review/plan_model.h"
 
 #include <gtest/gtest.h>

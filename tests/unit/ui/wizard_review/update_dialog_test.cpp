@@ -1,6 +1,6 @@
 #include "ui/wizard/review/update_dialog.h"
 
-#include "core/run/update_survey.h"
+#include "core/workflow/update/update_survey.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"

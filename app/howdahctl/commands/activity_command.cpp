@@ -1,0 +1,108 @@
+#include "app/howdahctl/commands/asked_cluster.h"
+#include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/activity_text.h"
+#include "app/howdahctl/terminal/agreement.h"
+#include "app/howdahctl/terminal/console.h"
+
+#include "core/cluster/ask_server.h"
+
+#include <QJsonDocument>
+
+#include <algorithm>
+
+namespace howdah::ctl {
+
+namespace {
+
+Result<QByteArray> ask(const Asked &asked, Transport &transport, const QString &member, const Command &command)
+{
+    return askServer(transport, member, command, asked.session.stop());
+}
+
+Result<Activity> look(const Asked &asked, Transport &transport, const QString &member)
+{
+    const Result<QByteArray> output = ask(asked, transport, member, activityCommand(asked.session.project()));
+    return output ? parseActivity(*output) : Result<Activity>(fail(output.error()));
+}
+
+int showQueries(const Asked &asked, Transport &transport, const QString &member)
+{
+    const Result<QByteArray> output = ask(asked, transport, member, topQueriesCommand(asked.session.project()));
+    const Result<TopQueries> top = output ? parseTopQueries(*output) : Result<TopQueries>(fail(output.error()));
+    if (!top)
+        return report(top.error());
+    print(asked.session.common().json
+              ? QString::fromUtf8(QJsonDocument(toJson(member, *top)).toJson(QJsonDocument::Compact))
+              : queriesText(member, *top));
+    return Success;
+}
+
+int end(const Asked &asked, Transport &transport, const QString &member, const Activity &activity,
+        const ActivityOptions &options)
+{
+    const bool cancels = options.cancel != 0;
+    const int pid = cancels ? options.cancel : options.terminate;
+    const auto found = std::find_if(activity.sessions.begin(), activity.sessions.end(),
+                                    [&](const ServerSession &session) { return session.pid == pid; });
+    if (found == activity.sessions.end())
+        return report({ErrorKind::Usage,
+                       QStringLiteral("%1 has no session %2 that does anything").arg(member).arg(pid),
+                       QStringLiteral("it may have ended; look again without --cancel and --terminate"),
+                       {}});
+    OperationForecast seen;
+    seen.title = cancels ? QStringLiteral("Cancel what session %1 of %2 does").arg(pid).arg(member)
+                         : QStringLiteral("End session %1 of %2").arg(pid).arg(member);
+    seen.effects << sessionText(*found)
+                 << (cancels ? QStringLiteral(
+                         "Its query ends with an error; the session stays. Of an idle one nothing ends.")
+                             : QStringLiteral("Its transaction is rolled back, and its client loses the connection."));
+    if (!agreed(asked.session.common(), seen, {}))
+        return UsageError;
+    const QDateTime began = QDateTime::currentDateTimeUtc();
+    const Result<QByteArray> answer =
+        ask(asked, transport, member,
+            endCommand(asked.session.project(), *found, cancels ? SessionEnd::CancelQuery : SessionEnd::EndSession));
+    const bool isDone = answer && answer->trimmed() == "t";
+    record(asked.session.project(), seen.title, began,
+           isDone   ? QStringLiteral("done")
+           : answer ? QStringLiteral("it had ended by itself")
+                    : answer.error().what);
+    if (!answer)
+        return report(answer.error());
+    print(isDone ? QStringLiteral("%1: done").arg(seen.title)
+                 : QStringLiteral("Session %1 had ended by itself.").arg(pid));
+    return Success;
+}
+
+} // namespace
+
+int runActivity(const CommonOptions &common, const ActivityOptions &options)
+{
+    const Result<Asked> asked = askCluster(common);
+    if (!asked)
+        return report(asked.error());
+    const QString member = options.member.isEmpty() ? asked->status.leader : options.member;
+    const Host *host = asked->session.project().findHost(member);
+    if (member.isEmpty())
+        return report({ErrorKind::Connect,
+                       QStringLiteral("nobody leads the cluster"),
+                       QStringLiteral("name a member; and see howdahctl status"),
+                       {}});
+    if (host == nullptr || !host->has(Role::Postgres))
+        return report({ErrorKind::Usage, QStringLiteral("the project has no member \"%1\"").arg(member), {}, {}});
+    const std::shared_ptr<Transport> transport = asked->found.transports.value(member);
+    if (!transport)
+        return report({ErrorKind::Connect, QStringLiteral("%1 does not answer").arg(member), {}, {}});
+    if (options.queries)
+        return showQueries(*asked, *transport, member);
+    const Result<Activity> activity = look(*asked, *transport, member);
+    if (!activity)
+        return report(activity.error());
+    if (options.cancel != 0 || options.terminate != 0)
+        return end(*asked, *transport, member, *activity, options);
+    print(common.json ? QString::fromUtf8(QJsonDocument(toJson(member, *activity)).toJson(QJsonDocument::Compact))
+                      : activityText(member, *activity));
+    return Success;
+}
+
+} // namespace howdah::ctl

@@ -1,0 +1,59 @@
+#include "app/howdahctl/command_line.h"
+#include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/secrets_at_hand.h"
+#include "app/howdahctl/terminal/console.h"
+
+#include "core/project/connection_string.h"
+#include "core/project/file/project_file.h"
+#include "core/tls/authority_file.h"
+
+#include <algorithm>
+
+namespace howdah::ctl {
+
+namespace {
+
+Result<Database> databaseOf(const Project &project, const QString &name)
+{
+    if (name.isEmpty())
+        return firstDatabase(project);
+    QStringList known;
+    for (const Database &database : project.postgres.databases) {
+        if (database.name == name)
+            return database;
+        known << database.name;
+    }
+    return fail(ErrorKind::Usage, QStringLiteral("the project has no database \"%1\"").arg(name),
+                known.isEmpty() ? QStringLiteral("it has none: databases that others made have roles of their own")
+                                : QStringLiteral("it has %1").arg(known.join(QStringLiteral(", "))));
+}
+
+} // namespace
+
+int runConnect(const CommonOptions &common, const ConnectOptions &options)
+{
+    const Result<Project> project = loadProject(common.projectFile);
+    if (!project)
+        return report(project.error());
+    const Result<Database> database = databaseOf(*project, options.database);
+    if (!database)
+        return report(database.error());
+    ConnectionWish wish{*database, options.readOnly};
+    if (!options.authority.isEmpty() && project->security.tls) {
+        const Result<Secrets> secrets = secretsAtHand(common, project->id)->load(project->id);
+        if (!secrets)
+            return report(secrets.error());
+        if (const Result<> saved = saveAuthority(*project, *secrets, options.authority, false); !saved)
+            return report(saved.error());
+        wish.authority = options.authority;
+    }
+    const auto *form = std::find_if(std::begin(connectionForms), std::end(connectionForms),
+                                    [&](ConnectionForm one) { return name(one) == options.form; });
+    const QString text = connectionString(*project, *form, wish);
+    if (text.isEmpty())
+        return report({ErrorKind::Usage, QStringLiteral("the project has no PostgreSQL host"), {}, {}});
+    print(text);
+    return Success;
+}
+
+} // namespace howdah::ctl

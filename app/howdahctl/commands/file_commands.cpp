@@ -1,0 +1,104 @@
+#include "app/howdahctl/command_line.h"
+#include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/session.h"
+#include "app/howdahctl/terminal/console.h"
+
+#include "core/import/import.h"
+#include "core/project/file/project_file.h"
+#include "core/secrets/file_secret_store.h"
+
+#include <QFile>
+#include <QFileInfo>
+
+namespace howdah::ctl {
+
+namespace {
+
+/// What was taken, what was not and why, and what is still wrong with it.
+void tellImported(const ImportedProject &imported, const QString &secretsFile)
+{
+    tell(QStringLiteral("read as %1").arg(imported.origin));
+    for (const Host &host : imported.project.hosts) {
+        QStringList roles;
+        for (const Role role : host.roles)
+            roles << name(role);
+        tell(QStringLiteral("host: %1 (%2): %3").arg(host.name, host.address, roles.join(QStringLiteral(", "))));
+    }
+    for (const QString &note : imported.notes)
+        tell(QStringLiteral("note: %1").arg(note));
+    if (secretsFile.isEmpty() && !imported.secrets.isEmpty())
+        tell(QStringLiteral("note: %1").arg(leftOutSecrets(imported)));
+    else if (!secretsFile.isEmpty())
+        tell(imported.secrets.isEmpty()
+                 ? QStringLiteral("%1 was not made: the files hold no password that Howdah uses").arg(secretsFile)
+                 : QStringLiteral("%1 has %2; name it in every command: --secrets %1")
+                       .arg(secretsFile, imported.secrets.keys().join(QStringLiteral(", "))));
+    for (const Finding &finding : validate(imported.project))
+        tell(describe(finding));
+}
+
+} // namespace
+
+Result<> requireAbsent(const QString &fileName)
+{
+    if (fileName.isEmpty() || !QFileInfo::exists(fileName))
+        return {};
+    return fail(ErrorKind::Usage, QStringLiteral("%1 is there already and is not overwritten").arg(fileName),
+                QStringLiteral("choose another name, or move it away"));
+}
+
+int runImport(const ImportOptions &options)
+{
+    for (const QString &file : {options.output, options.secretsFile}) {
+        if (Result<> absent = requireAbsent(file); !absent)
+            return report(absent.error());
+    }
+    const Result<ImportedProject> imported = importFiles(options.files, options.cluster);
+    if (!imported)
+        return report(imported.error());
+    const Project &project = imported->project;
+    const bool keepsSecrets = !options.secretsFile.isEmpty() && !imported->secrets.isEmpty();
+    if (keepsSecrets) {
+        if (Result<> stored = FileSecretStore(options.secretsFile).store(project.id, imported->secrets); !stored)
+            return report(stored.error());
+    }
+    if (Result<> saved = saveProject(project, options.output); !saved) {
+        if (keepsSecrets)
+            QFile::remove(options.secretsFile); // they are of no use without it, and in the way of the next try
+        return report(saved.error());
+    }
+    tellImported(*imported, options.secretsFile);
+    print(QStringLiteral("%1: %2 hosts of cluster %3")
+              .arg(options.output, QString::number(project.hosts.size()), project.cluster));
+    return Success;
+}
+
+int runNew(const QString &output)
+{
+    if (Result<> absent = requireAbsent(output); !absent)
+        return report(absent.error());
+    // An example that shows the shape; the addresses are those of documentation.
+    Project project = newProject();
+    project.cluster = QStringLiteral("prod");
+    project.ssh.user = QStringLiteral("admin");
+    for (int number = 1; number <= 3; ++number) {
+        Host host;
+        host.name = QStringLiteral("pg%1").arg(number);
+        host.address = QStringLiteral("192.0.2.%1").arg(10 + number);
+        host.roles = {Role::Postgres, Role::Etcd};
+        project.hosts.push_back(host);
+    }
+    Host balancer;
+    balancer.name = QStringLiteral("lb1");
+    balancer.address = QStringLiteral("192.0.2.20");
+    balancer.roles = {Role::Haproxy};
+    project.hosts.push_back(balancer);
+    project.postgres.clientNetworks << QStringLiteral("192.0.2.0/24");
+    project.postgres.databases.push_back({QStringLiteral("app"), QStringLiteral("app"), {}});
+    if (Result<> saved = saveProject(project, output); !saved)
+        return report(saved.error());
+    print(QStringLiteral("%1: write your hosts into it, then: howdahctl check %1").arg(output));
+    return Success;
+}
+
+} // namespace howdah::ctl

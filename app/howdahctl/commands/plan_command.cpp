@@ -1,0 +1,38 @@
+#include "app/howdahctl/command_line.h"
+#include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/plan_text.h"
+#include "app/howdahctl/output/status_text.h"
+#include "app/howdahctl/session.h"
+#include "app/howdahctl/terminal/console.h"
+
+#include "core/workflow/deploy/disks_to_wipe.h"
+
+#include <QJsonDocument>
+
+namespace howdah::ctl {
+
+int runPlan(const CommonOptions &common, const PlanOptions &options)
+{
+    Result<Session> session = Session::open(common, Purpose::Deploy);
+    if (!session)
+        return report(session.error());
+    Result<PlanInputs> inputs = session->planInputs();
+    if (!inputs)
+        return report(inputs.error());
+    Result<Survey> found = session->ask(true);
+    if (!found)
+        return report(found.error());
+
+    lookIntoDisksToWipe(session->project(), *found, session->stop());
+    const Plan wanted = plan(session->project(), found->facts, *inputs);
+    if (common.json)
+        print(QString::fromUtf8(QJsonDocument(planJson(wanted)).toJson(QJsonDocument::Indented)).trimmed());
+    else
+        print((planText(wanted, options.diff).trimmed() + QLatin1Char('\n') + settingsText(settingsSeen(found->facts)))
+                  .trimmed());
+    if (!wanted.blocked.empty())
+        return BlockedPlan;
+    return options.check && !wanted.isEmpty() ? Pending : Success;
+}
+
+} // namespace howdah::ctl

@@ -1,0 +1,91 @@
+#include "app/howdahctl/command_line.h"
+#include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/status_text.h"
+#include "app/howdahctl/session.h"
+#include "app/howdahctl/terminal/console.h"
+
+#include "core/base/pause.h"
+
+#include <QDeadlineTimer>
+#include <QJsonDocument>
+
+namespace howdah::ctl {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+void show(const CommonOptions &common, const Project &project, const ClusterStatus &status,
+          const std::vector<Alert> &alerts)
+{
+    if (common.json) {
+        QJsonObject all = toJson(status);
+        all.insert(QStringLiteral("alerts"), toJson(alerts));
+        all.insert(QStringLiteral("healthy"), isHealthy(status, alerts));
+        print(QString::fromUtf8(QJsonDocument(all).toJson(QJsonDocument::Compact)));
+    } else {
+        print((statusText(project, status, isHealthy(status, alerts)) + alertText(alerts)).trimmed());
+    }
+}
+
+/// The connections that are good for another question.
+Transports answering(const Survey &found)
+{
+    Transports good;
+    for (auto it = found.transports.begin(); it != found.transports.end(); ++it) {
+        if (!found.failures.contains(it.key()))
+            good.insert(it.key(), it.value());
+    }
+    return good;
+}
+
+/// What was found, to people or to a script. Returns the exit code that it stands for.
+int tellFound(const Session &session, const Survey &found, std::optional<std::vector<Alert>> &alerts)
+{
+    const CommonOptions &common = session.common();
+    for (const Error &error : found.failures)
+        tell(QStringLiteral("howdahctl: %1").arg(error.what));
+    const std::optional<Error> silence = session.silence(found);
+    if (silence && !common.json)
+        return report(*silence);
+    const ClusterStatus status = clusterStatus(session.project(), found.facts);
+    alerts = alertsOf({session.project(), status, found.facts, found.failures, QDateTime::currentDateTimeUtc()},
+                      alerts ? &*alerts : nullptr);
+    show(common, session.project(), status, *alerts);
+    return silence ? ConnectError : isHealthy(status, *alerts) ? Success : Failed;
+}
+
+} // namespace
+
+int runStatus(const CommonOptions &common, const StatusOptions &options)
+{
+    Result<Session> session = Session::open(common, Purpose::Tend);
+    if (!session)
+        return report(session.error());
+    Transports known;
+    std::optional<std::vector<Alert>> alerts;
+    ClusterFacts checked; // --watch repeats the health checks once a minute
+    QDeadlineTimer nextCheck;
+    while (true) {
+        const bool checks = nextCheck.hasExpired();
+        Result<Survey> found = checks ? session->checkHealth(known) : session->look(known);
+        if (!found)
+            return options.watch ? Success : report(found.error());
+        if (checks) {
+            checked = found->facts;
+            nextCheck.setRemainingTime(1min);
+        }
+        for (HostFacts &facts : found->facts)
+            facts.health = checked.value(facts.host).health;
+        if (options.watch && stdoutIsTerminal() && !common.json)
+            clearScreen();
+        const int code = tellFound(*session, *found, alerts);
+        if (!options.watch)
+            return code;
+        known = answering(*found);
+        if (!pauseFor(2s, session->stop()))
+            return Success;
+    }
+}
+
+} // namespace howdah::ctl

@@ -1,0 +1,62 @@
+#include "app/howdahctl/terminal/agreement.h"
+
+#include "app/howdahctl/terminal/console.h"
+#include "app/howdahctl/terminal/terminal_interaction.h"
+
+#include "core/cluster/journal/cluster_journal.h"
+
+namespace howdah::ctl {
+
+namespace {
+
+QString joined(const QStringList &lines)
+{
+    return QStringLiteral("  ") + lines.join(QStringLiteral("\n  "));
+}
+
+} // namespace
+
+std::optional<Consent> agreed(const CommonOptions &common, const Peril &peril, const QString &confirm,
+                              const QString &question)
+{
+    if (peril.isNone()) {
+        const bool isNamed = !confirm.isEmpty() && confirm == peril.name; // whoever agrees to a loss agrees to none
+        if (common.assumeYes || isNamed || (!common.noInput && promptYes(question)))
+            return Consent();
+        tell(QStringLiteral("howdahctl: not agreed; nothing was changed (--yes agrees beforehand)"));
+        return std::nullopt;
+    }
+    for (const Loss &loss : peril.losses) {
+        tell(QStringLiteral("Lost for good: %1.").arg(loss.what));
+        if (!loss.facts.isEmpty())
+            tell(joined(loss.facts));
+    }
+    QString typed = confirm;
+    if (typed.isEmpty() && !common.noInput)
+        typed = promptLine(QStringLiteral("Type %1 to agree").arg(peril.name)).value_or(QString());
+    const Result<Consent> consent = Consent::typed(peril, typed);
+    if (consent)
+        return *consent;
+    tell(QStringLiteral("howdahctl: not agreed; nothing was changed (--confirm %1 agrees beforehand)").arg(peril.name));
+    return std::nullopt;
+}
+
+std::optional<Consent> agreed(const CommonOptions &common, const OperationForecast &seen, const QString &confirm)
+{
+    tell(seen.title);
+    if (!seen.effects.isEmpty())
+        tell(joined(seen.effects));
+    return agreed(common, seen.peril, confirm, QStringLiteral("Go on?"));
+}
+
+void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome,
+            bool isRestore)
+{
+    JournalEntry entry = askedHere(began, title, outcome);
+    entry.isRestore = isRestore;
+    const Result<> written = ClusterJournal::of(project.id).append(entry);
+    if (!written)
+        tell(QStringLiteral("howdahctl: %1").arg(written.error().what));
+}
+
+} // namespace howdah::ctl

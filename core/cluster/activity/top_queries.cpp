@@ -1,0 +1,100 @@
+#include "core/cluster/activity/top_queries.h"
+
+#include "core/base/redactor.h"
+#include "core/cluster/ask_server.h"
+#include "core/cluster/cluster_text.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace howdah {
+
+namespace {
+
+// The figures are the whole server's, but only a database that has the extension shows them.
+constexpr auto searchDatabases = R"sh(sql=$(cat)
+databases=$(ask -c "SELECT datname FROM pg_database JOIN pg_stat_database USING (datname)
+    WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2 AND position(chr(10) IN datname) = 0
+        AND current_setting('shared_preload_libraries') LIKE '%pg_stat_statements%'
+    ORDER BY datname <> 'postgres', xact_commit DESC LIMIT 20")
+[ -n "$databases" ] || { echo not-loaded; exit; }
+while IFS= read -r PGDATABASE; do
+    found=$(printf '%s\n' "$sql" | ask)
+    [ -z "$found" ] || { printf '%s\n' "$found"; exit; }
+done <<END
+$databases
+END
+echo not-created
+)sh";
+
+// An extension that came along through pg_upgrade may still have the columns of PostgreSQL 12.
+constexpr auto topQueriesSql = R"sql(
+SELECT count(*) > 0 AS found, min(extnamespace::regnamespace::text) AS home,
+    min(CASE WHEN extversion ~ '^1[.][0-7]$' THEN 'total_time' ELSE 'total_exec_time' END) AS spent
+FROM pg_extension WHERE extname = 'pg_stat_statements' \gset
+\if :found
+WITH known AS MATERIALIZED (
+    SELECT userid, dbid, calls, rows, :spent AS milliseconds, left(query, 1000) AS query FROM :home.pg_stat_statements
+)
+SELECT json_build_object('known', count(*), 'milliseconds', sum(milliseconds), 'queries', (SELECT json_agg(one) FROM (
+    SELECT pg_get_userbyid(userid) AS "user", datname, calls, rows, milliseconds, query
+    FROM known LEFT JOIN pg_database ON oid = dbid ORDER BY milliseconds DESC LIMIT 50) AS one))
+FROM known;
+\endif
+)sql";
+
+} // namespace
+
+Command topQueriesCommand(const Project &project)
+{
+    return serverScript(project, QLatin1String(searchDatabases), QLatin1String(topQueriesSql))
+        .shownAs(ClusterText::tr("read pg_stat_statements"));
+}
+
+Result<TopQueries> parseTopQueries(const QByteArray &output)
+{
+    const QByteArray answer = output.trimmed();
+    if (answer == "not-loaded")
+        return fail(ErrorKind::Blocked, ClusterText::tr("This server has not loaded pg_stat_statements"),
+                    ClusterText::tr(
+                        "add it to the extensions of the project and of a database, deploy, and restart the members"));
+    if (answer == "not-created")
+        return fail(
+            ErrorKind::Blocked,
+            ClusterText::tr(
+                "The extension pg_stat_statements is neither in the database postgres nor in the busiest others"),
+            ClusterText::tr("run CREATE EXTENSION pg_stat_statements in the database postgres, on the leader"));
+    const QJsonDocument document = QJsonDocument::fromJson(answer);
+    if (!document[QLatin1String("known")].isDouble())
+        return fail(ErrorKind::Parse, ClusterText::tr("PostgreSQL did not tell its queries"), {},
+                    Redactor().redact(QString::fromUtf8(answer)).left(200));
+    TopQueries top;
+    top.known = document[QLatin1String("known")].toInt();
+    const double all = document[QLatin1String("milliseconds")].toDouble();
+    for (const QJsonValue row : document[QLatin1String("queries")].toArray()) {
+        const double spent = row[QLatin1String("milliseconds")].toDouble();
+        top.queries.push_back({row[QLatin1String("user")].toString(), row[QLatin1String("datname")].toString(),
+                               Redactor().redact(row[QLatin1String("query")].toString()).simplified(),
+                               row[QLatin1String("calls")].toInteger(), row[QLatin1String("rows")].toInteger(), spent,
+                               all > 0 ? spent / all : 0});
+    }
+    return top;
+}
+
+QJsonObject toJson(const QString &member, const TopQueries &top)
+{
+    QJsonArray queries;
+    for (const KnownQuery &query : top.queries)
+        queries.append(QJsonObject{{QStringLiteral("user"), query.user},
+                                   {QStringLiteral("database"), query.database},
+                                   {QStringLiteral("query"), query.query},
+                                   {QStringLiteral("calls"), query.calls},
+                                   {QStringLiteral("rows"), query.rows},
+                                   {QStringLiteral("milliseconds"), query.milliseconds},
+                                   {QStringLiteral("share"), query.share}});
+    return {
+        {QStringLiteral("member"), member}, {QStringLiteral("known"), top.known}, {QStringLiteral("queries"), queries}};
+}
+
+} // namespace howdah

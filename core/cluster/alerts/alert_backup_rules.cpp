@@ -1,0 +1,193 @@
+#include "core/cluster/alerts/alert_rules.h"
+
+#include "core/base/amount.h"
+#include "core/base/moment.h"
+#include "core/cluster/status/member_detail.h"
+#include "core/facts/live/repository_access.h"
+#include "core/project/calendar.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+/// Seconds until what waits fills the disk, if it goes on growing as since the oldest of it; absent = it does not grow.
+std::optional<qint64> timeLeft(const HostFacts &facts, qint64 waits)
+{
+    const Mount *mount = facts.control.isEmpty() ? nullptr : mountOf(facts.control.firstKey(), facts);
+    if (mount == nullptr || waits <= 0 || facts.live->waitingBytes <= 0)
+        return std::nullopt;
+    return static_cast<qint64>(static_cast<double>(mount->available) / static_cast<double>(facts.live->waitingBytes)
+                               * static_cast<double>(waits));
+}
+
+/// pgBackRest may hang for as long as it likes without failing: what counts is how long a file waits.
+QString wayToArchive(const Project &project, const QString &host, const HostFacts &facts)
+{
+    if (project.backup.type == RepositoryType::None)
+        return AlertText::tr("Find the error of archive_command in the PostgreSQL log on %1. The command must work on "
+                             "every member.")
+            .arg(host);
+    for (auto file = facts.files.cbegin(); file != facts.files.cend(); ++file) {
+        if (file.key().endsWith(QLatin1String(".stop")) && file->kind == FileKind::File)
+            return AlertText::tr("Somebody has run “pgbackrest stop” on %1. If that is over, remove its stop file: %2")
+                .arg(host, file.key());
+    }
+    return AlertText::tr("Look at pgBackRest’s log on %1, and at the repository.").arg(host);
+}
+
+void addArchiving(const AlertSight &sight, const QString &host, const HostFacts &facts, std::vector<Alert> &found)
+{
+    const LivePostgres &live = *facts.live;
+    const qint64 now = facts.clock / 1000; // of the host, as the other times are
+    const qint64 waits = live.waitingSince > 0 ? now - live.waitingSince : 0;
+    const bool fails = !live.failedWal.isEmpty();
+    if (live.inRecovery || (!fails && waits < sight.limits.archivingLate))
+        return;
+    const int files = live.waitingToArchive.value_or(0);
+    const QString size = live.waitingBytes > 0 ? bytesText(live.waitingBytes) : QString();
+    QString what =
+        fails && files > 0
+            ? AlertText::tr("%1 could not archive %2: %3 WAL files wait on it.").arg(host, live.failedWal).arg(files)
+        : fails ? AlertText::tr("%1 could not archive %2.").arg(host, live.failedWal)
+                : AlertText::tr("%1: %2 WAL files (%3) wait to be archived, the oldest for %4.")
+                      .arg(host)
+                      .arg(files)
+                      .arg(size, spanText(waits));
+    constexpr qint64 day = 86400;
+    const std::optional<qint64> left = timeLeft(facts, waits);
+    const bool fillsSoon = left && *left < day;
+    if (fillsSoon)
+        what += QLatin1Char(' ') + AlertText::tr("At this pace its disk is full in %1.").arg(spanText(*left));
+    const bool stands = fails || now - live.archivedAt >= sight.limits.archivingLate;
+    Alert alert = alertOn(
+        host, AlertKind::Archiving, stands || fillsSoon ? AlertLevel::Problem : AlertLevel::Warning, what,
+        fails    ? AlertText::tr("nothing after the last archived WAL can be restored, and the disk of the WAL fills")
+        : stands ? AlertText::tr("the repository does not answer: archive_command waits for it, and nothing after "
+                                 "the last archived WAL can be restored")
+                 : AlertText::tr("more is written than the repository takes in the same time"),
+        wayToArchive(sight.input.project, host, facts));
+    alert.since = QDateTime::fromSecsSinceEpoch(!fails                ? live.waitingSince
+                                                : live.archivedAt > 0 ? live.archivedAt
+                                                                      : live.failedAt,
+                                                Qt::UTC);
+    found.push_back(alert);
+}
+
+/// A timer that is there and does not run. Those of replicas wait for the day on which they lead.
+void addTimers(const Project &project, const HostFacts &facts, std::vector<Alert> &found)
+{
+    const QString prefix = QStringLiteral("pgbackrest_%1_").arg(project.cluster);
+    for (auto unit = facts.units.cbegin(); unit != facts.units.cend(); ++unit) {
+        const bool isTimer = unit.key().startsWith(prefix) && unit.key().endsWith(QLatin1String(".timer"));
+        if (!isTimer || unit->load != QLatin1String("loaded") || unit->active == QLatin1String("active"))
+            continue;
+        found.push_back(alertOn(facts.host, AlertKind::BackupTimer, AlertLevel::Warning,
+                                AlertText::tr("Backups: the timer %1 is off on %2.").arg(unit.key(), facts.host),
+                                AlertText::tr("while %1 leads, nobody makes these backups").arg(facts.host),
+                                AlertText::tr("Deploy again: that switches it on.")));
+        found.back().subject = facts.host + unit.key();
+    }
+}
+
+/// A member that cannot read a repository that another member can read. On the leader, failed archiving is a separate problem.
+void addMemberAccess(const ClusterStatus &status, const HostFacts &facts, std::vector<Alert> &found)
+{
+    const QString fault = repositoryFaultOn(facts, status.cluster);
+    if (fault.isEmpty() || !status.repositoryRead)
+        return;
+    found.push_back(
+        alertOn(facts.host, AlertKind::RepositoryUnreadable, AlertLevel::Warning,
+                AlertText::tr("Backups: %1 cannot read the repository: %2.").arg(facts.host, fault),
+                AlertText::tr("archiving and backups fail while it is the leader, and it cannot run a restore"),
+                AlertText::tr("Deploy to restore its pgBackRest configuration. If the error remains, check that host's "
+                              "instance role and route to the bucket, or its mount of the repository.")));
+}
+
+/// The last time at which a backup of these types should have begun.
+std::optional<QDateTime> due(const QString &schedule, const QDateTime &now)
+{
+    const std::optional<CalendarEvent> event = parseCalendar(schedule);
+    return event ? lastDue(*event, now) : std::nullopt;
+}
+
+void addRepository(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const Project &project = sight.input.project;
+    const std::vector<BackupStatus> &backups = sight.input.status.backups;
+    if (const QString &fault = sight.input.status.repositoryFault; !fault.isEmpty()) {
+        const bool answered = std::any_of(sight.input.facts.begin(), sight.input.facts.end(),
+                                          [](const HostFacts &facts) { return facts.backupInfo.has_value(); });
+        found.push_back(alertOn({}, AlertKind::RepositoryUnreadable,
+                                answered ? AlertLevel::Problem : AlertLevel::Unknown,
+                                AlertText::tr("Backups: the repository cannot be read: %1.").arg(fault),
+                                AlertText::tr("what it holds is not known"),
+                                AlertText::tr("Check hosts says whether it can be reached, and with which key.")));
+        return;
+    }
+    if (!sight.input.status.repositoryRead) // not asked yet
+        return;
+    if (backups.empty()) {
+        found.push_back(alertOn({}, AlertKind::BackupMissing, AlertLevel::Problem,
+                                AlertText::tr("Backups: no backup yet."), {},
+                                AlertText::tr("Back up now: without a backup, archived WAL restores nothing.")));
+        return;
+    }
+    if (backups.back().failed) {
+        Alert alert =
+            alertOn({}, AlertKind::BackupDamaged, AlertLevel::Problem,
+                    AlertText::tr("Backups: the newest one, %1, has pages whose checksums are wrong.")
+                        .arg(backups.back().label),
+                    AlertText::tr("the data on the leader’s disk are damaged, and older backups are removed in time"),
+                    AlertText::tr("Look at pgBackRest’s log for the files. Keep the last good backup."));
+        alert.since = QDateTime::fromSecsSinceEpoch(backups.back().stopped, Qt::UTC);
+        found.push_back(alert);
+    }
+    // A full backup also does for a differential one that was due.
+    for (const bool full : {true, false}) {
+        const std::optional<QDateTime> when =
+            due(full ? project.backup.fullSchedule : project.backup.differentialSchedule,
+                sight.input.now.addSecs(-sight.limits.backupSlack));
+        if (!when)
+            continue;
+        // The schedule is in the hosts' zone; half a day of slack covers that.
+        const qint64 earliest = when->toSecsSinceEpoch() - sight.limits.backupSlack;
+        const bool made = std::any_of(backups.begin(), backups.end(), [&](const BackupStatus &backup) {
+            return !backup.failed && backup.stopped >= earliest && (!full || backup.type == QLatin1String("full"));
+        });
+        if (made)
+            continue;
+        const QString last = momentText(QDateTime::fromSecsSinceEpoch(backups.back().stopped));
+        Alert alert =
+            alertOn({}, AlertKind::BackupOverdue, AlertLevel::Warning,
+                    (full ? AlertText::tr("Backups: the full backup of %1 was not made; the last backup is of %2.")
+                          : AlertText::tr("Backups: the differential backup of %1 was not made; the last backup "
+                                          "is of %2."))
+                        .arg(momentText(*when), last),
+                    {}, AlertText::tr("Look at the backup timer’s log on the leader, or back up now."));
+        alert.subject = full ? QStringLiteral("full") : QStringLiteral("diff");
+        alert.since = *when;
+        found.push_back(alert);
+    }
+}
+
+} // namespace
+
+void addBackupAlerts(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const AlertInput &input = sight.input;
+    for (auto facts = input.facts.cbegin(); facts != input.facts.cend(); ++facts) {
+        if (facts->live) // without a repository, the DBA may have an archive_command
+            addArchiving(sight, facts.key(), *facts, found);
+    }
+    if (input.project.backup.type == RepositoryType::None)
+        return;
+    for (const HostFacts &facts : input.facts) {
+        addTimers(input.project, facts, found);
+        addMemberAccess(input.status, facts, found);
+    }
+    addRepository(sight, found);
+}
+
+} // namespace howdah

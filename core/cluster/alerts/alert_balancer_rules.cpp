@@ -1,0 +1,130 @@
+#include "core/cluster/alerts/alert_rules.h"
+
+#include "core/cluster/status/data_disk.h"
+
+namespace howdah {
+
+namespace {
+
+/// Whether PostgreSQL is down on a host that answers, or may have been when the load balancer tried it: the hosts are not polled at the
+/// same instant, and a server in a crash loop is up for a moment.
+bool isOrWasJustDown(const AlertInput &input, const QString &member)
+{
+    constexpr qint64 justStarted = 15; // seconds
+    const HostFacts facts = input.facts.value(member);
+    if (!fullDataDisk(input.project, facts).isEmpty())
+        return true;
+    if (facts.live)
+        return facts.live->started > 0 && facts.clock / 1000 - facts.live->started < justStarted;
+    return facts.loginFault && facts.loginFault->kind == LoginFault::Kind::Silent;
+}
+
+void addBalancer(const AlertSight &sight, const BalancerStatus &balancer, std::vector<Alert> &found)
+{
+    const ClusterStatus &status = sight.input.status;
+    const auto add = [&](const QString &subject, const QString &what, const QString &cause, const QString &next) {
+        found.push_back(alertOn(balancer.host, AlertKind::Balancer, AlertLevel::Problem, what, cause, next));
+        found.back().subject = subject;
+    };
+    if (!balancer.runs) {
+        add(balancer.host,
+            balancer.listens
+                ? AlertText::tr("%1: haproxy is %2.").arg(balancer.host, balancer.unitState)
+                : AlertText::tr("%1: nothing listens on port %2.").arg(balancer.host).arg(balancer.primary.port),
+            AlertText::tr("clients cannot connect through it"),
+            AlertText::tr("Look at haproxy’s log on %1, and start it.").arg(balancer.host));
+        return;
+    }
+    if (!balancer.hasStatistics || status.leader.isEmpty())
+        return;
+    const bool isDown = isOrWasJustDown(sight.input, status.leader);
+    // Whoever led last by what the others say may be without power.
+    if (balancer.primary.up() == 0 && sight.input.facts.contains(status.leader))
+        add(balancer.host,
+            AlertText::tr("%1: port %2 leads to nobody, although %3 leads.")
+                .arg(balancer.host)
+                .arg(balancer.primary.port)
+                .arg(status.leader),
+            isDown ? AlertText::tr("PostgreSQL is down on %1, or has only just started").arg(status.leader)
+                   : AlertText::tr("its health checks of the members fail"),
+            isDown ? AlertText::tr("Resolve the alerts for %1 first.").arg(status.leader)
+                   : AlertText::tr("Check that %1 reaches port %2 of the members.")
+                         .arg(balancer.host)
+                         .arg(sight.input.project.patroni.restPort));
+    if (balancer.replicas.up() == 0 && status.members.size() > 1)
+        add(balancer.host + QStringLiteral("/readers"),
+            AlertText::tr("%1: port %2 leads to nobody: whoever reads there is locked out.")
+                .arg(balancer.host)
+                .arg(balancer.replicas.port),
+            AlertText::tr("it has no replica that serves"),
+            AlertText::tr("Bring a replica back. Until then, port %1 takes readers, too.").arg(balancer.primary.port));
+}
+
+/// HAProxy's own checks ask Patroni on another port. A member that is silent to us, too, is not the load balancer's fault.
+void addClosed(const AlertSight &sight, const BalancerStatus &balancer, std::vector<Alert> &found)
+{
+    QStringList members;
+    for (const BalancedPort *port : {&balancer.primary, &balancer.replicas}) {
+        for (const BalancedServer &server : port->servers) {
+            if (server.up && server.closed && sight.input.facts.contains(server.member)
+                && !isOrWasJustDown(sight.input, server.member))
+                members << server.member;
+        }
+    }
+    members.removeDuplicates();
+    if (members.isEmpty())
+        return;
+    const QString who = members.join(QStringLiteral(", "));
+    found.push_back(
+        alertOn(balancer.host, AlertKind::Balancer, AlertLevel::Problem,
+                AlertText::tr("%1 does not get through to PostgreSQL on %2: clients hang.").arg(balancer.host, who),
+                AlertText::tr("Patroni’s port %1 is open to it, PostgreSQL’s port %2 is not")
+                    .arg(sight.input.project.patroni.restPort)
+                    .arg(sight.input.project.postgres.port),
+                AlertText::tr("Let %1 reach port %2 of %3: a firewall between them, or one on %3, stops it.")
+                    .arg(balancer.host)
+                    .arg(sight.input.project.postgres.port)
+                    .arg(who)));
+    found.back().subject = balancer.host + QStringLiteral("/closed");
+}
+
+void addOutOfRotation(const AlertSight &sight, const BalancerStatus &balancer, std::vector<Alert> &found)
+{
+    for (const MemberStatus &member : sight.input.status.members) {
+        const bool follows =
+            !member.role.isEmpty() && sight.input.facts.contains(member.name)
+            && member.name != sight.input.status.leader
+            && (member.state == QLatin1String("streaming") || member.state == QLatin1String("running"));
+        const BalancedServer *server = balancer.replicas.server(member.name);
+        if (!follows || member.noLoadBalance || server == nullptr || server->up)
+            continue;
+        Alert alert =
+            alertOn(balancer.host, AlertKind::OutOfRotation, AlertLevel::Warning,
+                    AlertText::tr("%1 gets no clients from %2: HAProxy has it as %3.")
+                        .arg(member.name, balancer.host, server->status),
+                    server->check.isEmpty() ? QString() : AlertText::tr("its last health check: %1").arg(server->check),
+                    AlertText::tr("Check that %1 reaches port %2 of %3.")
+                        .arg(balancer.host)
+                        .arg(sight.input.project.patroni.restPort)
+                        .arg(member.name));
+        alert.subject = balancer.host + QLatin1Char('/') + member.name;
+        found.push_back(alert);
+    }
+}
+
+} // namespace
+
+void addBalancers(const AlertSight &sight, std::vector<Alert> &found)
+{
+    for (const BalancerStatus &balancer : sight.input.status.balancers) {
+        if (!balancer.reached)
+            continue;
+        addBalancer(sight, balancer, found);
+        if (balancer.runs && balancer.hasStatistics) {
+            addOutOfRotation(sight, balancer, found);
+            addClosed(sight, balancer, found);
+        }
+    }
+}
+
+} // namespace howdah

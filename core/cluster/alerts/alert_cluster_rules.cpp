@@ -1,0 +1,317 @@
+#include "core/cluster/alerts/alert_rules.h"
+
+#include "core/base/amount.h"
+#include "core/base/moment.h"
+#include "core/cluster/alerts/what_if.h"
+#include "core/cluster/status/held_election.h"
+#include "core/facts/postgres/other_servers.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+Alert about(AlertKind kind, AlertLevel level, const QString &what, const QString &cause, const QString &next)
+{
+    return {kind, level, {}, {}, what, cause, next, {}, false};
+}
+
+/// Was every host with this role asked, whatever came of it?
+bool wereAllAsked(const AlertInput &input, Role role)
+{
+    const std::vector<const Host *> hosts = input.project.withRole(role);
+    return std::all_of(hosts.begin(), hosts.end(), [&](const Host *host) {
+        return input.facts.contains(host->name) || input.failures.contains(host->name);
+    });
+}
+
+/// Did any member tell who leads?
+bool wasTold(const AlertInput &input)
+{
+    return wereAllAsked(input, Role::Postgres)
+           || std::any_of(input.facts.begin(), input.facts.end(),
+                          [](const HostFacts &facts) { return facts.patroniCluster.has_value(); });
+}
+
+/// Members that cannot start because another server has their port.
+QStringList lockedOut(const AlertInput &input)
+{
+    QStringList members;
+    for (const MemberStatus &member : input.status.members) {
+        if (!servesIn(member.state)
+            && !strangerOn(input.project.postgres.port, input.facts.value(member.name)).isEmpty())
+            members << member.name;
+    }
+    return members;
+}
+
+QString whyNobodyLeads(const AlertInput &input)
+{
+    const ClusterStatus &status = input.status;
+    if (status.etcd.spare() < 0 && status.etcdVoters > 0)
+        return AlertText::tr("etcd has no quorum, so Patroni cannot choose a leader");
+    if (status.etcd.isFull())
+        return AlertText::tr("etcd is out of space and grants no lease, so Patroni cannot choose a leader");
+    if (status.paused)
+        return AlertText::tr("Patroni does not act: automatic failover is paused");
+    if (noCandidateHasWatchdog(status))
+        return AlertText::tr("Patroni requires a watchdog, and no running member can use one");
+    if (const QStringList members = lockedOut(input); !members.isEmpty())
+        return AlertText::tr("another server has PostgreSQL’s port on %1").arg(members.join(QStringLiteral(", ")));
+    const bool anyRuns = std::any_of(status.members.begin(), status.members.end(),
+                                     [](const MemberStatus &member) { return servesIn(member.state); });
+    return anyRuns ? AlertText::tr("no member has taken over yet") : AlertText::tr("no member runs");
+}
+
+QStringList notServing(const ClusterStatus &status)
+{
+    QStringList names;
+    for (const MemberStatus &member : status.members) {
+        if (member.role.isEmpty() || !servesIn(member.state))
+            names << member.name;
+    }
+    return names;
+}
+
+} // namespace
+
+Alert nobodyReached(const AlertInput &input)
+{
+    const Error &first = input.failures.first();
+    return about(AlertKind::NobodyReached, AlertLevel::Problem,
+                 first.kind == ErrorKind::Parse || first.kind == ErrorKind::RemoteExit
+                     ? AlertText::tr("No host tells how it is: %1").arg(first.what)
+                     : AlertText::tr("This computer cannot reach any host: %1").arg(first.what),
+                 {},
+                 first.hint.isEmpty() ? AlertText::tr("Check this computer’s network, the jump host and the SSH agent.")
+                                      : first.hint);
+}
+
+std::optional<Alert> notDeployed(const AlertInput &input)
+{
+    // A disk that is not mounted hides the data, and not the unit of Patroni.
+    const auto isBare = [](const HostFacts &host) {
+        bool isKnown = false;
+        for (auto unit = host.units.cbegin(); unit != host.units.cend(); ++unit) {
+            const bool isPatroni = unit.key().startsWith(QLatin1String("patroni"));
+            isKnown = isKnown || isPatroni;
+            if (isPatroni && unit->load != QLatin1String("not-found"))
+                return false;
+        }
+        return isKnown && !host.patroni && !host.patroniCluster && host.control.isEmpty();
+    };
+    const std::vector<const Host *> members = input.project.withRole(Role::Postgres);
+    const bool isNowhere = std::all_of(members.begin(), members.end(), [&](const Host *member) {
+        return input.facts.contains(member->name) && isBare(input.facts.value(member->name));
+    });
+    if (members.empty() || !isNowhere)
+        return std::nullopt;
+    return about(AlertKind::NotDeployed, AlertLevel::Notice,
+                 AlertText::tr("Nothing of cluster %1 is on its hosts yet.").arg(input.project.cluster), {},
+                 AlertText::tr("Deploy it (Review in the window, or howdahctl deploy)."));
+}
+
+void judgePause(Alert &alert, const QDateTime &now, const AlertLimits &limits)
+{
+    const qint64 seconds = alert.since.secsTo(now);
+    if (seconds < limits.pausedLong)
+        return;
+    alert.level = AlertLevel::Problem;
+    alert.cause = AlertText::tr("paused for %1").arg(spanText(seconds));
+}
+
+namespace {
+
+void addStore(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const ClusterStatus &status = sight.input.status;
+    if (!status.store.silent || !wereAllAsked(sight.input, Role::Postgres))
+        return;
+    Alert alert =
+        about(AlertKind::StoreSilent, status.store.failsafe ? AlertLevel::Warning : AlertLevel::Problem,
+              status.store.failsafe
+                  ? AlertText::tr("Patroni does not reach etcd; %1 goes on in failsafe mode.")
+                        .arg(status.leader.isEmpty() ? AlertText::tr("the leader") : status.leader)
+                  : AlertText::tr("Patroni does not reach etcd: the leader becomes read-only after ttl (%1 s).")
+                        .arg(sight.input.status.patroni.ttl),
+              status.store.failsafe ? AlertText::tr("every member confirms the leader; the loss of one more ends that")
+                                    : AlertText::tr("what is shown of the members comes from each of them alone"),
+              AlertText::tr("Look at etcd’s logs, and at the network between the members."));
+    alert.since = status.store.seen;
+    found.push_back(alert);
+}
+
+QString wayToALeader(const AlertSight &sight, const std::optional<HeldElection> &held)
+{
+    const ClusterStatus &status = sight.input.status;
+    if (held)
+        return wayOutOf(*held, notServing(status));
+    if (status.etcd.spare() < 0)
+        return AlertText::tr("Bring the etcd members back; Patroni then chooses by itself.");
+    if (status.etcd.isFull())
+        return AlertText::tr("Make room in etcd (Recover in the menu Cluster, or howdahctl recover).");
+    if (const std::optional<Alert> unmounted = firstUnmountedMember(sight.input))
+        return AlertText::tr("Do not fail over yet: %1 may have the latest commits, and its data disk is not mounted.")
+                   .arg(unmounted->host)
+               + QLatin1Char(' ') + unmounted->next;
+    if (status.paused)
+        return AlertText::tr("Resume automatic failover, or fail over to a member that you choose.");
+    if (noCandidateHasWatchdog(status))
+        return watchdogRemedy(status);
+    if (!lockedOut(sight.input).isEmpty())
+        return AlertText::tr("Deploy again: the plan names that server, and keeps Debian’s own away for good.");
+    return AlertText::tr("Wait for Patroni’s election, up to ttl; then look at the members’ logs, or fail over.");
+}
+
+void addNoLeader(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const QDateTime &seen = sight.input.leaderSeen;
+    const std::optional<HeldElection> held = heldElection(sight.input.status, sight.input.facts);
+    Alert alert = about(
+        AlertKind::NoLeader, AlertLevel::Problem,
+        seen.isValid()
+            ? AlertText::tr("There is no leader: clients cannot write since %1.").arg(clockText(seen, sight.input.now))
+            : AlertText::tr("There is no leader: clients cannot write."),
+        held ? causeOf(*held) : whyNobodyLeads(sight.input), wayToALeader(sight, held));
+    alert.since = seen;
+    found.push_back(alert);
+}
+
+} // namespace
+
+void addLeadership(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const ClusterStatus &status = sight.input.status;
+    if (status.leader.isEmpty() && !status.members.empty() && wasTold(sight.input))
+        addNoLeader(sight, found);
+    if (status.paused)
+        found.push_back(about(
+            AlertKind::Paused, AlertLevel::Warning,
+            status.leader.isEmpty()
+                ? AlertText::tr("Automatic failover is paused.")
+                : AlertText::tr("Automatic failover is paused: if %1 dies, nobody takes over.").arg(status.leader),
+            {}, AlertText::tr("Resume when the work is done.")));
+    addStore(sight, found);
+    if (status.scheduled)
+        found.push_back(
+            about(AlertKind::ScheduledSwitchover, AlertLevel::Notice,
+                  AlertText::tr("A switchover to %1 is scheduled for %2.")
+                      .arg(status.scheduled->to.isEmpty() ? AlertText::tr("the best replica") : status.scheduled->to,
+                           clockText(status.scheduled->at, sight.input.now)),
+                  {}, AlertText::tr("It can be cancelled until then.")));
+}
+
+namespace {
+
+void addVoter(const EtcdVoterStatus &voter, const AlertLimits &limits, std::vector<Alert> &found)
+{
+    if (voter.corrupt) {
+        Alert alert = about(AlertKind::EtcdAlarm, AlertLevel::Problem,
+                            AlertText::tr("etcd on %1 found its data corrupt.").arg(voter.host),
+                            AlertText::tr("alarm %1").arg(QStringLiteral("CORRUPT")),
+                            AlertText::tr("Remove this etcd member and add it anew with an empty directory."));
+        alert.subject = alert.host = voter.host;
+        found.push_back(alert);
+    }
+    if (voter.size > limits.etcdSize) {
+        Alert alert = about(AlertKind::EtcdSize, AlertLevel::Warning,
+                            AlertText::tr("etcd on %1 holds %2; it stops writing at its quota, 2 GiB by default.")
+                                .arg(voter.host, bytesText(voter.size)),
+                            {}, AlertText::tr("Compact and defragment it."));
+        alert.subject = alert.host = voter.host;
+        found.push_back(alert);
+    }
+}
+
+/// One voter without room is enough: the alarm is the whole cluster's.
+void addFullEtcd(const EtcdStatus &etcd, std::vector<Alert> &found)
+{
+    QStringList who;
+    for (const EtcdVoterStatus &voter : etcd.voters) {
+        if (voter.noSpace)
+            who << voter.host;
+    }
+    const QString cause =
+        who.isEmpty() ? AlertText::tr("alarm %1").arg(QStringLiteral("NOSPACE"))
+                      : AlertText::tr("alarm %1 of %2").arg(QStringLiteral("NOSPACE"), who.join(QStringLiteral(", ")));
+    found.push_back(
+        about(AlertKind::EtcdAlarm, AlertLevel::Problem,
+              AlertText::tr("etcd is out of space: it takes no writes, so nobody could take over the cluster."), cause,
+              AlertText::tr("Make room in etcd (Recover in the menu Cluster, or howdahctl recover).")));
+}
+
+/// "; pg2 says: …" of each that has said something.
+QString wordsOfAll(const AlertInput &input, const QStringList &hosts)
+{
+    QString all;
+    for (const QString &host : hosts) {
+        if (const QString words = lastWordsOf(input, host); !words.isEmpty())
+            all += QStringLiteral("; ") + words;
+    }
+    return all;
+}
+
+/// Without a quorum no voter votes, those that run included: only the others are to be started.
+void addLostQuorum(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const EtcdStatus &etcd = sight.input.status.etcd;
+    QStringList running;
+    QStringList missing;
+    for (const EtcdVoterStatus &voter : etcd.voters)
+        (voter.answers ? running : missing) << voter.host;
+    const bool areApart = running.size() >= etcd.needed();
+    const QString who = (areApart ? running : missing).join(QStringLiteral(", "));
+    const QString effect = sight.input.status.failsafeMode
+                               ? AlertText::tr("a running leader goes on only while every member confirms it")
+                               : AlertText::tr("a running leader becomes read-only after ttl");
+    const QString cause = areApart ? AlertText::tr("%1 run, and do not reach each other").arg(who)
+                                   : AlertText::tr("no vote of %1").arg(who) + wordsOfAll(sight.input, missing);
+    found.push_back(
+        about(AlertKind::QuorumLost, AlertLevel::Problem,
+              AlertText::tr("etcd: %1 of %2 run, %3 have to agree: Patroni cannot choose a leader.")
+                  .arg(running.size())
+                  .arg(etcd.voters.size())
+                  .arg(etcd.needed()),
+              effect + QStringLiteral("; ") + cause,
+              areApart ? AlertText::tr("Let them reach each other on TCP %1.").arg(sight.input.project.etcd.peerPort)
+                       : AlertText::tr("Start etcd on %1; nothing else is needed once enough vote. If it is gone for "
+                                       "good, recover the cluster (Recover in the menu Cluster, or howdahctl recover).")
+                             .arg(who)));
+}
+
+} // namespace
+
+void addEtcd(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const EtcdStatus &etcd = sight.input.status.etcd;
+    const auto all = static_cast<int>(etcd.voters.size());
+    if (all == 0 || etcd.reached() == 0 || !wereAllAsked(sight.input, Role::Etcd))
+        return;
+    QStringList silent;
+    for (const EtcdVoterStatus &voter : etcd.voters) {
+        if (!voter.healthy)
+            silent << voter.host;
+        addVoter(voter, sight.limits, found);
+    }
+    if (etcd.isFull())
+        addFullEtcd(etcd, found);
+    // Those that are missing are not reached from here, which has an alert of its own.
+    const bool isProven = etcd.healthy() < etcd.needed() && etcd.spare() >= 0;
+    if (silent.isEmpty() || isProven)
+        return;
+    if (etcd.spare() < 0) {
+        addLostQuorum(sight, found);
+        return;
+    }
+    const QString who = silent.join(QStringLiteral(", "));
+    found.push_back(
+        about(AlertKind::QuorumWeak, AlertLevel::Warning,
+              etcd.spare() == 0
+                  ? AlertText::tr("etcd: %1 of %2 vote: it survives no more failures.").arg(etcd.healthy()).arg(all)
+                  : AlertText::tr("etcd: %1 of %2 vote.").arg(etcd.healthy()).arg(all),
+              AlertText::tr("no vote of %1").arg(who) + wordsOfAll(sight.input, silent),
+              AlertText::tr("Look at etcd’s log on %1.").arg(who)));
+}
+
+} // namespace howdah

@@ -1,0 +1,115 @@
+#include "core/cluster/alerts/alert_rules.h"
+
+#include "core/base/amount.h"
+#include "core/cluster/status/member_detail.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+/// What fills the disk of the data without being data.
+QString causeOfFilling(const HostFacts &facts, const Mount &mount)
+{
+    QStringList causes;
+    if (facts.live && facts.live->waitingToArchive.value_or(0) > 16)
+        causes << AlertText::tr("%1 WAL files wait to be archived").arg(*facts.live->waitingToArchive);
+    constexpr qint64 share = 20; // what a replica that follows needs is less than that part of a disk
+    if (facts.live && facts.live->slot && facts.live->slot->bytes > mount.size / share)
+        causes << AlertText::tr("the replication slot %1 keeps %2 of WAL, for somebody who does not fetch it")
+                      .arg(facts.live->slot->name, bytesText(facts.live->slot->bytes));
+    if (!facts.oldCopies.isEmpty())
+        causes << AlertText::tr("old copies of the data lie beside them (%1): remove those that nobody needs")
+                      .arg(facts.oldCopies.join(QStringLiteral(", ")));
+    return causes.join(QStringLiteral("; "));
+}
+
+struct Disk {
+    const Mount *mount;
+    QString cause;
+    QString next;
+};
+
+/// The disks that a host cannot do without, each once.
+std::vector<Disk> disksOf(const Project &project, const Host &host, const HostFacts &facts)
+{
+    std::vector<Disk> disks;
+    const auto add = [&](const Mount *mount, const QString &cause, const QString &next) {
+        const bool isKnown = mount == nullptr || std::any_of(disks.begin(), disks.end(), [&](const Disk &disk) {
+                                 return disk.mount->target == mount->target;
+                             });
+        if (!isKnown)
+            disks.push_back({mount, cause, next});
+    };
+    if (host.has(Role::Postgres)) {
+        for (const Mount &mount : dataMounts(project, facts))
+            add(facts.mountAt(mount.target), causeOfFilling(facts, mount),
+                AlertText::tr(
+                    "Make room or grow the disk: PostgreSQL stops when it is full. Delete nothing in pg_wal."));
+    }
+    if (host.has(Role::Etcd))
+        add(mountOf(QStringLiteral("/var/lib/etcd"), facts), {},
+            AlertText::tr("Make room or grow the disk: etcd ends when it is full, and its vote is gone."));
+    for (const char *path : {"/", "/var", "/var/log"})
+        add(mountOf(QLatin1String(path), facts), {},
+            AlertText::tr("Make room or grow the disk: the system and the services write their files and logs there."));
+    return disks;
+}
+
+std::optional<AlertLevel> levelOfBytes(const Mount &mount, double used, const AlertLimits &limits)
+{
+    const bool isHalf = used >= 0.5; // else it is small, and not full
+    if (used >= limits.diskProblem || (isHalf && mount.available < limits.roomProblem))
+        return AlertLevel::Problem;
+    if (used >= limits.diskWarning || (isHalf && mount.available < limits.roomWarning))
+        return AlertLevel::Warning;
+    return std::nullopt;
+}
+
+void addDisk(const QString &host, const Disk &disk, const AlertLimits &limits, std::vector<Alert> &found)
+{
+    const Mount &mount = *disk.mount;
+    const auto usedOf = [](qint64 free, qint64 all) {
+        return 1 - static_cast<double>(free) / static_cast<double>(all);
+    };
+    if (mount.size > 0) {
+        const double used = usedOf(mount.available, mount.size);
+        if (const std::optional<AlertLevel> level = levelOfBytes(mount, used, limits)) {
+            found.push_back(alertOn(host, AlertKind::DiskFilling, *level,
+                                    AlertText::tr("%1: %2 is %3 % full, %4 are left.")
+                                        .arg(host, mount.target)
+                                        .arg(qRound(used * 100))
+                                        .arg(bytesText(mount.available)),
+                                    disk.cause, disk.next));
+            found.back().subject = host + mount.target;
+        }
+    }
+    if (mount.inodes > 0 && usedOf(mount.freeInodes, mount.inodes) >= limits.diskWarning) {
+        const bool isProblem = usedOf(mount.freeInodes, mount.inodes) >= limits.diskProblem;
+        found.push_back(
+            alertOn(host, AlertKind::DiskFilling, isProblem ? AlertLevel::Problem : AlertLevel::Warning,
+                    AlertText::tr("%1: %2 has room for %3 more files only, however large it is.")
+                        .arg(host, mount.target)
+                        .arg(mount.freeInodes),
+                    AlertText::tr("its inodes are used up by many small files"),
+                    AlertText::tr("Find the directory with most files (du --inodes -x %1), and remove what nobody "
+                                  "needs.")
+                        .arg(mount.target)));
+        found.back().subject = host + mount.target + QStringLiteral("#files");
+    }
+}
+
+} // namespace
+
+void addDisks(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const AlertInput &input = sight.input;
+    for (auto facts = input.facts.cbegin(); facts != input.facts.cend(); ++facts) {
+        const Host *host = input.project.findHost(facts.key());
+        for (const Disk &disk : host != nullptr ? disksOf(input.project, *host, *facts) : std::vector<Disk>())
+            addDisk(facts.key(), disk, sight.limits, found);
+    }
+}
+
+} // namespace howdah

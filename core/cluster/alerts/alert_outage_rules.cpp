@@ -1,0 +1,96 @@
+#include "core/cluster/alerts/alert_rules.h"
+
+#include "core/cluster/alerts/what_if.h"
+#include "core/cluster/status/data_disk.h"
+#include "core/facts/host/fstab.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+/// Where the data directory of a member may be; without a data_parent that depends on the host's system.
+QStringList possibleDataDirectories(const Project &project, const HostFacts &facts)
+{
+    if (project.isForeign())
+        return {project.patroni.foreign.dataDirectory};
+    const QString name = QStringLiteral("/data_") + project.cluster;
+    if (!project.postgres.dataParent.isEmpty())
+        return {project.postgres.dataParent + name};
+    QStringList directories = facts.files.keys();
+    directories.removeIf([&](const QString &path) { return !path.endsWith(name); });
+    return directories;
+}
+
+/// The best member with free space, if the cluster takes no writes because of `full`; "" = none.
+QString successorWithSpace(const AlertInput &input, const QString &full)
+{
+    const std::vector<MemberStatus> &members = input.status.members;
+    const bool othersRun = std::all_of(members.begin(), members.end(), [&](const MemberStatus &member) {
+        return member.name == full || servesIn(member.state);
+    });
+    if (input.status.leader != full && !(input.status.leader.isEmpty() && othersRun))
+        return {};
+    for (const CandidateVerdict &verdict : candidateVerdicts(input.status, full)) {
+        const auto member = std::ranges::find(members, verdict.member, &MemberStatus::name);
+        if (member != members.end() && servesIn(member->state) && !member->noFailover
+            && fullDataDisk(input.project, input.facts.value(member->name)).isEmpty())
+            return member->name;
+    }
+    return {};
+}
+
+} // namespace
+
+std::optional<Alert> unmountedMember(const AlertInput &input, const QString &host)
+{
+    const HostFacts facts = input.facts.value(host);
+    const QString mountPoint = unmountedDataDisk(input.project, possibleDataDirectories(input.project, facts), facts);
+    if (mountPoint.isEmpty())
+        return std::nullopt;
+    return alertOn(
+        host, AlertKind::MemberMissing, AlertLevel::Problem,
+        AlertText::tr("PostgreSQL cannot start on %1: %2 is not mounted.").arg(host, mountPoint),
+        AlertText::tr("the data directory is on that disk, which was missing or late at boot, or was unmounted"),
+        unmountedDiskAdvice(host, mountPoint, !unmountedFstabEntry(mountPoint, facts).isEmpty()));
+}
+
+std::optional<Alert> firstUnmountedMember(const AlertInput &input)
+{
+    for (const MemberStatus &member : input.status.members) {
+        if (std::optional<Alert> alert = unmountedMember(input, member.name))
+            return alert;
+    }
+    return std::nullopt;
+}
+
+std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus &member)
+{
+    if (member.state == QLatin1String("creating replica"))
+        return std::nullopt;
+    const HostFacts facts = input.facts.value(member.name);
+    const QString words = lastWordsOf(input, member.name);
+    const auto problem = [&](const QString &what, const QString &next) {
+        return alertOn(member.name, AlertKind::MemberState, AlertLevel::Problem, what, words, next);
+    };
+    if (const QString full = fullDataDisk(input.project, facts); !full.isEmpty())
+        return problem(AlertText::tr("PostgreSQL is down on %1: %2 is full.").arg(member.name, full),
+                       fullDiskAdvice(member.name, full, successorWithSpace(input, member.name)));
+    if (input.status.paused && member.state == QLatin1String("stopped"))
+        return problem(
+            AlertText::tr("PostgreSQL is stopped on %1, and Patroni does not start it while the cluster is paused.")
+                .arg(member.name),
+            AlertText::tr("Resume automatic failover: in Monitor, or howdahctl resume PROJECT."));
+    if (!facts.lastWords.contains(input.project.patroniUnit()))
+        return std::nullopt;
+    // Patroni's state cycles through "starting", "start failed" and "stopped", so the alert does not mention it.
+    return problem(AlertText::tr("PostgreSQL has failed on %1.").arg(member.name),
+                   input.status.paused
+                       ? AlertText::tr("Fix the error, then resume automatic failover: howdahctl resume PROJECT.")
+                       : AlertText::tr("Fix the error; Patroni keeps trying to start PostgreSQL. For the full log, "
+                                       "run howdahctl logs PROJECT %1.")
+                             .arg(member.name));
+}
+
+} // namespace howdah

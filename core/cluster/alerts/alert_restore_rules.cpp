@@ -1,0 +1,102 @@
+#include "core/cluster/alerts/alert_rules.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+QString takeFullBackup()
+{
+    return AlertText::tr("Take a full backup now: howdahctl backup PROJECT --type full.");
+}
+
+void addMissingWal(const ArchiveCheck &archive, std::vector<Alert> &found)
+{
+    if (archive.backupDiverged)
+        found.push_back(
+            alertOn({}, AlertKind::ArchiveGap, AlertLevel::Problem,
+                    AlertText::tr("Backups: the newest backup, %1, is not in the history of the cluster's timeline %2.")
+                        .arg(archive.backup)
+                        .arg(archive.timeline),
+                    AlertText::tr("it cannot be restored to the present"), takeFullBackup()));
+    if (archive.missing.count > 0)
+        found.push_back(
+            alertOn({}, AlertKind::ArchiveGap, AlertLevel::Problem,
+                    AlertText::tr("Backups: WAL file %1 is missing from the archive (%2 missing since backup %3).")
+                        .arg(archive.missing.first)
+                        .arg(archive.missing.count)
+                        .arg(archive.backup),
+                    AlertText::tr("a restore stops at the gap and loses all later transactions"), takeFullBackup()));
+    if (archive.partial) {
+        found.push_back(alertOn({}, AlertKind::CheckIncomplete, AlertLevel::Notice,
+                                AlertText::tr("Backups: only the newest 128 GiB of WAL were checked for gaps."),
+                                AlertText::tr("more WAL was written since backup %1").arg(archive.backup),
+                                AlertText::tr("Take backups more often; this also shortens a restore.")));
+        found.back().subject = QStringLiteral("wal");
+    }
+}
+
+/// A promotion selects the timeline after the newest history file in the archive, so a switchover supersedes the foreign timeline
+/// without removing anything.
+void addForeignTimeline(const ClusterStatus &status, const ArchiveCheck &archive, std::vector<Alert> &found)
+{
+    int timeline = archive.timeline;
+    bool hasCandidate = false;
+    for (const MemberStatus &member : status.members) {
+        if (member.name == status.leader)
+            timeline = std::max(timeline, member.timeline);
+        else
+            hasCandidate = hasCandidate || (member.replayBehind && !member.noFailover);
+    }
+    if (archive.newestTimeline <= timeline)
+        return;
+    const QString first = QString::number(timeline + 1, 16).toUpper().rightJustified(8, QLatin1Char('0'));
+    found.push_back(alertOn(
+        {}, AlertKind::ArchiveTimeline, AlertLevel::Problem,
+        AlertText::tr("Backups: the archive contains timeline %1, but the cluster is on timeline %2.")
+            .arg(archive.newestTimeline)
+            .arg(timeline),
+        AlertText::tr("another server, such as a restore test, was promoted with archiving on; restores and restarted "
+                      "replicas may follow its timeline"),
+        (hasCandidate && archive.promotionSkipsThem
+             ? AlertText::tr("Stop that server. Then switch over (howdahctl switchover PROJECT), which starts a later "
+                             "timeline.")
+             : AlertText::tr("Stop that server. Then move the history files and directories of timeline %1 and later "
+                             "out of %2 in the repository, and remove those history files from pg_wal on each member.")
+                   .arg(first, archive.path))
+            + QLatin1Char(' ')
+            + AlertText::tr("Afterwards, restart Patroni on any replica that is stuck in startup.")));
+}
+
+} // namespace
+
+void addRestoreAlerts(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const ClusterStatus &status = sight.input.status;
+    const auto leader = sight.input.facts.constFind(status.leader);
+    if (leader == sight.input.facts.constEnd() || !leader->health)
+        return;
+    const ArchiveCheck &archive = leader->health->archive;
+    const BackupCheck &backup = leader->health->backup;
+    addMissingWal(archive, found);
+    addForeignTimeline(status, archive, found);
+    if (backup.missing.count > 0)
+        found.push_back(alertOn(
+            {}, AlertKind::BackupIncomplete, AlertLevel::Problem,
+            AlertText::tr("Backups: the newest backup, %1, cannot be restored: %2 is missing (%3 missing in total).")
+                .arg(backup.backup, backup.missing.first)
+                .arg(backup.missing.count),
+            AlertText::tr("files were removed from the repository, for example by a lifecycle rule of the bucket"),
+            takeFullBackup()));
+    const QString &fault = archive.fault.isEmpty() ? backup.fault : archive.fault;
+    if (!fault.isEmpty() && leader->live && status.repositoryFault.isEmpty()) {
+        found.push_back(alertOn({}, AlertKind::CheckIncomplete, AlertLevel::Unknown,
+                                AlertText::tr("Backups: the check for missing files did not complete."), fault,
+                                AlertText::tr("If this persists, run pgbackrest --stanza=%1 verify as postgres on %2.")
+                                    .arg(status.cluster, status.leader)));
+        found.back().subject = QStringLiteral("repository");
+    }
+}
+
+} // namespace howdah

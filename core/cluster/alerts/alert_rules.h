@@ -1,0 +1,75 @@
+#pragma once
+
+#include "core/cluster/alerts/alerts.h"
+
+#include <QCoreApplication>
+
+namespace howdah {
+
+// The rules behind alertsOf(), by what they are about. Each adds what it finds.
+
+/// Texts of alerts, in the language of the program: one that installs no translator reads English.
+struct AlertText {
+    Q_DECLARE_TR_FUNCTIONS(howdah::Alerts)
+};
+
+struct AlertSight {
+    const AlertInput &input;
+    const AlertLimits &limits;
+};
+
+/// About one host, which is also what it is known by from one look to the next.
+[[nodiscard]] inline Alert alertOn(const QString &host, AlertKind kind, AlertLevel level, const QString &what,
+                                   const QString &cause, const QString &next)
+{
+    return {kind, level, host, host, what, cause, next, {}, false};
+}
+
+/// "pg2 says: FATAL: …"; "" = the services there that do not serve say nothing of a failure.
+[[nodiscard]] QString lastWordsOf(const AlertInput &input, const QString &host);
+
+/// A member whose data disk is not mounted, and the first of all such members.
+[[nodiscard]] std::optional<Alert> unmountedMember(const AlertInput &input, const QString &host);
+[[nodiscard]] std::optional<Alert> firstUnmountedMember(const AlertInput &input);
+/// For a member whose PostgreSQL is down, if the cause is known: a full disk, a pause, or an error in its log.
+[[nodiscard]] std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus &member);
+
+[[nodiscard]] Alert nobodyReached(const AlertInput &input);
+/// Where no database host has anything of the cluster yet; then nothing else is missing.
+[[nodiscard]] std::optional<Alert> notDeployed(const AlertInput &input);
+void addLeadership(const AlertSight &sight, std::vector<Alert> &found);
+/// Members that Patroni lists and the project lacks.
+void addNotInProject(const AlertSight &sight, std::vector<Alert> &found);
+void addEtcd(const AlertSight &sight, std::vector<Alert> &found);
+void addMembers(const AlertSight &sight, std::vector<Alert> &found);
+/// Damaged pages, transaction numbers that run out, a replica that was told to stand still.
+void addData(const AlertSight &sight, std::vector<Alert> &found);
+/// Prepared and idle transactions, lock waits, the xmin horizon.
+void addTransactionAlerts(const AlertSight &sight, std::vector<Alert> &found);
+/// Replication slots that are invalidated or retain too much WAL.
+void addSlotAlerts(const AlertSight &sight, std::vector<Alert> &found);
+/// Sequences near their limit, MD5 passwords, settings that endanger data.
+void addDatabaseAlerts(const AlertSight &sight, std::vector<Alert> &found);
+/// Why the repository cannot restore to the present.
+void addRestoreAlerts(const AlertSight &sight, std::vector<Alert> &found);
+void addSettings(const AlertSight &sight, std::vector<Alert> &found); ///< what PostgreSQL goes by
+/// Members that differ from the leader.
+void addMemberDifferences(const AlertSight &sight, std::vector<Alert> &found);
+/// Programs that are older than what is installed, or than those of other hosts.
+void addVersions(const AlertSight &sight, std::vector<Alert> &found);
+/// Servers of somebody else on the cluster's port, services that do not start with their host.
+void addServers(const AlertSight &sight, std::vector<Alert> &found);
+/// Members whose Patroni requires a watchdog and cannot use one.
+void addWatchdogs(const AlertSight &sight, std::vector<Alert> &found);
+[[nodiscard]] bool noCandidateHasWatchdog(const ClusterStatus &status);
+[[nodiscard]] QString watchdogRemedy(const ClusterStatus &status);
+void addBalancers(const AlertSight &sight, std::vector<Alert> &found);
+void addBackupAlerts(const AlertSight &sight, std::vector<Alert> &found); ///< WAL that is not archived, too
+void addConnections(const AlertSight &sight,
+                    std::vector<Alert> &found); ///< does a client get in, and for how much longer?
+void addDisks(const AlertSight &sight, std::vector<Alert> &found);
+void addHostAlerts(const AlertSight &sight, std::vector<Alert> &found); ///< clocks, certificates, hosts not reached
+/// A pause that goes on for long becomes a problem.
+void judgePause(Alert &alert, const QDateTime &now, const AlertLimits &limits);
+
+} // namespace howdah

@@ -1,0 +1,72 @@
+#include "core/cluster/alerts/alert_rules.h"
+#include "core/cluster/journal/journal_line.h"
+
+#include "core/facts/postgres/other_servers.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+void addPort(const AlertSight &sight, const MemberStatus &member, const HostFacts &facts, std::vector<Alert> &found)
+{
+    const int port = sight.input.project.postgres.port;
+    const std::vector<PackagedCluster> rivals = rivalsFor(port, facts);
+    const bool isDebians =
+        std::any_of(rivals.begin(), rivals.end(), [](const PackagedCluster &rival) { return rival.runs; });
+    const QString stranger = strangerOn(port, facts);
+    if (!stranger.isEmpty() && !servesIn(member.state)) {
+        found.push_back(alertOn(
+            member.name, AlertKind::PortTaken, AlertLevel::Problem,
+            AlertText::tr("%1 cannot start: %2 has port %3.").arg(member.name, stranger).arg(port),
+            AlertText::tr("it is no server of this cluster"),
+            isDebians
+                ? AlertText::tr("Deploy again: that stops it and keeps it from starting with the host. Its data stay.")
+                : AlertText::tr("Stop it, and keep it from starting with the host.")));
+        return;
+    }
+    for (const PackagedCluster &rival : rivals)
+        found.push_back(alertOn(member.name, AlertKind::PortTaken, AlertLevel::Warning,
+                                AlertText::tr("At the next boot of %1, PostgreSQL %2 takes port %3.")
+                                    .arg(member.name, rival.name)
+                                    .arg(port),
+                                AlertText::tr("Debian starts it before this cluster’s server, which then cannot start"),
+                                AlertText::tr("Deploy again: that keeps it from starting. Its data stay.")));
+}
+
+/// What runs now and would not after a power cut.
+void addBoot(const Project &project, const Host &host, const HostFacts &facts, std::vector<Alert> &found)
+{
+    const QStringList off{QStringLiteral("disabled"), QStringLiteral("masked"), QStringLiteral("masked-runtime")};
+    for (const QString &name : clusterUnits(project, host)) {
+        const UnitFact unit = facts.unit(name);
+        if (unit.active != QLatin1String("active") || !off.contains(unit.enabled))
+            continue;
+        found.push_back(alertOn(host.name, AlertKind::NotAtBoot, AlertLevel::Warning,
+                                AlertText::tr("On %1, %2 does not start with the host.").arg(host.name, name),
+                                AlertText::tr("somebody has switched that off; it runs until the next boot"),
+                                AlertText::tr("Deploy again: that switches it on.")));
+        found.back().subject = host.name + name;
+    }
+}
+
+} // namespace
+
+void addServers(const AlertSight &sight, std::vector<Alert> &found)
+{
+    for (const MemberStatus &member : sight.input.status.members) {
+        const auto facts = sight.input.facts.constFind(member.name);
+        if (facts == sight.input.facts.constEnd())
+            continue;
+        addPort(sight, member, *facts, found);
+    }
+    for (const Host &host : sight.input.project.hosts) {
+        const auto facts = sight.input.facts.constFind(host.name);
+        if (facts == sight.input.facts.constEnd())
+            continue;
+        addBoot(sight.input.project, host, *facts, found);
+    }
+}
+
+} // namespace howdah

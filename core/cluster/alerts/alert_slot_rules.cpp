@@ -1,0 +1,68 @@
+#include "core/cluster/alerts/alert_rules.h"
+
+#include "core/base/amount.h"
+#include "core/project/member_slot.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+QString dropSlotHint(const QString &host, const QString &slot)
+{
+    return AlertText::tr("To drop the slot, remove it from postgres.slots if it is listed there, and run on %1: SELECT "
+                         "pg_drop_replication_slot('%2').")
+        .arg(host, slot);
+}
+
+std::optional<Alert> slotAlert(const AlertSight &sight, const QString &host, const SlotFact &slot)
+{
+    const std::vector<MemberStatus> &members = sight.input.status.members;
+    const auto owner = std::find_if(members.begin(), members.end(), [&](const MemberStatus &member) {
+        return slot.physical && memberSlotName(member.name) == slot.name;
+    });
+    if (slot.lost && owner != members.end())
+        return alertOn(
+            host, AlertKind::SlotLost, AlertLevel::Warning,
+            AlertText::tr("%1: the replication slot of member %2 is invalidated.").arg(host, owner->name),
+            AlertText::tr("the slot no longer retains WAL, and PostgreSQL 18 and later refuse to stream from it"),
+            AlertText::tr("Deploy the project to recreate the slot. If %1 still does not stream, reinitialize it.")
+                .arg(owner->name));
+    if (slot.lost)
+        return alertOn(host, AlertKind::SlotLost, AlertLevel::Warning,
+                       AlertText::tr("%1: replication slot %2 is invalidated.").arg(host, slot.name),
+                       AlertText::tr("its consumer cannot resume and must be resynchronized with a new slot"),
+                       dropSlotHint(host, slot.name));
+    // A member that is down or lags has its own alert.
+    const bool nearLimit = slot.safe && *slot.safe < slot.retained;
+    if (owner != members.end() || (!nearLimit && (slot.active || slot.retained < sight.limits.slotRetention)))
+        return std::nullopt;
+    return alertOn(
+        host, AlertKind::SlotRetention, AlertLevel::Warning,
+        (slot.active ? AlertText::tr("%1: replication slot %2 retains %3 of WAL.")
+                     : AlertText::tr("%1: replication slot %2 is inactive and retains %3 of WAL."))
+            .arg(host, slot.name, bytesText(slot.retained)),
+        slot.safe ? AlertText::tr("it is invalidated after another %1").arg(bytesText(std::max<qint64>(0, *slot.safe)))
+                  : AlertText::tr("WAL accumulates until the disk is full"),
+        AlertText::tr("Check that its consumer is running and keeps up.") + QLatin1Char(' ')
+            + dropSlotHint(host, slot.name));
+}
+
+} // namespace
+
+void addSlotAlerts(const AlertSight &sight, std::vector<Alert> &found)
+{
+    for (auto facts = sight.input.facts.cbegin(); facts != sight.input.facts.cend(); ++facts) {
+        if (!facts->live)
+            continue;
+        for (const SlotFact &slot : facts->live->risks.replicationSlots) {
+            if (const std::optional<Alert> alert = slotAlert(sight, facts.key(), slot)) {
+                found.push_back(*alert);
+                found.back().subject += QLatin1Char('/') + slot.name;
+            }
+        }
+    }
+}
+
+} // namespace howdah

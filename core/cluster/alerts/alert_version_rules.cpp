@@ -1,0 +1,121 @@
+#include "core/cluster/alerts/alert_rules.h"
+
+#include "core/facts/host/upstream_version.h"
+#include "core/facts/postgres/running_versions.h"
+
+namespace howdah {
+
+namespace {
+
+Alert notInForce(const Host &host, AlertKind kind, const QString &what)
+{
+    return alertOn(host.name, kind, AlertLevel::Warning, what,
+                   AlertText::tr("what the update has mended takes effect with a restart"),
+                   AlertText::tr("Bring it into force, one host after another: howdahctl update PROJECT."));
+}
+
+void addOlderThanInstalled(const Host &host, const HostFacts &facts, std::vector<Alert> &found)
+{
+    const QVersionNumber server = runningPostgres(facts);
+    // By the names of either kind of package.
+    const QVersionNumber installed = upstreamVersion(
+        facts.installed.value(QStringLiteral("postgresql-%1").arg(server.majorVersion()),
+                              facts.installed.value(QStringLiteral("postgresql%1-server").arg(server.majorVersion()))));
+    if (!server.isNull() && installed > server)
+        found.push_back(notInForce(host, AlertKind::OutdatedPostgres,
+                                   AlertText::tr("%1 runs PostgreSQL %2, and %3 is installed.")
+                                       .arg(host.name, server.toString(), installed.toString())));
+    const QVersionNumber patroni = runningPatroni(facts);
+    const QVersionNumber newer = upstreamVersion(facts.installed.value(QStringLiteral("patroni")));
+    if (!patroni.isNull() && newer > patroni)
+        found.push_back(notInForce(host, AlertKind::OutdatedPatroni,
+                                   AlertText::tr("%1 runs Patroni %2, and %3 is installed.")
+                                       .arg(host.name, patroni.toString(), newer.toString())));
+}
+
+void addReplacedFiles(const Project &project, const Host &host, const HostFacts &facts, std::vector<Alert> &found)
+{
+    QStringList old;
+    const auto look = [&](Role role, const char *program, int port) {
+        if (const QString file = replacedCodeOn(port, facts); host.has(role) && !file.isEmpty())
+            old << QStringLiteral("%1 (%2)").arg(QLatin1String(program), file.section(QLatin1Char('/'), -1));
+    };
+    look(Role::Postgres, "PostgreSQL", project.postgres.port);
+    look(Role::Postgres, "Patroni", project.patroni.restPort);
+    look(Role::Etcd, "etcd", project.etcd.clientPort);
+    look(Role::Haproxy, "HAProxy", project.haproxy.primaryPort);
+    if (!old.isEmpty())
+        found.push_back(notInForce(host, AlertKind::OutdatedCode,
+                                   AlertText::tr("%1 still runs code that an update has replaced: %2.")
+                                       .arg(host.name, old.join(QStringLiteral(", ")))));
+}
+
+/// The oldest first.
+using HostsByVersion = QMap<QVersionNumber, QStringList>;
+
+// Each says what speaks against these versions beside each other; "" = nothing.
+
+QString doubtOfPostgres(const HostsByVersion &hosts, const QString &leader)
+{
+    return leader.isEmpty() || hosts.first().contains(leader)
+               ? QString()
+               : AlertText::tr("the leader is newer than a replica, which may not understand all of its WAL");
+}
+
+QString doubtOfPatroni(const HostsByVersion &hosts, const QString &)
+{
+    return hosts.firstKey() < QVersionNumber(3, 1) && hosts.lastKey().majorVersion() >= 4
+               ? AlertText::tr("with Patroni 4 beside one before 3.1, a failover may not happen")
+               : QString();
+}
+
+QString doubtOfEtcd(const HostsByVersion &hosts, const QString &)
+{
+    const QVersionNumber &oldest = hosts.firstKey();
+    return hosts.lastKey() >= QVersionNumber(oldest.majorVersion(), oldest.minorVersion() + 2)
+               ? AlertText::tr("voters of etcd may be one minor version apart, and no more")
+               : QString();
+}
+
+void addMixed(const AlertInput &input, const QString &program, QVersionNumber (*running)(const HostFacts &),
+              QString (*doubtOf)(const HostsByVersion &, const QString &leader), std::vector<Alert> &found)
+{
+    HostsByVersion hosts;
+    for (auto it = input.facts.begin(); it != input.facts.end(); ++it) {
+        if (const QVersionNumber version = running(it.value()); !version.isNull())
+            hosts[version] << it.key();
+    }
+    if (hosts.size() < 2)
+        return;
+    QStringList where;
+    for (auto it = hosts.begin(); it != hosts.end(); ++it)
+        where << AlertText::tr("%1 on %2").arg(it.key().toString(), it.value().join(QStringLiteral(", ")));
+    const QString doubt = doubtOf(hosts, input.status.leader);
+    found.push_back(
+        alertOn({}, AlertKind::MixedVersions, doubt.isEmpty() ? AlertLevel::Notice : AlertLevel::Warning,
+                AlertText::tr("%1 runs in several versions: %2.").arg(program, where.join(QStringLiteral("; "))),
+                doubt.isEmpty() ? AlertText::tr("not every host is updated yet; these versions work together") : doubt,
+                AlertText::tr("Bring the others up to date: howdahctl update PROJECT.")));
+    found.back().subject = program;
+}
+
+} // namespace
+
+void addVersions(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const AlertInput &input = sight.input;
+    for (const Host &host : input.project.hosts) {
+        const auto facts = input.facts.constFind(host.name);
+        if (facts == input.facts.constEnd())
+            continue;
+        const std::size_t before = found.size();
+        addOlderThanInstalled(host, *facts, found);
+        if (found.size() == before) // versions say it better
+            addReplacedFiles(input.project, host, *facts, found);
+    }
+    addMixed(input, QStringLiteral("PostgreSQL"), runningPostgres, doubtOfPostgres, found);
+    addMixed(input, QStringLiteral("Patroni"), runningPatroni, doubtOfPatroni, found);
+    addMixed(input, QStringLiteral("etcd"), runningEtcd, doubtOfEtcd, found);
+}
+
+} // namespace howdah

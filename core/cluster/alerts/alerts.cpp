@@ -1,0 +1,81 @@
+#include "core/cluster/alerts/alerts.h"
+
+#include "core/cluster/alerts/alert_rules.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+void keepTime(Alert &alert, const std::vector<Alert> *before, const QDateTime &now)
+{
+    if (alert.since.isValid()) // the facts themselves tell
+        return;
+    alert.since = now;
+    alert.orEarlier = before == nullptr;
+    if (before == nullptr)
+        return;
+    const auto old =
+        std::find_if(before->begin(), before->end(), [&](const Alert &known) { return isSame(alert, known); });
+    if (old == before->end())
+        return;
+    alert.since = old->since;
+    alert.orEarlier = old->orEarlier;
+}
+
+} // namespace
+
+QString lastWordsOf(const AlertInput &input, const QString &host)
+{
+    const QStringList words = input.facts.value(host).lastWords.values();
+    return words.isEmpty() ? QString() : AlertText::tr("%1 says: %2").arg(host, words.join(QStringLiteral("; ")));
+}
+
+bool isHealthy(const ClusterStatus &status, const std::vector<Alert> &alerts)
+{
+    return status.isHealthy() && std::none_of(alerts.begin(), alerts.end(), [](const Alert &alert) {
+               return alert.level == AlertLevel::Problem;
+           });
+}
+
+std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *before, const AlertLimits &limits)
+{
+    std::vector<Alert> found;
+    if (input.facts.isEmpty() && !input.failures.isEmpty()) {
+        found.push_back(nobodyReached(input));
+    } else if (const std::optional<Alert> first = notDeployed(input)) {
+        found.push_back(*first);
+        addHostAlerts({input, limits}, found);
+    } else if (!input.facts.isEmpty()) {
+        const AlertSight sight{input, limits};
+        addLeadership(sight, found);
+        addNotInProject(sight, found);
+        addEtcd(sight, found);
+        addMembers(sight, found);
+        addData(sight, found);
+        addTransactionAlerts(sight, found);
+        addSlotAlerts(sight, found);
+        addDatabaseAlerts(sight, found);
+        addServers(sight, found);
+        addWatchdogs(sight, found);
+        addVersions(sight, found);
+        addSettings(sight, found);
+        addMemberDifferences(sight, found);
+        addConnections(sight, found);
+        addDisks(sight, found);
+        addBalancers(sight, found);
+        addBackupAlerts(sight, found);
+        addRestoreAlerts(sight, found);
+        addHostAlerts(sight, found);
+    }
+    for (Alert &alert : found) {
+        keepTime(alert, before, input.now);
+        if (alert.kind == AlertKind::Paused)
+            judgePause(alert, input.now, limits);
+    }
+    std::stable_sort(found.begin(), found.end(), [](const Alert &a, const Alert &b) { return a.level < b.level; });
+    return found;
+}
+
+} // namespace howdah

@@ -1,0 +1,230 @@
+#include "core/cluster/alerts/what_if.h"
+
+#include "core/base/amount.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(howdah::WhatIf)
+};
+
+/// HAProxy asks each member once a second and believes the first good answer.
+constexpr int balancerSeconds = 2;
+
+int newestTimeline(const ClusterStatus &status)
+{
+    int newest = 0;
+    for (const MemberStatus &member : status.members)
+        newest = std::max(newest, member.timeline);
+    return newest;
+}
+
+CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &status)
+{
+    CandidateVerdict verdict{member.name, false, {}, member.lag};
+    if (member.role.isEmpty()) {
+        verdict.reason = Words::tr("not reached");
+        return verdict;
+    }
+    if (!servesIn(member.state)) {
+        verdict.reason = Words::tr("its state is \"%1\"").arg(member.state);
+        return verdict;
+    }
+    if (member.ahead) {
+        verdict.lossBytes.reset();
+        verdict.reason = Words::tr("it has WAL of its own, and lacks what the leader wrote since");
+        return verdict;
+    }
+    if (member.noFailover) {
+        verdict.reason = Words::tr("tag nofailover");
+        return verdict;
+    }
+    // One that streams follows the leader, even where Patroni still names the timeline of before.
+    const int newest = newestTimeline(status);
+    if (member.timeline != 0 && member.timeline < newest && member.state != QLatin1String("streaming")) {
+        verdict.lossBytes.reset();
+        verdict.reason =
+            Words::tr("it is on timeline %1, and lacks what was written on %2").arg(member.timeline).arg(newest);
+        return verdict;
+    }
+    const bool synchronous = member.role.endsWith(QLatin1String("standby"));
+    if (status.patroni.synchronousMode != SynchronousMode::Off && !synchronous) {
+        verdict.reason = Words::tr("it is not synchronous");
+        return verdict;
+    }
+    if (member.lag && *member.lag > status.patroni.maximumLagOnFailover) {
+        verdict.reason = Words::tr("more than maximum_lag_on_failover behind (%1)").arg(bytesText(*member.lag));
+        return verdict;
+    }
+    verdict.can = true;
+    if (synchronous) {
+        verdict.lossBytes = 0;
+        verdict.reason = Words::tr("nothing is lost");
+    } else if (!member.lag) {
+        verdict.reason = Words::tr("what is lost is not known");
+    } else {
+        // The lag is measured against what the leader last told etcd, and it has written on since.
+        const QString behind = *member.lag > 0
+                                   ? Words::tr("its lag of %1 and the last writes").arg(bytesText(*member.lag))
+                                   : Words::tr("the last writes");
+        verdict.reason = Words::tr("%1 may be lost").arg(behind);
+    }
+    return verdict;
+}
+
+/// One that is not reached from here may run all the same.
+bool isBalancedWithout(const Project &project, const ClusterStatus &status, const QString &host)
+{
+    if (status.balancers.empty())
+        return project.withRole(Role::Haproxy).size() > 1;
+    return std::any_of(status.balancers.begin(), status.balancers.end(), [&](const BalancerStatus &balancer) {
+        return balancer.host != host && (balancer.runs || !balancer.reached);
+    });
+}
+
+/// Patroni compares positions alone, so one that is ahead of its leader is elected first. Null: there is none, or nobody is elected.
+const MemberStatus *winsByPosition(const ClusterStatus &status)
+{
+    const auto found = std::find_if(status.members.begin(), status.members.end(),
+                                    [](const MemberStatus &member) { return member.ahead && !member.noFailover; });
+    return status.paused || found == status.members.end() ? nullptr : &*found;
+}
+
+QString quorumSentence(const HostLoss &loss)
+{
+    return Words::tr("etcd keeps %1 of the %2 votes that it needs").arg(loss.votersLeft).arg(loss.votersNeeded);
+}
+
+QString withoutQuorum(const HostLoss &loss, const QString &leader)
+{
+    return loss.serviceGoesOn
+               ? Words::tr("%1 goes on leading while every member confirms it. %2, so nobody could take over.")
+                     .arg(leader, quorumSentence(loss))
+               : Words::tr("nobody leads. %1, so Patroni gives up leadership and writes stop until enough are back.")
+                     .arg(quorumSentence(loss));
+}
+
+} // namespace
+
+std::vector<CandidateVerdict> candidateVerdicts(const ClusterStatus &status, const QString &leader)
+{
+    std::vector<CandidateVerdict> candidates;
+    for (const MemberStatus &member : status.members) {
+        if (member.name != leader)
+            candidates.push_back(verdictOf(member, status));
+    }
+    std::stable_sort(candidates.begin(), candidates.end(), [](const CandidateVerdict &a, const CandidateVerdict &b) {
+        if (a.can != b.can)
+            return a.can;
+        return a.lossBytes.value_or(INT64_MAX) < b.lossBytes.value_or(INT64_MAX);
+    });
+    return candidates;
+}
+
+bool stopsWrites(const ClusterStatus &status, const QString &replica)
+{
+    return status.patroni.synchronousMode == SynchronousMode::Strict
+           && std::none_of(status.members.begin(), status.members.end(), [&](const MemberStatus &member) {
+                  return member.name != replica && member.name != status.leader && servesIn(member.state);
+              });
+}
+
+namespace {
+
+QString withoutReplica(const ClusterStatus &status, const QString &replica)
+{
+    if (stopsWrites(status, replica))
+        return Words::tr("writes stop: strict synchronous mode wants a replica, and there is no other.");
+    const bool isLast = std::none_of(status.members.begin(), status.members.end(), [&](const MemberStatus &member) {
+        return member.name != replica && member.name != status.leader && servesIn(member.state);
+    });
+    return (isLast ? Words::tr("%1 goes on leading, alone: the next loss has nobody to take over.")
+                   : Words::tr("%1 goes on leading; its readers move to the other replicas."))
+        .arg(status.leader);
+}
+
+} // namespace
+
+OutageEstimate outageAfterDeath(const PatroniSettings &patroni)
+{
+    // The lease was renewed at most loop_wait ago; the election follows within the next loop.
+    return {std::max(0, patroni.ttl - patroni.loopWait), patroni.ttl + patroni.loopWait / 2 + balancerSeconds};
+}
+
+HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const QString &name)
+{
+    HostLoss loss;
+    const Host *host = project.findHost(name);
+    if (host == nullptr)
+        return loss;
+    loss.votersNeeded = status.etcd.needed();
+    loss.votersLeft = status.etcd.votingWithout(name);
+    const bool quorum = status.etcd.voters.empty() || loss.votersLeft >= loss.votersNeeded;
+    const bool isBalanced = !host->has(Role::Haproxy) || isBalancedWithout(project, status, name);
+    const bool leads = status.leader == name;
+    const QString ifDies = Words::tr("If %1 dies now: ").arg(name);
+
+    if (!quorum) {
+        // In failsafe mode the leader asks every member that it knew, so the loss of one ends that.
+        loss.serviceGoesOn = status.failsafeMode && !host->has(Role::Postgres) && !status.leader.isEmpty();
+        loss.sentence = ifDies + withoutQuorum(loss, status.leader);
+        return loss;
+    }
+    if (leads) {
+        loss.candidates = candidateVerdicts(status, name);
+        if (const MemberStatus *ahead = winsByPosition(status)) {
+            loss.serviceGoesOn = false;
+            loss.sentence =
+                ifDies
+                + Words::tr("%1 takes over, because its WAL ends last, and rows that it never had are lost. "
+                            "Copy it anew before that.")
+                      .arg(ahead->name);
+            return loss;
+        }
+        if (status.paused || loss.candidates.empty() || !loss.candidates.front().can) {
+            loss.serviceGoesOn = false;
+            loss.sentence = ifDies
+                            + (status.paused ? Words::tr("nobody takes over, because automatic failover is paused.")
+                                             : Words::tr("nobody takes over: no replica can."));
+            return loss;
+        }
+        const OutageEstimate outage = outageAfterDeath(status.patroni);
+        loss.outageFrom = outage.least;
+        loss.outageTo = outage.most;
+        loss.sentence = ifDies
+                        + Words::tr("%1 takes over in about %2 to %3 s, %4.")
+                              .arg(loss.candidates.front().member)
+                              .arg(loss.outageFrom)
+                              .arg(loss.outageTo)
+                              .arg(loss.candidates.front().reason);
+        if (!isBalanced) {
+            loss.serviceGoesOn = false;
+            loss.sentence += QLatin1Char(' ') + Words::tr("Clients cannot connect: there is no other load balancer.");
+        }
+        return loss;
+    }
+    if (host->has(Role::Haproxy)) {
+        loss.serviceGoesOn = isBalanced;
+        loss.sentence =
+            ifDies
+            + (isBalanced
+                   ? Words::tr("clients go on through the other load balancers.")
+                   : Words::tr("clients cannot connect: there is no other load balancer. The cluster itself goes on."));
+        return loss;
+    }
+    if (host->has(Role::Postgres)) {
+        loss.serviceGoesOn = !stopsWrites(status, name);
+        loss.sentence = ifDies + withoutReplica(status, name);
+        return loss;
+    }
+    loss.sentence = ifDies + Words::tr("the cluster goes on; %1.").arg(quorumSentence(loss));
+    return loss;
+}
+
+} // namespace howdah

@@ -1,0 +1,75 @@
+#include "core/cluster/discovery/running_balancer.h"
+
+#include "core/cluster/cluster_text.h"
+#include "core/project/file/file_marks.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+/// As templates/haproxy.cfg has them. Returns the names of those that the file does not have in that form.
+QStringList takeListeners(const QString &config, HaproxySettings &haproxy)
+{
+    static const QRegularExpression listener(QStringLiteral(R"(^listen (\w+)\n\s+bind \[?(\S+?)\]?:(\d+)(?: v4v6)?$)"),
+                                             QRegularExpression::MultilineOption);
+    QStringList unread{QStringLiteral("primary"), QStringLiteral("replicas"), QStringLiteral("stats")};
+    for (const QRegularExpressionMatch &match : listener.globalMatch(config)) {
+        unread.removeAll(match.captured(1));
+        const int port = match.captured(3).toInt();
+        if (match.captured(1) == QLatin1String("primary")) {
+            haproxy.primaryPort = port;
+        } else if (match.captured(1) == QLatin1String("replicas")) {
+            haproxy.replicaPort = port;
+        } else if (match.captured(1) == QLatin1String("stats")) {
+            haproxy.statsBind = match.captured(2);
+            haproxy.statsPort = port;
+        }
+    }
+    static const QRegularExpression user(QStringLiteral(R"(^\s+stats auth ([^:\s]+):)"),
+                                         QRegularExpression::MultilineOption);
+    haproxy.statsUser = user.match(config).captured(1);
+    return unread;
+}
+
+Host &hostAt(const QStringList &addresses, const QString &hostname, Project &project)
+{
+    const auto known = std::find_if(project.hosts.begin(), project.hosts.end(),
+                                    [&](const Host &host) { return addresses.contains(host.memberAddress()); });
+    if (known != project.hosts.end())
+        return *known;
+    Host host;
+    host.address = addresses.first();
+    host.name = hostname.section(QLatin1Char('.'), 0, 0);
+    if (host.name.isEmpty() || project.findHost(host.name) != nullptr)
+        host.name = host.address;
+    return project.hosts.emplace_back(host);
+}
+
+} // namespace
+
+void takeBalancer(RunningCluster &running, const QString &address, const HostFacts &facts, const FileFact &haproxyFile)
+{
+    Project &project = running.project;
+    const QString config = haproxyFile.content ? QString::fromUtf8(haproxyFile.content->reveal()) : QString();
+    if (!config.contains(QString::fromUtf8(haproxyMark(project.cluster)))) {
+        running.notes
+            << (haproxyFile.problem.isEmpty()
+                    ? ClusterText::tr("%1 is no load balancer of this cluster: it stays a client.").arg(address)
+                    : ClusterText::tr("HAProxy's file on %1 cannot be read: %2").arg(address, haproxyFile.problem));
+        return;
+    }
+    hostAt(QStringList{address} + facts.addresses, facts.hostname, project).roles.insert(Role::Haproxy);
+    project.postgres.clientNetworks.removeAll(
+        address + (address.contains(QLatin1Char(':')) ? QLatin1String("/128") : QLatin1String("/32")));
+    if (const QStringList unread = takeListeners(config, project.haproxy); !unread.isEmpty())
+        running.notes << ClusterText::tr(
+                             "HAProxy's file on %1 was changed by hand, and these ports could not be read from it: %2. "
+                             "Set them on the Network page.")
+                             .arg(address, unread.join(QStringLiteral(", ")));
+}
+
+} // namespace howdah

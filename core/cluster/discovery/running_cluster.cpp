@@ -1,0 +1,270 @@
+#include "core/cluster/discovery/running_cluster.h"
+
+#include "core/cluster/cluster_text.h"
+#include "core/cluster/config/live_settings.h"
+#include "core/facts/postgres/patroni_file.h"
+#include "core/project/found_databases.h"
+#include "core/project/tls_names.h"
+
+#include <QJsonArray>
+#include <QRegularExpression>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+bool leads(const QString &role)
+{
+    return role == QLatin1String("leader") || role == QLatin1String("master") || role == QLatin1String("primary");
+}
+
+/// Is this member the host that was asked?
+bool isAsked(const QJsonValue &member, const HostFacts &facts, const QString &address)
+{
+    const QString name = member[QLatin1String("name")].toString();
+    const QString own = (*facts.patroni)[QLatin1String("patroni")][QLatin1String("name")].toString();
+    if (!own.isEmpty())
+        return own == name;
+    const QString host = member[QLatin1String("host")].toString();
+    return host == address || facts.addresses.contains(host) || facts.hostname == name
+           || facts.hostname.section(QLatin1Char('.'), 0, 0) == name;
+}
+
+void takeSettings(Project &project, const HostFacts &facts)
+{
+    const QJsonValue info = (*facts.patroni)[QLatin1String("patroni")];
+    project.cluster =
+        facts.patroniCluster->value(QLatin1String("scope")).toString(info[QLatin1String("scope")].toString());
+    project.postgres.version = facts.patroni->value(QLatin1String("server_version")).toInt() / 10000;
+    if (facts.patroniConfig)
+        project.patroni = liveSettings(project.patroni, *facts.patroniConfig);
+}
+
+QString hostOf(const QJsonValue &urls)
+{
+    return QUrl(urls.toArray().first().toString()).host();
+}
+
+void addEtcd(RunningCluster &running, const HostFacts &facts)
+{
+    Project &project = running.project;
+    if (!facts.etcdMembers || facts.etcdMembers->isEmpty()) {
+        running.notes << ClusterText::tr("etcd did not answer on this host: add the etcd members on the Hosts page.");
+        return;
+    }
+    for (const QJsonValue member : *facts.etcdMembers) {
+        if (member[QLatin1String("isLearner")].toBool())
+            continue;
+        const QString name = member[QLatin1String("name")].toString();
+        const QString address = hostOf(member[QLatin1String("peerURLs")]);
+        const auto known = std::find_if(project.hosts.begin(), project.hosts.end(), [&](const Host &host) {
+            return host.name == name || host.address == address || host.memberAddress() == address;
+        });
+        if (known != project.hosts.end()) {
+            known->roles.insert(Role::Etcd);
+            continue;
+        }
+        Host host;
+        host.name = name.isEmpty() ? address : name;
+        host.address = address;
+        host.roles = {Role::Etcd};
+        project.hosts.push_back(host);
+    }
+    const int port = QUrl((*facts.etcdMembers)[0][QLatin1String("clientURLs")].toArray().first().toString()).port();
+    if (port > 0)
+        project.etcd.clientPort = port;
+}
+
+/// pgBackRest's options of its first repository, without "repo1-". Those of one command, "[global:check]", say nothing of where it is.
+QMap<QString, QString> repositoryOptions(const QByteArray &pgbackrestFile)
+{
+    QMap<QString, QString> options;
+    bool isOfACommand = false;
+    for (const QString &line : QString::fromUtf8(pgbackrestFile).split(QLatin1Char('\n'))) {
+        const QString name = line.section(QLatin1Char('='), 0, 0).trimmed();
+        if (name.startsWith(QLatin1Char('[')))
+            isOfACommand = name.contains(QLatin1Char(':'));
+        else if (!isOfACommand && name.startsWith(QLatin1String("repo1-")))
+            options.insert(name.mid(6), line.section(QLatin1Char('='), 1).trimmed());
+    }
+    return options;
+}
+
+/// False: there is none that Howdah could keep on using.
+bool takeRepository(BackupSettings &backup, const QMap<QString, QString> &options)
+{
+    const QString type = options.value(QStringLiteral("type"), QStringLiteral("posix"));
+    if (options.isEmpty() || (type != QLatin1String("s3") && type != QLatin1String("posix"))
+        || options.contains(QStringLiteral("host")))
+        return false;
+    backup.type = type == QLatin1String("s3") ? RepositoryType::S3 : RepositoryType::Posix;
+    backup.path = options.value(QStringLiteral("path"), backup.path);
+    backup.encrypt = options.value(QStringLiteral("cipher-type"), QStringLiteral("none")) != QLatin1String("none");
+    backup.retainDays = options.value(QStringLiteral("retention-full"), QString::number(backup.retainDays)).toInt();
+    backup.retainDifferential =
+        options.value(QStringLiteral("retention-diff"), QString::number(backup.retainDifferential)).toInt();
+    S3Settings &s3 = backup.s3;
+    s3.bucket = options.value(QStringLiteral("s3-bucket"));
+    s3.endpoint = options.value(QStringLiteral("s3-endpoint"));
+    s3.region = options.value(QStringLiteral("s3-region"));
+    s3.port = options.value(QStringLiteral("storage-port"), QString::number(s3.port)).toInt();
+    s3.uriStyle =
+        options.value(QStringLiteral("s3-uri-style")) == QLatin1String("path") ? S3UriStyle::Path : S3UriStyle::Host;
+    s3.credentials = options.value(QStringLiteral("s3-key-type")) == QLatin1String("auto") ? S3Credentials::InstanceRole
+                                                                                           : S3Credentials::Keys;
+    return true;
+}
+
+void takeDataDisk(const HostFacts &member, Project &project)
+{
+    for (const Mount &mount : member.mounts) {
+        if (mount.target == project.postgres.dataParent) {
+            project.disks.mode = DiskMode::OwnershipOnly;
+            project.disks.mountPoints = {mount.target};
+        }
+    }
+}
+
+/// Whom Howdah's rules let in behind the members.
+void takeClients(RunningCluster &running, const HostFacts &facts)
+{
+    const QJsonObject config = facts.patroniConfig.value_or(QJsonObject());
+    const QJsonArray rules = config[QLatin1String("postgresql")][QLatin1String("pg_hba")].toArray();
+    static const QRegularExpression client(QStringLiteral(R"(\Ahost(?:ssl)? all all ((\S+)/(\d+)) scram-sha-256\z)"));
+    for (auto rule = std::find(rules.begin(), rules.end(),
+                               QJsonValue(QLatin1String("host all replicator,rewinder all reject")));
+         rule != rules.end(); ++rule) {
+        const QRegularExpressionMatch match = client.match(rule->toString());
+        if (!match.hasMatch())
+            continue;
+        running.project.postgres.clientNetworks << match.captured(1);
+        if (match.captured(3).toInt() == (match.captured(2).contains(QLatin1Char(':')) ? 128 : 32))
+            running.possibleBalancers << match.captured(2);
+    }
+    if (running.possibleBalancers.isEmpty())
+        running.notes << ClusterText::tr("Patroni knows no load balancers: add them on the Hosts page.");
+}
+
+void takeMemberDatabases(RunningCluster &running, const HostFacts &member)
+{
+    if (!member.postgres) {
+        running.notes << ClusterText::tr("Its databases could not be read: name them on the PostgreSQL page.");
+        return;
+    }
+    std::vector<Database> found;
+    found.reserve(member.postgres->databases.size());
+    for (const DatabaseFact &database : member.postgres->databases)
+        found.push_back({database.name, database.owner, database.extensions});
+    takeDatabases(found, running.project);
+}
+
+void takeForeignPlaces(const HostFacts &member, Project &project)
+{
+    for (const Listener &listener : member.listeners) {
+        if (listener.port != project.postgres.port || listener.unit.isEmpty() || listener.directory.isEmpty())
+            continue;
+        project.patroni.foreign.unit = listener.unit;
+        project.patroni.foreign.dataDirectory = listener.directory;
+    }
+}
+
+} // namespace
+
+FactRequest memberRequest(int restPort, int etcdClientPort)
+{
+    FactRequest request;
+    request.restPort = restPort;
+    request.etcdClientPort = etcdClientPort;
+    request.tlsDirectory = tlsDirectory(QStringLiteral("*"));
+    return request;
+}
+
+Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString &address, const SshAccess &access,
+                                          int restPort)
+{
+    if (!facts.patroniCluster || !facts.patroni)
+        return fail(
+            ErrorKind::Connect, ClusterText::tr("No Patroni answers on port %1 of %2.").arg(restPort).arg(address),
+            facts.patroni ? ClusterText::tr("It answers, but does not list its members: is it older than version 3?")
+                          : ClusterText::tr("Is this a member of the cluster, and is this the port of its REST API?"));
+    const QJsonArray members = facts.patroniCluster->value(QLatin1String("members")).toArray();
+    if (std::any_of(members.begin(), members.end(), [](const QJsonValue &member) {
+            return member[QLatin1String("role")].toString() == QLatin1String("standby_leader");
+        }))
+        return fail(ErrorKind::Blocked, ClusterText::tr("%1 is a member of a standby cluster.").arg(address),
+                    ClusterText::tr("Howdah watches clusters that take writes: connect to the one that it copies."));
+    RunningCluster running{newProject(), {}};
+    Project &project = running.project;
+    project.ssh = access;
+    project.backup.encrypt = false; // whatever the cluster has, it is not ours to begin
+    project.patroni.restPort = restPort;
+    takeSettings(project, facts);
+
+    QStringList elsewhere;
+    for (const QJsonValue member : members) {
+        Host host;
+        host.name = member[QLatin1String("name")].toString();
+        const QString inside = member[QLatin1String("host")].toString();
+        if (host.name.isEmpty() || inside.isEmpty())
+            continue;
+        host.address = inside;
+        host.roles = {Role::Postgres};
+        if (isAsked(member, facts, address)) {
+            host.address = address;
+            host.clusterAddress = inside == address ? QString() : inside;
+        } else {
+            elsewhere << QStringLiteral("%1 (%2)").arg(host.name, inside);
+        }
+        if (leads(member[QLatin1String("role")].toString())) {
+            project.postgres.firstLeader = host.name;
+            project.postgres.port = member[QLatin1String("port")].toInt(project.postgres.port);
+        }
+        project.security.tls = member[QLatin1String("api_url")].toString().startsWith(QLatin1String("https:"));
+        project.hosts.push_back(host);
+    }
+    if (project.hosts.empty())
+        return fail(ErrorKind::Parse, ClusterText::tr("Patroni on %1 lists no members.").arg(address));
+    addEtcd(running, facts);
+
+    if (project.cluster.isEmpty())
+        running.notes << ClusterText::tr(
+            "This Patroni does not tell the name of its cluster: enter it on the Hosts page.");
+    if (project.postgres.firstLeader.isEmpty())
+        running.notes << ClusterText::tr("The cluster has no leader at the moment.");
+    if (!elsewhere.isEmpty())
+        running.notes << ClusterText::tr(
+                             "%1: reached at the addresses that the cluster uses; change them on the Hosts page if "
+                             "this computer needs others.")
+                             .arg(elsewhere.join(QStringLiteral(", ")));
+    takeClients(running, facts);
+    return running;
+}
+
+void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const FileFact &pgbackrestFile,
+                     const HostFacts &member)
+{
+    const auto contentOf = [](const FileFact &file) { return file.content ? file.content->reveal() : QByteArray(); };
+    Project &project = running.project;
+    const QString data = dataDirectoryIn(contentOf(patroniFile));
+    const QString usual = QStringLiteral("/data_") + project.cluster;
+    if (data.endsWith(usual)) {
+        project.postgres.dataParent = data.chopped(usual.size());
+        takeDataDisk(member, project);
+    } else {
+        takeForeignPlaces(member, project);
+        running.notes << ClusterText::tr("Howdah did not make this cluster: it can be watched and steered, and not "
+                                         "deployed to. “Take over PostgreSQL…” moves it to Howdah.");
+    }
+    takeMemberDatabases(running, member);
+    // The package's own file names a repository, too, and no stanza.
+    const QByteArray backups = '\n' + contentOf(pgbackrestFile);
+    if (!backups.contains("\n[" + project.cluster.toUtf8() + ']')
+        || !takeRepository(project.backup, repositoryOptions(backups)))
+        running.notes << ClusterText::tr(
+            "No backups were found: if there are some, describe them on the Backups page.");
+}
+
+} // namespace howdah

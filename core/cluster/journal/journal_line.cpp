@@ -1,0 +1,73 @@
+#include "core/cluster/journal/journal_line.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace howdah {
+
+namespace {
+
+QStringList journalctlOf(const QStringList &units)
+{
+    QStringList words{QStringLiteral("journalctl")};
+    for (const QString &unit : units)
+        words << QStringLiteral("-u") << unit;
+    return words << QStringLiteral("--no-pager") << QStringLiteral("--quiet") << QStringLiteral("--all")
+                 << QStringLiteral("--output=json") << QStringLiteral("--output-fields=MESSAGE,SYSLOG_IDENTIFIER,_PID");
+}
+
+/// What is not clean UTF-8 comes as a list of bytes.
+QString journalField(const QJsonValue &value)
+{
+    QByteArray bytes;
+    for (const QJsonValue byte : value.toArray())
+        bytes += static_cast<char>(byte.toInt());
+    return value.toString(QString::fromUtf8(bytes));
+}
+
+} // namespace
+
+QStringList clusterUnits(const Project &project, const Host &host)
+{
+    QStringList units;
+    if (host.has(Role::Postgres))
+        units << project.patroniUnit();
+    if (host.has(Role::Haproxy))
+        units << QStringLiteral("haproxy.service");
+    if (host.has(Role::Etcd))
+        units << project.etcdUnit();
+    return units;
+}
+
+Command journalUntil(const QStringList &units, int lines, const QDateTime &until)
+{
+    // Forwards, older versions count the lines back from the journal's end, and not from that moment.
+    QStringList words = journalctlOf(units) << QStringLiteral("--reverse") << QStringLiteral("--lines=%1").arg(lines);
+    if (until.isValid())
+        words << QStringLiteral("--until=@%1.%2")
+                     .arg(until.toSecsSinceEpoch())
+                     .arg(until.time().msec() * 1000 + 999, 6, 10, QLatin1Char('0'));
+    return Command::program(words).within(std::chrono::seconds(30));
+}
+
+Command followJournal(const QStringList &units, const QString &cursor)
+{
+    QStringList words{QStringLiteral("timeout"), QStringLiteral("--foreground"), QStringLiteral("10m")};
+    words << journalctlOf(units) << QStringLiteral("--follow") << QStringLiteral("--no-tail");
+    if (!cursor.isEmpty())
+        words << QStringLiteral("--after-cursor=") + cursor;
+    return Command::program(words).within(std::chrono::minutes(11));
+}
+
+JournalLine parseJournalLine(const QString &line)
+{
+    const QJsonDocument entry = QJsonDocument::fromJson(line.toUtf8());
+    const auto field = [&](const char *name) { return journalField(entry[QLatin1String(name)]); };
+    const qint64 when = field("__REALTIME_TIMESTAMP").toLongLong() / 1000;
+    if (when <= 0)
+        return {0, line};
+    return {when, QStringLiteral("%1[%2]: %3").arg(field("SYSLOG_IDENTIFIER"), field("_PID"), field("MESSAGE")),
+            field("__CURSOR")};
+}
+
+} // namespace howdah

@@ -1,0 +1,59 @@
+#pragma once
+
+#include "core/cluster/operation/operation.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace howdah {
+
+// What the files of operation.h share.
+
+template <typename... Visitors> struct Overloaded : Visitors... {
+    using Visitors::operator()...;
+};
+template <typename... Visitors> Overloaded(Visitors...) -> Overloaded<Visitors...>;
+
+/// In the language of the program; what is sent and recorded elsewhere is named by operationName().
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(howdah::Operation)
+};
+
+/// For what would make no sense, or do harm, as things stand.
+[[nodiscard]] inline Error refusal(const QString &what, const QString &hint)
+{
+    return {ErrorKind::Blocked, what, hint, {}};
+}
+
+/// The member to call about the whole cluster: the leader, or any other whose Patroni answers. "" = none answers.
+[[nodiscard]] QString anyMember(const ClusterStatus &status);
+
+/// null: neither the project nor Patroni has such a member.
+[[nodiscard]] inline const MemberStatus *memberOf(const ClusterStatus &status, const QString &name)
+{
+    const auto found = std::find_if(status.members.begin(), status.members.end(),
+                                    [&](const MemberStatus &member) { return member.name == name; });
+    return found == status.members.end() ? nullptr : &*found;
+}
+
+/// Bytes that the databases had at the last backup; 0 = not known.
+[[nodiscard]] inline qint64 lastBackupSize(const ClusterStatus &status)
+{
+    return status.backups.empty() ? 0 : status.backups.back().databaseSize;
+}
+
+[[nodiscard]] OperationForecast forecastOf(const ServiceOrder &order, const Project &project,
+                                           const ClusterStatus &status);
+/// Does the service that the order is about do its work?
+[[nodiscard]] bool isServing(const ServiceOrder &order, const ClusterStatus &status);
+
+/// That nothing can be written while this replica is away, where it is so.
+void addStrictStop(OperationForecast &f, const QString &replica, const ClusterStatus &status);
+
+[[nodiscard]] inline QString iso(const QDateTime &time)
+{
+    return time.toUTC().toString(Qt::ISODate);
+}
+
+} // namespace howdah

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "core/cluster/operation/operation.h"
+
+namespace howdah {
+
+/// Adds what the comparison with the leader found for the candidate, and the unlogged tables that a promotion empties.
+/// `candidate`: "" = Patroni chooses, so every replica is listed.
+void addPromotionEffects(OperationForecast &forecast, const QString &candidate, const ClusterStatus &status);
+
+} // namespace howdah

@@ -1,0 +1,105 @@
+#include "core/cluster/status/await_healthy.h"
+
+#include "core/base/pause.h"
+#include "core/cluster/cluster_text.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+/// PostgreSQL's default. A slot stays taken so long after the host of its replica went without a word.
+constexpr std::chrono::seconds walSenderTimeout(60);
+
+/// HAProxy asks members every few seconds: for a moment after Patroni has chosen, its port goes nowhere.
+bool isServed(const ClusterStatus &status)
+{
+    return std::all_of(status.balancers.begin(), status.balancers.end(),
+                       [](const BalancerStatus &balancer) { return !balancer.runs || balancer.primary.up() > 0; });
+}
+
+} // namespace
+
+ClusterStatus awaitHealthy(const Project &project, const ClusterFacts &first, const FactLook &look,
+                           const std::stop_token &stop, std::chrono::milliseconds pause)
+{
+    auto limit = std::chrono::steady_clock::now() + std::chrono::seconds(2 * project.patroni.loopWait + 5);
+    ClusterStatus status = clusterStatus(project, first);
+    bool wasCatchingUp = false;
+    std::chrono::milliseconds rest = pause;
+    while (!status.isHealthy() || !isServed(status)) {
+        if (!wasCatchingUp && isCatchingUp(status)) {
+            wasCatchingUp = true;
+            limit += walSenderTimeout;
+        }
+        if (std::chrono::steady_clock::now() >= limit || !pauseFor(rest, stop))
+            break;
+        const auto asked = std::chrono::steady_clock::now();
+        status = clusterStatus(project, look(stop));
+        rest = restAfter(asked, pause);
+    }
+    return status;
+}
+
+bool isCatchingUp(const ClusterStatus &status)
+{
+    const auto runs = [](const MemberStatus &member) {
+        return member.state == QLatin1String("running") || member.state == QLatin1String("streaming");
+    };
+    const auto comes = [](const MemberStatus &member) {
+        return member.state == QLatin1String("in archive recovery") || member.state == QLatin1String("starting");
+    };
+    return status.unreachable.isEmpty() && !status.leader.isEmpty() && status.etcdHealthy == status.etcdVoters
+           && std::any_of(status.members.begin(), status.members.end(), comes)
+           && std::all_of(status.members.begin(), status.members.end(),
+                          [&](const MemberStatus &member) { return runs(member) || comes(member); });
+}
+
+QString unhealthyText(const ClusterStatus &status)
+{
+    if (status.isHealthy())
+        return {};
+    QStringList parts;
+    if (!status.unreachable.isEmpty())
+        parts << ClusterText::tr("%1 did not answer").arg(status.unreachable.join(ClusterText::tr(" and ")));
+    if (status.leader.isEmpty())
+        parts << ClusterText::tr("it has no leader");
+    for (const MemberStatus &member : status.members) {
+        if (!member.inProject)
+            parts << ClusterText::tr("%1 is not in the project").arg(member.name);
+        else if (member.state == QLatin1String("missing"))
+            parts << ClusterText::tr("no member lists %1").arg(member.name);
+        else if (member.name == status.leader && !member.patroniAnswers && !status.unreachable.contains(member.name))
+            parts << ClusterText::tr("Patroni on %1 does not answer").arg(member.name);
+        else if (member.state != QLatin1String("running") && member.state != QLatin1String("streaming"))
+            parts << ClusterText::tr("%1 is: %2").arg(member.name, member.state);
+        else if (!member.takesClients().value_or(!member.loginFault))
+            parts << ClusterText::tr("%1 takes no new connections").arg(member.name);
+    }
+    if (status.etcdHealthy != status.etcdVoters)
+        parts << ClusterText::tr("%1 of %2 etcd voters are healthy").arg(status.etcdHealthy).arg(status.etcdVoters);
+    if (!status.etcd.alarms.isEmpty())
+        parts << ClusterText::tr("etcd takes no writes (alarm %1)").arg(status.etcd.alarms.join(QStringLiteral(", ")));
+    if (parts.isEmpty())
+        parts << ClusterText::tr("its members are on different timelines");
+    return parts.join(QStringLiteral("; "));
+}
+
+QString unhealthyHint(const ClusterStatus &status, const QString &projectFile)
+{
+    const auto recovers = std::find_if(status.members.begin(), status.members.end(), [](const MemberStatus &member) {
+        return member.state == QLatin1String("in archive recovery");
+    });
+    if (!isCatchingUp(status) || recovers == status.members.end())
+        return ClusterText::tr("howdahctl status %1 shows how it goes on; howdahctl logs %1 MEMBER says why")
+            .arg(projectFile);
+    // Patroni ends the crash recovery of a copy that was never started as if it led: it then has a checkpoint that the leader has not.
+    return ClusterText::tr(
+               "%1 runs and does not stream; howdahctl logs says why. If it repeats \"invalid record length\", the "
+               "member's WAL went another way than the leader's, as after a power cut right behind its first copy: "
+               "copy it anew with howdahctl reinit %2 %1")
+        .arg(recovers->name, projectFile);
+}
+
+} // namespace howdah

@@ -1,0 +1,145 @@
+#pragma once
+
+#include "core/cluster/status/balancer_status.h"
+#include "core/cluster/status/etcd_status.h"
+#include "core/cluster/status/pending_setting.h"
+#include "core/facts/facts.h"
+#include "core/project/project.h"
+
+#include <QDateTime>
+#include <QJsonObject>
+
+#include <vector>
+
+namespace howdah {
+
+/// Does PostgreSQL serve in this state? By Patroni's word.
+[[nodiscard]] inline bool servesIn(const QString &state)
+{
+    return state == QLatin1String("running") || state == QLatin1String("streaming")
+           || state == QLatin1String("in archive recovery");
+}
+
+/// One member as it stands, compared with the project: a member that Patroni does not list is missing, not gone.
+struct MemberStatus {
+    QString name;
+    QString address;
+    QString role;  ///< "leader", "sync standby", "replica"; "" = missing
+    QString state; ///< Patroni's word: "running", "streaming"…; "missing" when nobody lists it
+    int timeline = 0;
+    std::optional<qint64>
+        lag; ///< bytes behind the leader, as old as Patroni's loop; absent for the leader and when unknown
+    bool pendingRestart = false;
+    bool noFailover = false;    ///< tagged nofailover: never elected
+    bool noLoadBalance = false; ///< tagged noloadbalance: gets no readers
+    QDateTime restartsAt{};     ///< a scheduled restart; invalid = none
+    /// What the leader itself sees of it at this moment, in pg_stat_replication.
+    std::optional<qint64> receiveBehind{}; ///< bytes that it has not made durable
+    std::optional<qint64> replayBehind{};  ///< bytes that it has not replayed
+    /// Bytes that its WAL ends beyond the leader's, which it cannot have from there; then it is not behind, whatever Patroni says.
+    std::optional<qint64> ahead{};
+    /// It says that it streams, and no server has a connection of it: what it tells of its lag is old.
+    bool cutOff = false;
+    /// Its PostgreSQL takes writes although another member leads: what is written there is lost when it follows again.
+    bool takesWrites = false;
+    std::optional<qint64> replayDelay{}; ///< milliseconds
+    std::optional<int> sessions{};       ///< of clients
+    std::optional<int> maxSessions{};    ///< that clients may have; what is reserved for superusers is not among them
+    std::optional<LoginFault> loginFault{}; ///< why a new connection came to nothing
+    std::vector<PendingSetting> pending{};  ///< why it waits for a restart; empty before Patroni 4.0
+    QDateTime started{};                    ///< PostgreSQL, UTC; invalid = not told
+    QString patroni{};                      ///< its version, "4.0.7"; "" = not told
+    /// How it differs from the leader, in ways that matter after a promotion.
+    std::vector<MemberDifference> differences{};
+    /// The leader's unlogged tables that are not empty; absent if they could not be read.
+    std::optional<QStringList> unloggedTables{};
+    /// False: Patroni lists it, but the project does not. Its host is never queried, so only Patroni's list entry is known.
+    bool inProject = true;
+    /// Its own Patroni answered. If not, role and state are the last that it wrote to etcd, up to ttl ago.
+    bool patroniAnswers = true;
+    /// Patroni requires a watchdog and cannot use one, so the member cannot become the leader.
+    bool watchdogFailed = false;
+    /// Logical replication slots that are on it alone: Patroni takes only those along that its configuration names.
+    QStringList ownSlots{};
+    QString systemIdentifier{};             ///< of its data; "" = not told
+    QString dataDirectory{};                ///< its data directory; "" = there is none that can be read
+    std::optional<qint64> freeBesideData{}; ///< bytes that are free beside its data
+    std::optional<qint64> diskUsed{};       ///< bytes, on the filesystems of its data, whatever they belong to
+    bool slotLost = false;                  ///< its replication slot on the leader is invalidated
+
+    /// The newest figure that there is of how far it is behind: the leader's own, else Patroni's.
+    [[nodiscard]] std::optional<qint64> behind() const { return replayBehind ? replayBehind : lag; }
+    [[nodiscard]] bool isFull() const { return sessions && maxSessions && *sessions >= *maxSessions; }
+    /// Does a client that comes now get in? By a login of our own; absent = nobody knows.
+    [[nodiscard]] std::optional<bool> takesClients() const;
+};
+
+/// Patroni's link to etcd, as its members tell of it.
+struct StoreLink {
+    bool silent = false;   ///< members answer, and none of them can read the store
+    QDateTime seen;        ///< when one of them read it last, UTC; invalid = not told
+    bool failsafe = false; ///< the leader goes on because every member it knows agrees: failsafe mode
+};
+
+/// A switchover that Patroni was asked for and has not begun.
+struct ScheduledSwitchover {
+    QDateTime at;
+    QString from;
+    QString to; ///< "" = Patroni chooses
+};
+
+struct BackupStatus {
+    QString label;             ///< "20261122-010000F"
+    QString type;              ///< full, diff, incr
+    qint64 stopped = 0;        ///< seconds since the epoch
+    qint64 databaseSize = 0;   ///< bytes
+    qint64 repositorySize = 0; ///< bytes in the repository
+    qint64 started = 0;        ///< seconds since the epoch
+    QString walFrom{};         ///< first and last WAL file that it needs to be consistent
+    QString walTo{};
+    bool failed = false; ///< pgBackRest found page checksums that are wrong
+};
+
+/// A certificate on a host.
+struct CertificateStatus {
+    QString host;
+    QString file;
+    QDateTime until;         ///< UTC
+    bool renewalDue = false; ///< the next deployment makes a new one
+    bool isOwn = false;      ///< with which the host speaks to the others; Howdah renews it
+};
+
+struct ClusterStatus {
+    QString cluster;
+    QString patroniUnit;
+    QString etcdUnit;
+    QString leader; ///< holds the leader lock, even if it is unreachable or not in the project; "" = none
+    bool paused = false;
+    bool failsafeMode = false; ///< a leader may go on without etcd's quorum, as long as every member confirms it
+    PatroniSettings patroni;   ///< what it runs with, or, while nobody tells, the project's
+    std::optional<ScheduledSwitchover> scheduled;
+    std::vector<MemberStatus> members;
+    int etcdVoters = 0;
+    int etcdHealthy = 0;
+    EtcdStatus etcd;
+    StoreLink store;
+    std::vector<BalancerStatus> balancers;
+    std::vector<BackupStatus> backups; ///< oldest first
+    QString repositoryFault;           ///< why pgBackRest cannot read it; "" = it can, or was not asked
+    bool repositoryRead = false;       ///< without that, `backups` says nothing of what there is
+    QString archivedFrom;              ///< oldest and newest archived WAL
+    QString archivedTo;
+    std::vector<CertificateStatus> certificates; ///< of those that were looked at; which ends first stands first
+    QStringList unreachable;                     ///< hosts that did not answer
+
+    /// A leader, every member running and taking clients, none ahead, cut off or writing beside it, every voter healthy, every host answered. Alerts may
+    /// tell more: see isHealthy() in alerts.h.
+    [[nodiscard]] bool isHealthy() const;
+};
+
+/// Pure. `facts` may lack hosts.
+[[nodiscard]] ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts);
+
+[[nodiscard]] QJsonObject toJson(const ClusterStatus &status);
+
+} // namespace howdah

@@ -1,0 +1,62 @@
+#include "core/cluster/status/data_disk.h"
+
+#include "core/cluster/cluster_text.h"
+#include "core/cluster/status/member_detail.h"
+#include "core/facts/host/fstab.h"
+
+namespace howdah {
+
+QString unmountedDataDisk(const Project &project, const QStringList &directories, const HostFacts &facts)
+{
+    if (facts.live)
+        return {};
+    const bool isDeployed = facts.unit(project.patroniUnit()).load == QLatin1String("loaded");
+    const QStringList required =
+        isDeployed && project.disks.mode != DiskMode::None ? project.disks.mountPoints : QStringList();
+    for (const QString &directory : directories) {
+        for (const QString &mountPoint : required) {
+            if (isUnmountedAbove(mountPoint, directory, facts))
+                return mountPoint;
+        }
+        // An entry of somebody else may be obsolete, or name a symbolic link: data that can be read take precedence.
+        if (QString entry = unmountedFstabEntry(directory, facts); !entry.isEmpty() && facts.control.isEmpty())
+            return entry;
+    }
+    return {};
+}
+
+QString fullDataDisk(const Project &project, const HostFacts &facts)
+{
+    constexpr qint64 twoWalSegments = 32LL << 20;
+    if (facts.control.isEmpty())
+        return {};
+    const QString &parent = project.postgres.dataParent;
+    const Mount *mount = mountOf(parent.isEmpty() ? facts.control.firstKey() : parent, facts);
+    const bool isFull = mount != nullptr && mount->size > 0
+                        && (mount->available < twoWalSegments || (mount->inodes > 0 && mount->freeInodes == 0));
+    return isFull ? mount->target : QString();
+}
+
+QString unmountedDiskAdvice(const QString &host, const QString &mountPoint, bool isInFstab)
+{
+    return (isInFstab ? ClusterText::tr("On %1, attach the disk if it is missing, and run: sudo mount %2. Then run "
+                                        "howdahctl recover PROJECT.")
+                      : ClusterText::tr("On %1, add the disk to /etc/fstab, and run: sudo mount %2. Then run "
+                                        "howdahctl recover PROJECT."))
+        .arg(host, mountPoint);
+}
+
+QString fullDiskAdvice(const QString &host, const QString &mountPoint, const QString &candidate)
+{
+    QString advice = ClusterText::tr("Free space in %2 on %1, or enlarge the disk; Patroni then starts PostgreSQL "
+                                     "again. Do not delete files in pg_wal.")
+                         .arg(host, mountPoint);
+    if (candidate.isEmpty())
+        return advice;
+    return advice + QLatin1Char(' ')
+           + ClusterText::tr("To resume writes sooner, fail over to %1, which has free space: howdahctl failover "
+                             "PROJECT %1. Commits that %1 has not received are lost.")
+                 .arg(candidate);
+}
+
+} // namespace howdah

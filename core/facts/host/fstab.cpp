@@ -1,0 +1,31 @@
+#include "core/facts/host/fstab.h"
+
+#include <QDir>
+
+namespace howdah {
+
+QByteArray fstabTarget(const QByteArray &line)
+{
+    const QByteArrayList fields = line.simplified().split(' ');
+    return fields.size() < 2 || fields[0].startsWith('#') ? QByteArray() : fields[1];
+}
+
+bool isUnmountedAbove(const QString &mountPoint, const QString &path, const HostFacts &facts)
+{
+    return mountPoint.size() > 1 && (path + QLatin1Char('/')).startsWith(mountPoint + QLatin1Char('/'))
+           && !facts.mounts.empty() && facts.mountAt(mountPoint) == nullptr;
+}
+
+QString unmountedFstabEntry(const QString &path, const HostFacts &facts)
+{
+    const FileFact &fstab = facts.file(QStringLiteral("/etc/fstab"));
+    const QByteArrayList lines = fstab.content ? fstab.content->reveal().split('\n') : QByteArrayList();
+    for (const QByteArray &line : lines) {
+        QString target = QDir::cleanPath(QString::fromUtf8(fstabTarget(line).replace("\\040", " ")));
+        if (isUnmountedAbove(target, path, facts))
+            return target;
+    }
+    return {};
+}
+
+} // namespace howdah

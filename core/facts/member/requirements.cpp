@@ -1,0 +1,95 @@
+#include "core/facts/member/requirements.h"
+
+#include "core/facts/fact_script.h"
+#include "core/facts/facts_text.h"
+#include "core/facts/sections.h"
+
+namespace howdah {
+
+namespace {
+
+// The account does not exist before PostgreSQL is installed.
+constexpr auto requirementsProbeScript = R"sh(cd /
+if id postgres >/dev/null 2>&1; then set -- runuser -u postgres --; fi
+results=$("$@" sh -c "$check_requirements")
+)sh";
+
+// core/run/diagnosis/package_patterns.cpp matches these messages.
+constexpr auto requirementsVerdictScript = R"sh(printf '%s\n' "$results" | awk -F '\t' '
+    $2 == "" { missing = missing ", " $3 " " $4 " (" $5 $6 ")"; if ($3 == "library") library = 1 }
+    END { if (missing != "") { print (library ? "libraries" : "files") " that the leader uses are missing: " substr(missing, 3); exit 1 } }' >&2
+)sh";
+
+Command checkingRequirements(const std::vector<Requirement> &requirements, const QString &binDir, const char *ending)
+{
+    QString input = QStringLiteral("bin\t%1\n").arg(binDir);
+    for (const Requirement &one : requirements)
+        input += QStringLiteral("check\t%1\t%2\t%3\t%4\n").arg(one.kind, one.name, one.setting, one.object);
+    return Command::script(QString::fromUtf8(requirementsCheck() + requirementsProbeScript + ending))
+        .withInput(input.toUtf8())
+        .shownAs(FactsText::tr("look for the libraries, locales, dictionaries and paths that the leader uses"));
+}
+
+} // namespace
+
+std::optional<MemberFacts> parseMemberFacts(const QByteArray &output)
+{
+    if (output.trimmed().isEmpty())
+        return std::nullopt;
+    MemberFacts facts;
+    for (const QByteArray &line : output.split('\n')) {
+        const QByteArrayList fields = line.split('\t');
+        const QByteArray &tag = fields.first();
+        const auto field = [&](int index) { return text(fields.value(index)); };
+        if (tag == "requirement" && fields.size() == 6)
+            facts.requirements.push_back({field(2), field(3), field(4), field(5), field(1)});
+        else if (tag == "unlogged")
+            facts.unloggedTables << field(1);
+        else if (tag == "custom")
+            facts.customSettings.insert(field(1), field(2));
+        else if (tag == "map")
+            facts.usedMaps << field(1);
+        else if (tag == "ident")
+            facts.identFile = Secret(QByteArray::fromHex(fields.value(1, "0a")));
+        else if (tag == "base")
+            facts.baseSettings = Secret(QByteArray::fromHex(fields.value(1)));
+        else if (tag == "complete")
+            facts.complete = true;
+    }
+    facts.unloggedTables.sort();
+    return facts;
+}
+
+std::vector<Requirement> requirementsFor(const MemberFacts &leader, bool hasData)
+{
+    std::vector<Requirement> requirements = leader.requirements;
+    std::erase_if(requirements, [&](const Requirement &one) {
+        return one.found.isEmpty() || (hasData && one.kind == QLatin1String("tablespace"));
+    });
+    return requirements;
+}
+
+Result<std::vector<Requirement>> probeRequirements(const std::vector<Requirement> &requirements, const QString &binDir,
+                                                   Transport &transport, const std::stop_token &stop)
+{
+    if (requirements.empty())
+        return requirements;
+    const Result<CommandOutput> output =
+        transport.run(checkingRequirements(requirements, binDir, R"(printf '%s\n' "$results")"), stop);
+    if (!output)
+        return fail(output.error());
+    std::vector<Requirement> results = parseMemberFacts(output->out).value_or(MemberFacts()).requirements;
+    if (output->status != 0 || results.size() != requirements.size())
+        return fail(
+            ErrorKind::RemoteExit,
+            FactsText::tr("could not check the libraries, locales, dictionaries and paths that the leader uses"), {},
+            text(output->err).trimmed());
+    return results;
+}
+
+Command verifyRequirements(const std::vector<Requirement> &requirements, const QString &binDir)
+{
+    return checkingRequirements(requirements, binDir, requirementsVerdictScript);
+}
+
+} // namespace howdah

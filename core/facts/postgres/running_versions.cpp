@@ -1,0 +1,31 @@
+#include "core/facts/postgres/running_versions.h"
+
+namespace howdah {
+
+QVersionNumber runningPostgres(const HostFacts &facts)
+{
+    const int number = facts.patroni ? facts.patroni->value(QLatin1String("server_version")).toInt() : 0;
+    return number > 0 ? QVersionNumber(number / 10000, number % 10000) : QVersionNumber();
+}
+
+QVersionNumber runningPatroni(const HostFacts &facts)
+{
+    const QJsonObject itself = facts.patroni.value_or(QJsonObject()).value(QLatin1String("patroni")).toObject();
+    return QVersionNumber::fromString(itself.value(QLatin1String("version")).toString());
+}
+
+QVersionNumber runningEtcd(const HostFacts &facts)
+{
+    return facts.etcd ? QVersionNumber::fromString(facts.etcd->version) : QVersionNumber();
+}
+
+QString replacedCodeOn(int port, const HostFacts &facts)
+{
+    for (const Listener &listener : facts.listeners) {
+        if (listener.port == port && !listener.replaced.isEmpty())
+            return listener.replaced;
+    }
+    return {};
+}
+
+} // namespace howdah

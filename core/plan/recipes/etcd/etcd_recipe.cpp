@@ -1,0 +1,364 @@
+#include "core/plan/recipes/recipes.h"
+
+#include "core/facts/host/upstream_version.h"
+#include "core/plan/etcd_member_commands.h"
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/etcd/etcd_order.h"
+#include "core/plan/recipes/etcd/etcd_voters.h"
+#include "core/plan/recipes/tls_files.h"
+#include "core/plan/recipes/unread_settings.h"
+#include "core/project/network_address.h"
+#include "core/project/tls_names.h"
+#include "core/render/text_template.h"
+#include "core/resource/act.h"
+#include "core/resource/directory.h"
+#include "core/resource/files.h"
+#include "core/resource/service.h"
+#include "core/tls/certificate.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+// Ends as soon as the outcome is known: healthy, or a unit that keeps failing.
+constexpr auto awaitHealthScript = R"sh(# It may have been started again while nobody waited, for want of a quorum.
+restarts() { systemctl show -p NRestarts --value "$service"; }
+uptime() { cut -d . -f 1 /proc/uptime; } # the clock may be set meanwhile
+before=$(restarts) end=$(($(uptime) + 170))
+while ! serves >/dev/null 2>&1; do
+    now=$(restarts) || now=$before
+    [ "$now" -ge "$before" ] || before=0
+    if [ "$(systemctl is-failed "$service" || true)" = failed ] || [ $((now - before)) -ge 3 ]; then
+        echo "etcd keeps failing" >&2
+        exit 1
+    fi
+    # Whoever started this may be gone.
+    if [ "$(uptime)" -ge "$end" ]; then
+        echo "etcd has had no quorum for 170 s" >&2
+        exit 1
+    fi
+    sleep 0.2
+done
+etcdctl endpoint status
+)sh";
+
+/// With what a voter begins that has no data yet.
+struct Beginning {
+    QString cluster; ///< ETCD_INITIAL_CLUSTER
+    QString state;   ///< ETCD_INITIAL_CLUSTER_STATE
+};
+
+/// Of a voter that has data it stays as it is found, so that none is restarted for it.
+Beginning beginningOf(const PlanContext &context, const Host &host, const QString &data, bool joins)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const auto entryOf = [&](const Host &voter) {
+        return voter.name + QLatin1Char('=') + etcdPeerUrl(context.project, voter);
+    };
+    // Who joins is told the members for that one start. From then on it must never begin by itself: should it lose its data, etcd finds nobody
+    // to begin with, and says so.
+    if (joins)
+        return {entryOf(host), QStringLiteral("existing")};
+    if (isOurEtcd(context, host) && !facts.file(data).empty)
+        return {etcdSetting(context, host, "ETCD_INITIAL_CLUSTER"),
+                etcdSetting(context, host, "ETCD_INITIAL_CLUSTER_STATE")};
+    QStringList members;
+    for (const Host *voter : context.project.withRole(Role::Etcd))
+        members << entryOf(*voter);
+    return {members.join(QLatin1Char(',')), QStringLiteral("new")};
+}
+
+QByteArray environmentFile(const PlanContext &context, const Host &host, const QString &dataDirectory,
+                           const Beginning &beginning)
+{
+    const Project &project = context.project;
+    TemplateValues values;
+    values.flags = {{QStringLiteral("tls"), project.security.tls}};
+    values.text = {
+        {QStringLiteral("cluster"), project.cluster},
+        {QStringLiteral("name"), host.name},
+        {QStringLiteral("scheme"), etcdScheme(project)},
+        {QStringLiteral("ca"), tlsAuthorityFile(project.cluster)},
+        {QStringLiteral("certificate"), tlsCertificateFile(project.cluster, QStringLiteral("etcd"))},
+        {QStringLiteral("key"), tlsKeyFile(project.cluster, QStringLiteral("etcd"))},
+        {QStringLiteral("revoked"), tlsRevoked(context).empty() ? QString() : tlsRevokedFile(project.cluster)},
+        {QStringLiteral("data_dir"), dataDirectory},
+        {QStringLiteral("address"), inUrl(host.memberAddress())},
+        {QStringLiteral("client_port"), QString::number(project.etcd.clientPort)},
+        {QStringLiteral("peer_port"), QString::number(project.etcd.peerPort)},
+        {QStringLiteral("initial_cluster"), beginning.cluster},
+        {QStringLiteral("initial_state"), beginning.state},
+        {QStringLiteral("token"), project.cluster + QLatin1Char('-') + project.id.left(8)},
+    };
+    return renderTemplate(QStringLiteral("etcd.default"), values);
+}
+
+void addEtcdDirectories(const PlanContext &context, const Host &host, StepBuilder &step)
+{
+    const QString etcd = QStringLiteral("etcd");
+    const QString &parent = context.platformOf(host).etcdDataParent;
+    // Beside another etcd, one that is there is that one's.
+    if (!context.project.etcd.ownService || context.factsOf(host).file(parent).kind == FileKind::Absent)
+        step.add(Directory{parent, etcd, etcd, 0700});
+    step.add(Directory{context.paths.etcdData(parent), etcd, etcd, 0700, etcd});
+}
+
+/// Does the installed etcd ignore the option names that it was started with? Units of earlier releases did not select them on every platform.
+bool ignoresItsOptions(const PlanContext &context, const Host &host)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const FileFact &unit = facts.file(ClusterPaths::etcdUnitFile(context.project));
+    const QString package = context.platformOf(host).packagesOf(Component::Etcd).value(0);
+    return upstreamVersion(facts.installed.value(package)) >= QVersionNumber(3, 7) && unit.content
+           && !unit.content->reveal().contains("ETCD_FEATURE_GATES");
+}
+
+/// An etcd that runs on settings of somebody else is not ours to reconfigure.
+bool isForeign(const PlanContext &context, const Host &host)
+{
+    return runsEtcd(context, host) && !isOurEtcd(context, host);
+}
+
+/// What an earlier cluster of the name left: a new etcd would begin as a member of that one, with its keys.
+bool hasForeignData(const PlanContext &context, const Host &host, const QString &data)
+{
+    const FileFact &directory = context.factsOf(host).file(data);
+    return !isOurEtcd(context, host) && directory.kind == FileKind::Directory && !directory.empty;
+}
+
+/// The cluster's members would come back to an etcd that knows nothing of them: whoever is up first would lead, however old its data are.
+void refuseToForgetCluster(const PlanContext &context, PlanBuilder &plan)
+{
+    const std::vector<const Host *> voters = context.project.withRole(Role::Etcd);
+    const auto isLost = [&](const Host *voter) {
+        const FileFact &data =
+            context.factsOf(*voter).file(context.paths.etcdData(context.platformOf(*voter).etcdDataParent));
+        return data.kind == FileKind::Absent || (data.kind == FileKind::Directory && data.empty);
+    };
+    const auto serves = [&](const Host *voter) { return context.factsOf(*voter).hasQuorum(); };
+    const auto wasSetUp = [&](const Host *voter) { return isOurEtcd(context, *voter); };
+    // One whose data were only just brought back from the repository never had an etcd.
+    const auto hasPatroni = [&](const Host *member) {
+        const UnitFact unit = context.factsOf(*member).unit(context.paths.patroniUnit());
+        return unit.active == QLatin1String("active") || unit.enabled == QLatin1String("enabled");
+    };
+    const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
+    const auto lost = std::count_if(voters.begin(), voters.end(), isLost);
+    if (!context.initialized || std::any_of(voters.begin(), voters.end(), serves)
+        || std::none_of(voters.begin(), voters.end(), wasSetUp)
+        || std::none_of(members.begin(), members.end(), hasPatroni)
+        || 2 * lost <= static_cast<qsizetype>(voters.size()))
+        return;
+    plan.refuse(
+        Error{ErrorKind::Blocked,
+              PlanText::tr("%1 of %2 voters of etcd have lost their data, and the members of cluster %3 have theirs")
+                  .arg(lost)
+                  .arg(voters.size())
+                  .arg(context.project.cluster),
+              PlanText::tr("recover the cluster instead (howdahctl recover; in the window Cluster, Recover): it makes "
+                           "etcd anew and starts the newest member first"),
+              {}});
+}
+
+/// Whatever Patroni is to do next would wait for ever.
+void refuseFullEtcd(const PlanContext &context, PlanBuilder &plan)
+{
+    const std::vector<const Host *> voters = context.project.withRole(Role::Etcd);
+    const bool isFull = std::any_of(voters.begin(), voters.end(), [&](const Host *voter) {
+        return context.factsOf(*voter).etcdAlarms().contains(QLatin1String("NOSPACE"));
+    });
+    if (isFull)
+        plan.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("etcd is out of space (alarm NOSPACE), and takes no writes"),
+                          PlanText::tr("make room in it first (howdahctl recover; in the window Cluster, Recover)"),
+                          {}});
+}
+
+/// A running etcd is not taken from plain connections to TLS or back: halfway its members would not understand each other.
+void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuilder &step)
+{
+    const Project &project = context.project;
+    const HostFacts &facts = context.factsOf(host);
+    const FileFact &file = facts.file(context.platformOf(host).etcdEnvironmentFile);
+    const bool isNew =
+        !runsEtcd(context, host) && facts.file(context.paths.etcdData(context.platformOf(host).etcdDataParent)).empty;
+    if (!file.content || isNew || isForeign(context, host))
+        return;
+    const bool speaksTls = file.content->reveal().contains("\nETCD_LISTEN_CLIENT_URLS=https://");
+    if (speaksTls != project.security.tls)
+        step.refuse(
+            Error{ErrorKind::Blocked,
+                  speaksTls ? PlanText::tr("etcd on %1 runs with TLS, and the project wants it without").arg(host.name)
+                            : PlanText::tr("etcd on %1 runs without TLS, and the project wants it with").arg(host.name),
+                  speaksTls ? PlanText::tr(
+                      "take \"tls: false\" out of the project's section security: a cluster keeps TLS once it has it")
+                            : PlanText::tr("write \"security: {tls: false}\" into the project: a cluster that was "
+                                           "deployed without TLS stays without"),
+                  {}});
+    const FileFact &authority = facts.file(tlsAuthorityFile(project.cluster));
+    const FileFact &own = facts.file(tlsCertificateFile(project.cluster, QStringLiteral("etcd")));
+    const QByteArray ours = context.inputs.secrets.value(QLatin1String(secret_name::authority)).reveal();
+    // One that was renewed with its old key still vouches for what the members have, and so does the old one while a CA is changed.
+    const QList<QByteArray> trusted = certificatesIn(ours);
+    const bool isRenewed = own.content && std::any_of(trusted.begin(), trusted.end(), [&](const QByteArray &issuer) {
+                               return isIssuedBy(own.content->reveal(), issuer);
+                           });
+    if (project.security.tls && speaksTls && authority.content && !ours.isEmpty() && authority.content->reveal() != ours
+        && !isRenewed)
+        step.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("%1 trusts another CA than the one among this project's secrets").arg(host.name),
+                          PlanText::tr("deploy with the secrets that the cluster was made with (%1 and %2): with a new "
+                                       "CA its members would no longer trust each other")
+                              .arg(QLatin1String(secret_name::authority), QLatin1String(secret_name::authorityKey)),
+                          {}});
+}
+
+void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const Platform &platform = context.platformOf(host);
+    const QString data = context.paths.etcdData(platform.etcdDataParent);
+    if (isForeign(context, host))
+        step.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("etcd already runs on %1 with settings that are not of cluster %2")
+                              .arg(host.name, context.project.cluster),
+                          PlanText::tr("take the role etcd to other hosts, or stop that etcd and move %1 aside; to run "
+                                       "beside it, set etcd.own_service and other ports")
+                              .arg(platform.etcdEnvironmentFile),
+                          {}});
+    const QString installed = facts.installed.value(platform.packagesOf(Component::Etcd).value(0));
+    if (!platform.oldEtcd.isEmpty() && platform.source != PackageSource::Custom
+        && ((installed.isEmpty() && context.project.packages.folder.isEmpty())
+            || installed.startsWith(platform.oldEtcd)))
+        step.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("%1 on %2 has etcd %3, which Patroni cannot use")
+                              .arg(facts.os.prettyName, host.name, platform.oldEtcd),
+                          PlanText::tr("give the role etcd to hosts of a newer release, or set packages.source to "
+                                       "custom with a repository that has etcd 3.4 or newer"),
+                          {}});
+    if (hasForeignData(context, host, data))
+        step.refuse(Error{
+            ErrorKind::Blocked,
+            PlanText::tr("%1 on %2 holds the data of an etcd that Howdah did not set up there").arg(data, host.name),
+            context.initialized
+                ? PlanText::tr("was etcd.own_service changed? Set it back. Else, if no cluster needs it any more, move "
+                               "it aside: mv %1 %1.old")
+                      .arg(data)
+                : PlanText::tr("if no cluster needs it any more, move it aside: mv %1 %1.old").arg(data),
+            {}});
+    if (!parseIpAddress(host.memberAddress()))
+        step.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("etcd on %1 cannot listen on %2: it takes addresses, no names")
+                              .arg(host.name, host.memberAddress()),
+                          facts.addresses.isEmpty()
+                              ? PlanText::tr("set cluster_address of %1 to its address").arg(host.name)
+                              : PlanText::tr("set cluster_address of %1 to its address (it has %2)")
+                                    .arg(host.name, facts.addresses.join(QStringLiteral(", "))),
+                          {}});
+    refuseOtherTransport(context, host, step);
+}
+
+/// In one stream.
+Files withCertificates(const PlanContext &context, const Host &host, Files files)
+{
+    if (!context.project.security.tls)
+        return files;
+    const std::vector<ManagedFile> tls = tlsFiles(context, host, QStringLiteral("etcd"));
+    files.files.insert(files.files.begin(), tls.begin(), tls.end());
+    // A list that is there changes in a step of its own, when no host shows what it names any more.
+    const std::vector<ManagedFile> revoked = tlsRevoked(context);
+    if (context.factsOf(host).file(tlsRevokedFile(context.project.cluster)).kind == FileKind::Absent)
+        files.files.insert(files.files.begin(), revoked.begin(), revoked.end());
+    return files;
+}
+
+} // namespace
+
+Command awaitEtcd(const Project &project)
+{
+    return etcdScript(project, awaitHealthScript, {})
+        .within(180s)
+        .shownAs(PlanText::tr("etcdctl endpoint health, until it is"));
+}
+
+void planEtcd(const PlanContext &context, PlanBuilder &plan)
+{
+    const Project &project = context.project;
+    const std::vector<const Host *> voters = project.withRole(Role::Etcd);
+    const int majority = static_cast<int>(voters.size()) / 2 + 1;
+    const EtcdVoters members = etcdVoters(context);
+    refuseToForgetCluster(context, plan);
+    refuseFullEtcd(context, plan);
+    refuseUnsafeVoters(context, members, plan);
+    // Those that run already count for the quorum: they are restarted one after the other, each waiting for the one before.
+    QStringList starts;
+    for (const Host *host : voters) {
+        if (!runsEtcd(context, *host))
+            starts << stepId(*host, "etcd");
+    }
+    const int toStart = members.server != nullptr
+                            ? 0 // whoever comes, comes to a quorum
+                            : majority - static_cast<int>(static_cast<qsizetype>(voters.size()) - starts.size());
+
+    // Without a quorum there is none to lose, and those that are down may need the restart to have one.
+    QStringList beforeRestart = members.server != nullptr ? etcdIsComplete(context) : QStringList();
+    for (const Host *host : voters) {
+        const HostFacts &facts = context.factsOf(*host);
+        const Platform &platform = context.platformOf(*host);
+        const QString data = context.paths.etcdData(platform.etcdDataParent);
+
+        StepBuilder step(stepId(*host, "etcd"), facts, PlanText::tr("Configure and start etcd"));
+        step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
+        refuseUnfit(context, *host, step);
+        const bool joins = members.isJoining(*host);
+        addEtcdDirectories(context, *host, step);
+        const Files settings{
+            {{platform.etcdEnvironmentFile,
+              Secret(environmentFile(context, *host, data, beginningOf(context, *host, data, joins)))}}};
+        // etcd reads its certificate anew with each connection: one that is renewed needs no restart. Its CA it reads once.
+        const bool settingsChange =
+            std::holds_alternative<Change>(settings.check(facts))
+            || (project.security.tls && std::holds_alternative<Change>(Files{{tlsAuthority(context)}}.check(facts)));
+        UnreadSettings unread(facts, platform.etcdUnit);
+        unread.expect(step, settingsChange || ignoresItsOptions(context, *host));
+        step.add(withCertificates(context, *host, settings));
+        const bool unitChanges = addEtcdUnitFile(context, *host, step);
+        if (joins) {
+            step.needs(addingStep(members, *host));
+            joinEtcd(context, members, *host, step);
+        }
+        const bool runs = runsEtcd(context, *host);
+        if (runs && unread.any() && !members.isToBePromoted(*host))
+            step.needs(std::exchange(beforeRestart, {})); // a running quorum is restarted one voter at a time
+        beforeRestart << stepId(*host, "etcd-health");
+        step.add(Service{platform.etcdUnit, unread.any() && !joins ? OnChange::Restart : OnChange::Nothing, unitChanges,
+                         runs, 60s});
+        unread.settle(step);
+        const Command journal = Command::program(
+            {QStringLiteral("journalctl"), QStringLiteral("-u"), platform.etcdUnit, QStringLiteral("-n"),
+             QStringLiteral("40"), QStringLiteral("--no-pager"), QStringLiteral("-o"), QStringLiteral("cat")});
+        step.diagnoseWith(journal);
+        const bool startsNow = step.changes();
+        plan.add(std::move(step));
+
+        StepBuilder health(stepId(*host, "etcd-health"), facts, PlanText::tr("Wait for etcd's quorum"));
+        health.needs(members.isToBePromoted(*host) ? promotingStep(members, *host) : stepId(*host, "etcd"));
+        if (toStart > 0)
+            health.needsOf(starts, toStart);
+        health.diagnoseWith(journal);
+        health.add(Act{PlanText::tr("Wait until etcd on %1 serves with its quorum").arg(host->name),
+                       [&](const HostFacts &) { return facts.hasQuorum() && !startsNow; },
+                       {awaitEtcd(project)},
+                       {},
+                       {}});
+        plan.add(std::move(health));
+    }
+    planEtcdVoters(context, members, plan);
+}
+
+} // namespace howdah

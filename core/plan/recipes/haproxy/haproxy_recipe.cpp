@@ -1,0 +1,190 @@
+#include "core/plan/recipes/recipes.h"
+
+#include "core/plan/firewall_rules.h"
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/haproxy/balancer_access.h"
+#include "core/plan/recipes/patroni/access_rules.h"
+#include "core/plan/recipes/tls_files.h"
+#include "core/plan/recipes/unread_settings.h"
+#include "core/project/file/file_marks.h"
+#include "core/project/required_secrets.h"
+#include "core/project/tls_names.h"
+#include "core/render/text_template.h"
+#include "core/resource/act.h"
+#include "core/resource/files.h"
+#include "core/resource/service.h"
+
+#include <QJsonObject>
+#include <QRegularExpression>
+
+namespace howdah {
+
+namespace {
+
+/// One word for haproxy.cfg, where blanks, #, quotes and backslashes mean something, and which quotes as a shell does.
+QString quoted(const QString &word)
+{
+    static const QRegularExpression plain(QStringLiteral("^[A-Za-z0-9_.~/+=-]+$"));
+    if (plain.match(word).hasMatch())
+        return word;
+    return QLatin1Char('\'') + QString(word).replace(QLatin1Char('\''), QStringLiteral("'\\''")) + QLatin1Char('\'');
+}
+
+/// The check asks Patroni over TLS; what is checked is passed on as it comes, TLS or not.
+QString checkWords(const Project &project, const Host &member)
+{
+    if (!project.security.tls)
+        return {};
+    return QStringLiteral(" check-ssl verify required ca-file %1 verifyhost %2")
+        .arg(tlsAuthorityFile(project.cluster), member.name);
+}
+
+/// PostgreSQL sees the load balancer's address instead of the client's, so that client_networks must be held to here. As in a firewall's
+/// rules, and the host itself.
+std::vector<QMap<QString, QString>> allowedSources(const PlanContext &context, const Host &host)
+{
+    QStringList sources{QStringLiteral("127.0.0.0/8"), QStringLiteral("::1")};
+    sources += sourcesOf(host, context.facts);
+    sources += admittedSources(context.project, host, context.facts);
+    std::vector<QMap<QString, QString>> allowed;
+    for (const QString &source : sources)
+        allowed.push_back({{QStringLiteral("source"), source}});
+    return allowed;
+}
+
+QByteArray configText(const PlanContext &context, const Host &host)
+{
+    const Project &project = context.project;
+    const QString restPort = QString::number(project.patroni.restPort);
+    std::vector<QMap<QString, QString>> members;
+    for (const Host *member : project.withRole(Role::Postgres))
+        members.push_back({{QStringLiteral("name"), member->name},
+                           {QStringLiteral("address"), inUrl(member->memberAddress())},
+                           {QStringLiteral("pg_port"), QString::number(project.postgres.port)},
+                           {QStringLiteral("rest_port"), restPort},
+                           {QStringLiteral("tls"), checkWords(project, *member)}});
+    // HAProxy's * is IPv4 alone, and its :: fails on a host without IPv6.
+    const bool hasIpv6 = host.memberAddress().contains(QLatin1Char(':')) || host.address.contains(QLatin1Char(':'));
+    TemplateValues values;
+    values.lists = {{QStringLiteral("members"), members}, {QStringLiteral("allowed"), allowedSources(context, host)}};
+    values.text = {
+        {QStringLiteral("cluster"), project.cluster},
+        {QStringLiteral("socket"), context.platformOf(host).haproxySocket},
+        {QStringLiteral("log"), context.platformOf(host).haproxyLog},
+        {QStringLiteral("everywhere"), hasIpv6 ? QStringLiteral("::") : QStringLiteral("*")},
+        {QStringLiteral("both"), hasIpv6 ? QStringLiteral(" v4v6") : QString()},
+        {QStringLiteral("primary_port"), QString::number(project.haproxy.primaryPort)},
+        {QStringLiteral("replica_port"), QString::number(project.haproxy.replicaPort)},
+        {QStringLiteral("stats_port"), QString::number(project.haproxy.statsPort)},
+        {QStringLiteral("stats_bind"), inUrl(project.haproxy.statsBind)},
+    };
+    if (!project.haproxy.statsUser.isEmpty()) {
+        values.text.insert(QStringLiteral("stats_user"), project.haproxy.statsUser);
+        values.text.insert(QStringLiteral("stats_password"), quoted(context.secret(secret_name::haproxyStats)));
+    }
+    return renderTemplate(QStringLiteral("haproxy.cfg"), values);
+}
+
+/// A file with proxies that is not of this cluster serves somebody, unless it is the one that the package brought.
+bool isForeign(const HostFacts &facts, const QString &path, const QString &cluster)
+{
+    const FileFact &file = facts.file(path);
+    static const QRegularExpression proxy(QStringLiteral("^[ \\t]*(?:frontend|listen|backend)[ \\t]"),
+                                          QRegularExpression::MultilineOption);
+    if (!file.content || facts.untouched.contains(path) || file.content->reveal().contains(haproxyMark(cluster)))
+        return false;
+    return QString::fromUtf8(file.content->reveal()).contains(proxy);
+}
+
+/// A load balancer must not forward clients before the deployment has removed such a rule from the running cluster.
+void awaitSafeRules(const PlanContext &context, StepBuilder &step)
+{
+    if (context.leader == nullptr)
+        return;
+    const QJsonObject config = context.factsOf(*context.leader).patroniConfig.value_or(QJsonObject());
+    const QStringList present = config[QLatin1String("postgresql")][QLatin1String("pg_hba")].toVariant().toStringList();
+    if (!passwordlessRules(present, context.project, context.facts).empty())
+        step.needs(stepId(*context.leader, "settings"));
+}
+
+/// A running HAProxy that has not read its file. Without any listener, not even sshd, the ports are unknown.
+bool missesItsPorts(const Project &project, const HostFacts &facts)
+{
+    return !facts.listeners.empty()
+           && !(facts.isListening(project.haproxy.primaryPort) && facts.isListening(project.haproxy.replicaPort));
+}
+
+/// systemctl returns from a reload before HAProxy has bound its ports.
+Command awaitHaproxyPorts(const Project &project)
+{
+    const QStringList ports{QString::number(project.haproxy.primaryPort), QString::number(project.haproxy.replicaPort)};
+    return Command::script(QStringLiteral(R"sh(tries=0
+for port; do
+    until grep -qsE ":$(printf %04X "$port") 0+:0000 0A " /proc/net/tcp /proc/net/tcp6; do
+        tries=$((tries + 1))
+        [ "$tries" -lt 150 ] || { echo "HAProxy does not listen on port $port after 30 s" >&2 && exit 1; }
+        sleep 0.2
+    done
+done
+)sh"),
+                           ports)
+        .shownAs(PlanText::tr("check /proc/net/tcp for ports %1").arg(ports.join(QStringLiteral(", "))));
+}
+
+} // namespace
+
+// The hour is hard-stop-after in haproxy.cfg.
+QString haproxyReloadInterruption()
+{
+    return PlanText::tr("HAProxy sessions that are still open 1 hour after the reload");
+}
+
+void planHaproxy(const PlanContext &context, PlanBuilder &plan)
+{
+    for (const Error &error :
+         passwordlessRules(hbaRules(context.project, context.facts), context.project, context.facts))
+        plan.refuse(error);
+    for (const Host *host : context.project.withRole(Role::Haproxy)) {
+        const HostFacts &facts = context.factsOf(*host);
+        const Platform &platform = context.platformOf(*host);
+        StepBuilder step(stepId(*host, "haproxy"), facts, PlanText::tr("Configure and start HAProxy"));
+        step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
+        awaitSafeRules(context, step);
+        if (isForeign(facts, platform.haproxyConfig, context.project.cluster))
+            step.refuse(Error{ErrorKind::Blocked,
+                              PlanText::tr("%1 on %2 serves something that Howdah did not set up")
+                                  .arg(platform.haproxyConfig, host->name),
+                              PlanText::tr("give the role haproxy to another host, or move that file aside"),
+                              {}});
+        std::vector<ManagedFile> files{{platform.haproxyConfig, Secret(configText(context, *host)),
+                                        QStringLiteral("root"), QStringLiteral("root"), 0600,
+                                        QStringLiteral("haproxy -c -q -f")}};
+        if (context.project.security.tls)
+            files.insert(files.begin(), tlsAuthority(context));
+        UnreadSettings settings(facts, platform.haproxyUnit);
+        settings.expect(step, std::holds_alternative<Change>(Files{files}.check(facts)));
+        if (step.add(Files{files}))
+            step.note(bypassNotes(context));
+        // Its ports are none that the policy knows for HAProxy, and neither is PostgreSQL's: it would not even start.
+        step.add(Act{PlanText::tr("Let HAProxy use the cluster's ports (SELinux stays on)"),
+                     [](const HostFacts &found) { return !found.selinux || !found.haproxyIsConfined; },
+                     {Command::program({QStringLiteral("setsebool"), QStringLiteral("-P"),
+                                        QStringLiteral("haproxy_connect_any"), QStringLiteral("on")})
+                          .within(std::chrono::seconds(300))},
+                     {},
+                     {}});
+        const bool reloads = settings.any() || missesItsPorts(context.project, facts);
+        step.add(Service{.unit = platform.haproxyUnit,
+                         .onChange = reloads ? OnChange::Reload : OnChange::Nothing,
+                         .reloadInterrupts = {haproxyReloadInterruption()}});
+        if (missesItsPorts(context.project, facts))
+            step.follow(PlanText::tr("Wait until HAProxy listens"), awaitHaproxyPorts(context.project));
+        settings.settle(step);
+        step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), platform.haproxyUnit,
+                                            QStringLiteral("-n"), QStringLiteral("40"), QStringLiteral("--no-pager"),
+                                            QStringLiteral("-o"), QStringLiteral("cat")}));
+        plan.add(std::move(step));
+    }
+}
+
+} // namespace howdah

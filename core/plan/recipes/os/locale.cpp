@@ -1,0 +1,58 @@
+#include "core/plan/recipes/os/locale.h"
+
+#include "core/plan/plan_text.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// `locale -a` writes "de_DE.utf8" for what is called de_DE.UTF-8 elsewhere.
+QString plain(const QString &locale)
+{
+    return locale.toLower().remove(QLatin1Char('-'));
+}
+
+// What is in use on the host stays while this works.
+constexpr auto localeScript = R"sh(entry=$(awk -v wanted="$1" '
+    function plain(name) { name = tolower(name); gsub("-", "", name); return name }
+    plain($1) == plain(wanted) { print; exit }' /usr/share/i18n/SUPPORTED)
+if [ -z "$entry" ]; then
+    echo "this system knows no locale $1" >&2
+    exit 1
+fi
+grep -qxF "$entry" /etc/locale.gen || printf '%s\n' "$entry" >>/etc/locale.gen
+locale-gen --keep-existing
+)sh";
+
+} // namespace
+
+bool sortsEverywhereAlike(const QString &locale)
+{
+    static const QStringList byNumber{QStringLiteral("c"), QStringLiteral("posix"), QStringLiteral("c.utf8")};
+    return byNumber.contains(plain(locale));
+}
+
+// Those that sort by number are in the C library itself.
+bool hasLocale(const HostFacts &facts, const QString &locale)
+{
+    return facts.locales.isEmpty() || sortsEverywhereAlike(locale)
+           || std::any_of(facts.locales.begin(), facts.locales.end(),
+                          [&](const QString &found) { return plain(found) == plain(locale); });
+}
+
+Act generatedLocale(const QString &locale)
+{
+    return Act{PlanText::tr("Generate the locale %1").arg(locale),
+               [locale](const HostFacts &facts) { return hasLocale(facts, locale); },
+               {Command::script(QString::fromLatin1(localeScript), {locale})
+                    .within(300s)
+                    .shownAs(PlanText::tr("add %1 to /etc/locale.gen\nlocale-gen --keep-existing").arg(locale))},
+               {},
+               {}};
+}
+
+} // namespace howdah

@@ -1,0 +1,115 @@
+#include "core/plan/recipes/os/other_updaters.h"
+
+#include "core/plan/plan_text.h"
+#include "core/resource/files.h"
+
+#include <QRegularExpression>
+
+namespace howdah {
+
+namespace {
+
+constexpr QLatin1String needrestartFolder("/etc/needrestart/conf.d");
+constexpr QLatin1String needrestartRules("/etc/needrestart/conf.d/howdah.conf");
+constexpr QLatin1String unattendedProgram("/usr/bin/unattended-upgrade");
+constexpr QLatin1String unattendedRules("/etc/apt/apt.conf.d/95howdah-unattended");
+constexpr QLatin1String automaticSettings("/etc/dnf/automatic.conf");
+
+constexpr auto leaveCluster = R"pl(# Written by Howdah: "howdahctl update" restarts these, one host after another.
+$nrconf{override_rc}{qr(^patroni_)} = 0;
+$nrconf{override_rc}{qr(^etcd[._])} = 0;
+$nrconf{override_rc}{qr(^haproxy\.)} = 0;
+)pl";
+
+/// Names, some with a *.
+QStringList packagesOfCluster(const PlanContext &context, const Host &host)
+{
+    const Platform &platform = context.platformOf(host);
+    QStringList names;
+    if (host.has(Role::Postgres)) {
+        names << platform.packagesOf(Component::Postgresql) << platform.anyExtensionPackage
+              << platform.packagesOf(Component::Patroni) << platform.packagesOf(Component::PgBackRest)
+              << platform.extensionPackages.values() << platform.tiedToServer;
+    }
+    if (host.has(Role::Etcd))
+        names << platform.packagesOf(Component::Etcd);
+    if (host.has(Role::Haproxy))
+        names << platform.packagesOf(Component::Haproxy);
+    return names;
+}
+
+/// The list adds to those of other files.
+QString unattendedText(const QStringList &packages)
+{
+    QString text = QStringLiteral("// Written by Howdah: \"howdahctl update\" brings these, one host after another.\n"
+                                  "Unattended-Upgrade::Package-Blacklist {\n");
+    for (QString name : packages)
+        text += QStringLiteral("    \"%1$\";\n").arg(name.replace(QLatin1Char('*'), QLatin1String(".*")));
+    return text + QStringLiteral("};\n");
+}
+
+/// It has one file, in which the last line with a key counts: so the names join those of that line, and all else stays.
+QString automaticText(const QString &found, QStringList packages)
+{
+    static const QRegularExpression key(QStringLiteral(R"(^exclude(pkgs)?\s*=)"));
+    static const QRegularExpression gap(QStringLiteral(R"([\s,=]+)"));
+    QStringList lines = found.split(QLatin1Char('\n'));
+    qsizetype base = -1;
+    qsizetype excluded = -1;
+    bool inBase = false;
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        if (lines[i].startsWith(QLatin1Char('['))) {
+            inBase = lines[i].startsWith(QLatin1String("[base]"));
+            base = inBase ? i : base;
+        } else if (inBase && lines[i].contains(key)) {
+            excluded = i;
+        }
+    }
+    const QString own =
+        QStringLiteral(
+            "# Written by Howdah: \"howdahctl update\" brings these, one host after another.\nexcludepkgs = ")
+        + packages.join(QLatin1Char(' '));
+    if (base < 0)
+        return found + QStringLiteral("\n[base]\n") + own + QLatin1Char('\n');
+    if (excluded < 0) {
+        lines.insert(base + 1, own);
+        return lines.join(QLatin1Char('\n'));
+    }
+    for (const QString &name : lines[excluded].split(gap))
+        packages.removeAll(name);
+    if (!packages.isEmpty())
+        lines[excluded] = lines[excluded].trimmed() + QLatin1Char(' ') + packages.join(QLatin1Char(' '));
+    return lines.join(QLatin1Char('\n'));
+}
+
+} // namespace
+
+void keepOtherUpdatersAway(const PlanContext &context, const Host &host, StepBuilder &step)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const auto tell = [&](const ManagedFile &file, const QString &what) {
+        if (step.add(Files{{file}}))
+            step.note({{what, PlanText::tr("howdahctl update does that, one host after another: run it every month")}});
+    };
+    if (facts.file(needrestartFolder).kind == FileKind::Directory)
+        tell({needrestartRules, Secret(QByteArray(leaveCluster))},
+             PlanText::tr("keeps needrestart from restarting the cluster's services"));
+    if (facts.file(unattendedProgram).kind != FileKind::Absent)
+        tell({unattendedRules, Secret(unattendedText(packagesOfCluster(context, host)).toUtf8())},
+             PlanText::tr("keeps unattended-upgrades from updating the cluster's packages"));
+    if (const FileFact &found = facts.file(automaticSettings); found.content) {
+        // Latin-1 gives every byte back as it was.
+        const QString text =
+            automaticText(QString::fromLatin1(found.content->reveal()), packagesOfCluster(context, host));
+        tell({automaticSettings, Secret(text.toLatin1()), found.owner, found.group, found.mode},
+             PlanText::tr("keeps dnf-automatic from updating the cluster's packages"));
+    }
+}
+
+void askForOtherUpdaters(FactRequest &request)
+{
+    request.directories << needrestartFolder << unattendedProgram;
+    request.files << needrestartRules << unattendedRules << automaticSettings;
+}
+
+} // namespace howdah

@@ -1,0 +1,89 @@
+#include "core/plan/recipes/packages/package_sources.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <array>
+
+namespace howdah {
+
+namespace {
+
+struct Repository {
+    const char *id;
+    const char *title;
+    /// Of a repository that has the same packages, in its name or address. %1 = PostgreSQL's version, here and below.
+    const char *known;
+    const char *address;
+    const char *key;
+    const char *more = "";
+};
+
+constexpr auto pgdgKey =
+    "https://download.postgresql.org/pub/repos/yum/keys/PGDG-RPM-GPG-KEY-%3RHEL"; // %3: another architecture has another
+
+// pgBackRest and Patroni lean on EPEL. Of PGDG's extras only what the system has not, or has too old: EL 8's HAProxy is of 2018.
+constexpr std::array<Repository, 4> repositories{{
+    {"howdah-pgdg%1", "PostgreSQL %1", R"(pgdg[-_]?%1\b|/%1/redhat/)",
+     "https://download.postgresql.org/pub/repos/yum/%1/redhat/rhel-$releasever-$basearch", pgdgKey},
+    {"howdah-pgdg-common", "PostgreSQL, packages of all versions", R"(pgdg[-_]?common|/common/redhat/)",
+     "https://download.postgresql.org/pub/repos/yum/common/redhat/rhel-$releasever-$basearch", pgdgKey},
+    {"howdah-pgdg-extras", "PostgreSQL, what its clusters need", R"(pgdg.*extras|/extras/redhat/)",
+     "https://download.postgresql.org/pub/repos/yum/extras/redhat/rhel-$releasever-$basearch", pgdgKey,
+     "includepkgs=etcd%4\n"},
+    {"howdah-epel", "Extra Packages for Enterprise Linux", R"(epel(?!-?(testing|debug|source|next)))",
+     "https://dl.fedoraproject.org/pub/epel/%2/Everything/$basearch",
+     "https://dl.fedoraproject.org/pub/epel/RPM-GPG-KEY-EPEL-%2"},
+}};
+
+/// Name and addresses of each repository of the host that is switched on, but for ours.
+QStringList activeOn(const HostFacts &facts, const QString &ownFile)
+{
+    static const QRegularExpression section(QStringLiteral("^\\s*\\["), QRegularExpression::MultilineOption);
+    static const QRegularExpression off(QStringLiteral("^\\s*enabled\\s*=\\s*(0|no|false|off)\\b"),
+                                        QRegularExpression::MultilineOption
+                                            | QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression address(QStringLiteral("^\\s*(baseurl|mirrorlist|metalink)\\s*=.*(\\n[ \\t]+.*)*"),
+                                            QRegularExpression::MultilineOption);
+    QStringList found;
+    for (auto file = facts.files.cbegin(); file != facts.files.cend(); ++file) {
+        if (!file.key().startsWith(QLatin1String("/etc/yum.repos.d/")) || file.key() == ownFile || !file->content)
+            continue;
+        const QStringList parts = QString::fromUtf8(file->content->reveal()).split(section).mid(1);
+        for (const QString &part : parts) {
+            if (!part.contains(off))
+                found << part.section(QLatin1Char(']'), 0, 0) + QLatin1Char(' ') + address.match(part).captured();
+        }
+    }
+    return found;
+}
+
+} // namespace
+
+std::vector<ManagedFile> yumSource(const Platform &platform, const HostFacts &facts)
+{
+    const QStringList active = activeOn(facts, platform.pgdgFile);
+    const bool isArm = facts.os.architecture == QLatin1String("aarch64");
+    const auto filled = [&](const char *text) {
+        return QString::fromLatin1(text)
+            .replace(QLatin1String("%1"), QString::number(platform.postgresVersion))
+            .replace(QLatin1String("%2"), platform.release)
+            .replace(QLatin1String("%3"), isArm ? QStringLiteral("AARCH64-") : QString())
+            .replace(QLatin1String("%4"), platform.modules == Modules::On ? QStringLiteral(" haproxy") : QString());
+    };
+    QString text = QStringLiteral("# Written by Howdah: PostgreSQL's own packages, and those that they need.\n");
+    bool isComplete = true;
+    for (const Repository &one : repositories) {
+        const QRegularExpression known(filled(one.known), QRegularExpression::CaseInsensitiveOption);
+        if (std::any_of(active.begin(), active.end(), [&](const QString &found) { return found.contains(known); }))
+            continue;
+        isComplete = false;
+        text += QStringLiteral("\n[%1]\nname=%2\nbaseurl=%3\ngpgcheck=1\ngpgkey=%4\n%5")
+                    .arg(filled(one.id), filled(one.title), filled(one.address), filled(one.key), filled(one.more));
+    }
+    if (isComplete && facts.file(platform.pgdgFile).kind == FileKind::Absent)
+        return {};
+    return {{platform.pgdgFile, Secret(text)}};
+}
+
+} // namespace howdah

@@ -1,0 +1,184 @@
+#include "core/plan/recipes/patroni/access_rules.h"
+
+#include "core/plan/firewall_rules.h"
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/haproxy/balancer_access.h"
+#include "core/plan/recipes/patroni/patroni_files.h"
+#include "core/project/hba_line.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+/// Not the name of a host: PostgreSQL would look up the name of the address from which a connection comes, and DNS has one for few hosts.
+QStringList hbaAddresses(const Host &host, const ClusterFacts &facts)
+{
+    QStringList addresses;
+    for (const QString &source : sourcesOf(host, facts))
+        addresses << source + (source.contains(QLatin1Char(':')) ? QLatin1String("/128") : QLatin1String("/32"));
+    return addresses.isEmpty() ? QStringList{host.memberAddress()} : addresses;
+}
+
+/// The same people with the same method, whether over TLS or not.
+bool isSameAccess(const HbaLine &one, const HbaLine &other)
+{
+    return one.database == other.database && one.user == other.user && one.address == other.address
+           && one.method == other.method && one.options == other.options;
+}
+
+bool isLocal(const QString &rule)
+{
+    return rule.simplified().startsWith(QLatin1String("local "));
+}
+
+constexpr QLatin1String noSuperuser("host all postgres all reject");
+
+/// Where a database belongs to the superuser, applications have no other role to log in with.
+bool clientsNeedSuperuser(const Project &project)
+{
+    const std::vector<Database> &databases = project.postgres.databases;
+    return std::any_of(databases.begin(), databases.end(), [](const Database &database) {
+        return database.owner.isEmpty() || database.owner == QLatin1String("postgres");
+    });
+}
+
+/// What a deployment takes from people who log in as the superuser over the network.
+std::vector<Note> lostSuperuser(const PlanContext &context, const QJsonArray &present)
+{
+    const Project &project = context.project;
+    const bool hasClients = !project.withRole(Role::Haproxy).empty() || !project.postgres.clientNetworks.isEmpty();
+    if (present.isEmpty() || present.contains(noSuperuser) || clientsNeedSuperuser(project) || !hasClients
+        || isAdopted(project))
+        return {};
+    return {{PlanText::tr("lets the superuser postgres log in from the members alone, no longer from client networks "
+                          "and through load balancers"),
+             PlanText::tr("for an exception, add a line to postgres.hba in the project: hostssl all postgres "
+                          "ADDRESS/32 scram-sha-256")}};
+}
+
+/// Of a server that was taken over. Its own rules decide as they did: before them stands only what Patroni needs, behind them what is new. "md5" takes
+/// SCRAM where a password is stored so, and lets in who has an old one, too.
+QStringList adoptedRules(const Project &project, const ClusterFacts &facts)
+{
+    QStringList rules{QStringLiteral("local all postgres peer"),
+                      QStringLiteral("host replication replicator 127.0.0.1/32 scram-sha-256"),
+                      QStringLiteral("host replication replicator ::1/128 scram-sha-256")};
+    const QString members = project.security.tls ? QStringLiteral("hostssl") : QStringLiteral("host");
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        for (const QString &address : hbaAddresses(*member, facts))
+            rules << QStringLiteral("%1 replication replicator %2 scram-sha-256").arg(members, address)
+                  << QStringLiteral("%1 all replicator,rewinder %2 scram-sha-256").arg(members, address);
+    }
+    rules << QStringLiteral("host all rewinder all reject") << project.postgres.hba
+          << QStringLiteral("host all postgres,replicator all reject");
+    QStringList clients = project.postgres.clientNetworks;
+    for (const Host *balancer : project.withRole(Role::Haproxy))
+        clients << hbaAddresses(*balancer, facts);
+    for (const QString &address : clients)
+        rules << QStringLiteral("%1 all all %2 md5")
+                     .arg(project.security.plainClients ? QStringLiteral("host") : members, address);
+    return rules;
+}
+
+} // namespace
+
+QStringList hbaRules(const Project &project, const ClusterFacts &facts)
+{
+    if (isAdopted(project))
+        return adoptedRules(project, facts);
+    QStringList rules;
+    for (const QString &rule : project.postgres.hba) {
+        if (isLocal(rule))
+            rules << rule;
+    }
+    if (!rules.isEmpty())
+        rules.prepend(QStringLiteral("local all postgres peer"));
+    rules << QStringLiteral("local all all peer") << QStringLiteral("host all all 127.0.0.1/32 scram-sha-256")
+          << QStringLiteral("host all all ::1/128 scram-sha-256")
+          << QStringLiteral("host replication replicator 127.0.0.1/32 scram-sha-256");
+    const std::vector<const Host *> hosts = project.withRole(Role::Postgres);
+    // Patroni asks its own server at "localhost", which may be either.
+    if (std::any_of(hosts.begin(), hosts.end(), [&](const Host *member) {
+            return postgresListen(project, *member, facts.value(member->name)).startsWith(QLatin1Char('*'));
+        }))
+        rules << QStringLiteral("host replication replicator ::1/128 scram-sha-256");
+    const SecuritySettings &security = project.security;
+    const QString members = security.tls ? QStringLiteral("hostssl") : QStringLiteral("host");
+    const QString clients = security.plainClients ? QStringLiteral("host") : members;
+    for (const Host *member : hosts) {
+        // Through a load balancer that runs on a member, clients come from that member's address.
+        const QString roles =
+            member->has(Role::Haproxy) ? QStringLiteral("replicator,rewinder") : QStringLiteral("all");
+        for (const QString &address : hbaAddresses(*member, facts))
+            rules << QStringLiteral("%1 replication replicator %2 scram-sha-256").arg(members, address)
+                  << QStringLiteral("%1 all %2 %3 scram-sha-256").arg(members, roles, address);
+    }
+    // Only members log in as these.
+    rules << QStringLiteral("host all replicator,rewinder all reject");
+    for (const QString &rule : project.postgres.hba) {
+        if (!isLocal(rule))
+            rules << rule;
+    }
+    if (!clientsNeedSuperuser(project))
+        rules << noSuperuser;
+    for (const Host *balancer : project.withRole(Role::Haproxy)) {
+        for (const QString &address : hbaAddresses(*balancer, facts))
+            rules << QStringLiteral("%1 all all %2 scram-sha-256").arg(clients, address);
+    }
+    for (const QString &network : project.postgres.clientNetworks)
+        rules << QStringLiteral("%1 all all %2 scram-sha-256").arg(clients, network);
+    return rules;
+}
+
+std::vector<Note> lostRules(const PlanContext &context)
+{
+    std::vector<HbaLine> wanted;
+    for (const QString &rule : hbaRules(context.project, context.facts)) {
+        if (const std::optional<HbaLine> line = parseHbaLine(rule))
+            wanted.push_back(*line);
+    }
+    QStringList hosts; // by a name they stand in what an earlier release has written
+    for (const Host &host : context.project.hosts)
+        hosts << host.memberAddress();
+    const HostFacts none;
+    const HostFacts &facts = context.leader != nullptr ? context.factsOf(*context.leader) : none;
+    const QJsonObject config = facts.patroniConfig.value_or(QJsonObject());
+    const QJsonArray present = config[QLatin1String("postgresql")][QLatin1String("pg_hba")].toArray();
+    std::vector<Note> notes = lostSuperuser(context, present);
+    for (const QJsonValue rule : present) {
+        const std::optional<HbaLine> line = parseHbaLine(rule.toString());
+        const bool stays =
+            line
+            && (hosts.contains(line->address) || std::any_of(wanted.begin(), wanted.end(), [&](const HbaLine &other) {
+                    return isSameAccess(*line, other);
+                }));
+        if (!stays && !rule.toString().trimmed().isEmpty())
+            notes.push_back({PlanText::tr("takes a line out of pg_hba.conf: %1").arg(rule.toString()),
+                             PlanText::tr("to keep it, add it to postgres.hba in the project")});
+    }
+    return notes;
+}
+
+std::vector<Note> bypassNotes(const PlanContext &context)
+{
+    QStringList rules;
+    for (const Host *balancer : context.project.withRole(Role::Haproxy)) {
+        for (const QString &source : admittedSources(context.project, *balancer, context.facts))
+            rules << bypassedRules(source, context.project, context.facts);
+    }
+    rules.removeDuplicates();
+    std::vector<Note> notes;
+    for (const QString &rule : rules)
+        notes.push_back({PlanText::tr("allows clients to bypass the rule \"%1\" through a load balancer").arg(rule),
+                         PlanText::tr("PostgreSQL sees only the load balancer's address: exclude these clients from "
+                                      "postgres.client_networks, or add the same rule for that address")});
+    return notes;
+}
+
+} // namespace howdah

@@ -1,0 +1,84 @@
+#include "core/plan/recipes/patroni/await_member.h"
+
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/recipe_script.h"
+#include "core/project/tls_names.h"
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr QLatin1String recovered("recovered");
+
+QString pathOf(MemberStart start)
+{
+    switch (start) {
+    case MemberStart::Bootstrap: return QStringLiteral("/primary");
+    case MemberStart::Replica: return QStringLiteral("/replica");
+    case MemberStart::Rejoin:
+    case MemberStart::Election: break;
+    }
+    return QStringLiteral("/health");
+}
+
+QString goalOf(MemberStart start)
+{
+    if (start == MemberStart::Bootstrap)
+        return PlanText::tr("ask Patroni's REST API until this member leads, or until it is clear that it cannot");
+    if (start == MemberStart::Election)
+        return PlanText::tr(
+            "ask Patroni's REST API until this member runs and somebody leads, or until it is clear that it cannot");
+    return PlanText::tr("ask Patroni's REST API until this member runs, or until it is clear that it cannot");
+}
+
+QString newBeginning(MemberStart start, const QString &anew)
+{
+    if (start == MemberStart::Bootstrap)
+        return PlanText::tr(
+            "if %1 is what an interrupted initdb left and nobody ever led the cluster, once: stop Patroni, "
+            "remove the keys of that try from etcd (patronictl remove), mv %1 %1.interrupted-<time>, "
+            "start Patroni");
+    if (anew == recovered)
+        return PlanText::tr("if %1 is what an interrupted copy left and Patroni recovered as if it had led, once: stop "
+                            "Patroni, mv %1 %1.interrupted-<time>, start Patroni");
+    return PlanText::tr(
+        "if %1 is what an interrupted copy left, once: stop Patroni, mv %1 %1.interrupted-<time>, start Patroni");
+}
+
+QString shown(const QString &data, MemberStart start, const QString &anew)
+{
+    QStringList parts{goalOf(start)};
+    if (start == MemberStart::Rejoin || start == MemberStart::Election)
+        parts << PlanText::tr("while it starts, have the leader write now and then (SELECT txid_current()), which a "
+                              "member may wait for after pg_rewind");
+    if (!anew.isEmpty())
+        parts << newBeginning(start, anew).arg(data);
+    return parts.join(QStringLiteral("; "));
+}
+
+} // namespace
+
+Command awaitMember(const PlanContext &context, const Host &host, MemberStart start, bool mayBeginAnew)
+{
+    const Project &project = context.project;
+    const QString data = context.dataDirectory(host);
+    const FileFact &directory = context.factsOf(host).file(data);
+    const bool rejoinsWithData = (start == MemberStart::Rejoin || start == MemberStart::Election)
+                                 && directory.kind == FileKind::Directory && !directory.empty;
+    const QString anew = !mayBeginAnew                     ? (rejoinsWithData ? QString(recovered) : QString())
+                         : start == MemberStart::Bootstrap ? QStringLiteral("bootstrap")
+                                                           : QStringLiteral("copy");
+    // A replica copies all of the leader's data before it runs; that may take hours.
+    return Command::program({QStringLiteral("bash"), QStringLiteral("-u"), QStringLiteral("-c"),
+                             recipeScript(QStringLiteral("await_member.sh")), QStringLiteral("howdah"),
+                             context.paths.patroniUnit(), QString::number(project.patroni.restPort), pathOf(start),
+                             project.security.tls ? tlsAuthorityFile(project.cluster) : QString(), data,
+                             project.cluster, context.platformOf(host).binDir, anew,
+                             start == MemberStart::Election ? host.name : QString()})
+        .within(start == MemberStart::Bootstrap ? 300s : 24h)
+        .shownAs(shown(data, start, anew));
+}
+
+} // namespace howdah

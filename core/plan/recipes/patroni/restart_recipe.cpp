@@ -1,0 +1,132 @@
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/etcd/etcd_order.h"
+#include "core/plan/recipes/patroni/patroni_files.h"
+#include "core/plan/recipes/recipes.h"
+#include "core/resource/act.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+constexpr QLatin1String librariesKey("shared_preload_libraries");
+
+QStringList listOf(const QString &libraries)
+{
+    QStringList names;
+    for (const QString &name : libraries.split(QLatin1Char(','), Qt::SkipEmptyParts))
+        names << name.trimmed();
+    return names;
+}
+
+/// What the member's server has yet to load. Of one that does not tell, nothing is known.
+QStringList missingOn(const HostFacts &facts, const QString &wanted)
+{
+    QStringList missing;
+    if (!facts.settings || !facts.settings->inForce.contains(librariesKey))
+        return missing;
+    const QStringList loaded = listOf(facts.settings->inForce[librariesKey].value);
+    for (const QString &library : listOf(wanted)) {
+        if (!loaded.contains(library))
+            missing << library;
+    }
+    return missing;
+}
+
+/// Patroni reads the configuration every loop_wait seconds, and has it written for PostgreSQL then. patronictl looks for a member at the address
+/// that etcd has of it, and ends well also where the restart did not.
+constexpr auto restartScript =
+    R"sh(name=$1 wanted=$2 psql=$3 port=$4 config=$5 cluster=$6 member=$7 address=$8 seconds=$9
+ask() { PGOPTIONS='-c search_path=pg_catalog' "$psql" -XAtq -h /var/run/postgresql -p "$port" -d postgres -c "$1"; }
+is_in_force() { ask "SHOW $name" | grep -qxF -e "$wanted"; }
+is_written() { ask "SELECT setting FROM pg_file_settings WHERE name = '$name' ORDER BY seqno DESC LIMIT 1" | grep -qxF -e "$wanted"; }
+is_listed() { [ -z "$address" ] || patronictl -c "$config" list -f tsv "$cluster" | grep -qiwF -e "$address"; }
+! is_in_force || exit 0
+until is_written && is_listed; do
+    seconds=$((seconds - 1))
+    if [ "$seconds" -le 0 ]; then
+        echo "Patroni on $member has not taken $name = $wanted" >&2
+        exit 1
+    fi
+    sleep 1
+done
+timeout 300 patronictl -c "$config" restart "$cluster" "$member" --force
+is_in_force || {
+    echo "PostgreSQL on $member was not restarted" >&2
+    exit 1
+}
+)sh";
+
+/// A setting that PostgreSQL reads when it starts, and without which the deployment cannot go on.
+struct NeededRestart {
+    const Host *member;
+    const char *step;
+    QString title;
+    QString summary;
+    QString setting;
+    QString value;
+    QString newAddress{};
+};
+
+Command restartCommand(const PlanContext &context, const NeededRestart &restart)
+{
+    const Project &project = context.project;
+    const Host &host = *restart.member;
+    return Command::script(QString::fromLatin1(restartScript),
+                           {restart.setting, restart.value, context.platformOf(host).binDir + QStringLiteral("/psql"),
+                            QString::number(project.postgres.port), context.paths.patroniConfig(), project.cluster,
+                            host.name, restart.newAddress, QString::number(project.patroni.loopWait + 30)})
+        .as(QStringLiteral("postgres"))
+        .within(std::chrono::seconds(project.patroni.loopWait + 400))
+        .shownAs(PlanText::tr("patronictl restart %1 %2, when Patroni has read the new %3")
+                     .arg(project.cluster, host.name, restart.setting));
+}
+
+/// For each reason the leader comes last.
+std::vector<NeededRestart> neededRestarts(const PlanContext &context)
+{
+    std::vector<const Host *> members = context.project.withRole(Role::Postgres);
+    std::erase_if(members, [&](const Host *host) { return awaitsTakeOver(context, *host); });
+    std::stable_partition(members.begin(), members.end(), [&](const Host *host) { return host != context.leader; });
+    std::vector<NeededRestart> restarts;
+    for (const Host *host : members) {
+        const HostFacts &facts = context.factsOf(*host);
+        if (listensElsewhere(*host, facts))
+            restarts.push_back({host, "address", PlanText::tr("Restart PostgreSQL for its new address"),
+                                PlanText::tr("Listen at %1").arg(host->memberAddress()),
+                                QStringLiteral("listen_addresses"),
+                                postgresListen(context.project, *host, facts).section(QLatin1Char(':'), 0, -2),
+                                host->memberAddress()});
+    }
+    const QString libraries = wantedParameters(context).value(librariesKey);
+    for (const Host *host : members) {
+        if (const QStringList missing = missingOn(context.factsOf(*host), libraries); !missing.isEmpty())
+            restarts.push_back({host, "libraries", PlanText::tr("Restart PostgreSQL for new libraries"),
+                                PlanText::tr("Load %1").arg(missing.join(QStringLiteral(", "))), librariesKey,
+                                libraries});
+    }
+    return restarts;
+}
+
+} // namespace
+
+void planRestarts(const PlanContext &context, PlanBuilder &plan)
+{
+    if (context.leader == nullptr || !context.initialized || nobodyLeads(context))
+        return;
+    QStringList before = etcdIsAtRest(context);
+    before << stepId(*context.leader, "settings");
+    for (const NeededRestart &restart : neededRestarts(context)) {
+        const Host &host = *restart.member;
+        StepBuilder step(stepId(host, restart.step), context.factsOf(host), restart.title);
+        step.needs(before);
+        step.needs({stepId(host, "patroni"), stepId(host, "own-settings")});
+        step.add(Act::always(restart.summary, {restartCommand(context, restart)}, {QStringLiteral("PostgreSQL")}));
+        before = QStringList{step.id()}; // one after another
+        plan.add(std::move(step));
+    }
+}
+
+} // namespace howdah

@@ -1,0 +1,248 @@
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/pgbackrest/configured_repository.h"
+#include "core/plan/recipes/postgres/role_sql.h"
+#include "core/plan/recipes/recipes.h"
+
+#include "core/project/file/yaml_parser.h"
+#include "core/project/required_secrets.h"
+#include "core/project/tls_names.h"
+#include "core/secrets/stored_password.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+/// For a path of keys in a YAML file; nullopt = not there.
+std::optional<QString> valueIn(const FileFact &file, const QStringList &path)
+{
+    if (!file.content)
+        return std::nullopt;
+    const Result<YamlValue> read = parseYaml(file.content->reveal(), QString());
+    if (!read)
+        return std::nullopt;
+    const YamlValue *value = &*read;
+    for (const QString &key : path) {
+        value = value->find(key);
+        if (value == nullptr)
+            return std::nullopt;
+    }
+    return value->text;
+}
+
+/// Backups are encrypted with one passphrase for good, and the hosts may have its only copy.
+void refuseOtherPassphrase(const PlanContext &context, PlanBuilder &plan)
+{
+    const QString wanted = context.secret(secret_name::repositoryCipher);
+    for (const Host *member : context.project.withRole(Role::Postgres)) {
+        const FileFact &file = context.factsOf(*member).file(QLatin1String(ClusterPaths::pgbackrestConfig));
+        const ConfiguredRepository repository = configuredRepository(file, context.project.cluster);
+        if (!context.project.backup.encrypt || wanted.isEmpty() || repository.passphrase.isEmpty()
+            || repository.passphrase == wanted || !repository.isPlaceOf(context.project.backup))
+            continue;
+        plan.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("%1 has another secret \"%2\" than this project's secrets")
+                              .arg(member->name, QLatin1String(secret_name::repositoryCipher)),
+                          PlanText::tr("put the passphrase of before back among the secrets: what is in the repository "
+                                       "can be read with it alone. For another one, set another backup.path, too"),
+                          {}});
+        return; // the others will say the same
+    }
+}
+
+/// Of the secrets that a deployment changes on the hosts: is one of them there as it is among the project's? Each is tried where it is used.
+bool sharesASecret(const PlanContext &context)
+{
+    const Secrets &secrets = context.inputs.secrets;
+    const HostFacts &leader = context.factsOf(*context.leader);
+    const QMap<QString, Secret> stored = leader.postgres ? leader.postgres->passwords : QMap<QString, Secret>();
+    for (const PasswordRole &account : passwordRoles(context.project)) {
+        for (const QString &name : {account.secret, secret_name::replaced(account.secret)}) {
+            if (opensRole(secrets.value(name), account.role, stored.value(account.role)))
+                return true;
+        }
+    }
+    const QStringList rest{QStringLiteral("restapi"), QStringLiteral("authentication"), QStringLiteral("password")};
+    for (const Host *member : context.project.withRole(Role::Postgres)) {
+        const HostFacts &facts = context.factsOf(*member);
+        const FileFact &key = facts.file(tlsKeyFile(context.project.cluster, QStringLiteral("postgres")));
+        if (valueIn(facts.file(context.paths.patroniConfig()), rest) == context.secret(secret_name::restApi)
+            || (key.content && *key.content == secrets.value(secret_name::hostKey(member->name))))
+            return true;
+    }
+    return false;
+}
+
+/// Passwords may be changed, and all of them at once. Secrets that have nothing at all in common with the cluster are those of another one, or were
+/// made anew on a computer that does not have its own: with them, every application would lose its login.
+void refuseForeignSecrets(const PlanContext &context, PlanBuilder &plan)
+{
+    const HostFacts &leader = context.factsOf(*context.leader);
+    const bool areKnown = !context.secret(secret_name::superuser).isEmpty(); // a check goes without
+    if (!areKnown || !leader.postgres || leader.postgres->passwords.isEmpty() || sharesASecret(context))
+        return;
+    plan.refuse(Error{
+        ErrorKind::Blocked,
+        PlanText::tr("none of this project's secrets is one of the running cluster %1").arg(context.project.cluster),
+        PlanText::tr("deploy with the secrets that it was made with (--secrets FILE, or the keychain of that desktop). "
+                     "To change them all, leave the password of Patroni's REST API (%1) for a second deployment")
+            .arg(QLatin1String(secret_name::restApi)),
+        {}});
+}
+
+/// As the first member that answers lists them.
+QJsonArray runningMembers(const PlanContext &context)
+{
+    for (const Host *asked : context.project.withRole(Role::Postgres)) {
+        if (const std::optional<QJsonObject> &list = context.factsOf(*asked).patroniCluster)
+            return list->value(QLatin1String("members")).toArray();
+    }
+    return {};
+}
+
+/// HAProxy is told of the project's members alone, so that a leader which is none of them would be lost to all clients.
+void refuseForgottenMembers(const PlanContext &context, PlanBuilder &plan)
+{
+    for (const QJsonValue member : runningMembers(context)) {
+        const QString name = member[QLatin1String("name")].toString();
+        const Host *known = context.project.findHost(name);
+        if (name.isEmpty() || (known != nullptr && known->has(Role::Postgres)))
+            continue;
+        plan.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("%1 is a running member of cluster %2, and the project does not have it as one")
+                              .arg(name, context.project.cluster),
+                          PlanText::tr("put it back into the project; or end it first: switch over if it leads, then "
+                                       "on %1 `systemctl disable --now %2`, and deploy again half a minute later")
+                              .arg(name, context.paths.patroniUnit()),
+                          {}});
+    }
+}
+
+/// PostgreSQL takes another port with a restart, and load balancers at once: in between, no client would get through.
+void refuseOtherPort(const PlanContext &context, PlanBuilder &plan)
+{
+    const int wanted = context.project.postgres.port;
+    for (const QJsonValue member : runningMembers(context)) {
+        const int port = member[QLatin1String("port")].toInt(wanted);
+        if (port == wanted)
+            continue;
+        plan.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("PostgreSQL on %1 listens on port %2, and the project wants %3")
+                              .arg(member[QLatin1String("name")].toString())
+                              .arg(port)
+                              .arg(wanted),
+                          PlanText::tr("set postgres.port to %1: a running cluster keeps its port").arg(port),
+                          {}});
+        return; // the others will say the same
+    }
+}
+
+/// Where a member's Patroni finds etcd: "10.1.0.11:2379".
+QStringList etcdOf(const PlanContext &context, const Host &member)
+{
+    const FileFact &file = context.factsOf(member).file(context.paths.patroniConfig());
+    const Result<YamlValue> read = file.content ? parseYaml(file.content->reveal(), QString()) : YamlValue();
+    const YamlValue *section = read ? read->find(QStringLiteral("etcd3")) : nullptr;
+    const YamlValue *hosts = section != nullptr ? section->find(QStringLiteral("hosts")) : nullptr;
+    QStringList addresses;
+    if (hosts != nullptr) {
+        for (const YamlValue &host : hosts->items)
+            addresses << host.text;
+    }
+    return addresses;
+}
+
+/// In an empty etcd whoever comes first takes the lead, and the leader of before would not know.
+void refuseAnotherEtcd(const PlanContext &context, PlanBuilder &plan)
+{
+    const std::vector<const Host *> voters = context.project.withRole(Role::Etcd);
+    const auto isVoter = [&](const QString &address) {
+        return std::any_of(voters.begin(), voters.end(), [&](const Host *voter) {
+            return address.startsWith(inUrl(voter->memberAddress()) + QLatin1Char(':'));
+        });
+    };
+    QStringList known;
+    for (const Host *member : context.project.withRole(Role::Postgres))
+        known += etcdOf(context, *member);
+    known.removeDuplicates();
+    if (known.isEmpty() || std::any_of(known.begin(), known.end(), isVoter))
+        return;
+    plan.refuse(Error{ErrorKind::Blocked,
+                      PlanText::tr("cluster %1 uses the etcd on %2, and the project has none of these voters")
+                          .arg(context.project.cluster, known.join(QStringLiteral(", "))),
+                      PlanText::tr("keep one of them at first, and deploy: the voters that come learn from it what "
+                                   "etcd knows. Then replace that one, too"),
+                      {}});
+}
+
+/// Of the database that the stanza archives now: after an upgrade it knows several. 0 = not told.
+qint64 identifierOf(const QJsonObject &stanza)
+{
+    qint64 identifier = 0;
+    int newest = 0;
+    for (const QJsonValue database : stanza[QLatin1String("db")].toArray()) {
+        if (const int id = database[QLatin1String("id")].toInt(); id > newest) {
+            newest = id;
+            identifier = database[QLatin1String("system-id")].toInteger();
+        }
+    }
+    return identifier;
+}
+
+/// The stanza in the repository belongs to one cluster, and pgBackRest archives nothing into another's.
+void refuseForeignStanza(const PlanContext &context, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(*context.leader);
+    const QString own = facts.control.value(context.dataDirectory(*context.leader)).systemIdentifier;
+    const qint64 theirs = identifierOf(stanzaOf(context.project, facts));
+    if (own.isEmpty() || theirs == 0 || QString::number(theirs) == own)
+        return;
+    plan.refuse(Error{
+        ErrorKind::Blocked,
+        PlanText::tr("the repository holds the backups of another cluster %1 (system identifier %2; this one has %3)")
+            .arg(context.project.cluster)
+            .arg(theirs)
+            .arg(own),
+        PlanText::tr("set another backup.path, or another bucket: each cluster needs a place of its own"),
+        {}});
+}
+
+/// Each file in the repository is as it was written: with the other setting, none of them could be read.
+void refuseOtherEncryption(const PlanContext &context, PlanBuilder &plan)
+{
+    const BackupSettings &backup = context.project.backup;
+    const HostFacts &facts = context.factsOf(*context.leader);
+    const ConfiguredRepository repository =
+        configuredRepository(facts.file(QLatin1String(ClusterPaths::pgbackrestConfig)), context.project.cluster);
+    const bool isMissing =
+        stanzaOf(context.project, facts)[QLatin1String("status")][QLatin1String("code")].toInt() == 1;
+    if (backup.type == RepositoryType::None || isMissing || !repository.isPlaceOf(backup)
+        || repository.passphrase.isEmpty() != backup.encrypt)
+        return;
+    plan.refuse(Error{ErrorKind::Blocked,
+                      backup.encrypt
+                          ? PlanText::tr("the repository of %1 is not encrypted, and the project wants it to be")
+                                .arg(context.project.cluster)
+                          : PlanText::tr("the repository of %1 is encrypted, and the project wants it not to be")
+                                .arg(context.project.cluster),
+                      PlanText::tr("set backup.encrypt back, or another backup.path, where new backups begin"),
+                      {}});
+}
+
+} // namespace
+
+void refuseUnsafeChanges(const PlanContext &context, PlanBuilder &plan)
+{
+    if (context.leader == nullptr || !context.initialized)
+        return;
+    refuseOtherPassphrase(context, plan);
+    refuseForeignSecrets(context, plan);
+    refuseForgottenMembers(context, plan);
+    refuseOtherPort(context, plan);
+    refuseAnotherEtcd(context, plan);
+    refuseForeignStanza(context, plan);
+    refuseOtherEncryption(context, plan);
+}
+
+} // namespace howdah

@@ -1,0 +1,123 @@
+#include "core/plan/recipes/pgbackrest/start_from_backup.h"
+
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/recipe_script.h"
+#include "core/plan/recipes/recipes.h"
+#include "core/plan/verified_restore.h"
+#include "core/resource/act.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A Patroni that runs, or starts with its host, would make a cluster of its own while the data are copied.
+void refuseRunningPatroni(const PlanContext &context, StepBuilder &step)
+{
+    const QString unit = context.paths.patroniUnit();
+    for (const Host *member : context.project.withRole(Role::Postgres)) {
+        const UnitFact found = context.factsOf(*member).unit(unit);
+        if (found.active == QLatin1String("active") || found.enabled == QLatin1String("enabled"))
+            step.refuse(Error{
+                ErrorKind::Blocked,
+                PlanText::tr(
+                    "Patroni runs on %1, or starts with it, and would make an empty cluster before the data are back")
+                    .arg(member->name),
+                PlanText::tr("on %1: systemctl disable --now %2").arg(member->name, unit),
+                {}});
+    }
+}
+
+constexpr auto installRestoredScript = R"sh([ -d "$1" ] || exit 0
+[ ! -d "$2" ] || rmdir "$2"
+# It holds the settings of the earlier cluster, which Patroni would copy into an empty etcd.
+rm -f "$1/patroni.dynamic.json"
+mv -T "$1" "$2"
+sync -f "$2"
+)sh";
+
+/// An earlier attempt that could not replay the whole archive makes the next one a loss, which requires the typed cluster name.
+struct RestoreFromBackup {
+    const Project *project;
+    QString data;
+    QString binDir;
+
+    [[nodiscard]] Check check(const HostFacts &facts) const
+    {
+        const FileFact &file = facts.file(incompleteRestoreFile(*project));
+        const QString incomplete = file.content ? QString::fromUtf8(file.content->reveal()) : QString();
+        const QString copy = data + QStringLiteral(".from-backup");
+        Change change;
+        change.summary = PlanText::tr("Restore the newest backup of %1, and the log after it").arg(project->cluster);
+        change.commands = {
+            restoreAndVerify(*project, {.directory = copy, .binDir = binDir, .accepted = incomplete})
+                .detached(QStringLiteral("restore"))
+                .shownAs(PlanText::tr("pgbackrest --pg1-path=%1 restore, replay all WAL, verify the result, and set "
+                                      "the passwords of Patroni's roles")
+                             .arg(copy)),
+            Command::script(QLatin1String(installRestoredScript), {copy, data})
+                .within(600s)
+                .shownAs(QStringLiteral("mv %1 %2").arg(copy, data)),
+            publishTimeline(*project, data, binDir)
+                .detached(QStringLiteral("restore-end"))
+                .shownAs(PlanText::tr("start PostgreSQL once on %1 to archive the new timeline").arg(data))};
+        if (!incomplete.isEmpty())
+            change.losses = {{PlanText::tr("all changes to %1 that the restore cannot recover (recovery ends at %2)")
+                                  .arg(project->cluster, incomplete)}};
+        return change;
+    }
+};
+
+} // namespace
+
+bool hasNoData(const PlanContext &context)
+{
+    const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
+    return std::all_of(members.begin(), members.end(), [&](const Host *member) {
+        const FileFact &data = context.factsOf(*member).file(context.dataDirectory(*member));
+        return oldDataOf(context, *member) == nullptr
+               && (data.kind == FileKind::Absent || (data.kind == FileKind::Directory && data.empty));
+    });
+}
+
+bool startsFromBackup(const PlanContext &context)
+{
+    const BackupSettings &backup = context.project.backup;
+    return backup.startFromBackup && backup.type != RepositoryType::None && !context.initialized && hasNoData(context);
+}
+
+void refuseOldBackups(const PlanContext &context, StepBuilder &step)
+{
+    if (context.project.backup.type == RepositoryType::None || context.initialized || !hasNoData(context)
+        || startsFromBackup(context))
+        return;
+    step.add(Act::always(
+        PlanText::tr("Make sure that the repository has no backups of an earlier cluster %1")
+            .arg(context.project.cluster),
+        {Command::script(recipeScript(QStringLiteral("refuse_old_backups.sh")), {context.project.cluster})
+             .as(QStringLiteral("postgres"))
+             .within(120s)
+             .shownAs(
+                 PlanText::tr("pgbackrest repo-ls backup/%1, which must be empty").arg(context.project.cluster))}));
+}
+
+void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
+{
+    if (context.leader == nullptr || !startsFromBackup(context))
+        return;
+    const Host &leader = *context.leader;
+    const QString data = context.dataDirectory(leader);
+    StepBuilder step(stepId(leader, "restore"), context.factsOf(leader), PlanText::tr("Bring back the newest backup"));
+    step.needs({stepId(leader, "packages"), stepId(leader, "disks"), stepId(leader, "patroni-files")});
+    refuseRunningPatroni(context, step);
+    step.add(RestoreFromBackup{&context.project, data, context.platformOf(leader).binDir});
+    step.diagnoseWith(Command::script(QStringLiteral("tail -n 40 -- \"$1\"/*.log 2>/dev/null"),
+                                      {context.backupLogDirectory(leader)}));
+    plan.add(std::move(step));
+}
+
+} // namespace howdah

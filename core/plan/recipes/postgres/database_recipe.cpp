@@ -1,0 +1,213 @@
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/patroni/await_member.h"
+#include "core/plan/recipes/pgbackrest/start_from_backup.h"
+#include "core/plan/recipes/postgres/role_sql.h"
+#include "core/plan/recipes/recipes.h"
+
+#include "core/project/required_secrets.h"
+#include "core/resource/act.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// What CREATE EXTENSION is called for, in an order in which each finds what it needs.
+QStringList extensionSet(const QStringList &wanted)
+{
+    QStringList all;
+    for (const QString &extension : wanted) {
+        if (extension == QLatin1String("postgis"))
+            all << QStringLiteral("postgis") << QStringLiteral("postgis_topology") << QStringLiteral("fuzzystrmatch")
+                << QStringLiteral("address_standardizer") << QStringLiteral("address_standardizer_data_us")
+                << QStringLiteral("postgis_tiger_geocoder");
+        else
+            all << extension;
+    }
+    all.removeDuplicates();
+    return all;
+}
+
+QString ownerOf(const Database &database)
+{
+    return database.owner.isEmpty() ? QStringLiteral("postgres") : database.owner;
+}
+
+const DatabaseFact *databaseNamed(const HostFacts &facts, const QString &name)
+{
+    if (!facts.postgres)
+        return nullptr;
+    const auto &databases = facts.postgres->databases;
+    const auto found =
+        std::find_if(databases.begin(), databases.end(), [&](const DatabaseFact &fact) { return fact.name == name; });
+    return found == databases.end() ? nullptr : &*found;
+}
+
+bool hasRole(const HostFacts &facts, const QString &role)
+{
+    return facts.postgres && facts.postgres->roles.contains(role);
+}
+
+bool hasEverything(const HostFacts &facts, const Database &database)
+{
+    const DatabaseFact *found = databaseNamed(facts, database.name);
+    const QStringList wanted = extensionSet(database.extensions);
+    return found != nullptr && std::all_of(wanted.begin(), wanted.end(), [&](const QString &extension) {
+               return found->extensions.contains(extension);
+           });
+}
+
+QString createDatabaseSql(const Database &database)
+{
+    return onlyBuiltIn
+           + QStringLiteral("SELECT format('CREATE DATABASE %I OWNER %I', %1, %2) WHERE NOT EXISTS (SELECT FROM "
+                            "pg_database WHERE datname = %1) \\gexec\n")
+                 .arg(sqlLiteral(database.name), sqlLiteral(ownerOf(database)));
+}
+
+QString createExtensionsSql(const Database &database)
+{
+    QString sql = QStringLiteral("SET client_min_messages = warning;\n");
+    for (const QString &extension : extensionSet(database.extensions))
+        sql += QStringLiteral("CREATE EXTENSION IF NOT EXISTS %1 CASCADE;\n").arg(sqlIdentifier(extension));
+    return sql;
+}
+
+/// The same for a psql that has yet to get its input. Where nobody led when the plan was made, any member is asked, and one that follows may be
+/// restarted just then: to be rewound, say.
+Command untilItAnswers(const Command &psql)
+{
+    return Command::script(QString::fromLatin1(R"sh(sql=$(cat)
+tries=0
+until printf '%s\n' "$sql" | "$@"; do
+    status=$?
+    tries=$((tries + 1))
+    # 2: the connection was refused or lost.
+    if [ "$status" -ne 2 ] || [ "$tries" -ge 60 ]; then exit "$status"; fi
+    sleep 1
+done
+)sh"),
+                           psql.argv())
+        .as(psql.user())
+        .within(psql.limit())
+        .shownAs(psql.display());
+}
+
+/// Patroni makes its roles once, at the end of a bootstrap. A host that went down before that leaves a cluster which leads and can never
+/// get a replica: nobody would make them later. Where no server answers that could tell, they are made if they are missing then.
+void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(*context.leader);
+    const bool serverAnswers = context.initialized && facts.postgres && !facts.postgres->inRecovery;
+    const bool mayBeUnfinished = !context.initialized && mayBeIncomplete(context, *context.leader);
+    const bool isRestored = startsFromBackup(context); // perhaps of a cluster with other roles
+    if (!serverAnswers && !mayBeUnfinished && !isRestored)
+        return;
+    StepBuilder step(stepId(*context.leader, "roles"), facts,
+                     isRestored ? PlanText::tr("Make sure that Patroni's roles are there")
+                                : PlanText::tr("Finish the interrupted bootstrap"));
+    if (!serverAnswers)
+        step.needs(stepId(*context.leader, "patroni"));
+    const auto add = [&](const QString &role, const char *secret, const QString &attributes, const QString &more) {
+        if (hasRole(facts, role))
+            return;
+        const Secret create =
+            createRoleSql(context, role, context.inputs.secrets.value(QLatin1String(secret)), attributes);
+        step.add(Act::always(
+            (serverAnswers ? PlanText::tr("Create role %1, which Patroni could not")
+                           : PlanText::tr("Create role %1, if Patroni could not"))
+                .arg(role),
+            {psqlOn(context, *context.leader, QStringLiteral("postgres"))
+                 .withSecretInput(create)
+                 .withInput(more.toUtf8())
+                 .shownAs(QStringLiteral("CREATE ROLE %1 LOGIN %2PASSWORD …").arg(sqlIdentifier(role), attributes))}));
+    };
+    add(QStringLiteral("replicator"), secret_name::replication, QStringLiteral("REPLICATION "), {});
+    add(QStringLiteral("rewinder"), secret_name::rewind, {}, rewindGrants(QStringLiteral("rewinder")));
+    plan.add(std::move(step));
+}
+
+/// Where nobody leads yet, the vote decides where databases can be made: each member gets the step, and ends it where it follows.
+QString unlessItFollows()
+{
+    return onlyBuiltIn
+           + QStringLiteral("SELECT pg_is_in_recovery() AS follows \\gset\n\\if :follows\n\\quit\n\\endif\n");
+}
+
+void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const bool unlessFollowing = nobodyLeads(context);
+    StepBuilder step(stepId(host, "databases"), facts,
+                     unlessFollowing ? PlanText::tr("Create databases and extensions if this member leads")
+                                     : PlanText::tr("Create databases and extensions"));
+    step.needs({stepId(host, "patroni"), stepId(*context.leader, "settings"), stepId(*context.leader, "libraries"),
+                stepId(*context.leader, "stanza")});
+
+    const QString postgres = QStringLiteral("postgres");
+    const QString guard = unlessFollowing ? unlessItFollows() : QString();
+    const auto ask = [&](const QString &database, const auto &withSql) {
+        const Command once = withSql(psqlOn(context, host, database));
+        return unlessFollowing ? withSql(untilItAnswers(once)) : once;
+    };
+    for (const QString &owner : databaseOwners(context.project)) {
+        if (hasRole(facts, owner))
+            continue;
+        const Secret create =
+            createRoleSql(context, owner, context.inputs.secrets.value(secret_name::databaseOwner(owner)));
+        step.add(Act::always(PlanText::tr("Create role %1").arg(owner), {ask(postgres, [&](const Command &psql) {
+                                 return psql.withInput(guard.toUtf8())
+                                     .withSecretInput(create)
+                                     .shownAs(
+                                         QStringLiteral("CREATE ROLE %1 LOGIN PASSWORD …").arg(sqlIdentifier(owner)));
+                             })}));
+    }
+    for (const Database &database : context.project.postgres.databases) {
+        std::vector<Command> commands = {ask(postgres, [&](const Command &psql) {
+            return psql.withInput((guard + createDatabaseSql(database)).toUtf8());
+        })};
+        if (!database.extensions.isEmpty()) {
+            // One that follows need not have the database yet, so that it is entered behind the guard.
+            const QString enter = QStringLiteral("\\connect %1\n").arg(sqlIdentifier(database.name));
+            const QString sql = guard + (unlessFollowing ? enter : QString()) + createExtensionsSql(database);
+            commands.push_back(ask(unlessFollowing ? postgres : database.name,
+                                   [&](const Command &psql) { return psql.withInput(sql.toUtf8()); }));
+        }
+        const QStringList extensions = extensionSet(database.extensions);
+        step.add(Act{
+            extensions.isEmpty()
+                ? PlanText::tr("Create database %1").arg(database.name)
+                : PlanText::tr("Create database %1 with %2").arg(database.name, extensions.join(QStringLiteral(", "))),
+            [database](const HostFacts &found) { return hasEverything(found, database); },
+            commands,
+            {},
+            {}});
+    }
+    step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), context.paths.patroniUnit(),
+                                        QStringLiteral("-n"), QStringLiteral("40"), QStringLiteral("--no-pager"),
+                                        QStringLiteral("-o"), QStringLiteral("cat")}));
+    plan.add(std::move(step));
+}
+
+} // namespace
+
+void planDatabases(const PlanContext &context, PlanBuilder &plan)
+{
+    if (context.leader == nullptr)
+        return;
+    planPatroniRoles(context, plan);
+    if (isAdopted(context.project) && (nobodyLeads(context) || !context.factsOf(*context.leader).postgres))
+        return; // nothing is made there unseen; the next plan sees it
+    if (!nobodyLeads(context)) {
+        planDatabasesOn(context, *context.leader, plan);
+        return;
+    }
+    for (const Host *host : context.project.withRole(Role::Postgres))
+        planDatabasesOn(context, *host, plan);
+}
+
+} // namespace howdah

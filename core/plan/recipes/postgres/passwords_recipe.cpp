@@ -1,0 +1,83 @@
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/postgres/role_sql.h"
+#include "core/plan/recipes/recipes.h"
+
+#include "core/plan/rotation.h"
+#include "core/project/required_secrets.h"
+#include "core/resource/act.h"
+#include "core/secrets/stored_password.h"
+
+namespace howdah {
+
+namespace {
+
+/// What an owner has set stays. A password with these secrets' own salt was set by them: where it fits no more, it is the secrets that were changed.
+/// One that fits and has another salt is stored anew, so that this can be told from then on.
+bool isSettled(const PlanContext &context, const PasswordRole &account, const Secret &stored, bool fits)
+{
+    const Secrets &secrets = context.inputs.secrets;
+    if (!account.isOwner || isBeingReplaced(secrets, account.secret))
+        return fits;
+    if (stored.isEmpty()) // on a server that was somebody's before, that is meant
+        return isAdopted(context.project);
+    const bool isOurs = hasSalt(stored, ownSalt(context, account.role));
+    return fits ? isOurs || !isAscii(secrets.value(account.secret)) : !isOurs;
+}
+
+/// Patroni 4.0 fails on any other, and says so in the middle of a bootstrap.
+void refuseUnfitPassword(const PasswordRole &account, PlanBuilder &plan)
+{
+    plan.refuse(Error{ErrorKind::Blocked,
+                      PlanText::tr("the password of the role %1 has letters beyond ASCII, which Patroni cannot set")
+                          .arg(account.role),
+                      PlanText::tr("write another one for \"%1\" into the secrets, or take it out, and one is made")
+                          .arg(account.secret),
+                      {}});
+}
+
+} // namespace
+
+void planPasswords(const PlanContext &context, PlanBuilder &plan)
+{
+    if (context.leader == nullptr)
+        return;
+    if (!context.initialized) {
+        for (const PasswordRole &account : passwordRoles(context.project)) {
+            if (!account.isOwner && !isAscii(context.inputs.secrets.value(account.secret)))
+                refuseUnfitPassword(account, plan);
+        }
+        return;
+    }
+    const HostFacts &facts = context.factsOf(*context.leader);
+    if (!facts.postgres || facts.postgres->inRecovery)
+        return;
+    StepBuilder step(stepId(*context.leader, "passwords"), facts, PlanText::tr("Set the passwords of roles"));
+    for (const PasswordRole &account : passwordRoles(context.project)) {
+        const Secret password = context.inputs.secrets.value(account.secret);
+        if (password.isEmpty() || !facts.postgres->roles.contains(account.role))
+            continue; // who is missing is made with it
+        const Secret stored = facts.postgres->passwords.value(account.role);
+        const bool fits = opensRole(password, account.role, stored);
+        if (isSettled(context, account, stored, fits))
+            continue;
+        if (!account.isOwner && !isAscii(password))
+            refuseUnfitPassword(account, plan);
+        step.add(
+            Act::always((fits ? PlanText::tr("Store the password of role %1 anew; it stays the same")
+                              : PlanText::tr("Give role %1 the password that the secrets have for it"))
+                            .arg(account.role),
+                        {psqlOn(context, *context.leader, QStringLiteral("postgres"))
+                             .withSecretInput(setPasswordSql(context, account.role, password))
+                             .shownAs(QStringLiteral("ALTER ROLE %1 PASSWORD …").arg(sqlIdentifier(account.role)))}));
+    }
+    // Right before Patroni learns of them on every member that runs, and not while packages are still being installed there.
+    for (const Host *member : context.project.withRole(Role::Postgres)) {
+        if (step.changes() && saysRunning(context.factsOf(*member)))
+            step.needs({stepId(*member, "packages"), stepId(*member, "disks"), stepId(*member, "time"),
+                        stepId(*member, "firewall")});
+    }
+    plan.add(std::move(step));
+}
+
+} // namespace howdah

@@ -1,0 +1,66 @@
+#include "core/plan/recipes/postgres/requirements_recipe.h"
+
+#include "core/facts/member/member_comparison.h"
+#include "core/facts/member/requirements.h"
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/recipes.h"
+#include "core/project/tls_names.h"
+#include "core/resource/act.h"
+
+namespace howdah {
+
+std::vector<Requirement> requirementsOn(const PlanContext &context, const Host &host)
+{
+    if (context.leader == nullptr || context.leader == &host || !context.factsOf(*context.leader).member)
+        return {};
+    std::vector<Requirement> requirements =
+        requirementsFor(*context.factsOf(*context.leader).member, !context.factsOf(host).control.isEmpty());
+    const QMap<QString, QString> wanted = wantedParameters(context);
+    std::erase_if(requirements, [&](const Requirement &one) {
+        return one.name.startsWith(tlsDirectory(context.project.cluster) + QLatin1Char('/'))
+               || (wanted.contains(one.setting) && !wanted[one.setting].contains(one.name));
+    });
+    return requirements;
+}
+
+void planRequirements(const PlanContext &context, PlanBuilder &plan)
+{
+    for (const Host *host : context.project.withRole(Role::Postgres)) {
+        const HostFacts &facts = context.factsOf(*host);
+        if (facts.control.contains(context.dataDirectory(*host)))
+            continue;
+        const std::vector<Requirement> requirements = requirementsOn(context, *host);
+        if (requirements.empty())
+            continue;
+        StepBuilder step(stepId(*host, "requirements"), facts, PlanText::tr("Compare the host with the leader"));
+        step.needs({stepId(*host, "packages"), stepId(*host, "disks"), stepId(*host, "patroni-files")});
+        step.add(Act::always(
+            PlanText::tr("Verify that %1 can run the databases of %2").arg(host->name, context.leader->name),
+            {verifyRequirements(requirements, context.platformOf(*host).binDir)}));
+        plan.add(std::move(step));
+    }
+}
+
+std::vector<Note> switchoverNotes(const PlanContext &context)
+{
+    std::vector<Note> notes;
+    const HostFacts &leader = context.factsOf(*context.leader);
+    if (leader.member && !leader.member->unloggedTables.isEmpty())
+        notes.push_back({PlanText::tr("empties these unlogged tables and sequences: %1")
+                             .arg(shortList(leader.member->unloggedTables)),
+                         PlanText::tr("to keep their contents, run ALTER TABLE … SET LOGGED first")});
+    if (leader.member && !leader.member->complete)
+        notes.push_back({PlanText::tr("empties all unlogged tables; not every database could be checked for them"),
+                         PlanText::tr("to keep their contents, run ALTER TABLE … SET LOGGED first")});
+    for (const Host *host : context.project.withRole(Role::Postgres)) {
+        if (host == context.leader || host->tags.noFailover)
+            continue;
+        for (const MemberDifference &difference : compareWithLeader(context.factsOf(*host), leader)) {
+            if (difference.critical)
+                notes.push_back({PlanText::tr("may promote %1. %2").arg(host->name, difference.what), difference.hint});
+        }
+    }
+    return notes;
+}
+
+} // namespace howdah

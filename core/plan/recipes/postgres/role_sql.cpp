@@ -1,0 +1,97 @@
+#include "core/plan/recipes/postgres/role_sql.h"
+
+#include "core/plan/recipes/adoption/take_over.h"
+#include "core/project/required_secrets.h"
+#include "core/project/tls_names.h"
+#include "core/secrets/stored_password.h"
+
+#include <QCryptographicHash>
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr int saltSize = 16; // PostgreSQL's own
+
+/// Sent first: what follows stands in no log, nor in pg_stat_statements, which would keep it; and it waits for no replica, which may need this very
+/// password to come back.
+QString unseen()
+{
+    return onlyBuiltIn
+           + QStringLiteral("SET log_statement = 'none'; SET log_min_duration_statement = -1; SET "
+                            "log_min_error_statement = 'panic'; SET pg_stat_statements.track_utility = off;\n"
+                            "SET synchronous_commit = local;\n");
+}
+
+QString passwordClause(const PlanContext &context, const QString &role, const Secret &password)
+{
+    const Secret stored = passwordToStore(password, ownSalt(context, role));
+    return QStringLiteral("PASSWORD ") + sqlLiteral(QString::fromUtf8(stored.reveal()));
+}
+
+} // namespace
+
+std::vector<PasswordRole> passwordRoles(const Project &project)
+{
+    std::vector<PasswordRole> roles{
+        {QStringLiteral("postgres"), QLatin1String(secret_name::superuser), isAdopted(project)},
+        {QStringLiteral("replicator"), QLatin1String(secret_name::replication)},
+        {QStringLiteral("rewinder"), QLatin1String(secret_name::rewind)}};
+    for (const QString &owner : databaseOwners(project))
+        roles.push_back({owner, secret_name::databaseOwner(owner), true});
+    return roles;
+}
+
+Secret createRoleSql(const PlanContext &context, const QString &role, const Secret &password, const QString &attributes)
+{
+    // One statement, so that no cut leaves a role of ours without its password, and one without a password is known to be meant so.
+    return Secret(
+        unseen()
+        + QStringLiteral("SELECT NOT EXISTS (SELECT FROM pg_roles WHERE rolname = %1) AS missing \\gset\n"
+                         "\\if :missing\nCREATE ROLE %2 LOGIN %3%4;\n\\endif\n")
+              .arg(sqlLiteral(role), sqlIdentifier(role), attributes, passwordClause(context, role, password)));
+}
+
+Secret setPasswordSql(const PlanContext &context, const QString &role, const Secret &password)
+{
+    return Secret(
+        unseen()
+        + QStringLiteral("ALTER ROLE %1 %2;\n").arg(sqlIdentifier(role), passwordClause(context, role, password)));
+}
+
+QString rewindGrants(const QString &role)
+{
+    QString sql;
+    for (const char *function : {"pg_ls_dir(text, boolean, boolean)", "pg_stat_file(text, boolean)",
+                                 "pg_read_binary_file(text)", "pg_read_binary_file(text, bigint, bigint, boolean)"})
+        sql += QStringLiteral("GRANT EXECUTE ON FUNCTION pg_catalog.%1 TO %2;\n")
+                   .arg(QLatin1String(function), sqlIdentifier(role));
+    return sql;
+}
+
+QByteArray ownSalt(const PlanContext &context, const QString &role)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    for (const QByteArray &part : {context.inputs.secrets.value(QLatin1String(secret_name::authority)).reveal(),
+                                   context.project.id.toUtf8(), role.toUtf8()}) {
+        hash.addData(part);
+        hash.addData(QByteArray(1, '\0'));
+    }
+    return hash.result().left(saltSize);
+}
+
+Command psqlOn(const PlanContext &context, const Host &host, const QString &database)
+{
+    // The program itself: the one in the path is a wrapper on Debian, slower by a factor of ten.
+    const QString program = context.platformOf(host).binDir + QStringLiteral("/psql");
+    return Command::program({program, QStringLiteral("-X"), QStringLiteral("-q"), QStringLiteral("-v"),
+                             QStringLiteral("ON_ERROR_STOP=1"), QStringLiteral("-h"),
+                             QStringLiteral("/var/run/postgresql"), QStringLiteral("-p"),
+                             QString::number(context.project.postgres.port), QStringLiteral("-d"), database})
+        .as(QStringLiteral("postgres"))
+        .within(300s);
+}
+
+} // namespace howdah

@@ -1,0 +1,294 @@
+#include "core/project/file/map_reader.h"
+
+#include "core/project/file/yaml_parser.h"
+#include "core/project/near_words.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+QString found(const YamlValue &value)
+{
+    switch (value.kind) {
+    case YamlValue::Kind::Null: return ReaderText::tr("nothing");
+    case YamlValue::Kind::Text:
+        return QStringLiteral("\"%1\"").arg(value.text.size() > 40 ? value.text.left(40) + QStringLiteral("…")
+                                                                   : value.text);
+    case YamlValue::Kind::List: return ReaderText::tr("a list");
+    case YamlValue::Kind::Map: return ReaderText::tr("a map");
+    }
+    return {};
+}
+
+QString secretText(const QString &where)
+{
+    return ReaderText::tr("\"%1\" is a secret, and secrets do not belong in the project file").arg(where);
+}
+
+QString secretHint()
+{
+    return ReaderText::tr("Remove the line: secrets are kept in the keychain, or in the file that --secrets names. If "
+                          "others have seen this file, change the secret.");
+}
+
+} // namespace
+
+void ReadFaults::add(Severity severity, const char *rule, const QString &field, YamlPosition position,
+                     const QString &what, const QString &hint)
+{
+    const QString inLine = ReaderText::tr("line %1: %2").arg(QString::number(position.line), what);
+    found_.emplace_back(position, ReadFault{Finding{severity, QLatin1String(rule), field, inLine, hint},
+                                            errorAt(fileName_, position, what, hint)});
+}
+
+std::vector<ReadFault> ReadFaults::take()
+{
+    std::stable_sort(found_.begin(), found_.end(), [](const auto &a, const auto &b) { return a.first < b.first; });
+    std::vector<ReadFault> faults;
+    for (auto &[position, fault] : found_)
+        faults.push_back(std::move(fault));
+    found_.clear();
+    return faults;
+}
+
+MapReader::MapReader(const YamlValue &value, QString path, ReadFaults &faults)
+    : value_(value), path_(std::move(path)), faults_(faults)
+{}
+
+void MapReader::text(const QString &key, QString &into)
+{
+    if (const YamlValue *value = takeScalar(key, ReaderText::tr("text")))
+        into = value->text;
+}
+
+void MapReader::boolean(const QString &key, bool &into)
+{
+    const QString expected = ReaderText::tr("true or false");
+    const YamlValue *value = takeScalar(key, expected);
+    if (value == nullptr)
+        return;
+    const QString word = value->text.toLower();
+    if (word == QLatin1String("true") || word == QLatin1String("yes") || word == QLatin1String("on"))
+        into = true;
+    else if (word == QLatin1String("false") || word == QLatin1String("no") || word == QLatin1String("off"))
+        into = false;
+    else
+        wrongType(pathOf(key), *value, expected);
+}
+
+void MapReader::integer(const QString &key, int &into)
+{
+    qint64 wide = into;
+    integer(key, wide);
+    if (wide < std::numeric_limits<int>::min() || wide > std::numeric_limits<int>::max())
+        complain(key, ReaderText::tr("\"%1\" is out of range: %2").arg(pathOf(key)).arg(wide));
+    else
+        into = static_cast<int>(wide);
+}
+
+void MapReader::integer(const QString &key, qint64 &into)
+{
+    const QString expected = ReaderText::tr("a whole number");
+    const YamlValue *value = takeScalar(key, expected);
+    if (value == nullptr)
+        return;
+    bool ok = false;
+    const qint64 number = value->text.toLongLong(&ok, 10);
+    if (ok)
+        into = number;
+    else
+        wrongType(pathOf(key), *value, expected);
+}
+
+void MapReader::texts(const QString &key, QStringList &into)
+{
+    const YamlValue *value = take(key);
+    if (value == nullptr || value->kind == YamlValue::Kind::Null)
+        return;
+    if (value->kind != YamlValue::Kind::List) {
+        wrongType(pathOf(key), *value, ReaderText::tr("a list"));
+        return;
+    }
+    into.clear();
+    for (const YamlValue &item : value->items) {
+        if (isText(QStringLiteral("%1[%2]").arg(pathOf(key)).arg(into.size()), item, ReaderText::tr("text")))
+            into.append(item.text);
+    }
+}
+
+void MapReader::textMap(const QString &key, QMap<QString, QString> &into)
+{
+    const YamlValue *value = take(key);
+    if (value == nullptr || value->kind == YamlValue::Kind::Null)
+        return;
+    if (value->kind != YamlValue::Kind::Map) {
+        wrongType(pathOf(key), *value, ReaderText::tr("a map"));
+        return;
+    }
+    into.clear();
+    for (const YamlEntry &entry : value->entries) {
+        if (isText(pathOf(key) + QLatin1Char('.') + entry.key, entry.value, ReaderText::tr("text")))
+            into.insert(entry.key, entry.value.text);
+    }
+}
+
+void MapReader::map(const QString &key, const std::function<void(MapReader &)> &read)
+{
+    const YamlValue *value = take(key);
+    if (value == nullptr || value->kind == YamlValue::Kind::Null)
+        return;
+    if (value->kind != YamlValue::Kind::Map) {
+        wrongType(pathOf(key), *value, ReaderText::tr("a map"));
+        return;
+    }
+    MapReader inner(*value, pathOf(key), faults_);
+    read(inner);
+    inner.finish();
+}
+
+void MapReader::maps(const QString &key, const std::function<void(MapReader &)> &read)
+{
+    const YamlValue *value = take(key);
+    if (value == nullptr || value->kind == YamlValue::Kind::Null)
+        return;
+    if (value->kind != YamlValue::Kind::List) {
+        wrongType(pathOf(key), *value, ReaderText::tr("a list of maps"));
+        return;
+    }
+    int index = 0;
+    for (const YamlValue &item : value->items) {
+        const QString where = QStringLiteral("%1[%2]").arg(pathOf(key)).arg(index++);
+        if (item.kind != YamlValue::Kind::Map) {
+            wrongType(where, item, ReaderText::tr("a map"));
+            continue;
+        }
+        MapReader inner(item, where, faults_);
+        read(inner);
+        inner.finish();
+    }
+}
+
+QString MapReader::oneOf(const QStringList &known)
+{
+    return ReaderText::tr("one of %1").arg(known.join(QStringLiteral(", ")));
+}
+
+void MapReader::finish()
+{
+    for (const YamlEntry &entry : value_.entries) {
+        if (known_.contains(entry.key) || former_.contains(entry.key))
+            continue;
+        const QString where = pathOf(entry.key);
+        if (soundsSecret(entry.key)) {
+            faults_.add(Severity::Problem, unknownKeyRule, where, entry.position, secretText(where), secretHint());
+            continue;
+        }
+        const QString near = nearestWord(entry.key, known_);
+        faults_.add(Severity::Problem, unknownKeyRule, where, entry.position,
+                    ReaderText::tr("unknown key \"%1\"").arg(where),
+                    near.isEmpty() ? ReaderText::tr("Known here: %1.").arg(known_.join(QStringLiteral(", ")))
+                                   : ReaderText::tr("Did you mean \"%1\"?").arg(near));
+    }
+}
+
+std::optional<int> MapReader::formerInteger(const QString &key)
+{
+    former_.append(key);
+    const YamlValue *value = value_.find(key);
+    if (value == nullptr)
+        return std::nullopt;
+    bool ok = false;
+    const int number = value->text.toInt(&ok);
+    if (!ok)
+        wrongType(pathOf(key), *value, ReaderText::tr("a whole number"));
+    return ok ? std::optional(number) : std::nullopt;
+}
+
+void MapReader::replaced(const QString &key, const QString &what, const QString &hint)
+{
+    if (const YamlValue *value = value_.find(key))
+        faults_.add(Severity::Warning, "former-key", pathOf(key), value->position, what, hint);
+}
+
+void MapReader::complain(const QString &key, const QString &what, const QString &hint)
+{
+    const YamlValue *value = value_.find(key);
+    wrongValue(pathOf(key), value == nullptr ? value_.position : value->position, what, hint);
+}
+
+const YamlValue *MapReader::take(const QString &key)
+{
+    known_.append(key);
+    const YamlValue *value = value_.find(key);
+    if (value != nullptr && !value->tag.isEmpty() && value->kind != YamlValue::Kind::Text) {
+        wrongValue(pathOf(key), value->position, ReaderText::tr("\"%1\" has the tag %2").arg(pathOf(key), value->tag),
+                   ReaderText::tr("Tags are not supported; remove it."));
+        return nullptr;
+    }
+    return value;
+}
+
+// An empty value is not "": whether it means "none" or "as usual" is for the writer of the file to say.
+const YamlValue *MapReader::takeScalar(const QString &key, const QString &expected)
+{
+    const YamlValue *value = take(key);
+    return value != nullptr && isText(pathOf(key), *value, expected) ? value : nullptr;
+}
+
+QString MapReader::pathOf(const QString &key) const
+{
+    return path_.isEmpty() ? key : path_ + QLatin1Char('.') + key;
+}
+
+void MapReader::wrongValue(const QString &where, YamlPosition position, const QString &what, const QString &hint)
+{
+    faults_.add(Severity::Problem, wrongValueRule, where, position, what, hint);
+}
+
+void MapReader::wrongType(const QString &where, const YamlValue &value, const QString &expected)
+{
+    QString hint;
+    if (value.kind == YamlValue::Kind::Null)
+        hint = expected == ReaderText::tr("text")
+                   ? ReaderText::tr("Remove the line for the default, or write \"\" for none.")
+                   : ReaderText::tr("Write a value, or remove the line for the default.");
+    wrongValue(where, value.position,
+               ReaderText::tr("\"%1\" must be %2, and %3 was found").arg(where, expected, found(value)), hint);
+}
+
+bool MapReader::isText(const QString &where, const YamlValue &value, const QString &expected)
+{
+    if (value.kind != YamlValue::Kind::Text) {
+        wrongType(where, value, expected);
+        return false;
+    }
+    if (!value.tag.isEmpty()) {
+        wrongValue(where, value.position, ReaderText::tr("\"%1\" has the tag %2").arg(where, value.tag),
+                   ReaderText::tr("Tags are not supported; remove it."));
+        return false;
+    }
+    if (value.text.contains(QLatin1String("PRIVATE KEY-----"))) {
+        wrongValue(where, value.position, secretText(where),
+                   ReaderText::tr("Name the file of the private key instead."));
+        return false;
+    }
+    if (value.isPlain && !value.text.isEmpty() && QStringLiteral("“”„‘’‚«»‹›").contains(value.text.front()))
+        faults_.add(Severity::Warning, "typographic-quotes", where, value.position,
+                    ReaderText::tr("\"%1\" begins with a typographic quote (%2), which is read as part of the value")
+                        .arg(where, value.text.left(1)),
+                    ReaderText::tr("Replace the quotes with straight ones (\"), or remove them."));
+    return true;
+}
+
+void MapReader::unknownChoice(const QString &key, const YamlValue &value, const QStringList &known)
+{
+    const QString near = nearestWord(value.text, known);
+    wrongValue(pathOf(key), value.position,
+               ReaderText::tr("\"%1\" must be one of %2, and %3 was found")
+                   .arg(pathOf(key), known.join(QStringLiteral(", ")), found(value)),
+               near.isEmpty() ? QString() : ReaderText::tr("Did you mean \"%1\"?").arg(near));
+}
+
+} // namespace howdah

@@ -1,0 +1,97 @@
+#pragma once
+
+#include "core/project/file/project_reading.h"
+#include "core/project/file/reader_text.h"
+#include "core/project/file/yaml_value.h"
+
+#include <QMap>
+#include <QSet>
+#include <QStringList>
+
+#include <functional>
+#include <optional>
+#include <utility>
+
+namespace howdah {
+
+/// Collects what is not taken as it stands while a document is read.
+class ReadFaults {
+public:
+    explicit ReadFaults(QString fileName) : fileName_(std::move(fileName)) {}
+
+    void add(Severity severity, const char *rule, const QString &field, YamlPosition position, const QString &what,
+             const QString &hint);
+    /// In the order of the file.
+    [[nodiscard]] std::vector<ReadFault> take();
+
+private:
+    QString fileName_;
+    std::vector<std::pair<YamlPosition, ReadFault>> found_;
+};
+
+/// Reads one map of a document key by key. A key that is absent leaves its target as it is; a key that nobody asked
+/// for is an error (see finish). `path` names the map in messages: "backup.s3", "" for the whole file.
+class MapReader {
+public:
+    MapReader(const YamlValue &value, QString path, ReadFaults &faults);
+
+    void text(const QString &key, QString &into);
+    void boolean(const QString &key, bool &into);
+    void integer(const QString &key, int &into);
+    void integer(const QString &key, qint64 &into);
+    void texts(const QString &key, QStringList &into);
+    void textMap(const QString &key, QMap<QString, QString> &into);
+
+    template <typename Enum> using Choices = std::initializer_list<std::pair<const char *, Enum>>;
+    template <typename Enum> void choice(const QString &key, Enum &into, Choices<Enum> choices);
+
+    void map(const QString &key, const std::function<void(MapReader &)> &read);
+    /// A list of maps: `read` is called for each.
+    void maps(const QString &key, const std::function<void(MapReader &)> &read);
+
+    /// The number of a key that another one took the place of; nullopt where the file does not have it.
+    [[nodiscard]] std::optional<int> formerInteger(const QString &key);
+    /// Tells what became of it.
+    void replaced(const QString &key, const QString &what, const QString &hint);
+    [[nodiscard]] bool has(const QString &key) const { return value_.find(key) != nullptr; }
+
+    /// Complains of keys that nobody asked for. To be called last; map() and maps() do it for their maps.
+    void finish();
+
+    void complain(const QString &key, const QString &what, const QString &hint = {});
+
+private:
+    [[nodiscard]] static QString oneOf(const QStringList &known);
+    const YamlValue *take(const QString &key);
+    [[nodiscard]] const YamlValue *takeScalar(const QString &key, const QString &expected);
+    [[nodiscard]] QString pathOf(const QString &key) const;
+    void wrongValue(const QString &where, YamlPosition position, const QString &what, const QString &hint = {});
+    void wrongType(const QString &where, const YamlValue &value, const QString &expected);
+    [[nodiscard]] bool isText(const QString &where, const YamlValue &value, const QString &expected);
+    void unknownChoice(const QString &key, const YamlValue &value, const QStringList &known);
+
+    const YamlValue &value_;
+    QString path_;
+    ReadFaults &faults_;
+    QStringList known_;
+    QStringList former_; ///< no longer offered
+};
+
+template <typename Enum> void MapReader::choice(const QString &key, Enum &into, Choices<Enum> choices)
+{
+    QStringList known;
+    for (const auto &entry : choices)
+        known.append(QLatin1String(entry.first));
+    const YamlValue *value = takeScalar(key, oneOf(known));
+    if (value == nullptr)
+        return;
+    for (const auto &[word, meaning] : choices) {
+        if (value->text == QLatin1String(word)) {
+            into = meaning;
+            return;
+        }
+    }
+    unknownChoice(key, *value, known);
+}
+
+} // namespace howdah

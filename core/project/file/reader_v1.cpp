@@ -1,0 +1,252 @@
+#include "core/project/file/reader_v1.h"
+
+#include "core/project/calendar.h"
+#include "core/project/file/map_reader.h"
+#include "core/project/file/project_words.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+void readSsh(MapReader &map, SshAccess &ssh)
+{
+    map.text(QStringLiteral("user"), ssh.user);
+    map.integer(QStringLiteral("port"), ssh.port);
+    map.text(QStringLiteral("key"), ssh.key);
+    map.text(QStringLiteral("jump_host"), ssh.jumpHost);
+}
+
+void readRoles(MapReader &map, Host &host)
+{
+    QStringList names;
+    map.texts(QStringLiteral("roles"), names);
+    for (const QString &name : names) {
+        if (const std::optional<Role> role = roleFromName(name))
+            host.roles.insert(*role);
+        else
+            map.complain(QStringLiteral("roles"), ReaderText::tr("unknown role \"%1\"").arg(name),
+                         ReaderText::tr("Roles are postgres, etcd and haproxy."));
+    }
+}
+
+void readTags(MapReader &map, MemberTags &tags)
+{
+    map.boolean(QStringLiteral("nofailover"), tags.noFailover);
+    map.integer(QStringLiteral("failover_priority"), tags.failoverPriority);
+    map.boolean(QStringLiteral("nosync"), tags.noSync);
+    map.boolean(QStringLiteral("noloadbalance"), tags.noLoadBalance);
+    map.boolean(QStringLiteral("clonefrom"), tags.cloneFrom);
+}
+
+void readHost(MapReader &map, Host &host)
+{
+    map.text(QStringLiteral("name"), host.name);
+    map.text(QStringLiteral("address"), host.address);
+    map.text(QStringLiteral("cluster_address"), host.clusterAddress);
+    readRoles(map, host);
+    map.map(QStringLiteral("ssh"), [&](MapReader &ssh) { readSsh(ssh, host.ssh); });
+    map.textMap(QStringLiteral("devices"), host.devices);
+    map.text(QStringLiteral("adopt"), host.adopt);
+    map.map(QStringLiteral("tags"), [&](MapReader &tags) { readTags(tags, host.tags); });
+}
+
+void readOs(MapReader &map, OsSettings &os)
+{
+    map.boolean(QStringLiteral("upgrade"), os.upgrade);
+    map.boolean(QStringLiteral("allow_reboot"), os.allowReboot);
+    map.boolean(QStringLiteral("time_sync"), os.timeSync);
+}
+
+void readDisks(MapReader &map, DiskSettings &disks)
+{
+    map.choice(QStringLiteral("mode"), disks.mode, words::diskMode);
+    map.choice(QStringLiteral("filesystem"), disks.filesystem, words::filesystem);
+    map.texts(QStringLiteral("mount_points"), disks.mountPoints);
+    map.maps(QStringLiteral("allow_wipe"), [&](MapReader &item) {
+        WipePermission permission;
+        item.text(QStringLiteral("host"), permission.host);
+        item.text(QStringLiteral("device"), permission.deviceId);
+        disks.allowWipe.push_back(permission);
+    });
+}
+
+void readPackages(MapReader &map, PackageSettings &packages)
+{
+    map.choice(QStringLiteral("source"), packages.source, words::packageSource);
+    map.map(QStringLiteral("repository"), [&](MapReader &repository) {
+        repository.text(QStringLiteral("definition"), packages.repository.definition);
+        repository.text(QStringLiteral("key_file"), packages.repository.keyFile);
+        repository.textMap(QStringLiteral("names"), packages.repository.packageNames);
+        repository.text(QStringLiteral("bin_dir"), packages.repository.binDir);
+        repository.text(QStringLiteral("user"), packages.repository.user);
+    });
+    map.text(QStringLiteral("proxy"), packages.proxy);
+    map.text(QStringLiteral("folder"), packages.folder);
+    map.texts(QStringLiteral("extra"), packages.extra);
+}
+
+void readPostgres(MapReader &map, PostgresSettings &postgres)
+{
+    map.integer(QStringLiteral("version"), postgres.version);
+    map.integer(QStringLiteral("port"), postgres.port);
+    map.text(QStringLiteral("data_parent"), postgres.dataParent);
+    map.texts(QStringLiteral("extensions"), postgres.extensions);
+    map.maps(QStringLiteral("databases"), [&](MapReader &item) {
+        Database database;
+        item.text(QStringLiteral("name"), database.name);
+        item.text(QStringLiteral("owner"), database.owner);
+        item.texts(QStringLiteral("extensions"), database.extensions);
+        postgres.databases.push_back(database);
+    });
+    map.maps(QStringLiteral("slots"), [&](MapReader &item) {
+        LogicalSlot slot;
+        item.text(QStringLiteral("name"), slot.name);
+        item.text(QStringLiteral("database"), slot.database);
+        item.text(QStringLiteral("plugin"), slot.plugin);
+        postgres.logicalSlots.push_back(slot);
+    });
+    map.textMap(QStringLiteral("parameters"), postgres.parameters);
+    map.texts(QStringLiteral("client_networks"), postgres.clientNetworks);
+    map.texts(QStringLiteral("hba"), postgres.hba);
+    map.choice(QStringLiteral("listen"), postgres.listen, words::listen);
+    map.boolean(QStringLiteral("data_checksums"), postgres.dataChecksums);
+    map.text(QStringLiteral("locale"), postgres.locale);
+    map.text(QStringLiteral("first_leader"), postgres.firstLeader);
+    map.maps(QStringLiteral("stop_other_servers"), [&](MapReader &item) {
+        ServerToStop server;
+        item.text(QStringLiteral("host"), server.host);
+        item.text(QStringLiteral("cluster"), server.cluster);
+        postgres.stopOtherServers.push_back(server);
+    });
+}
+
+void readPatroni(MapReader &map, PatroniSettings &patroni)
+{
+    map.integer(QStringLiteral("rest_port"), patroni.restPort);
+    map.integer(QStringLiteral("ttl"), patroni.ttl);
+    map.integer(QStringLiteral("loop_wait"), patroni.loopWait);
+    map.integer(QStringLiteral("retry_timeout"), patroni.retryTimeout);
+    map.integer(QStringLiteral("maximum_lag_on_failover"), patroni.maximumLagOnFailover);
+    map.choice(QStringLiteral("synchronous_mode"), patroni.synchronousMode, words::synchronousMode);
+    map.choice(QStringLiteral("watchdog"), patroni.watchdog, words::watchdog);
+    map.map(QStringLiteral("foreign"), [&](MapReader &foreign) {
+        foreign.text(QStringLiteral("unit"), patroni.foreign.unit);
+        foreign.text(QStringLiteral("data_dir"), patroni.foreign.dataDirectory);
+        foreign.text(QStringLiteral("rest_user"), patroni.foreign.restUser);
+    });
+}
+
+void readS3(MapReader &map, S3Settings &s3)
+{
+    map.text(QStringLiteral("bucket"), s3.bucket);
+    map.text(QStringLiteral("endpoint"), s3.endpoint);
+    map.integer(QStringLiteral("port"), s3.port);
+    map.text(QStringLiteral("region"), s3.region);
+    map.choice(QStringLiteral("uri_style"), s3.uriStyle, words::uriStyle);
+    map.choice(QStringLiteral("credentials"), s3.credentials, words::credentials);
+    map.text(QStringLiteral("ca_file"), s3.caFile);
+}
+
+/// Until days took their place, a number of full backups was kept. As many days keep at least as many.
+void carryOverRetention(MapReader &map, BackupSettings &backup)
+{
+    const auto former = QStringLiteral("retain_full");
+    const std::optional<int> fulls = map.formerInteger(former);
+    if (!fulls)
+        return;
+    const QString what = ReaderText::tr("retain_days has taken the place of \"backup.retain_full\"");
+    if (map.has(QStringLiteral("retain_days"))) {
+        map.replaced(former, what, ReaderText::tr("Remove the line: it has no effect."));
+        return;
+    }
+    backup.retainDays = std::clamp(*fulls, 1, 1000) * mostDaysBetween(backup.fullSchedule);
+    map.replaced(former, what,
+                 ReaderText::tr("Write retain_days: %1 for the same: full backups are kept by days now.")
+                     .arg(backup.retainDays));
+}
+
+void readBackup(MapReader &map, BackupSettings &backup)
+{
+    map.choice(QStringLiteral("type"), backup.type, words::repositoryType);
+    map.map(QStringLiteral("s3"), [&](MapReader &s3) { readS3(s3, backup.s3); });
+    map.text(QStringLiteral("path"), backup.path);
+    map.boolean(QStringLiteral("encrypt"), backup.encrypt);
+    map.integer(QStringLiteral("retain_days"), backup.retainDays);
+    map.integer(QStringLiteral("retain_differential"), backup.retainDifferential);
+    map.text(QStringLiteral("full_schedule"), backup.fullSchedule);
+    map.text(QStringLiteral("differential_schedule"), backup.differentialSchedule);
+    carryOverRetention(map, backup);
+    map.boolean(QStringLiteral("replicas_from_backup"), backup.replicasFromBackup);
+    map.boolean(QStringLiteral("start_from_backup"), backup.startFromBackup);
+}
+
+void readHaproxy(MapReader &map, HaproxySettings &haproxy)
+{
+    map.integer(QStringLiteral("primary_port"), haproxy.primaryPort);
+    map.integer(QStringLiteral("replica_port"), haproxy.replicaPort);
+    map.integer(QStringLiteral("stats_port"), haproxy.statsPort);
+    map.text(QStringLiteral("stats_bind"), haproxy.statsBind);
+    map.text(QStringLiteral("stats_user"), haproxy.statsUser);
+}
+
+void readSecurity(MapReader &map, SecuritySettings &security)
+{
+    map.boolean(QStringLiteral("tls"), security.tls);
+    map.boolean(QStringLiteral("plain_clients"), security.plainClients);
+    map.texts(QStringLiteral("names"), security.names);
+    map.text(QStringLiteral("ca_file"), security.caFile);
+    map.text(QStringLiteral("ca_key_file"), security.caKeyFile);
+    map.choice(QStringLiteral("firewall"), security.firewall, words::firewall);
+}
+
+/// Of a host without roles, an unknown key was perhaps meant to name them: without it a member is missing, and nobody may decide who leads.
+void findHiddenMembers(ProjectReading &reading)
+{
+    for (ReadFault &fault : reading.faults) {
+        for (std::size_t i = 0; i < reading.project.hosts.size(); ++i) {
+            const QString host = QStringLiteral("hosts[%1].").arg(i);
+            if (reading.project.hosts[i].roles.empty() && fault.finding.rule == QLatin1String(unknownKeyRule)
+                && fault.finding.field.startsWith(host)) {
+                fault.finding.rule = QLatin1String(wrongValueRule);
+                fault.finding.field = host + QStringLiteral("roles");
+            }
+        }
+    }
+}
+
+} // namespace
+
+ProjectReading readProjectV1(const YamlValue &document, const QString &fileName)
+{
+    Project project;
+    ReadFaults faults(fileName);
+    MapReader file(document, {}, faults);
+    int format = 0;
+    file.integer(QStringLiteral("howdah"), format);
+    file.text(QStringLiteral("id"), project.id);
+    file.text(QStringLiteral("cluster"), project.cluster);
+    file.map(QStringLiteral("ssh"), [&](MapReader &map) { readSsh(map, project.ssh); });
+    file.maps(QStringLiteral("hosts"), [&](MapReader &map) { readHost(map, project.hosts.emplace_back()); });
+    file.map(QStringLiteral("os"), [&](MapReader &map) { readOs(map, project.os); });
+    file.map(QStringLiteral("disks"), [&](MapReader &map) { readDisks(map, project.disks); });
+    file.map(QStringLiteral("packages"), [&](MapReader &map) { readPackages(map, project.packages); });
+    file.map(QStringLiteral("postgres"), [&](MapReader &map) { readPostgres(map, project.postgres); });
+    file.map(QStringLiteral("patroni"), [&](MapReader &map) { readPatroni(map, project.patroni); });
+    file.map(QStringLiteral("etcd"), [&](MapReader &map) {
+        map.integer(QStringLiteral("client_port"), project.etcd.clientPort);
+        map.integer(QStringLiteral("peer_port"), project.etcd.peerPort);
+        map.boolean(QStringLiteral("own_service"), project.etcd.ownService);
+    });
+    file.map(QStringLiteral("backup"), [&](MapReader &map) { readBackup(map, project.backup); });
+    file.map(QStringLiteral("haproxy"), [&](MapReader &map) { readHaproxy(map, project.haproxy); });
+    file.map(QStringLiteral("security"), [&](MapReader &map) { readSecurity(map, project.security); });
+    file.texts(QStringLiteral("accepted_warnings"), project.acceptedWarnings);
+    file.finish();
+    ProjectReading reading{std::move(project), faults.take()};
+    findHiddenMembers(reading);
+    return reading;
+}
+
+} // namespace howdah

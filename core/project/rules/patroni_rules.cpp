@@ -1,0 +1,91 @@
+#include "core/project/rules/rules.h"
+
+#include <QRegularExpression>
+
+namespace howdah::rules {
+
+namespace {
+
+void checkTiming(const PatroniSettings &patroni, Findings &findings)
+{
+    struct Bound {
+        QString field;
+        int value;
+        int least;
+    };
+    bool sane = true;
+    for (const Bound &bound : {Bound{QStringLiteral("patroni.ttl"), patroni.ttl, 20},
+                               Bound{QStringLiteral("patroni.loop_wait"), patroni.loopWait, 1},
+                               Bound{QStringLiteral("patroni.retry_timeout"), patroni.retryTimeout, 3}}) {
+        if (bound.value >= bound.least)
+            continue;
+        sane = false;
+        findings.problem("patroni-timing", bound.field,
+                         Text::tr("%1 s is less than Patroni's minimum").arg(bound.value),
+                         Text::tr("Use %1 or more.").arg(bound.least));
+    }
+    const qint64 needed = qint64(patroni.loopWait) + 2 * qint64(patroni.retryTimeout);
+    if (sane && needed > patroni.ttl)
+        findings.problem("patroni-timing", QStringLiteral("patroni.ttl"),
+                         Text::tr("loop_wait + 2 · retry_timeout is %1 s, more than the ttl of %2 s: a leader "
+                                  "that waits for etcd would lose its lock")
+                             .arg(needed)
+                             .arg(patroni.ttl),
+                         Text::tr("Raise ttl to %1, or lower the other two.").arg(needed));
+    constexpr int longestUsualTtl = 600;
+    if (patroni.ttl > longestUsualTtl)
+        findings.warning("patroni-ttl-long", QStringLiteral("patroni.ttl"),
+                         Text::tr("ttl is %1 seconds: if the leader's host fails, the cluster has no leader for up to "
+                                  "%2 h %3 min")
+                             .arg(patroni.ttl)
+                             .arg(patroni.ttl / 3600)
+                             .arg(patroni.ttl % 3600 / 60),
+                         Text::tr("Specify ttl in seconds, not milliseconds; the default is 30."));
+}
+
+void checkSynchronous(SynchronousMode mode, std::size_t members, Findings &findings)
+{
+    const auto field = QStringLiteral("patroni.synchronous_mode");
+    if (mode == SynchronousMode::Strict && members == 1)
+        findings.problem("synchronous-members", field,
+                         Text::tr("strict with one PostgreSQL host: no write would ever be confirmed"),
+                         Text::tr("Use off, or add hosts."));
+    else if (mode == SynchronousMode::Strict && members == 2)
+        findings.warning("synchronous-members", field,
+                         Text::tr("strict with two PostgreSQL hosts: writes stop when either of them is down"),
+                         Text::tr("Use on, or add a third host."));
+    else if (mode == SynchronousMode::On && members == 1)
+        findings.warning("synchronous-members", field,
+                         Text::tr("on with one PostgreSQL host: there is no replica to wait for"),
+                         Text::tr("Add hosts, or use off."));
+}
+
+void checkForeign(const ForeignPatroni &foreign, Findings &findings)
+{
+    static const QRegularExpression unit(QStringLiteral(R"(\A\w[\w@.:-]*\.service\z)"));
+    if (foreign == ForeignPatroni())
+        return;
+    if (!unit.match(foreign.unit).hasMatch())
+        findings.problem("foreign-patroni", QStringLiteral("patroni.foreign.unit"),
+                         Text::tr("\"%1\" is no name of a service").arg(foreign.unit),
+                         Text::tr("Write it whole, such as patroni.service."));
+    if (!isPlainPath(foreign.dataDirectory) || foreign.dataDirectory.endsWith(QLatin1Char('/')))
+        findings.problem("foreign-patroni", QStringLiteral("patroni.foreign.data_dir"),
+                         Text::tr("\"%1\" is no path of a data directory").arg(foreign.dataDirectory),
+                         Text::tr("Write it whole and without blanks, such as /var/lib/postgresql/17/main."));
+}
+
+} // namespace
+
+void checkPatroni(const Project &project, Findings &findings)
+{
+    checkTiming(project.patroni, findings);
+    checkForeign(project.patroni.foreign, findings);
+    if (project.patroni.maximumLagOnFailover < 0)
+        findings.problem("maximum-lag", QStringLiteral("patroni.maximum_lag_on_failover"),
+                         Text::tr("%1 bytes of lag cannot be").arg(project.patroni.maximumLagOnFailover),
+                         Text::tr("Use 0 or more; 1048576 is usual."));
+    checkSynchronous(project.patroni.synchronousMode, project.withRole(Role::Postgres).size(), findings);
+}
+
+} // namespace howdah::rules

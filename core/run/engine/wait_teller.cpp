@@ -1,0 +1,84 @@
+#include "core/run/engine/wait_teller.h"
+
+#include "core/run/run_text.h"
+
+namespace howdah {
+
+namespace {
+
+/// The words of await_member.sh.
+QString awaited(const QString &word, const QString &detail)
+{
+    if (word == QLatin1String("answer"))
+        return RunText::tr("Patroni has yet to answer");
+    if (word == QLatin1String("copy"))
+        return detail.isEmpty() ? RunText::tr("The cluster's data are being copied")
+                                : RunText::tr("%1 MiB of the cluster's data are copied").arg(detail);
+    if (word == QLatin1String("initdb"))
+        return RunText::tr("PostgreSQL is being initialized");
+    if (word == QLatin1String("start"))
+        return RunText::tr("PostgreSQL starts, and lets no clients in yet");
+    if (word == QLatin1String("role"))
+        return RunText::tr("PostgreSQL runs, and has yet to take its role");
+    if (word == QLatin1String("leader"))
+        return RunText::tr("No member has taken the lead yet");
+    if (word == QLatin1String("state"))
+        return RunText::tr("PostgreSQL's state is “%1”").arg(detail);
+    return {};
+}
+
+} // namespace
+
+WaitTeller::WaitTeller(const Step &step, EventStream &events, std::chrono::milliseconds interval)
+    : step_(step),
+      events_(events),
+      interval_(interval),
+      summary_(step.title),
+      ticker_([this](const std::stop_token &stop) { tick(stop); })
+{}
+
+void WaitTeller::begin(const Change &change)
+{
+    const std::scoped_lock lock(mutex_);
+    summary_ = change.summary;
+    began_ = Clock::now();
+    due_ = began_ + interval_;
+    wakes_.notify_one();
+}
+
+bool WaitTeller::takes(const QString &redactedLine)
+{
+    constexpr QLatin1Char space(' ');
+    if (!redactedLine.startsWith(QLatin1String("howdah-waits ")))
+        return false;
+    const QString what = awaited(redactedLine.section(space, 1, 1), redactedLine.section(space, 2));
+    if (what.isEmpty())
+        return false;
+    const std::scoped_lock lock(mutex_);
+    say(what);
+    due_ = Clock::now() + interval_ * 3 / 2; // its next line comes a little late
+    return true;
+}
+
+void WaitTeller::tick(const std::stop_token &stop)
+{
+    std::unique_lock lock(mutex_);
+    while (!stop.stop_requested()) {
+        const Clock::time_point due = due_;
+        if (wakes_.wait_until(lock, stop, due, [&] { return due_ != due || stop.stop_requested(); }))
+            continue;
+        say(events_.redacted(summary_));
+        due_ = Clock::now() + interval_;
+    }
+}
+
+void WaitTeller::say(const QString &what)
+{
+    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - began_).count();
+    constexpr qsizetype longest = 200;
+    const QString brief = what.size() > longest ? what.left(longest) + QStringLiteral(" …") : what;
+    events_.emitEvent(StepLog{step_.id, step_.host, LogLevel::Wait,
+                              QStringLiteral("%1 (%2 s)").arg(brief, QString::number(seconds))});
+}
+
+} // namespace howdah

@@ -1,0 +1,187 @@
+#include "core/run/survey/watch.h"
+
+#include "core/facts/gather.h"
+#include "core/plan/context.h"
+#include "core/plan/planner.h"
+#include "core/project/tls_names.h"
+#include "core/run/survey/survey.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+#include <utility>
+
+namespace howdah {
+
+using namespace std::chrono_literals;
+
+FactRequest watchRequest(const Project &project, const Host &host, Look look)
+{
+    FactRequest request;
+    request.live = true;
+    request.restPort = host.has(Role::Postgres) ? project.patroni.restPort : 0;
+    request.tlsDirectory = tlsDirectory(project.cluster);
+    request.onlyPatroni = look == Look::Patroni;
+    if (request.onlyPatroni)
+        return request;
+    const FactRequest whole = factRequest(project, host);
+    request.units = whole.units;
+    request.dataDirectories = whole.dataDirectories;
+    request.dataDirectories.removeAll(host.adopt); // by that name they are none of the cluster's
+    if (project.isForeign() && host.has(Role::Postgres)) {
+        request.units.replaceInStrings(ClusterPaths(project.cluster).patroniUnit(), project.patroniUnit());
+        request.dataDirectories = QStringList{project.patroni.foreign.dataDirectory};
+    }
+    request.directories << request.dataDirectories;
+    if (host.has(Role::Postgres) || host.has(Role::Etcd))
+        request.files << QStringLiteral("/etc/fstab");
+    request.binDir = whole.binDir;
+    if (host.has(Role::Postgres)) // the servers come with them
+        request.packages << QStringLiteral("patroni");
+    request.etcdClientPort = whole.etcdClientPort;
+    if (host.has(Role::Postgres))
+        request.files << tlsCertificateFile(project.cluster, QStringLiteral("postgres"));
+    if (host.has(Role::Postgres) && project.backup.type == RepositoryType::S3 && !project.backup.s3.caFile.isEmpty())
+        request.files << QLatin1String(ClusterPaths::pgbackrestCa);
+    if (host.has(Role::Etcd))
+        request.files << tlsCertificateFile(project.cluster, QStringLiteral("etcd"));
+    // Howdah's own lasts for twenty years. Another's may end before the certificates that it signed, and all of them with it.
+    if (!project.security.caFile.isEmpty() && (host.has(Role::Postgres) || host.has(Role::Etcd)))
+        request.files << tlsAuthorityFile(project.cluster);
+    // What "pgbackrest stop" leaves among its locks.
+    for (const QString &locks : whole.directories.filter(ClusterPaths(project.cluster).backupLogs({}))) {
+        for (const QString &stanza : {project.cluster, QStringLiteral("all")})
+            request.directories << QStringLiteral("%1/%2.stop").arg(locks, stanza);
+    }
+    request.postgresPort = whole.postgresPort;
+    request.proxies = whole.proxies;
+    if (look == Look::Repository) {
+        request.stanza = whole.stanza;
+        request.history = true;
+        request.settings = whole.settings;
+    }
+    return request;
+}
+
+FactRequest healthRequest(const Project &project, const Host &host)
+{
+    FactRequest request = watchRequest(project, host, Look::Repository);
+    request.health = host.has(Role::Postgres);
+    return request;
+}
+
+ClusterWatch::ClusterWatch(const Project &project, TransportFactory connect, WatchOptions options, HostSampleSink sink)
+    : project_(project), connect_(std::move(connect)), options_(std::move(options)), sink_(std::move(sink))
+{
+    threads_.reserve(project_.hosts.size());
+    for (const Host &host : project_.hosts)
+        threads_.emplace_back([this, &host](const std::stop_token &stop) { watch(host, stop); });
+}
+
+ClusterWatch::~ClusterWatch()
+{
+    // All at once: each may take a moment to leave a connection.
+    for (std::jthread &thread : threads_)
+        thread.request_stop();
+}
+
+void ClusterWatch::hurry(bool hurried)
+{
+    const std::scoped_lock lock(paceMutex_);
+    hurried_ = hurried;
+    paceChanges_.notify_all();
+}
+
+void ClusterWatch::lookAgain()
+{
+    const std::scoped_lock lock(paceMutex_);
+    ++wishes_;
+    paceChanges_.notify_all();
+}
+
+/// Until the next question; a hurry that begins ends it for a member, a wish for everybody. False = stopped.
+bool ClusterWatch::pause(const Host &host, const Talk &talk, std::chrono::milliseconds atLeast,
+                         const std::stop_token &stop)
+{
+    std::unique_lock lock(paceMutex_);
+    const bool isMember = host.has(Role::Postgres);
+    const bool hurried = hurried_ && isMember;
+    paceChanges_.wait_for(lock, stop, hurried ? options_.hurried : std::max(atLeast, options_.interval),
+                          [&] { return (hurried_ && isMember && !hurried) || wishes_ != talk.wish; });
+    return !stop.stop_requested();
+}
+
+Look ClusterWatch::nextLook(const Host &host, Talk &talk)
+{
+    const std::scoped_lock lock(paceMutex_);
+    const auto now = std::chrono::steady_clock::now();
+    const bool isWished = std::exchange(talk.wish, wishes_) != wishes_;
+    const auto apart = hurried_ ? options_.hurriedServices : options_.services;
+    if (isWished) { // the repository's turn comes next: it may have changed, too
+        talk.wholeLooks = 0;
+        talk.healthDue = {};
+    }
+    if (!isWished && host.has(Role::Postgres) && talk.servicesAsked && now - *talk.servicesAsked < apart)
+        return Look::Patroni;
+    talk.servicesAsked = now;
+    return !isWished && !hurried_ && talk.wholeLooks++ % options_.backupsEvery == 0 ? Look::Repository : Look::Services;
+}
+
+Result<HostFacts> ClusterWatch::ask(const Host &host, Look look, Talk &talk, const std::stop_token &stop)
+{
+    if (!talk.transport) {
+        HostAddress address = addressOf(project_, host, options_.knownHostsFile);
+        address.silence = options_.silence;
+        Result<std::unique_ptr<Transport>> made = connect_(address, stop);
+        if (!made)
+            return fail(made.error());
+        talk.transport = std::move(*made);
+    }
+    const auto now = std::chrono::steady_clock::now();
+    const bool checksHealth = look == Look::Repository && !talk.isReplica && now >= talk.healthDue;
+    Result<HostFacts> facts =
+        gatherFacts(host.name, checksHealth ? healthRequest(project_, host) : watchRequest(project_, host, look),
+                    *talk.transport, stop);
+    if (!facts)
+        return facts;
+    if (facts->live)
+        talk.isReplica = facts->live->inRecovery;
+    const QJsonValue backups = facts->backupInfo ? facts->backupInfo->at(0)[QLatin1String("backup")] : talk.backups;
+    if (std::exchange(talk.backups, backups) != backups || talk.isReplica)
+        talk.healthDue = {};
+    if (facts->health)
+        talk.healthDue = now + options_.healthChecks;
+    return facts;
+}
+
+void ClusterWatch::watch(const Host &host, const std::stop_token &stop)
+{
+    Talk talk;
+    while (!stop.stop_requested()) {
+        const Look look = nextLook(host, talk);
+        const auto began = std::chrono::steady_clock::now();
+        Result<HostFacts> facts = ask(host, look, talk, stop);
+        if (stop.stop_requested())
+            return;
+        auto rest = std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began);
+        if (!facts || look == Look::Repository)
+            rest = 0ms;
+        if (!facts) { // a connection that failed once is made anew, and then nothing is known of the host
+            talk.transport.reset();
+            talk.servicesAsked.reset();
+        } else {
+            // Every answer tells what listens. An etcd that came or went is news that cannot wait for its turn.
+            const bool listens = facts->isListening(project_.etcd.clientPort);
+            if (std::exchange(talk.etcdListened, listens) != listens && look == Look::Patroni)
+                talk.servicesAsked.reset();
+        }
+        {
+            const std::scoped_lock lock(mutex_);
+            sink_({host.name, QDateTime::currentMSecsSinceEpoch(), std::move(facts), look});
+        }
+        if (!pause(host, talk, rest, stop))
+            return;
+    }
+}
+
+} // namespace howdah

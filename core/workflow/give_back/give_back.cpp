@@ -1,0 +1,159 @@
+#include "core/workflow/give_back/give_back.h"
+
+#include "core/adopt/adoption.h"
+#include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/recipe_script.h"
+#include "core/resource/act.h"
+#include "core/resource/originals.h"
+#include "core/resource/service.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+// It may have been elected since this was planned. Without its unit no recovery starts it beside the old server, should this run be cut.
+constexpr auto leaveScript = R"sh(unit=$1 data=$2
+if [ -e "$data/postmaster.pid" ] && [ ! -e "$data/standby.signal" ]; then
+    echo 'this member leads by now: switch over to the former primary first' >&2
+    exit 1
+fi
+[ ! -e "/etc/systemd/system/$unit" ] || systemctl disable --now "$unit"
+rm -f "/etc/systemd/system/$unit"
+systemctl daemon-reload
+)sh";
+
+// Under their own name, a later deployment would start them beside the old server.
+constexpr auto asideScript = R"sh([ ! -e "$1" ] || mv -T "$1" "$1.before-give-back-$(date -u +%Y%m%dT%H%M%SZ)"
+)sh";
+
+bool was(const char *role, const HostFacts &facts)
+{
+    return facts.file(take_over::role).content == Secret(QByteArray(role).append('\n'));
+}
+
+bool isMember(const PlanContext &context, const Host &host)
+{
+    const HostFacts &facts = context.factsOf(host);
+    return facts.control.contains(context.dataDirectory(host))
+           || facts.unit(context.paths.patroniUnit()).enabled == QLatin1String("enabled");
+}
+
+void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, PlanBuilder &plan)
+{
+    StepBuilder step(stepId(host, "leave"), context.factsOf(host), AdoptText::tr("Leave the cluster"));
+    const QString unit = context.paths.patroniUnit();
+    if (!isPrimary && isMember(context, host))
+        step.add(Act::always(
+            AdoptText::tr("Stop Patroni, so that nobody takes over from the former primary"),
+            {Command::script(QString::fromLatin1(leaveScript), {unit, context.dataDirectory(host)})
+                 .within(300s)
+                 .shownAs(
+                     AdoptText::tr("unless it leads: systemctl disable --now %1, and remove that unit").arg(unit))},
+            {QStringLiteral("PostgreSQL")}));
+    for (const char *type : {"full", "diff"})
+        step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
+                                AdoptText::tr("the old server has its own backups")});
+    plan.add(std::move(step));
+}
+
+/// On an adopted host, the give-back script has already done this before it started the server.
+Act restoreOriginals(const PlanContext &context, const Host &host)
+{
+    const QStringList inUse = filesInUseAfterGiveBack(context, host);
+    return Act::always(
+        AdoptText::tr("Restore the original files from %1").arg(originals::directory),
+        {Command::script(originals::restoreFunctions()
+                             + QStringLiteral("restore_originals \"$@\"\nsystemctl daemon-reload\n"),
+                         inUse)
+             .shownAs(AdoptText::tr("restore each replaced file, except %1").arg(inUse.join(QStringLiteral(", "))))});
+}
+
+/// A step of its own, so that a failure does not keep the standbys from being given back.
+void planArchiveCheck(const PlanContext &context, const Host &primary, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(primary);
+    if (!was("primary", facts) && facts.file(take_over::unverified).kind == FileKind::Absent)
+        return;
+    StepBuilder step(stepId(primary, "verify-archiving"), facts, AdoptText::tr("Verify archiving"));
+    step.needs(stepId(primary, "give-back"));
+    step.add(Act::always(AdoptText::tr("Archive one WAL segment with the original configuration"),
+                         {Command::script(recipeScript(QStringLiteral("old_server.sh"))
+                                              + recipeScript(QStringLiteral("verify_archiving.sh")),
+                                          {primary.adopt, take_over::unverified})
+                              .within(2h)
+                              .shownAs(AdoptText::tr(
+                                  "unless archive_mode is off: SELECT pg_switch_wal(), and wait for the archiver"))}));
+    plan.add(std::move(step));
+}
+
+void planReturn(const PlanContext &context, const Host &host, const QStringList &before, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const QString data = context.dataDirectory(host);
+    StepBuilder step(stepId(host, "give-back"), facts, AdoptText::tr("Give the data back"));
+    step.needs(before);
+    if (was("primary", facts) || was("standby", facts))
+        step.add(Act::always(AdoptText::tr("Rename %1 to %2, and start the server of before with its own settings")
+                                 .arg(data, host.adopt),
+                             {Command::program({take_over::giveBack}).detached(QStringLiteral("give-back")).within(2h)},
+                             {QStringLiteral("PostgreSQL")}));
+    else if (isMember(context, host))
+        step.add(Act::always(AdoptText::tr("Keep %1 under another name").arg(data),
+                             {Command::script(QString::fromLatin1(asideScript), {data})
+                                  .shownAs(AdoptText::tr("mv %1 %1.before-give-back-<time>").arg(data))}));
+    if (facts.file(originals::pending).kind != FileKind::Absent)
+        step.add(restoreOriginals(context, host));
+    if (was("primary", facts))
+        step.note(
+            {{AdoptText::tr("ends failover and the cluster's backups, and load balancers lead nowhere from then on"),
+              AdoptText::tr("point clients at %1 again, and take a new backup as you did before").arg(host.name)}});
+    plan.add(std::move(step));
+}
+
+} // namespace
+
+Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs)
+{
+    PlanBuilder builder;
+    const Redactor redactor(inputs.secrets);
+    const std::optional<PlanContext> context = learnContext(project, facts, inputs, builder);
+    if (!context)
+        return builder.finish(redactor);
+    const std::vector<const Host *> members = project.withRole(Role::Postgres);
+    const auto taken = std::find_if(members.begin(), members.end(),
+                                    [&](const Host *host) { return was("primary", context->factsOf(*host)); });
+    const Host *primary = taken != members.end() ? *taken : oldPrimary(*context);
+    if (primary == nullptr) {
+        builder.refuse({ErrorKind::Blocked,
+                        AdoptText::tr("no host of %1 has a primary that was taken over").arg(project.cluster),
+                        AdoptText::tr("its line \"adopt\" has to be in the project"),
+                        {}});
+        return builder.finish(redactor);
+    }
+    // Once it has its data back, those of members that are stopped count no more.
+    if (context->leader != primary
+        && (oldDataOf(*context, *primary) == nullptr || saysLeader(context->factsOf(*context->leader)))) {
+        builder.refuse(
+            {ErrorKind::Blocked,
+             AdoptText::tr("%1 has the newest data, and the primary of before is %2")
+                 .arg(context->leader->name, primary->name),
+             AdoptText::tr("howdahctl switchover PROJECT --candidate %1, then give it back").arg(primary->name),
+             {}});
+        return builder.finish(redactor);
+    }
+    QStringList left;
+    for (const Host *host : members) {
+        planLeaving(*context, *host, host == primary, builder);
+        left << stepId(*host, "leave");
+    }
+    for (const Host *host : members)
+        planReturn(*context, *host, host == primary ? left : QStringList{stepId(*primary, "give-back")}, builder);
+    planArchiveCheck(*context, *primary, builder);
+    return builder.finish(redactor);
+}
+
+} // namespace howdah

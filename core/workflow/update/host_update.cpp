@@ -1,0 +1,189 @@
+#include "core/workflow/update/host_update.h"
+
+#include "core/facts/host/upstream_version.h"
+#include "core/facts/postgres/running_versions.h"
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/os/other_updaters.h"
+#include "core/plan/recipes/packages/kept_libraries.h"
+#include "core/plan/recipes/patroni/await_member.h"
+#include "core/plan/recipes/postgres/requirements_recipe.h"
+#include "core/plan/recipes/recipes.h"
+#include "core/resource/act.h"
+#include "core/resource/package_commands.h"
+#include "core/workflow/update/newer_packages.h"
+#include "core/workflow/update/update_commands.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+HostUpdate::HostUpdate(const PlanContext &context, const Host &host, bool system)
+    : context_(context),
+      host_(host),
+      facts_(context.factsOf(host)),
+      platform_(context.platformOf(host)),
+      newer_(newerPackages(context, host)),
+      system_(system),
+      patroni_(facts_, context.paths.patroniUnit(), UnreadSettings::Of::Program),
+      etcd_(facts_, platform_.etcdUnit, UnreadSettings::Of::Program),
+      haproxy_(facts_, platform_.haproxyUnit, UnreadSettings::Of::Program)
+{}
+
+bool HostUpdate::isAway() const
+{
+    return (host_.has(Role::Postgres) && !saysRunning(facts_)) || (host_.has(Role::Etcd) && !facts_.hasQuorum());
+}
+
+bool HostUpdate::wasCut() const
+{
+    // A power cut takes the marks with it, and may leave half a package.
+    const bool lacksPackage = std::any_of(newer_.keyBegin(), newer_.keyEnd(),
+                                          [&](const QString &package) { return !facts_.installed.contains(package); });
+    return patroni_.isMarked() || etcd_.isMarked() || (lacksPackage && !facts_.control.isEmpty());
+}
+
+bool HostUpdate::touches(Component component) const
+{
+    return std::any_of(newer_.keyBegin(), newer_.keyEnd(), [&](const QString &package) {
+        return component == Component::Postgresql ? isPartOfServer(context_, host_, package)
+                                                  : platform_.packagesOf(component).contains(package);
+    });
+}
+
+bool HostUpdate::mayReboot() const
+{
+    return system_ && context_.project.os.allowReboot && (facts_.rebootRequired || upgradesAll());
+}
+
+bool HostUpdate::isOnlyOneWith(Role role) const
+{
+    return host_.has(role) && context_.project.withRole(role).size() == 1;
+}
+
+bool HostUpdate::runsOldPostgres() const
+{
+    const auto isOlder = [&](const QVersionNumber &running, Component component) {
+        const QVersionNumber installed =
+            upstreamVersion(facts_.installed.value(platform_.packagesOf(component).value(0)));
+        // A vendor may count its own releases behind PostgreSQL's.
+        return !running.isPrefixOf(installed) && running < installed;
+    };
+    return isOlder(runningPostgres(facts_), Component::Postgresql)
+           || isOlder(runningPatroni(facts_), Component::Patroni)
+           || !replacedCodeOn(context_.project.postgres.port, facts_).isEmpty()
+           || !replacedCodeOn(context_.project.patroni.restPort, facts_).isEmpty();
+}
+
+bool HostUpdate::restartsPostgres() const
+{
+    return host_.has(Role::Postgres)
+           && (restartsAll() || patroni_.isMarked() || runsOldPostgres() || touches(Component::Postgresql)
+               || touches(Component::Patroni));
+}
+
+bool HostUpdate::restartsEtcd() const
+{
+    return host_.has(Role::Etcd)
+           && (restartsAll() || etcd_.isMarked() || touches(Component::Etcd)
+               || !replacedCodeOn(context_.project.etcd.clientPort, facts_).isEmpty());
+}
+
+bool HostUpdate::restartsHaproxy() const
+{
+    return host_.has(Role::Haproxy)
+           && (restartsAll() || haproxy_.isMarked() || touches(Component::Haproxy)
+               || !replacedCodeOn(context_.project.haproxy.primaryPort, facts_).isEmpty());
+}
+
+void HostUpdate::addTo(StepBuilder &step)
+{
+    keepOtherUpdatersAway(context_, host_, step);
+    // The new etcd may need other option names, and a cluster of an earlier release has no unit that selects them.
+    if (restartsEtcd() && (addEtcdUnitFile(context_, host_, step) || facts_.unit(platform_.etcdUnit).needsReload))
+        step.add(Act::always(PlanText::tr("Reload the systemd configuration"),
+                             {Command::program({QStringLiteral("systemctl"), QStringLiteral("daemon-reload")})}));
+    addLeaving(step);
+    // A run that is cut behind the packages leaves these marks, and the next one begins with the restarts.
+    patroni_.expect(step, restartsPostgres());
+    etcd_.expect(step, restartsEtcd());
+    haproxy_.expect(step, restartsHaproxy());
+    addPackages(step);
+    addRestarts(step);
+    for (const UnreadSettings *mark : {&patroni_, &etcd_, &haproxy_})
+        mark->settle(step);
+    step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-n"), QStringLiteral("60"),
+                                        QStringLiteral("--no-pager"), QStringLiteral("-o"), QStringLiteral("cat")}));
+}
+
+void HostUpdate::addLeaving(StepBuilder &step) const
+{
+    if (restartsEtcd() && facts_.hasQuorum())
+        step.add(
+            Act::always(PlanText::tr("Make sure that etcd can spare this voter"), {awaitAllVoters(context_.project)}));
+    if (!restartsPostgres() || !saysRunning(facts_) || isOnlyOneWith(Role::Postgres))
+        return;
+    step.add(Act::always(PlanText::tr("Make sure that the cluster can spare this member"),
+                         {awaitOtherMembers(context_, host_)}));
+    step.add(Act::always(&host_ == context_.leader
+                             ? PlanText::tr("Hand over leadership: writers are interrupted for some seconds")
+                             : PlanText::tr("Hand over leadership, should it have come here by then"),
+                         {handOverLead(context_, host_), awaitMember(context_, host_, MemberStart::Election, false)}));
+    if (&host_ == context_.leader)
+        step.note(switchoverNotes(context_));
+}
+
+void HostUpdate::addPackages(StepBuilder &step) const
+{
+    const std::optional<PackageManager> manager = packageManagerOf(facts_);
+    if (!manager)
+        return;
+    QStringList shown;
+    QStringList exact;
+    for (auto it = newer_.begin(); it != newer_.end(); ++it) {
+        shown << QStringLiteral("%1 %2 → %3")
+                     .arg(it.key(), facts_.installed.value(it.key(), PlanText::tr("(cut off)")), it.value());
+        exact << it.key() + manager->beforeVersion + it.value();
+    }
+    std::vector<Command> commands;
+    if (!exact.isEmpty())
+        commands.push_back(manager->install(exact, {}));
+    if (upgradesAll()) {
+        shown << PlanText::tr("all packages of the system (%1)").arg(facts_.upgradable);
+        commands.push_back(manager->upgrade());
+    }
+    if (!commands.empty())
+        step.add(Act::always(PlanText::tr("Update %1").arg(shown.join(QStringLiteral(", "))),
+                             host_.has(Role::Postgres) ? keepingLibraries(platform_.binDir, commands) : commands));
+}
+
+void HostUpdate::addRestarts(StepBuilder &step) const
+{
+    const QString restart = QStringLiteral("restart");
+    const QString choose = PlanText::tr("choose an hour at which that can be borne");
+    if (mayReboot()) {
+        step.add(Act::always(PlanText::tr("Reboot, only if that is needed then"), {rebootIfNeeded()},
+                             {PlanText::tr("the whole host")}));
+        if (isOnlyOneWith(Role::Haproxy))
+            step.note(
+                {{PlanText::tr("leaves clients without a load balancer while %1 boots").arg(host_.name), choose}});
+    }
+    if (restartsEtcd())
+        step.add(Act::always(PlanText::tr("Restart etcd, and wait until it serves again"),
+                             {startAnew(restart, platform_.etcdUnit), awaitEtcd(context_.project)},
+                             {QStringLiteral("etcd")}));
+    if (restartsPostgres()) {
+        step.add(
+            Act::always(PlanText::tr("Restart Patroni and PostgreSQL, and wait until it has caught up"),
+                        {startAnew(restart, context_.paths.patroniUnit()),
+                         awaitMember(context_, host_, MemberStart::Election, false), awaitCaughtUp(context_, host_)},
+                        {QStringLiteral("PostgreSQL")}));
+        if (isOnlyOneWith(Role::Postgres))
+            step.note({{PlanText::tr("leaves clients without a server while %1 restarts").arg(host_.name), choose}});
+    }
+    if (restartsHaproxy())
+        step.add(Act::always(PlanText::tr("Have HAProxy begin anew"),
+                             {startAnew(QStringLiteral("reload-or-restart"), platform_.haproxyUnit)},
+                             {haproxyReloadInterruption()}));
+}
+
+} // namespace howdah

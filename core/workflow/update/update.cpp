@@ -1,0 +1,127 @@
+#include "core/workflow/update/update.h"
+
+#include "core/plan/plan_text.h"
+#include "core/resource/act.h"
+#include "core/resource/package_commands.h"
+#include "core/workflow/update/host_update.h"
+#include "core/workflow/update/newer_packages.h"
+#include "core/workflow/update/update_commands.h"
+#include "core/workflow/update/update_refusals.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+/// Does a database still name what an earlier update has replaced?
+bool hasOldExtensions(const PlanContext &context)
+{
+    const std::optional<PostgresFacts> &server = context.factsOf(*context.leader).postgres;
+    return server && std::any_of(server->databases.begin(), server->databases.end(), [](const DatabaseFact &database) {
+               return !database.outdated.isEmpty();
+           });
+}
+
+/// Who leads by then, only the hosts know.
+void planExtensions(const PlanContext &context, const QStringList &before, PlanBuilder &plan)
+{
+    for (const Host *member : context.project.withRole(Role::Postgres)) {
+        StepBuilder step(stepId(*member, "extensions"), context.factsOf(*member),
+                         PlanText::tr("Update the databases' extensions"));
+        step.needs(before);
+        step.add(Act::always(PlanText::tr("Bring each extension of each database to the version of its package"),
+                             {updateExtensions(context, *member)}));
+        plan.add(std::move(step));
+    }
+}
+
+std::vector<const Host *> inOrderOfUpdate(const PlanContext &context)
+{
+    enum class Turn { LeftHalfDone, WithoutData, Replica, Leader };
+    const auto turnOf = [&](const Host *host) {
+        if (HostUpdate(context, *host, false).isAway())
+            return Turn::LeftHalfDone;
+        return host == context.leader ? Turn::Leader : host->has(Role::Postgres) ? Turn::Replica : Turn::WithoutData;
+    };
+    std::vector<const Host *> order;
+    order.reserve(context.project.hosts.size());
+    for (const Host &host : context.project.hosts)
+        order.push_back(&host);
+    std::stable_sort(order.begin(), order.end(), [&](const Host *a, const Host *b) { return turnOf(a) < turnOf(b); });
+    return order;
+}
+
+} // namespace
+
+Plan planRefresh(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs)
+{
+    PlanBuilder builder;
+    for (const Host &host : project.hosts) {
+        const HostFacts known = facts.value(host.name);
+        StepBuilder step(stepId(host, "lists"), known, PlanText::tr("Ask the package sources"));
+        if (const std::optional<PackageManager> manager = packageManagerOf(known))
+            step.add(Act::always(PlanText::tr("Refresh the lists of packages"), {manager->refresh()}));
+        builder.add(std::move(step));
+    }
+    return builder.finish(Redactor(inputs.secrets));
+}
+
+Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs, bool system)
+{
+    PlanBuilder builder;
+    const Redactor redactor(inputs.secrets);
+    const std::optional<PlanContext> context = learnContext(project, facts, inputs, builder);
+    if (!context)
+        return builder.finish(redactor);
+    refuseUnsafeUpdate(*context, builder);
+    if (context->leader == nullptr)
+        return builder.finish(redactor);
+
+    QStringList before;
+    bool anyPostgres = false;
+    for (const Host *host : inOrderOfUpdate(*context)) {
+        HostUpdate update(*context, *host, system);
+        anyPostgres = anyPostgres || update.restartsPostgres();
+        StepBuilder step(stepId(*host, "update"), context->factsOf(*host), PlanText::tr("Update the host"));
+        step.needs(before);
+        update.addTo(step);
+        before = QStringList{step.id()};
+        builder.add(std::move(step));
+    }
+    if (anyPostgres || hasOldExtensions(*context))
+        planExtensions(*context, before, builder);
+    return builder.finish(redactor);
+}
+
+Planner updatePlanner(bool system)
+{
+    return [system](const Project &project, const ClusterFacts &facts, const PlanInputs &inputs) {
+        return planUpdate(project, facts, inputs, system);
+    };
+}
+
+std::vector<PackageUpdate> packageUpdates(const Project &project, const ClusterFacts &facts)
+{
+    PlanBuilder refusals;
+    const PlanInputs none;
+    const std::optional<PlanContext> context = learnContext(project, facts, none, refusals);
+    if (!context)
+        return {};
+    std::vector<PackageUpdate> updates;
+    for (const Host &host : project.hosts) {
+        const QMap<QString, QString> newer = newerPackages(*context, host);
+        for (auto it = newer.begin(); it != newer.end(); ++it) {
+            const QString from = context->factsOf(host).installed.value(it.key());
+            auto same = std::find_if(updates.begin(), updates.end(), [&](const PackageUpdate &update) {
+                return update.package == it.key() && update.from == from && update.to == it.value();
+            });
+            if (same == updates.end())
+                same = updates.insert(same, {it.key(), from, it.value(), {}});
+            same->hosts << host.name;
+        }
+    }
+    return updates;
+}
+
+} // namespace howdah

@@ -1,0 +1,144 @@
+// PostgreSQL is down on a member: the alert must name the cause, and its advice must not lose data.
+
+#include "core/cluster/operation/operation.h"
+#include "tests/support/local_script.h"
+#include "tests/unit/cluster/live_cluster.h"
+
+#include <gmock/gmock.h>
+
+#include <QTemporaryDir>
+
+namespace howdah::test::stopped_member_test {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+class StoppedMember : public testing::Test {
+protected:
+    StoppedMember()
+    {
+        cluster_.project.postgres.dataParent = "/data1";
+        for (const char *name : {"pg1", "pg2", "pg3"}) {
+            HostFacts &facts = cluster_.facts[name];
+            facts.mounts.push_back({"/dev/vdb", "/data1", "xfs", "rw", 100LL << 30, 60LL << 30});
+            FileFact &fstab = facts.files["/etc/fstab"];
+            fstab.kind = FileKind::File;
+            fstab.content = Secret(QByteArray("UUID=1 / ext4 defaults 0 1\nUUID=2 /data1/ xfs nofail 0 0\n"));
+        }
+    }
+
+    /// An empty state: Patroni is stopped too.
+    void stop(const QString &name, const QString &state)
+    {
+        HostFacts &facts = cluster_.facts[name];
+        facts.live.reset();
+        facts.loginFault = LoginFault{LoginFault::Kind::Silent, "nothing listens"};
+        facts.patroni->insert("state", state);
+        cluster_.setList([&](QJsonObject &member) {
+            if (member["name"] == name && state.isEmpty())
+                member = {};
+        });
+        if (state.isEmpty())
+            facts.patroni.reset();
+    }
+
+    [[nodiscard]] std::string text(AlertKind kind) const
+    {
+        const Alert alert = cluster_.alert(kind).value_or(Alert());
+        return QStringList{alert.what, alert.cause, alert.next}.join('\n').toStdString();
+    }
+
+    LiveCluster cluster_;
+};
+
+TEST_F(StoppedMember, AnUnmountedDiskIsNamedAndNoFailoverIsAdvised)
+{
+    stop("pg1", {});
+    cluster_.facts["pg1"].control.clear();
+    EXPECT_THAT(text(AlertKind::MemberMissing), Not(HasSubstr("mount")));
+    cluster_.facts["pg1"].mounts.pop_back();
+    EXPECT_THAT(text(AlertKind::MemberMissing), HasSubstr("/data1 is not mounted"));
+    EXPECT_THAT(text(AlertKind::NoLeader), HasSubstr("sudo mount /data1"));
+    EXPECT_THAT(text(AlertKind::NoLeader), Not(HasSubstr("or fail over")));
+}
+
+TEST_F(StoppedMember, ACrashLoopIsOneSteadyProblem)
+{
+    cluster_.facts["pg2"].lastWords = {{"patroni_demo.service", "FATAL: directory \"/data1/ts\" does not exist"}};
+    stop("pg2", "start failed");
+    const std::optional<Alert> failed = cluster_.alert(AlertKind::MemberState);
+    ASSERT_TRUE(failed);
+    EXPECT_EQ(failed->level, AlertLevel::Problem);
+    EXPECT_THAT(failed->cause.toStdString(), HasSubstr("/data1/ts"));
+    for (const char *state : {"starting", "stopped", "crashed", "unknown", "streaming"}) {
+        stop("pg2", state);
+        EXPECT_TRUE(cluster_.alert(AlertKind::MemberState) == failed) << state;
+    }
+    cluster_.facts["pg2"].lastWords.clear();
+    stop("pg2", "starting");
+    EXPECT_EQ(cluster_.alert(AlertKind::MemberState)->level, AlertLevel::Warning) << "an ordinary start";
+}
+
+TEST_F(StoppedMember, APausedClusterStartsAndPromotesNoMember)
+{
+    for (HostFacts &facts : cluster_.facts) {
+        if (facts.patroniCluster)
+            facts.patroniCluster->insert("pause", true);
+    }
+    stop("pg2", "stopped");
+    EXPECT_THAT(text(AlertKind::MemberState), HasSubstr("howdahctl resume"));
+    cluster_.lose("pg1");
+    EXPECT_THAT(text(AlertKind::HostNotReached), HasSubstr("paused"));
+    EXPECT_THAT(text(AlertKind::HostNotReached), Not(HasSubstr("within")));
+}
+
+TEST_F(StoppedMember, ALeaderWithAFullDiskIsToldToFailOverToAMemberWithSpace)
+{
+    stop("pg1", "starting");
+    for (const char *name : {"pg1", "pg2"})
+        cluster_.facts[name].mounts.back().available = 8 << 20;
+    EXPECT_THAT(text(AlertKind::MemberState), HasSubstr("/data1 is full"));
+    EXPECT_THAT(text(AlertKind::MemberState), HasSubstr("howdahctl failover PROJECT pg3"));
+}
+
+TEST_F(StoppedMember, TheNetworkIsNotBlamedForAServerThatIsDown)
+{
+    stop("pg1", "starting");
+    cluster_.facts["lb1"].closedServers = {"pg1"};
+    EXPECT_FALSE(cluster_.alert(AlertKind::Balancer));
+    cluster_.facts["lb1"].proxies->at(1).status = "DOWN";
+    EXPECT_THAT(text(AlertKind::Balancer), HasSubstr("PostgreSQL is down on pg1"));
+}
+
+TEST_F(StoppedMember, AReplicaOnTheOldTimelineMayOnlyWaitForMoreWal)
+{
+    cluster_.facts["pg1"].live->replication.pop_back();
+    cluster_.facts["pg3"].patroni->insert("timeline", 1);
+    EXPECT_THAT(text(AlertKind::Timeline), HasSubstr("pg_switch_wal() on pg1"));
+}
+
+TEST_F(StoppedMember, AFatalErrorAtLoginIsAnsweredWithARestart)
+{
+    cluster_.facts["pg1"].live.reset();
+    cluster_.facts["pg1"].loginFault =
+        LoginFault{LoginFault::Kind::Silent, "FATAL: could not open shared memory segment \"/PostgreSQL.1\""};
+    EXPECT_THAT(text(AlertKind::NoConnections), HasSubstr("howdahctl restart PROJECT pg1"));
+    EXPECT_THAT(text(AlertKind::NoConnections), HasSubstr("RemoveIPC"));
+}
+
+TEST_F(StoppedMember, StartNamesTheDiskThatCannotBeMounted)
+{
+    const QTemporaryDir host;
+    writeProgram(host.path(), "systemctl",
+                 "case $* in\n*Requires*) echo 'system.slice -.mount data1.mount';;\n*Where*) echo /data1;;\n"
+                 "*What*) echo /dev/vdb;;\n*' -.mount') ;;\n*) echo 'A dependency job failed' >&2; exit 1;;\nesac\n");
+    const OperationCall call = callFor(ServiceOrder{"pg2", HostService::Patroni, true}, cluster_.status());
+    ASSERT_TRUE(call.command);
+    const ScriptRun run = runHere(*call.command, {}, host.path());
+    EXPECT_EQ(run.status, 1);
+    EXPECT_THAT(run.err.toStdString(), HasSubstr("could not mount /data1 from /dev/vdb"));
+}
+
+} // namespace
+} // namespace howdah::test::stopped_member_test

@@ -1,0 +1,70 @@
+#include "ui/monitor/history/charts_window.h"
+
+#include "tests/support/fake_transport.h"
+#include "tests/unit/ui/monitor/history_sample.h"
+#include "tests/unit/ui/monitor/monitor_fixture.h"
+#include "ui/monitor/history/chart_scale.h"
+#include "ui/monitor/monitor_actions.h"
+
+#include <QListWidget>
+
+namespace howdah::test::charts_test {
+namespace {
+
+TEST(ChartScale, EndsRoundAboveTheMost)
+{
+    EXPECT_EQ(ui::axisTop(Figure::Sessions, 0), 2);
+    EXPECT_EQ(ui::axisTop(Figure::Sessions, 100), 100);
+    EXPECT_EQ(ui::axisTop(Figure::Transactions, 4100), 6000);
+    EXPECT_EQ(ui::figureText(Figure::Wal, ui::axisTop(Figure::Wal, 3e6)), "4 MiB/s");
+}
+
+TEST(ChartScale, HasRoundTimesOfThisComputer)
+{
+    const qint64 from = QDateTime(QDate(2026, 5, 1), QTime(14, 3)).toSecsSinceEpoch();
+    const std::vector<ui::TimeTick> ticks = ui::timeTicks(from, from + 1800, 4);
+    ASSERT_EQ(ticks.size(), 3U);
+    EXPECT_EQ(ticks[0].text, "14:10");
+    EXPECT_EQ(ticks[0].when, from + 7 * 60);
+}
+
+TEST_F(Monitor, ChartsTellFiguresGapsAndEventsAndEndWithTheirProject)
+{
+    show();
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    ASSERT_TRUE(keepSampleHistory(sample_.project));
+    workspace_->monitor.log().add(askedHere(now.addSecs(-600), "Restart pg2", "done"));
+    page_.actions().charts->trigger();
+    auto *window = page_.findChild<ui::ChartsWindow *>();
+    ASSERT_TRUE(waitUntil([&] { return !window->isReading(); }));
+    const ui::TimeChart *disk = window->findChildren<ui::TimeChart *>().at(static_cast<int>(Figure::Disk));
+    const auto ago = [&](qint64 seconds) { return disk->textAt(now.toSecsSinceEpoch() - seconds); };
+    EXPECT_TRUE(ago(600).contains("pg1: 43 %\npg2: 45 %")) << ago(600).toStdString();
+    EXPECT_TRUE(ago(600).contains("Restart pg2"));
+    EXPECT_TRUE(ago(1300).contains("pg1: not seen"));
+    window->findChild<QListWidget *>()->item(0)->setCheckState(Qt::Unchecked);
+    EXPECT_FALSE(ago(600).contains("pg1:"));
+    workspace_->monitor.clear();
+    EXPECT_FALSE(window->isVisible());
+}
+
+TEST(HistoryKeeper, KeepsWhatTheMonitorSees)
+{
+    Project project = sampleProject();
+    project.id = newProject().id;
+    project.hosts.resize(1);
+    const auto host = std::make_shared<FakeHost>("pg1");
+    host->expect({.matches = [](const Command &) { return true; },
+                  .out = "\nhowdah-facts 1 t\n\n== t host\nclock=1\n\n== t postgres-live\n{\"in_recovery\": false, "
+                         "\"sessions\": 12}\n== t clock\nclock=1\n\n== t end\n",
+                  .repeats = true});
+    ui::ClusterMonitor monitor(fakeTransportFactory({host}), {});
+    const ui::HistoryKeeper keeper(monitor);
+    monitor.start(project);
+    const HistoryFile file = HistoryFile::of(project.id, "pg1");
+    ASSERT_TRUE(waitUntil([&] { return !file.read(0, 15)->empty(); }));
+    EXPECT_EQ(file.read(0, 15)->at(0)[Figure::Sessions], 12);
+}
+
+} // namespace
+} // namespace howdah::test::charts_test

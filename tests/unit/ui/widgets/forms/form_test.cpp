@@ -1,0 +1,87 @@
+#include "ui/theme/tokens.h"
+#include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/forms/form.h"
+
+#include <gtest/gtest.h>
+
+#include <QCoreApplication>
+#include <QFocusEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace howdah::test {
+namespace {
+
+const QLabel *labelSaying(const QWidget &form, const QString &text)
+{
+    for (const QLabel *label : form.findChildren<QLabel *>()) {
+        if (label->text() == text)
+            return label;
+    }
+    return nullptr;
+}
+
+TEST(Form, AnEmptyFieldIsNotBlamedBeforeSomebodyWasInIt)
+{
+    ui::Form form;
+    auto *name = new QLineEdit;
+    form.addField("cluster", "Name", name);
+    form.show();
+    EXPECT_TRUE(form.setMessages({{"cluster", {true, "no name", {}}}}).empty());
+    const QLabel *message = labelSaying(form, "no name");
+    ASSERT_NE(message, nullptr);
+    const ui::Tokens &tokens = ui::tokensOf(form.palette());
+    EXPECT_EQ(message->palette().color(QPalette::WindowText), tokens.muted);
+    QFocusEvent left(QEvent::FocusOut);
+    QCoreApplication::sendEvent(name, &left);
+    EXPECT_EQ(message->palette().color(QPalette::WindowText), tokens.problem.text);
+}
+
+TEST(Form, AMessageThatWrapsIsCutAtNoWidth)
+{
+    QWidget page;
+    auto *form = new ui::Form;
+    auto *column = new QVBoxLayout(&page);
+    column->addWidget(form);
+    column->addStretch(1);
+    form->addField("bucket", "Name", new QLineEdit);
+    const QString text = QString("no such bucket ").repeated(12).trimmed();
+    EXPECT_TRUE(form->setMessages({{"bucket", {true, text, {}}}}).empty());
+    page.show();
+    const QLabel *message = labelSaying(*form, text);
+    ASSERT_NE(message, nullptr);
+    for (int width = 220; width < 1400; width += 20) {
+        page.setFixedSize(width, 700);
+        QCoreApplication::processEvents();
+        ASSERT_GE(message->height(), message->heightForWidth(message->width())) << width;
+    }
+}
+
+TEST(Form, WhatIsFoldedOpensForAMessage)
+{
+    ui::Form form;
+    form.addField("a", "A", new QLineEdit);
+    form.addFold("More");
+    auto *rare = new QLineEdit;
+    form.addField("b", "B", rare);
+    form.show();
+    EXPECT_FALSE(rare->isVisible());
+    form.findChild<QToolButton *>()->click();
+    EXPECT_TRUE(rare->isVisible());
+    form.findChild<QToolButton *>()->click();
+    static_cast<void>(form.setMessages({{"b", {true, "too long", {}}}}));
+    EXPECT_TRUE(rare->isVisible());
+}
+
+TEST(FieldLabels, NameAFieldAsTheWindowDoes)
+{
+    ui::Form form("Backups");
+    form.addField("backup.type", "&Repository", new QLineEdit);
+    EXPECT_EQ(ui::withFieldLabels("Set backup.type to s3, or ask s3.example.net."),
+              "Set “Repository” (Backups) to s3, or ask s3.example.net.");
+}
+
+} // namespace
+} // namespace howdah::test

@@ -1,0 +1,293 @@
+#include "ui/document/files/recent_project.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QLocale>
+
+#include <algorithm>
+
+namespace howdah::ui {
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(RecentProject)
+};
+
+constexpr int oldBackupDays = 2; // a full one a week and a differential one a day are the defaults
+
+struct Verdict {
+    State state;
+    QString text;
+};
+
+QString wordsFor(State state)
+{
+    switch (state) {
+    case State::Waiting: return Words::tr("Not deployed");
+    case State::Ok: return Words::tr("Healthy");
+    case State::Unknown: return Words::tr("Unknown: not reached");
+    default: return Words::tr("Needs attention");
+    }
+}
+
+QString spokenLanguage()
+{
+    return QLocale::languageToCode(QLocale().language());
+}
+
+Verdict verdictOf(const ClusterStatus &status, const QDateTime &when)
+{
+    const auto hosts = static_cast<qsizetype>(status.members.size());
+    const auto missing = std::count_if(status.members.begin(), status.members.end(),
+                                       [](const MemberStatus &member) { return member.role.isEmpty(); });
+    if (status.etcdVoters > 0 && status.etcdHealthy * 2 <= status.etcdVoters)
+        return {State::Problem, Words::tr("etcd %1 of %2 members").arg(status.etcdHealthy).arg(status.etcdVoters)};
+    if (status.leader.isEmpty())
+        return {State::Problem, Words::tr("No leader")};
+    if (missing > 0)
+        return {State::Problem, Words::tr("%1 of %2 members").arg(hosts - missing).arg(hosts)};
+    if (status.etcdHealthy < status.etcdVoters)
+        return {State::Warning, Words::tr("etcd %1 of %2 members").arg(status.etcdHealthy).arg(status.etcdVoters)};
+    if (!status.unreachable.isEmpty())
+        return {State::Warning,
+                Words::tr("%n host(s) not reached", nullptr, static_cast<int>(status.unreachable.size()))};
+    const auto silent = std::find_if(status.members.begin(), status.members.end(),
+                                     [](const MemberStatus &member) { return member.takesClients() == false; });
+    if (silent != status.members.end())
+        return {State::Problem, Words::tr("%1 takes no connections").arg(silent->name)};
+    const auto unlisted = std::ranges::find(status.members, false, &MemberStatus::inProject);
+    if (unlisted != status.members.end())
+        return {State::Warning, Words::tr("%1 is not in the project").arg(unlisted->name)};
+    if (!status.isHealthy())
+        return {State::Warning, Words::tr("A member does not follow")};
+    if (status.paused)
+        return {State::Warning, Words::tr("Failover is paused")};
+    if (!status.backups.empty()) {
+        const auto days = QDateTime::fromSecsSinceEpoch(status.backups.back().stopped, Qt::UTC).daysTo(when);
+        if (days > oldBackupDays)
+            return {State::Warning, Words::tr("Last backup %n day(s) old", nullptr, static_cast<int>(days))};
+    }
+    return {State::Ok, wordsFor(State::Ok)};
+}
+
+/// The short words stay, unless an alert knows of worse: a disk that fills, a certificate that ends.
+Verdict withAlerts(const Verdict &verdict, const std::vector<Alert> &alerts)
+{
+    if (alerts.empty() || alerts.front().level > AlertLevel::Warning)
+        return verdict;
+    const State state = alerts.front().level == AlertLevel::Problem ? State::Problem : State::Warning;
+    return worse(state, verdict.state) == verdict.state ? verdict : Verdict{state, alerts.front().what};
+}
+
+void remember(RecentProject &entry, State state, const QDateTime &when)
+{
+    const qint64 cell = when.toSecsSinceEpoch() / historyCell;
+    const auto before = entry.history.constFind(cell);
+    entry.history.insert(cell, before == entry.history.cend() ? state : worse(*before, state));
+    while (!entry.history.isEmpty() && entry.history.firstKey() <= cell - historyCells)
+        entry.history.erase(entry.history.begin());
+}
+
+QString timeText(const QDateTime &time)
+{
+    return time.isValid() ? time.toUTC().toString(Qt::ISODate) : QString();
+}
+
+QDateTime timeFrom(const QJsonValue &value)
+{
+    return QDateTime::fromString(value.toString(), Qt::ISODate).toUTC();
+}
+
+QJsonObject toJson(const SeenCluster &seen)
+{
+    QJsonArray members;
+    for (const SeenMember &member : seen.members)
+        members.append(QJsonObject{{QStringLiteral("name"), member.name},
+                                   {QStringLiteral("role"), member.role},
+                                   {QStringLiteral("lag"), member.lag ? QJsonValue(*member.lag) : QJsonValue()}});
+    return {{QStringLiteral("timeline"), seen.timeline},
+            {QStringLiteral("members"), members},
+            {QStringLiteral("etcd_voters"), seen.etcdVoters},
+            {QStringLiteral("etcd_healthy"), seen.etcdHealthy},
+            {QStringLiteral("backup_type"), seen.backupType},
+            {QStringLiteral("backup_ended"), timeText(seen.backupEnded)},
+            {QStringLiteral("restorable_since"), timeText(seen.restorableSince)},
+            {QStringLiteral("versions"), QJsonArray::fromStringList(seen.versions)}};
+}
+
+SeenCluster seenFrom(const QJsonObject &object)
+{
+    SeenCluster seen;
+    seen.timeline = object.value(QLatin1String("timeline")).toInt();
+    for (const QJsonValue entry : object.value(QLatin1String("members")).toArray()) {
+        SeenMember member{entry[QLatin1String("name")].toString(), entry[QLatin1String("role")].toString(), {}};
+        if (const QJsonValue lag = entry[QLatin1String("lag")]; lag.isDouble())
+            member.lag = lag.toInteger();
+        seen.members.push_back(member);
+    }
+    seen.etcdVoters = object.value(QLatin1String("etcd_voters")).toInt();
+    seen.etcdHealthy = object.value(QLatin1String("etcd_healthy")).toInt();
+    seen.backupType = object.value(QLatin1String("backup_type")).toString();
+    seen.backupEnded = timeFrom(object.value(QLatin1String("backup_ended")));
+    seen.restorableSince = timeFrom(object.value(QLatin1String("restorable_since")));
+    seen.versions = object.value(QLatin1String("versions")).toVariant().toStringList();
+    return seen;
+}
+
+} // namespace
+
+QString RecentProject::summary() const
+{
+    if (!counts)
+        return software;
+    QStringList parts;
+    if (counts->databases > 0)
+        parts << Words::tr("%n database host(s)", nullptr, counts->databases);
+    if (counts->balancers > 0)
+        parts << Words::tr("%n load balancer(s)", nullptr, counts->balancers);
+    return (parts.isEmpty() ? Words::tr("no hosts yet") : parts.join(QStringLiteral(", "))) + QStringLiteral(" · ")
+           + software;
+}
+
+RecentProject describeProject(const Project &project, const QString &path)
+{
+    RecentProject entry;
+    entry.path = path;
+    entry.name = project.cluster;
+    const auto count = [&](Role role) { return static_cast<int>(project.withRole(role).size()); };
+    entry.counts = HostCounts{count(Role::Postgres), count(Role::Haproxy)};
+    QStringList parts;
+    parts << (project.postgres.version > 0 ? QStringLiteral("PostgreSQL %1").arg(project.postgres.version)
+                                           : QStringLiteral("PostgreSQL"));
+    for (const QString &extension : project.postgres.extensions) {
+        if (extension.compare(QLatin1String("timescaledb"), Qt::CaseInsensitive) == 0)
+            parts << QStringLiteral("TimescaleDB");
+        if (extension.compare(QLatin1String("postgis"), Qt::CaseInsensitive) == 0)
+            parts << QStringLiteral("PostGIS");
+    }
+    entry.software = parts.join(QStringLiteral(" · "));
+    for (const Host &host : project.hosts)
+        entry.hosts << host.name << host.address;
+    entry.reachedThrough = project.ssh.jumpHost;
+    entry.state = State::Waiting;
+    entry.stateText = wordsFor(entry.state);
+    entry.when = QFileInfo(path).lastModified().toUTC();
+    return entry;
+}
+
+void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFacts &facts, const QDateTime &when,
+             const std::vector<Alert> &alerts)
+{
+    if (facts.isEmpty()) {
+        observeNothing(entry, {}, when);
+        return;
+    }
+    const Verdict verdict = withAlerts(verdictOf(status, when), alerts);
+    entry.state = verdict.state;
+    entry.stateText = verdict.text;
+    entry.when = when;
+    entry.whenWord = WhenWord::Seen;
+    remember(entry, verdict.state, when);
+
+    SeenCluster seen;
+    for (const MemberStatus &member : status.members) {
+        seen.members.push_back({member.name, member.role, member.lag});
+        seen.timeline = std::max(seen.timeline, member.timeline);
+    }
+    seen.etcdVoters = status.etcdVoters;
+    seen.etcdHealthy = status.etcdHealthy;
+    if (!status.backups.empty()) {
+        seen.backupType = status.backups.back().type;
+        seen.backupEnded = QDateTime::fromSecsSinceEpoch(status.backups.back().stopped, Qt::UTC);
+        seen.restorableSince = QDateTime::fromSecsSinceEpoch(status.backups.front().stopped, Qt::UTC);
+    }
+    for (const HostFacts &host : facts) {
+        if (!host.patroni)
+            continue;
+        const int number = host.patroni->value(QLatin1String("server_version")).toInt();
+        if (number > 0)
+            seen.versions << QStringLiteral("PostgreSQL %1.%2").arg(number / 10000).arg(number % 10000);
+        const QString patroni = (*host.patroni)[QLatin1String("patroni")][QLatin1String("version")].toString();
+        if (!patroni.isEmpty())
+            seen.versions << QStringLiteral("Patroni %1").arg(patroni);
+    }
+    seen.versions.removeDuplicates();
+    seen.versions.sort(Qt::CaseInsensitive);
+    std::reverse(seen.versions.begin(), seen.versions.end());
+    entry.seen = std::move(seen);
+}
+
+void observeNothing(RecentProject &entry, const QString &why, const QDateTime &when)
+{
+    entry.state = State::Unknown;
+    entry.stateText = why.isEmpty() ? wordsFor(entry.state) : why;
+    entry.when = when;
+    entry.whenWord = WhenWord::Tried;
+}
+
+QJsonObject toJson(const RecentProject &entry)
+{
+    QJsonObject history;
+    for (auto cell = entry.history.cbegin(); cell != entry.history.cend(); ++cell)
+        history.insert(QString::number(cell.key()), static_cast<int>(cell.value()));
+    QJsonObject object{{QStringLiteral("path"), entry.path},
+                       {QStringLiteral("name"), entry.name},
+                       {QStringLiteral("summary"), entry.software},
+                       {QStringLiteral("hosts"), QJsonArray::fromStringList(entry.hosts)},
+                       {QStringLiteral("tags"), QJsonArray::fromStringList(entry.tags)},
+                       {QStringLiteral("reached_through"), entry.reachedThrough},
+                       {QStringLiteral("secrets"), entry.secrets},
+                       {QStringLiteral("production"), entry.isProduction},
+                       {QStringLiteral("state"), static_cast<int>(entry.state)},
+                       {QStringLiteral("state_text"), entry.stateText},
+                       {QStringLiteral("language"), spokenLanguage()},
+                       {QStringLiteral("when"), timeText(entry.when)},
+                       {QStringLiteral("when_word"), static_cast<int>(entry.whenWord)},
+                       {QStringLiteral("history"), history}};
+    if (entry.counts) {
+        object.insert(QStringLiteral("databases"), entry.counts->databases);
+        object.insert(QStringLiteral("balancers"), entry.counts->balancers);
+    }
+    if (entry.seen)
+        object.insert(QStringLiteral("seen"), toJson(*entry.seen));
+    return object;
+}
+
+std::optional<RecentProject> recentProjectFrom(const QJsonObject &object)
+{
+    RecentProject entry;
+    entry.path = object.value(QLatin1String("path")).toString();
+    if (entry.path.isEmpty())
+        return std::nullopt;
+    const auto state = [](const QJsonValue &value) {
+        const int number = value.toInt(-1);
+        return number >= 0 && number <= static_cast<int>(State::Off) ? static_cast<State>(number) : State::Unknown;
+    };
+    entry.name = object.value(QLatin1String("name")).toString();
+    entry.software = object.value(QLatin1String("summary")).toString();
+    if (const QJsonValue databases = object.value(QLatin1String("databases")); databases.isDouble())
+        entry.counts = HostCounts{databases.toInt(), object.value(QLatin1String("balancers")).toInt()};
+    entry.hosts = object.value(QLatin1String("hosts")).toVariant().toStringList();
+    entry.tags = object.value(QLatin1String("tags")).toVariant().toStringList();
+    entry.reachedThrough = object.value(QLatin1String("reached_through")).toString();
+    entry.secrets = object.value(QLatin1String("secrets")).toString();
+    entry.isProduction = object.value(QLatin1String("production")).toBool();
+    entry.state = state(object.value(QLatin1String("state")));
+    const bool isUnderstood = object.value(QLatin1String("language")).toString(spokenLanguage()) == spokenLanguage();
+    entry.stateText = isUnderstood ? object.value(QLatin1String("state_text")).toString() : wordsFor(entry.state);
+    entry.when = timeFrom(object.value(QLatin1String("when")));
+    entry.whenWord = static_cast<WhenWord>(std::clamp(object.value(QLatin1String("when_word")).toInt(), 0, 3));
+    if (object.contains(QLatin1String("seen")))
+        entry.seen = seenFrom(object.value(QLatin1String("seen")).toObject());
+    const QJsonObject history = object.value(QLatin1String("history")).toObject();
+    for (auto cell = history.begin(); cell != history.end(); ++cell) {
+        bool isNumber = false;
+        const qint64 key = cell.key().toLongLong(&isNumber);
+        if (isNumber)
+            entry.history.insert(key, state(cell.value()));
+    }
+    return entry;
+}
+
+} // namespace howdah::ui

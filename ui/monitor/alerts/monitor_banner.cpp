@@ -1,0 +1,131 @@
+#include "ui/monitor/alerts/monitor_banner.h"
+
+#include "core/base/moment.h"
+#include "ui/widgets/text.h"
+
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace howdah::ui {
+
+namespace {
+
+QString endOfPause(const QDateTime &promised, const QDateTime &now)
+{
+    return (promised > now ? MonitorBanner::tr("Resumes at %1.")
+                           : MonitorBanner::tr("The pause was to end at %1, and no window watched the cluster then."))
+        .arg(clockText(promised, now));
+}
+
+/// What has happened matters more than what would.
+QString secondLine(const ClusterPicture &picture, const QDateTime &resumesAt)
+{
+    const Alert worst = picture.findings.empty() ? Alert() : picture.findings.front().alert;
+    QStringList parts;
+    if (!picture.lockWait.isEmpty())
+        parts << picture.lockWait;
+    else if (worst.level == AlertLevel::Problem && !worst.cause.isEmpty())
+        parts << worst.cause.simplified();
+    else if (!picture.paused)
+        parts << picture.whatIf;
+    if (picture.paused && resumesAt.isValid())
+        parts << endOfPause(resumesAt, QDateTime::currentDateTime());
+    return parts.join(QStringLiteral(" · "));
+}
+
+} // namespace
+
+MonitorBanner::MonitorBanner(QWidget *parent)
+    : QWidget(parent),
+      row_(new QHBoxLayout),
+      chip_(new ChipLabel),
+      finding_(textLabel()),
+      whatIf_(new ElidedLabel({}, Qt::ElideRight)),
+      resume_(new QPushButton(tr("Res&ume failover…"))),
+      review_(new QPushButton(tr("Go to Review")))
+{
+    // It wraps, as its end says what follows from it; and no long word of a host's widens the page.
+    QSizePolicy wrapping = finding_->sizePolicy();
+    wrapping.setHorizontalPolicy(QSizePolicy::Ignored);
+    finding_->setSizePolicy(wrapping);
+    whatIf_->setForegroundRole(QPalette::PlaceholderText);
+    resume_->setProperty("changesHosts", true);
+    row_->setSpacing(10);
+    row_->addWidget(chip_);
+    row_->addWidget(finding_, 1);
+    row_->addWidget(resume_);
+    row_->addWidget(review_);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(1);
+    layout->addLayout(row_);
+    // The whole width, and not a wrapped text: the page would jump whenever the lag makes the sentence longer.
+    layout->addWidget(whatIf_);
+    // Never both at once: room for them would widen the page.
+    resume_->hide();
+    review_->hide();
+    connect(review_, &QPushButton::clicked, this, &MonitorBanner::reviewRequested);
+    connect(resume_, &QPushButton::clicked, this, &MonitorBanner::resumeRequested);
+}
+
+void MonitorBanner::addAtEnd(QWidget *widget)
+{
+    row_->addWidget(widget);
+}
+
+void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &resumesAt)
+{
+    int problems = 0;
+    int warnings = 0;
+    bool resumable = false;
+    for (const MonitorFinding &finding : picture.findings) {
+        problems += finding.state == State::Problem ? 1 : 0;
+        warnings += finding.state == State::Warning || finding.state == State::Unknown ? 1 : 0;
+        resumable = resumable || finding.resumable;
+    }
+    QString words = tr("Healthy");
+    if (picture.waiting)
+        words = tr("Asking…");
+    else if (picture.nobodyReached)
+        words = tr("Not reached");
+    else if (picture.undeployed)
+        words = tr("Not deployed yet");
+    else if (picture.leader.isEmpty())
+        words = tr("No leader");
+    else if (problems > 0)
+        words = tr("%n problem(s)", nullptr, problems);
+    else if (warnings > 0)
+        words = tr("%n warning(s)", nullptr, warnings);
+    const State worst = problems > 0         ? State::Problem
+                        : warnings > 0       ? State::Warning
+                        : picture.waiting    ? State::Running
+                        : picture.undeployed ? State::Waiting
+                                             : State::Ok;
+    chip_->setChip(stateChip(worst, words));
+
+    QStringList all;
+    for (const MonitorFinding &finding : picture.findings)
+        all << finding.text;
+    finding_->setText(!all.isEmpty()    ? all.first()
+                      : picture.waiting ? tr("Waiting for the hosts’ first answers.")
+                                        : tr("Every member runs, and every host answers."));
+    finding_->setAccessibleDescription(all.join(QLatin1Char('\n')));
+    chip_->setToolTip(all.join(QLatin1Char('\n')));
+    whatIf_->setText(secondLine(picture, resumesAt));
+    whatIf_->setVisible(!whatIf_->text().isEmpty());
+    resume_->setVisible(resumable);
+    review_->setVisible(!picture.findings.empty() && picture.findings.front().alert.kind == AlertKind::NotDeployed);
+}
+
+void MonitorBanner::setAllowed(bool resume)
+{
+    resume_->setEnabled(resume);
+}
+
+QString MonitorBanner::text() const
+{
+    return QStringLiteral("%1 | %2 | %3").arg(chip_->chip().text, finding_->text(), whatIf_->text());
+}
+
+} // namespace howdah::ui

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "ui/monitor/topology/cluster_picture.h"
+
+#include <QWidget>
+
+class QHBoxLayout;
+class QLabel;
+class QPushButton;
+
+namespace howdah::ui {
+
+class ElidedLabel;
+
+/// The worst finding, then what the loss of the leader would mean.
+class MonitorBanner final : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit MonitorBanner(QWidget *parent = nullptr);
+
+    /// `resumesAt`: when a pause was promised to end, UTC; invalid = it was not.
+    void setPicture(const ClusterPicture &picture, const QDateTime &resumesAt = {});
+    [[nodiscard]] QString text() const;
+    void addAtEnd(QWidget *widget);
+    void setAllowed(bool resume); ///< may what the banner offers be asked for?
+
+Q_SIGNALS:
+    void resumeRequested();
+    void reviewRequested();
+
+private:
+    QHBoxLayout *row_;
+    ChipLabel *chip_;
+    QLabel *finding_;
+    ElidedLabel *whatIf_;
+    QPushButton *resume_;
+    QPushButton *review_;
+};
+
+} // namespace howdah::ui

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "ui/monitor/topology/cluster_picture.h"
+
+namespace howdah::ui {
+
+/// What is to be told, worst first: the alerts of the cluster, and what can no longer be seen of it. Pure.
+[[nodiscard]] std::vector<MonitorFinding> findingsOf(const ClusterPicture &picture, const ClusterMonitor &monitor);
+
+/// Is the pause the cause of this alert? Patroni starts no stopped PostgreSQL while the cluster is paused.
+[[nodiscard]] bool isResolvedByResume(const Alert &alert, const ClusterStatus &status);
+
+} // namespace howdah::ui

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "core/recovery/recovery_picture.h"
+#include "ui/monitor/operations/operation_run.h"
+
+#include <QDialog>
+
+class QLabel;
+class QPushButton;
+class QStackedWidget;
+class QVBoxLayout;
+
+namespace howdah::ui {
+
+class EffectList;
+class FoundList;
+class InlineQuestion;
+class OperationProgress;
+class TypeToConfirm;
+
+/// A cluster that is down: reads what every host has left before anything is started, says which member is newest and what would be done
+/// in which order, and carries that out when told to. Reading changes nothing; it can be repeated.
+class RecoveryDialog : public QDialog {
+    Q_OBJECT
+
+public:
+    RecoveryDialog(Workspace &workspace, bool readOnly, QWidget *parent = nullptr);
+
+    /// Reads the hosts in the background, then shows what was found.
+    virtual void look();
+    void setPicture(const RecoveryPicture &picture);
+    void reject() override; ///< also while it runs: it goes on, and the monitor tells its end
+
+protected:
+    /// `action`: what the button says that begins it; `title`: of the window.
+    RecoveryDialog(Workspace &workspace, bool readOnly, const QString &action, const QString &title, QWidget *parent);
+    /// Above everything that is shown of the picture.
+    void addForm(QLayout *form);
+    [[nodiscard]] Workspace &workspace() const { return workspace_; }
+
+private:
+    void showFailure(const QString &what, const QString &hint);
+    void carryOut();
+
+    Workspace &workspace_;
+    const bool readOnly_;
+    RecoveryPicture picture_;
+    OperationRun run_;
+    QStackedWidget *stack_;
+    QVBoxLayout *page_;
+    QLabel *summary_;
+    InlineQuestion *refused_;
+    FoundList *found_;
+    QLabel *stepsTitle_;
+    EffectList *steps_;
+    QLabel *meaning_;
+    TypeToConfirm *confirm_;
+    OperationProgress *progress_;
+    QPushButton *again_;
+    QPushButton *cancel_;
+    QPushButton *action_;
+    Background look_; // last: its thread ends first
+};
+
+} // namespace howdah::ui

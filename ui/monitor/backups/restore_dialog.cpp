@@ -1,0 +1,74 @@
+#include "ui/monitor/backups/restore_dialog.h"
+
+#include "core/recovery/restore_picture.h"
+#include "ui/monitor/moment_field.h"
+#include "ui/widgets/screen_room.h"
+#include "ui/widgets/text.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QFormLayout>
+#include <QLabel>
+
+namespace howdah::ui {
+
+namespace {
+
+/// A slip in a date is seen sooner so.
+QString momentInWords(const QDateTime &moment, const QDateTime &now, const BackupStatus &last)
+{
+    const qint64 after = moment.toMSecsSinceEpoch() - last.stopped * 1000;
+    return (after < 0 ? RestoreDialog::tr("That is %1 ago, %2 before the last backup.")
+                      : RestoreDialog::tr("That is %1 ago, %2 after the last backup."))
+        .arg(durationText(moment.msecsTo(now)), durationText(std::abs(after)));
+}
+
+} // namespace
+
+RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTime &moment, QWidget *parent)
+    : RecoveryDialog(workspace, readOnly, tr("&Restore"), tr("Restore: %1").arg(workspace.monitor.project().cluster),
+                     parent),
+      to_(new MomentField(tr("Moment"))),
+      on_(new QComboBox),
+      onlyCopy_(new QCheckBox(tr("&Only a copy beside the data; the cluster stays as it is")))
+{
+    resizeWithinScreen(*this, 760, 680); // the form takes room from the steps
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    to_->setMoment(moment.isValid() ? moment
+                                    : QDateTime(now.date(), QTime(now.time().hour(), now.time().minute()), Qt::UTC));
+    on_->addItem(tr("Whoever has most room"), QString());
+    for (const Host *host : workspace.monitor.project().withRole(Role::Postgres))
+        on_->addItem(host->name, host->name);
+    onlyCopy_->setChecked(true); // what changes nothing comes first
+    auto *form = new QFormLayout;
+    auto *label = new QLabel(tr("&Moment"));
+    label->setBuddy(to_->focusProxy());
+    form->addRow(label, to_);
+    form->addRow(tr("Copy o&n"), on_);
+    form->addRow(QString(), onlyCopy_);
+    addForm(form);
+    connect(to_, &MomentField::changed, this, &RestoreDialog::look);
+    connect(on_, &QComboBox::currentIndexChanged, this, &RestoreDialog::look);
+    connect(onlyCopy_, &QCheckBox::toggled, this, &RestoreDialog::look);
+}
+
+void RestoreDialog::look()
+{
+    const std::optional<QDateTime> to = to_->moment();
+    if (!to) {
+        RecoveryPicture none;
+        none.summary = tr("To which moment?");
+        setPicture(none);
+        return;
+    }
+    Q_EMIT looked(*to);
+    const RestoreOrder order{*to, on_->currentData().toString(), 0, onlyCopy_->isChecked()};
+    const ClusterMonitor &monitor = workspace().monitor;
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    RecoveryPicture picture = restorePicture(monitor.project(), monitor.facts(), order, now);
+    if (!picture.forecast.refused && !monitor.status().backups.empty())
+        picture.summary += QLatin1Char(' ') + momentInWords(*to, now, monitor.status().backups.back());
+    setPicture(picture);
+}
+
+} // namespace howdah::ui

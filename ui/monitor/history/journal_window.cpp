@@ -1,0 +1,219 @@
+#include "ui/monitor/history/journal_window.h"
+
+#include "core/base/moment.h"
+#include "ui/monitor/close_behind.h"
+#include "ui/monitor/trouble_line.h"
+#include "ui/widgets/screen_room.h"
+#include "ui/widgets/text.h"
+#include "ui/widgets/viewers/log_view.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace howdah::ui {
+
+namespace {
+
+LineLevel levelOf(const QString &text)
+{
+    if (text.contains(QLatin1String("WARNING")) || text.contains(QLatin1String("\"warn\"")))
+        return LineLevel::Warning;
+    for (const char *word :
+         {"ERROR", "FATAL", "PANIC", "CRITICAL", "Failed", "failed", "ALERT", R"("level":"error")"}) {
+        if (text.contains(QLatin1String(word)))
+            return LineLevel::Error;
+    }
+    return LineLevel::Normal;
+}
+
+} // namespace
+
+JournalWindow::JournalWindow(Workspace &workspace, const QString &host, QWidget *parent)
+    : QDialog(parent),
+      workspace_(workspace),
+      project_(workspace.monitor.project()),
+      host_(new QComboBox),
+      unit_(new QComboBox),
+      moment_(new QLineEdit),
+      earlier_(new QPushButton(tr("&Earlier"))),
+      status_(mutedLabel()),
+      trouble_(new TroubleLine),
+      log_(new LogView)
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Logs of %1").arg(project_.cluster));
+    resizeWithinScreen(*this, 1120, 620);
+    log_->setAccessibleName(tr("Journal"));
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(12, 10, 12, 12);
+    layout->setSpacing(8);
+    layout->addLayout(makeChoices(host));
+    layout->addWidget(trouble_);
+    layout->addWidget(log_, 1);
+    layout->addLayout(makeSearch());
+    drain_.setInterval(250);
+    connect(&drain_, &QTimer::timeout, this, [this] { showNews(watch_->take()); });
+}
+
+QLayout *JournalWindow::makeChoices(const QString &host)
+{
+    host_->addItem(tr("All hosts"));
+    unit_->addItem(tr("All services"));
+    QStringList names;
+    for (const Host &one : project_.hosts) {
+        names << one.name;
+        host_->addItem(one.name, one.name);
+        for (const QString &unit : clusterUnits(project_, one)) {
+            if (unit_->findData(unit) < 0)
+                unit_->addItem(unit, unit);
+        }
+    }
+    log_->setSources(names);
+    host_->setCurrentIndex(static_cast<int>(names.indexOf(host)) + 1);
+    moment_->setPlaceholderText(tr("now, or 14:05, or 2026-05-01 14:05"));
+    moment_->setMinimumWidth(fontMetrics().horizontalAdvance(moment_->placeholderText()) + 30);
+    earlier_->setAutoDefault(false);
+    auto *row = new QHBoxLayout;
+    const auto add = [row](const QString &name, QWidget *field) {
+        auto *label = new QLabel(name);
+        label->setBuddy(field);
+        row->addWidget(label);
+        row->addWidget(field, 1);
+    };
+    add(tr("&Host"), host_);
+    add(tr("&Service"), unit_);
+    add(tr("&Until"), moment_);
+    row->addWidget(earlier_);
+    for (QComboBox *choice : {host_, unit_})
+        connect(choice, &QComboBox::currentIndexChanged, this, &JournalWindow::read);
+    connect(moment_, &QLineEdit::returnPressed, this, &JournalWindow::readTypedMoment);
+    connect(earlier_, &QPushButton::clicked, this, [this] {
+        until_ = QDateTime::fromMSecsSinceEpoch(*merged_.wholeSince());
+        moment_->setText(until_.toString(u"yyyy-MM-dd HH:mm:ss"));
+        read();
+    });
+    return row;
+}
+
+QLayout *JournalWindow::makeSearch()
+{
+    auto *search = new QLineEdit;
+    search->setPlaceholderText(tr("Find in the log"));
+    search->setAccessibleName(tr("Find in the log"));
+    search->setClearButtonEnabled(true);
+    auto *bad = new QCheckBox(tr("Only &warnings and errors"));
+    status_->setWordWrap(true);
+    status_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    auto *row = new QHBoxLayout;
+    row->addWidget(search, 1);
+    row->addWidget(bad);
+    row->addWidget(status_, 2);
+    connect(search, &QLineEdit::textChanged, log_, &LogView::setSearch);
+    connect(search, &QLineEdit::returnPressed, this, [this] { log_->findNext(); });
+    connect(log_, &LogView::findRequested, search, qOverload<>(&QWidget::setFocus));
+    connect(bad, &QCheckBox::toggled, this,
+            [this](bool only) { log_->setMinimumLevel(only ? LineLevel::Warning : LineLevel::Normal); });
+    return row;
+}
+
+void JournalWindow::reject()
+{
+    again_ = false;
+    work_.requestStop();
+    closeBehind(work_, *this);
+}
+
+void JournalWindow::readTypedMoment()
+{
+    const QString typed = moment_->text().trimmed();
+    const std::optional<QDateTime> moment =
+        typed.isEmpty() || typed == tr("now") ? QDateTime() : readMoment(typed, QDateTime::currentDateTime());
+    if (moment) {
+        until_ = *moment;
+        read();
+        return;
+    }
+    again_ = false;
+    drain_.stop();
+    work_.requestStop();
+    status_->clear();
+    trouble_->setText(tr("“%1” is no moment: write %2").arg(typed, moment_->placeholderText()));
+}
+
+void JournalWindow::read()
+{
+    again_ = work_.isRunning();
+    if (again_) {
+        work_.requestStop();
+        return;
+    }
+    merged_ = MergedLog();
+    log_->clear();
+    log_->setFollowing(true);
+    watch_ = std::make_unique<LogWatch>(
+        project_, LogWish{host_->currentData().toString(), unit_->currentData().toString(), until_},
+        Redactor(workspace_.vault.secrets()));
+    showNews(watch_->take());
+    drain_.start();
+    work_.start(
+        [watch = watch_.get(), connect = workspace_.access().connect,
+         knownHosts = workspace_.access().knownHostsFile](const std::stop_token &stop) {
+            watch->run(connect, knownHosts, stop);
+            return !stop.stop_requested();
+        },
+        [this](bool isThrough) {
+            drain_.stop();
+            if (again_)
+                read();
+            else if (isThrough)
+                showNews(watch_->take());
+        });
+}
+
+void JournalWindow::showNews(LogWatch::News news)
+{
+    if (!news.lines.empty())
+        showLines(merged_.add(std::move(news.lines)));
+    trouble_->setText(news.troubles.isEmpty() ? QString()
+                                              : tr("Lines of %1 are missing. %2")
+                                                    .arg(news.troubles.keys().join(QStringLiteral(", ")),
+                                                         troubleText(news.troubles.first())));
+    const QDateTime now = QDateTime::currentDateTime();
+    QStringList words{!news.awaited.isEmpty() ? tr("waiting for %1").arg(news.awaited.join(QStringLiteral(", ")))
+                      : until_.isValid()      ? tr("until %1").arg(clockText(until_, now))
+                                              : tr("following"),
+                      tr("lines: %L1").arg(merged_.lines().size())};
+    if (merged_.wholeSince())
+        words << tr("not all before %1").arg(clockText(QDateTime::fromMSecsSinceEpoch(*merged_.wholeSince()), now));
+    status_->setText(words.join(QStringLiteral(" · ")));
+    earlier_->setEnabled(merged_.wholeSince().has_value());
+}
+
+void JournalWindow::showLines(std::size_t first)
+{
+    const std::vector<HostLine> &all = merged_.lines();
+    const auto dayOf = [](const HostLine &line) { return QDateTime::fromMSecsSinceEpoch(line.when).date(); };
+    const auto nextDay = [&](const HostLine &line) { return dayOf(line).addDays(1).startOfDay().toMSecsSinceEpoch(); };
+    constexpr quint8 nobody = 255;
+    qint64 midnight = first == 0 ? 0 : nextDay(all[first - 1]);
+    std::vector<LogLine> lines;
+    for (const HostLine &line : std::span(all).subspan(first)) {
+        const auto host = static_cast<quint8>(line.host);
+        if (line.when >= midnight) {
+            lines.push_back({0, dayOf(line).toString(Qt::ISODate), LineLevel::Normal, LineMark::Note, nobody});
+            midnight = nextDay(line);
+        }
+        if (line.isCut)
+            lines.push_back(
+                {0, tr("Earlier lines of this host were not read"), LineLevel::Warning, LineMark::Note, host});
+        lines.push_back({line.when, line.text, levelOf(line.text), LineMark::None, host});
+    }
+    if (first == 0)
+        log_->clear();
+    log_->append(lines);
+}
+
+} // namespace howdah::ui

@@ -1,0 +1,39 @@
+#include "ui/monitor/operations/reinitialize_dialog.h"
+
+#include <QComboBox>
+#include <QFormLayout>
+
+namespace howdah::ui {
+
+ReinitializeDialog::ReinitializeDialog(Workspace &workspace, const QString &member, QWidget *parent)
+    : OperationDialog(workspace, Reinitialize{member}, tr("Reinitialize"), parent),
+      member_(member),
+      old_(new QComboBox),
+      from_(new QComboBox)
+{
+    const Project &project = workspace.monitor.project();
+    setWindowTitle(tr("Reinitialize: %1").arg(project.cluster));
+    auto *form = new QFormLayout;
+    old_->addItems({tr("Keep them, under another name"), tr("Overwrite them: quicker, needs no room")});
+    form->addRow(tr("&Old data"), old_);
+    connect(old_, &QComboBox::currentIndexChanged, this, &ReinitializeDialog::update);
+    const bool hasBackups = project.backup.type != RepositoryType::None && project.backup.replicasFromBackup;
+    // Without backups there is nothing to choose.
+    if (hasBackups) {
+        from_->addItems({tr("The backup repository, else the leader"), tr("The leader")});
+        form->addRow(tr("Copy &from"), from_);
+        connect(from_, &QComboBox::currentIndexChanged, this, &ReinitializeDialog::update);
+    } else {
+        delete std::exchange(from_, nullptr);
+    }
+    above()->addLayout(form);
+    update();
+}
+
+void ReinitializeDialog::update()
+{
+    const bool overwrite = old_->currentIndex() == 1;
+    setOperation(Reinitialize{member_, overwrite, from_ != nullptr && from_->currentIndex() == 1}, tr("Reinitialize"));
+}
+
+} // namespace howdah::ui

@@ -1,0 +1,318 @@
+#include "ui/monitor/topology/cluster_picture.h"
+
+#include "core/base/moment.h"
+#include "core/cluster/alerts/what_if.h"
+#include "core/cluster/operation/leader_lock.h"
+#include "core/cluster/status/member_detail.h"
+#include "ui/monitor/alerts/monitor_findings.h"
+#include "ui/monitor/topology/picture_services.h"
+#include "ui/widgets/text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace howdah::ui {
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(howdah::ui::ClusterPicture)
+};
+
+constexpr qint64 expectedInterval = 5000; // milliseconds between two samples of a host
+
+Chip chipOf(const MemberView &member, const QString &role)
+{
+    if (member.leads)
+        return leaderChip(Words::tr("Leader"));
+    if (member.ledLast)
+        return {Words::tr("leader, last seen"), Tone::Unknown};
+    if (member.synchronous)
+        return {Words::tr("Sync replica"), Tone::Sync, std::nullopt, Glyph::SyncReplica};
+    if (role == QLatin1String("standby leader"))
+        return {Words::tr("Standby leader"), Tone::Leader, std::nullopt, Glyph::Leader, true};
+    if (!member.listed)
+        return {Words::tr("Member"), Tone::Unknown};
+    return replicaChip(Words::tr("Replica"));
+}
+
+std::vector<DiskUse> disksOf(const Project &project, const HostFacts &facts)
+{
+    std::vector<DiskUse> disks;
+    for (const Mount &mount : dataMounts(project, facts)) {
+        if (mount.size <= 0)
+            continue;
+        const double used = 1 - static_cast<double>(mount.available) / static_cast<double>(mount.size);
+        disks.push_back({mount.target, mount.size, used,
+                         used >= 0.97   ? State::Problem
+                         : used >= 0.90 ? State::Warning
+                                        : State::Ok});
+    }
+    return disks;
+}
+
+void judgeDisks(MemberView &member)
+{
+    for (const DiskUse &disk : member.disks) {
+        // A full disk explains a failed start better than the failure does.
+        if (disk.state != State::Ok && worse(disk.state, member.state) == disk.state) {
+            member.state = disk.state;
+            member.reason = Words::tr("%1 is %2 % full").arg(disk.mount).arg(qRound(disk.used * 100));
+        }
+    }
+}
+
+void judgeMember(MemberView &member, const MonitoredHost &host, const QString &why)
+{
+    if (!member.inProject) {
+        member.state = State::Warning;
+        member.reason = Words::tr("not in the project");
+        member.age.text = Words::tr("as reported by Patroni");
+        return;
+    }
+    if (!member.reached) {
+        member.state = State::Unknown;
+        member.reason = why;
+        if (!member.listed)
+            member.stateText = host.error || host.facts ? Words::tr("not reached") : Words::tr("not asked yet");
+        else if (member.leads) // the others call it running for as long as its lease lasts
+            member.stateText = Words::tr("does not answer");
+        return;
+    }
+    if (member.takesWrites) {
+        member.state = State::Problem;
+        member.reason = Words::tr("takes writes, although another leads");
+        if (!member.listed)
+            member.stateText = Words::tr("not in the cluster");
+    } else if (!member.listed) {
+        member.state = State::Problem;
+        member.stateText = Words::tr("not in the cluster");
+        member.reason = Words::tr("Patroni does not list it");
+    } else if (member.patroniSilent) {
+        member.state = State::Unknown;
+        member.stateText = Words::tr("Patroni does not answer");
+    } else if (!member.runs) {
+        member.state = member.stateText.contains(QLatin1String("fail")) || member.stateText == QLatin1String("crashed")
+                           ? State::Problem
+                           : State::Warning;
+        member.reason = Words::tr("PostgreSQL does not serve");
+    } else if (member.ahead) {
+        member.state = State::Problem;
+        member.reason = Words::tr("%1 ahead of the leader: its data went another way").arg(sizeText(*member.ahead));
+    } else if (member.cutOff) {
+        member.state = State::Warning;
+        member.reason = Words::tr("gets no WAL");
+    } else if (member.lagOverLimit) {
+        member.state = State::Warning;
+        member.reason = Words::tr("more than the limit behind");
+    } else if (member.pendingRestart) {
+        member.state = State::Warning;
+        member.reason = Words::tr("waits for a restart");
+    } else {
+        member.state = State::Ok;
+    }
+    judgeDisks(member);
+}
+
+EdgeKind edgeTo(const MemberView &member, const ClusterStatus &status)
+{
+    if (status.leader.isEmpty() || !member.listed)
+        return EdgeKind::Unknown;
+    if (!member.runs || member.ahead)
+        return EdgeKind::OutOfRotation;
+    return member.synchronous ? EdgeKind::Synchronous : EdgeKind::Asynchronous;
+}
+
+MemberView memberOf(const ClusterMonitor &monitor, const MemberStatus &status, qint64 now)
+{
+    const Project &project = monitor.project();
+    const MonitoredHost &host = monitor.host(status.name);
+    MemberView view;
+    view.name = status.name;
+    view.address = status.address;
+    view.listed = !status.role.isEmpty();
+    view.age = ageOf(host, now);
+    view.reached = host.facts && view.age.state != State::Unknown;
+    view.leads = monitor.status().leader == status.name;
+    view.ledLast = monitor.status().leader.isEmpty() && monitor.lastLeader() == status.name;
+    view.synchronous = status.role == QLatin1String("sync standby") || status.role == QLatin1String("quorum standby");
+    view.runs = servesIn(status.state);
+    view.inProject = status.inProject;
+    view.patroniSilent = view.inProject && view.reached && view.runs && !status.patroniAnswers;
+    view.stateText = status.state;
+    view.timeline = status.timeline;
+    view.lag = status.behind();
+    view.ahead = status.ahead;
+    view.cutOff = status.cutOff;
+    view.takesWrites = status.takesWrites;
+    view.receiveLag = status.receiveBehind;
+    view.lagTime = status.replayDelay;
+    view.sessions = status.sessions;
+    view.lagOverLimit = view.lag && *view.lag > monitor.status().patroni.maximumLagOnFailover;
+    view.pendingRestart = status.pendingRestart;
+    view.restartsAt = status.restartsAt;
+    if (host.facts) {
+        const MemberDetail detail = memberDetail(*host.facts, status.name);
+        // Whoever is promoted replays all that it has received first.
+        view.position = detail.written ? detail.written : std::max(detail.received, detail.replayed);
+        view.disks = disksOf(project, *host.facts);
+        if (!detail.postgresVersion.isEmpty())
+            view.version = QStringLiteral("PostgreSQL %1").arg(detail.postgresVersion);
+    }
+    judgeMember(view, host, host.error ? host.error->what : QString());
+    view.chip = chipOf(view, status.role);
+    view.edge = edgeTo(view, monitor.status());
+    return view;
+}
+
+/// The first host to answer can tell of a fault. That there is none takes all of them.
+bool isTooEarly(const ClusterMonitor &monitor)
+{
+    const auto isFault = [](const Alert &alert) { return alert.level != AlertLevel::Notice; };
+    return !monitor.hasAnswers() || (!monitor.hasHeardAll() && std::ranges::none_of(monitor.alerts(), isFault));
+}
+
+/// Where nothing was made, nothing has failed.
+void showUndeployed(ClusterPicture &picture)
+{
+    const QString words = Words::tr("not deployed yet");
+    for (MemberView &member : picture.members) {
+        if (!member.reached)
+            continue;
+        member.state = State::Waiting;
+        member.stateText = words;
+        member.reason.clear();
+    }
+    for (BalancerView &balancer : picture.balancers) {
+        if (balancer.state == State::Problem) {
+            balancer.state = State::Waiting;
+            balancer.stateText = words;
+        }
+    }
+    for (EtcdVoter &voter : picture.etcd.voters)
+        voter.state = voter.state == State::Problem ? State::Waiting : voter.state;
+    picture.etcd.state = State::Waiting;
+    picture.etcd.verdict = words;
+    picture.etcd.meaning.clear();
+}
+
+} // namespace
+
+State ClusterPicture::state() const
+{
+    State worst = waiting ? State::Running : State::Ok;
+    for (const MonitorFinding &finding : findings)
+        worst = worse(worst, finding.state);
+    return worst;
+}
+
+QString ClusterPicture::verdict() const
+{
+    if (waiting)
+        return Words::tr("asking the hosts");
+    if (nobodyReached)
+        return Words::tr("not reached");
+    if (undeployed)
+        return Words::tr("not deployed yet");
+    if (leader.isEmpty())
+        return Words::tr("no leader");
+    const MemberView *leading = member(leader);
+    if (leading != nullptr && !leading->inProject)
+        return Words::tr("the leader is not in the project");
+    if (leading != nullptr && (!leading->reached || leading->patroniSilent))
+        return Words::tr("the leader does not answer");
+    if (state() == State::Problem)
+        return Words::tr("needs attention");
+    return findings.empty() ? Words::tr("healthy")
+                            : Words::tr("works, %n finding(s)", nullptr, static_cast<int>(findings.size()));
+}
+
+const MemberView *ClusterPicture::member(const QString &name) const
+{
+    const auto found =
+        std::find_if(members.begin(), members.end(), [&](const MemberView &view) { return view.name == name; });
+    return found == members.end() ? nullptr : &*found;
+}
+
+ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
+{
+    const ClusterStatus &status = monitor.status();
+    ClusterPicture picture;
+    picture.leader = status.leader;
+    picture.paused = status.paused;
+    picture.waiting = isTooEarly(monitor);
+    picture.nobodyReached = !picture.waiting && monitor.answering() == 0;
+    picture.undeployed = std::any_of(monitor.alerts().begin(), monitor.alerts().end(),
+                                     [](const Alert &alert) { return alert.kind == AlertKind::NotDeployed; });
+    for (const MemberStatus &member : status.members)
+        picture.members.push_back(memberOf(monitor, member, now));
+    for (const Host *host : monitor.project().withRole(Role::Haproxy))
+        picture.balancers.push_back(balancerOf(monitor, *host, picture, now));
+    for (MemberView &member : picture.members)
+        member.outOfRotation = whyOutOfRotation(picture.balancers, member);
+    picture.etcd = etcdOf(monitor, now);
+    if (picture.undeployed)
+        showUndeployed(picture);
+    picture.repository = repositoryOf(monitor, now);
+    const MemberView *leader = picture.member(status.leader);
+    if (leader != nullptr && leader->inProject && (leader->patroniSilent || monitor.host(leader->name).isLost())) {
+        picture.lockWait = silentLockHolder(leader->name, status.patroni.ttl, status.paused).what + QLatin1Char('.');
+    } else if (leader != nullptr && leader->inProject && leader->reached) {
+        const HostLoss loss = ifHostDies(monitor.project(), status, status.leader);
+        picture.whatIf = loss.sentence;
+        picture.whatIfIsBad = !loss.serviceGoesOn;
+    }
+    picture.findings = findingsOf(picture, monitor);
+    return picture;
+}
+
+void doubtDeployment(ClusterPicture &picture)
+{
+    for (MonitorFinding &finding : picture.findings) {
+        if (finding.alert.kind != AlertKind::NobodyReached)
+            continue;
+        finding.state = State::Unknown;
+        finding.alert.kind = AlertKind::NotDeployed;
+        finding.alert.cause = finding.text;
+        finding.text = Words::tr("Not deployed yet, as far as this computer knows.");
+    }
+}
+
+QString lagText(const MemberView &member)
+{
+    return member.leads ? QString() : member.lag ? sizeText(*member.lag) : Words::tr("unknown");
+}
+
+QString sentenceOf(const MemberView &member)
+{
+    QStringList parts{member.name, member.chip.text, word(member.state), member.stateText};
+    if (!member.reason.isEmpty())
+        parts << member.reason;
+    if (member.listed && !member.leads)
+        parts << Words::tr("replay lag %1").arg(lagText(member));
+    if (!member.outOfRotation.isEmpty())
+        parts << Words::tr("gets no readers: %1").arg(member.outOfRotation);
+    if (member.pendingRestart)
+        parts << Words::tr("restart pending");
+    parts << Words::tr("sample %1").arg(member.age.text);
+    return parts.join(QStringLiteral(", "));
+}
+
+Age ageOf(const MonitoredHost &host, qint64 now)
+{
+    if (!host.answered.isValid())
+        return {Words::tr("never seen"), State::Unknown};
+    const qint64 silence = std::max<qint64>(0, now - host.answered.toMSecsSinceEpoch());
+    if (host.isLost() || silence > 6 * expectedInterval)
+        return {Words::tr("last seen %1").arg(clockText(host.answered, QDateTime::fromMSecsSinceEpoch(now))),
+                State::Unknown};
+    // While nobody leads, a member is mostly asked who does.
+    const qint64 rest = std::max<qint64>(0, now - host.told.toMSecsSinceEpoch());
+    return {rest - silence > 2 * expectedInterval
+                ? Words::tr("%1 s old, disks and sessions %2 s").arg(silence / 1000).arg(rest / 1000)
+                : Words::tr("%1 s old").arg(silence / 1000),
+            silence > 2 * expectedInterval ? State::Warning : State::Ok};
+}
+
+} // namespace howdah::ui

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "ui/monitor/topology/cluster_picture.h"
+#include "ui/monitor/topology/node_card.h"
+
+namespace howdah::ui {
+
+/// A database host in the graph: role, state, position, disks, age. Compact: name, role and lag alone.
+class MemberCard final : public NodeCard {
+    Q_OBJECT
+
+public:
+    explicit MemberCard(QWidget *parent = nullptr) : NodeCard(parent) {}
+
+    void setMember(const MemberView &member, bool compact, bool paused);
+    [[nodiscard]] const MemberView &member() const { return member_; }
+    [[nodiscard]] static int heightOf(bool compact, const QFont &font);
+
+protected:
+    [[nodiscard]] Frame frame(const Tokens &tokens) const override;
+    void paintInside(QPainter &painter, const Tokens &tokens) override;
+
+private:
+    /// The second line of a compact card.
+    struct Brief {
+        QString text;
+        bool warns = false;
+        bool operator==(const Brief &) const = default;
+    };
+    [[nodiscard]] static Brief briefOf(const MemberView &member);
+    [[nodiscard]] static QString stateLine(const MemberView &member);
+    [[nodiscard]] QRect headRow() const;
+    void paintHead(QPainter &painter, const Tokens &tokens, const QRect &row) const;
+    void paintDisks(QPainter &painter, const Tokens &tokens, QRect where) const;
+    void paintFoot(QPainter &painter, const Tokens &tokens, const QRect &where) const;
+
+    MemberView member_;
+    bool compact_ = false;
+    bool paused_ = false;
+};
+
+} // namespace howdah::ui
