@@ -186,12 +186,12 @@ QIcon stateIcon(State state)
     const Tokens &tokens = tokensOf(QGuiApplication::palette());
     QIcon icon;
     for (const int size : {16, 32}) {
-        QPixmap picture(size, size);
-        picture.fill(Qt::transparent);
-        QPainter painter(&picture);
+        QPixmap pixmap(size, size);
+        pixmap.fill(Qt::transparent);
+        QPainter painter(&pixmap);
         paintState(&painter, QRectF(0, 0, size, size), state, tokens);
         painter.end();
-        icon.addPixmap(picture);
+        icon.addPixmap(pixmap);
     }
     return icon;
 }
