@@ -41,21 +41,28 @@ RestAddress restAddressOf(const Project &project, const QString &member, const S
             project.patroni.foreign.restUser};
 }
 
+Command restCommand(const RestAddress &address, const RestRequest &request)
+{
+    const QString body =
+        request.body ? QLatin1Char(' ') + QString::fromUtf8(QJsonDocument(*request.body).toJson(QJsonDocument::Compact))
+                     : QString();
+    return Command::script(QString::fromLatin1(script),
+                           {address.host, QString::number(address.port), address.authorityFile})
+        .as({})
+        .withSecretInput(Secret(requestText(address, request)))
+        .within(request.limit)
+        .shownAs(ClusterText::tr("%1 %2 of %3:%4")
+                     .arg(request.method, request.path + body, address.host, QString::number(address.port)));
+}
+
 Result<RestAnswer> ask(const RestAddress &address, const RestRequest &request, Transport &through, std::stop_token stop)
 {
-    const QString what =
-        ClusterText::tr("%1 %2 of %3:%4").arg(request.method, request.path, address.host).arg(address.port);
-    const Command command = Command::script(QString::fromLatin1(script),
-                                            {address.host, QString::number(address.port), address.authorityFile})
-                                .as({})
-                                .withSecretInput(Secret(requestText(address, request)))
-                                .within(request.limit)
-                                .shownAs(what);
+    const Command command = restCommand(address, request);
     Result<CommandOutput> output = through.run(command, stop, {});
     if (!output)
         return fail(output.error());
     if (output->status != 0 || output->out.isEmpty())
-        return fail(ErrorKind::Connect, ClusterText::tr("Patroni does not answer: %1").arg(what),
+        return fail(ErrorKind::Connect, ClusterText::tr("Patroni does not answer: %1").arg(command.label()),
                     ClusterText::tr("look at the state of its service on that host"),
                     QString::fromUtf8(output->err).trimmed());
     return parseRestAnswer(output->out);

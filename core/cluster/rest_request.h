@@ -40,6 +40,9 @@ struct RestAddress {
 /// The REST API of a project's member.
 [[nodiscard]] RestAddress restAddressOf(const Project &project, const QString &member, const Secret &password = {});
 
+/// Sends the request from a host of the cluster, and prints the raw answer. The password travels on stdin.
+[[nodiscard]] Command restCommand(const RestAddress &address, const RestRequest &request);
+
 /// Asks from a host of the cluster, so that the port need not be open to this computer. The password travels on stdin.
 /// Errors: Connect (nobody answers, or the answer was lost: whether the request was carried out is not known then), Parse.
 [[nodiscard]] Result<RestAnswer> ask(const RestAddress &address, const RestRequest &request, Transport &through,

@@ -27,6 +27,12 @@ struct Step {
     /// Run when a command of the step fails, to find the cause in the host's own logs: read-only, short. Absent = the output says it.
     std::optional<Command> diagnose;
     bool startsFirstLeader = false; ///< of a cluster that is made by this plan
+    bool optional = false;          ///< its failure is a warning, and the steps that need it still run
+    /// Once the first such step has started, a request to stop waits until the last one has ended.
+    bool uninterruptible = false;
+    /// If the run fails, these run for every step that had started, latest step first. They must cope with a step that is half done.
+    std::vector<Command> undo{};
+    bool endsUndo = false; ///< the point of no return: once it has finished, nothing is undone
 
     [[nodiscard]] QStringList restarts() const;
     [[nodiscard]] std::vector<Loss> losses() const;

@@ -15,6 +15,7 @@ public:
 
     /// True when the resource would change something.
     bool add(const Resource &resource);
+    void addChange(Change change) { step_.changes.push_back(std::move(change)); }
     /// Only when something was added so far: a command that belongs to the change, such as waiting for its effect.
     void follow(const QString &summary, Command command);
     /// Likewise, of the last change.

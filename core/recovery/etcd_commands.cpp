@@ -36,8 +36,9 @@ systemctl restart "$service"
 until_so 60 serves || { etcd_says_why; exit 1; }
 )sh";
 
-constexpr auto joinScript = R"sh(data=$1 kept=$2 cluster=$3
-shift 3
+constexpr auto joinScript = R"sh(data=$1 kept=$2
+shift 2
+read -r cluster
 for settings; do [ ! -e "$settings" ] || break; done
 # Repeated after a lost connection, what lies there is the new member's own: without that it could not come back under its number.
 mark=/run/howdah-joined-${kept##*/}
@@ -121,10 +122,10 @@ Command forceEtcd(const Project &project)
         .shownAs(RecoveryText::tr("start etcd once with ETCD_FORCE_NEW_CLUSTER=true, and again without it"));
 }
 
-Command joinEtcd(const Project &project, const QString &stamp, const QString &cluster)
+Command joinEtcd(const Project &project, const QString &stamp)
 {
     return etcdScript(project, joinScript,
-                      QStringList{etcdDataDirectory(project), keptEtcdData(project, stamp), cluster}
+                      QStringList{etcdDataDirectory(project), keptEtcdData(project, stamp)}
                           + allPlatforms(project).etcdEnvironmentFiles)
         .shownAs(
             RecoveryText::tr("rename what data etcd has, and start it once with ETCD_INITIAL_CLUSTER_STATE=existing"));

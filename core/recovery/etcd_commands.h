@@ -25,8 +25,8 @@ namespace howdah {
 /// On a voter that serves: takes the alarm NOSPACE back. Ends with 1 and a reason when etcd is full all the same.
 [[nodiscard]] Command disarmEtcd(const Project &project);
 
-/// On the host: puts aside what data it has, and joins. `cluster` is the line that addEtcdLearner printed.
-[[nodiscard]] Command joinEtcd(const Project &project, const QString &stamp, const QString &cluster);
+/// On the host: puts aside what data it has, and joins. Reads from stdin the line that addEtcdLearner printed.
+[[nodiscard]] Command joinEtcd(const Project &project, const QString &stamp);
 /// On a voter that serves: takes from Patroni's keys how far the cluster was, who was synchronous, and what failover was asked for. Its
 /// identity and configuration stay.
 [[nodiscard]] Command forgetPosition(const Project &project);

@@ -180,7 +180,9 @@ Result<> Recovery::rejoin(const RecoveryStep &step)
     const Result<QString> cluster = reach_.ask(*server, addEtcdLearner(input_.project, *host));
     if (!cluster)
         return fail(cluster.error());
-    if (Result<> joined = reach_.run(step.host, joinEtcd(input_.project, input_.stamp, *cluster)); !joined)
+    if (Result<> joined =
+            reach_.run(step.host, joinEtcd(input_.project, input_.stamp).withInput(cluster->toUtf8() + '\n'));
+        !joined)
         return joined;
     return reach_.run(*server, promoteEtcdLearner(input_.project, *host));
 }

@@ -83,7 +83,7 @@ Result<> RecoveryReach::follow(const QString &host, const Command &command)
             tell(match.captured(1));
     };
     const CommandRun run{host, [&](Stream, const QByteArray &chunk) { lines.feed(chunk, take); }, tell, {}};
-    const Result<int> status = carryOut(command, **transport, run, stop());
+    const Result<int> status = runCommand(command, **transport, run, stop());
     lines.finish(take);
     if (!status)
         return fail(status.error());

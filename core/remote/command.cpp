@@ -73,6 +73,13 @@ Command Command::reboot() const
     return copy;
 }
 
+Command Command::request() const
+{
+    Command copy = *this;
+    copy.mode_ = CommandMode::Request;
+    return copy;
+}
+
 Command Command::direct() const
 {
     Command copy = *this;
@@ -108,7 +115,21 @@ QString Command::display() const
 {
     if (!label_.isEmpty())
         return label_;
-    QString text = isScript_ ? script_.trimmed() : shellWords();
+    return (isScript_ ? script_.trimmed() : shellWords()) + shownInput();
+}
+
+QString Command::fullText() const
+{
+    if (!isScript_)
+        return shellWords() + shownInput();
+    const QString arguments =
+        argv_.isEmpty() ? QString() : QStringLiteral("set -- %1\n").arg(program(argv_).shellWords());
+    return arguments + script_.trimmed() + shownInput();
+}
+
+QString Command::shownInput() const
+{
+    QString text;
     for (const Chunk &chunk : input_) {
         text += QStringLiteral("\n<<< ");
         text += chunk.secret ? QString::fromUtf8(Redactor::mask) : QString::fromUtf8(chunk.bytes.reveal()).trimmed();

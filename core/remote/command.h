@@ -15,7 +15,10 @@ namespace howdah {
 enum class CommandMode {
     Direct,   ///< on its own SSH channel; ends with the connection
     Detached, ///< in a systemd unit of its own: outlives the connection, its output is followed, attached to again when it already runs
-    Reboot    ///< restarts the host, and ends when a new boot id answers
+    Reboot,   ///< restarts the host, and ends when a new boot id answers
+    /// As Direct, but sent at most once. Neither its status nor a lost connection fails the step, and its stdout is not logged: the change's
+    /// wait judges the output.
+    Request
 };
 
 /// With this status the command of a CommandMode::Reboot says that no restart was needed: it counts as done.
@@ -40,6 +43,7 @@ public:
         std::chrono::seconds limit) const;              ///< after that the command is ended with ErrorKind::Timeout
     [[nodiscard]] Command detached(QString unit) const; ///< CommandMode::Detached as `howdah-<unit>.service`
     [[nodiscard]] Command reboot() const;               ///< CommandMode::Reboot
+    [[nodiscard]] Command request() const;              ///< CommandMode::Request
     [[nodiscard]] Command direct() const;               ///< CommandMode::Direct: for whoever carries another mode out
     [[nodiscard]] Command shownAs(
         QString text) const; ///< what people read instead of a long script (the script itself stays in argv())
@@ -56,6 +60,8 @@ public:
     [[nodiscard]] QStringList argv() const;
     /// What people read: the label, else the script itself or the quoted words with the input, masked where secret.
     [[nodiscard]] QString display() const;
+    /// Everything that runs, whatever the label: the script with its arguments, or the quoted words. Secret input is masked.
+    [[nodiscard]] QString fullText() const;
     /// The bytes for stdin, secrets included. For transports alone.
     [[nodiscard]] QByteArray input() const;
     [[nodiscard]] bool hasInput() const { return !input_.empty(); }
@@ -69,6 +75,8 @@ private:
         bool operator==(const Chunk &) const = default;
     };
 
+    [[nodiscard]] QString shownInput() const;
+
     QStringList argv_;
     QString script_;
     bool isScript_ = false;
@@ -78,6 +86,15 @@ private:
     CommandMode mode_ = CommandMode::Direct;
     QString unit_;
     QString label_;
+};
+
+/// What a command left behind. A status other than 0 is no error here: the caller knows what it means.
+struct CommandOutput {
+    int status = 0; ///< exit status; 128+n when a signal n ended it
+    QByteArray out;
+    QByteArray err;
+    bool truncated =
+        false; ///< more came than a transport keeps (SSH: 64 MiB of each stream); a sink has seen all of it
 };
 
 /// Quotes one word for a POSIX shell; plain words stay as they are.

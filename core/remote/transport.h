@@ -11,15 +11,6 @@
 
 namespace howdah {
 
-/// What a command left behind. A status other than 0 is no error here: the caller knows what it means.
-struct CommandOutput {
-    int status = 0; ///< exit status; 128+n when a signal n ended it
-    QByteArray out;
-    QByteArray err;
-    bool truncated =
-        false; ///< more came than a transport keeps (SSH: 64 MiB of each stream); a sink has seen all of it
-};
-
 enum class Stream { Out, Err };
 
 /// Called from the transport's thread with whole chunks as they arrive, before the command has ended.

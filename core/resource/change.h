@@ -2,10 +2,11 @@
 
 #include "core/base/error.h"
 #include "core/base/guard.h"
-#include "core/remote/command.h"
+#include "core/resource/wait.h"
 
 #include <QString>
 
+#include <optional>
 #include <variant>
 #include <vector>
 
@@ -41,6 +42,11 @@ struct Change {
     std::vector<Loss> losses;      ///< data lost: "everything on /dev/sdb of pg1"; empty in nearly every change
     std::vector<Note> notes{};
     bool onlyWritesFiles = false; ///< the summary says no more than the diffs
+    std::optional<Wait> when{};   ///< before the commands
+    std::optional<Wait> until{};  ///< after them
+    bool readsOutput = false;     ///< its commands get the stdout of the step's previous command on stdin
+    /// Turns a line of output into a progress message; "" = none.
+    std::function<QString(const QString &line)> progress{};
 };
 
 /// Refused: nothing of the plan may run before this is settled.

@@ -18,6 +18,9 @@ struct Switchover {
     QDateTime at{};      ///< invalid = now
     bool operator==(const Switchover &) const = default;
 };
+/// How long a switchover that starts now lets a running backup finish.
+inline constexpr std::chrono::seconds switchoverBackupWait{30};
+
 struct Failover {
     QString candidate;
     bool operator==(const Failover &) const = default;

@@ -77,7 +77,7 @@ Error unfitCandidate(const ClusterStatus &status, const QString &to)
                    Words::tr("name a running replica"));
 }
 
-OperationForecast forecastOf(const Switchover &operation, const Project &, const ClusterStatus &status)
+OperationForecast forecastOf(const Switchover &operation, const Project &project, const ClusterStatus &status)
 {
     OperationForecast f;
     f.danger = 1;
@@ -123,6 +123,9 @@ OperationForecast forecastOf(const Switchover &operation, const Project &, const
         f.effects << Words::tr("Logical replication slots that stay behind: %1. Whoever reads through them has to be "
                                "set up anew. Those in postgres.slots of the project go along.")
                          .arg(left.join(QStringLiteral(", ")));
+    if (!operation.at.isValid() && project.backup.type != RepositoryType::None)
+        f.effects << Words::tr("A running backup gets %1 s to finish; after that, the switchover cancels it.")
+                         .arg(switchoverBackupWait.count());
     addPromotionEffects(f, isOpen ? QString() : to, status);
     if (operation.at.isValid())
         f.effects << Words::tr("It happens at %1, if the cluster is healthy then.").arg(iso(operation.at));

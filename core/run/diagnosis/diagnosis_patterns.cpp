@@ -23,6 +23,15 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host is going down: somebody reboots it or switches it off"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Wait until it is up again, then run again.")},
 
+    // Error codes of a backup.
+    {u"^howdah-error repository-silent",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the backup repository does not answer, so no backup was started"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Check the repository's server, and the network between it and the leader.")},
+    {u"^howdah-error backup-not-leader",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "no backup was taken, because this member is no longer the leader"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Start the backup again.")},
+
     // Error codes of verified_restore.py. They come before the messages of PostgreSQL and pgBackRest that accompany them.
     {u"^howdah-error restore-gap (\\S+) (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "WAL segment %1 is missing from the repository, so the recovery target was "

@@ -49,16 +49,19 @@ Result<CommandOutput> runDirect(const Command &command, Transport &transport, co
     }
 }
 
-Result<int> carryOut(const Command &command, Transport &transport, const CommandRun &run, const std::stop_token &stop)
+Result<int> runCommand(const Command &command, Transport &transport, const CommandRun &run, const std::stop_token &stop)
 {
     if (stop.stop_requested())
         return fail(ErrorKind::Cancelled, RunText::tr("Stopped."));
     switch (command.mode()) {
     case CommandMode::Detached: return runDetached(command, transport, run, stop);
     case CommandMode::Reboot: return runReboot(command, transport, run, stop);
+    case CommandMode::Request:
     case CommandMode::Direct: break;
     }
-    const Result<CommandOutput> output = runDirect(command, transport, run, stop, run.output);
+    const Result<CommandOutput> output = command.mode() == CommandMode::Request
+                                             ? transport.run(command.direct(), stop, run.output)
+                                             : runDirect(command, transport, run, stop, run.output);
     if (!output)
         return fail(output.error());
     return output->status;

@@ -4,6 +4,7 @@
 #include "core/run/engine/step_runner.h"
 #include "core/run/run_text.h"
 
+#include <algorithm>
 #include <thread>
 
 namespace howdah {
@@ -18,41 +19,39 @@ std::chrono::milliseconds since(Clock::time_point start)
 }
 
 /// One host's thread. Ends when the host has no step left, or when the run is stopped.
-class HostWorker {
-public:
-    HostWorker(QString host, std::shared_ptr<Transport> transport, const Plan &plan, RunBoard &board,
-               EventStream &events, const ExecutorOptions &options, std::stop_token stop)
-        : host_(std::move(host)),
-          transport_(std::move(transport)),
-          plan_(plan),
-          board_(board),
-          events_(events),
-          options_(options),
-          stop_(std::move(stop)),
-          thread_([this] { work(); })
-    {}
-
-private:
-    void work()
-    {
-        while (const std::optional<std::size_t> index = board_.take(host_, stop_)) {
-            const Step &step = plan_.steps[*index];
-            const Clock::time_point start = Clock::now();
-            events_.emitEvent(StepStarted{step.id, step.host, step.title});
-            const Result<> result = runStep(step, *transport_, events_, options_, stop_);
-            board_.settle(*index, result, since(start), stop_);
-        }
+void workOn(const QString &host, const Plan &plan, RunBoard &board, RunHosts &hosts, EventStream &events,
+            const ExecutorOptions &options)
+{
+    while (const std::optional<std::size_t> index = board.take(host)) {
+        const Step &step = plan.steps[*index];
+        const Clock::time_point start = Clock::now();
+        events.emitEvent(StepStarted{step.id, step.host, step.title});
+        const StepResult ended = runStep(step, hosts, events, options, board.stopToken());
+        board.settle(*index, ended, since(start));
     }
+}
 
-    const QString host_;
-    const std::shared_ptr<Transport> transport_;
-    const Plan &plan_;
-    RunBoard &board_;
-    EventStream &events_;
-    const ExecutorOptions &options_;
-    const std::stop_token stop_;
-    std::jthread thread_;
-};
+/// Cannot be stopped, and continues after an error: every host that can be put back is.
+RunReport::Undo undoSteps(const Plan &plan, const RunReport &report, RunHosts &hosts, EventStream &events,
+                          const ExecutorOptions &options)
+{
+    RunReport::Undo undo = RunReport::Undo::None;
+    if (std::ranges::any_of(report.finishedSteps, [&](const QString &id) { return plan.find(id)->endsUndo; }))
+        return undo;
+    for (auto id = report.startedSteps.crbegin(); id != report.startedSteps.crend(); ++id) {
+        Step step = *plan.find(*id);
+        if (step.undo.empty())
+            continue;
+        step.title = RunText::tr("Undo: %1").arg(step.title);
+        step.changes = {Change{step.title, {}, step.undo, {}, {}}};
+        events.emitEvent(HostNote{step.host, step.title});
+        const Result<> undone = runStep(step, hosts, events, options, {}).result;
+        if (!undone)
+            events.emitEvent(HostNote{step.host, describe(undone.error())});
+        undo = undone && undo != RunReport::Undo::Failed ? RunReport::Undo::Done : RunReport::Undo::Failed;
+    }
+    return undo;
+}
 
 Result<Scheduler> checkedScheduler(const Plan &plan, const Transports &transports)
 {
@@ -91,13 +90,16 @@ Result<RunReport> execute(const Plan &plan, const Transports &transports, const 
     EventStream events(sink, redactor);
     RunBoard board(plan, std::move(*scheduler), events, options.mayBegin);
     events.emitEvent(RunStarted{static_cast<int>(plan.steps.size()), static_cast<int>(hosts.size())});
+    RunHosts connections{transports};
     {
-        std::vector<std::unique_ptr<HostWorker>> workers;
+        const std::stop_callback onStop(stop, [&board] { board.requestStop(); });
+        std::vector<std::jthread> workers;
         for (const QString &host : hosts)
-            workers.push_back(
-                std::make_unique<HostWorker>(host, transports.value(host), plan, board, events, options, stop));
+            workers.emplace_back([&, host] { workOn(host, plan, board, connections, events, options); });
     }
-    RunReport report = board.report(stop);
+    RunReport report = board.report();
+    if (report.failed > 0)
+        report.undo = undoSteps(plan, report, connections, events, options);
     events.emitEvent(RunFinished{report.outcome, since(start).count()});
     return report;
 }

@@ -18,16 +18,27 @@ struct ExecutorOptions {
     std::chrono::milliseconds tellEvery{10'000}; ///< a step that takes longer says what it is at
     /// Asked before each step. After a no, none begins any more, and those under way come to their end. Absent = always.
     std::function<bool()> mayBegin{};
+    /// Gathers the facts that waits check, over the run's connections. Required if the plan has a wait.
+    std::function<ClusterFacts(const std::stop_token &)> poll{};
+    std::chrono::milliseconds pollInterval{1000};
 };
 
 struct RunReport {
+    enum class Undo { None, Done, Failed };
+
     RunOutcome outcome = RunOutcome::Succeeded;
     int finished = 0;
     int failed = 0;
     int skipped = 0;
-    int cancelled = 0;         ///< stopped while they ran; what had not started is in none of the counts
-    std::vector<Error> errors; ///< of the failed steps, in the order in which they failed
-    bool outOfTime = false;    ///< it is Cancelled because steps were left when no more could begin
+    int cancelled = 0;             ///< stopped while they ran; what had not started is in none of the counts
+    std::vector<Error> errors;     ///< of the failed steps, in the order in which they failed
+    bool outOfTime = false;        ///< it is Cancelled because steps were left when no more could begin
+    std::vector<Error> warnings{}; ///< of the optional steps that failed; those are in none of the counts
+    QStringList startedSteps{};    ///< ids, in order
+    QStringList finishedSteps{};
+    /// By step: the status and the end of the output of its last command. Not redacted.
+    QMap<QString, Result<CommandOutput>> outputs{};
+    Undo undo = Undo::None;
 };
 
 /// Open connections by the project's host name; the executor uses each from one worker thread.
@@ -35,6 +46,7 @@ using Transports = QMap<QString, std::shared_ptr<Transport>>;
 
 /// Carries out a plan: one worker thread a host, each step as soon as its needs are met. When a step fails, the steps that need it are
 /// skipped, all others go on; when a host cannot be had back, the rest of its steps are skipped too.
+/// After a failure the steps that had started are undone, if they have undo commands.
 /// Stopping ends detached units and leaves every step whole or repeatable. Blocks until every worker has ended.
 /// Refuses (Usage) a plan with blocked entries, with a host that has no transport, with the same id twice, with a need that is no
 /// step of the plan, or with needs that form a ring; and (Blocked) one with a loss that the consent does not cover. Nothing has run then

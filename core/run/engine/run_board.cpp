@@ -1,32 +1,55 @@
 #include "core/run/engine/run_board.h"
 
 #include "core/run/engine/command_runner.h"
+#include "core/run/run_text.h"
+
+#include <algorithm>
 
 namespace howdah {
 
-std::optional<std::size_t> RunBoard::take(const QString &host, const std::stop_token &stop)
+RunBoard::RunBoard(const Plan &plan, Scheduler scheduler, EventStream &events, std::function<bool()> mayBegin)
+    : plan_(plan),
+      events_(events),
+      mayBegin_(std::move(mayBegin)),
+      scheduler_(std::move(scheduler)),
+      uninterruptibleLeft_(std::ranges::count(plan.steps, true, &Step::uninterruptible))
+{}
+
+void RunBoard::requestStop()
+{
+    const std::lock_guard lock(mutex_);
+    isStopWanted_ = true;
+    if (!defersStop_)
+        stop_.request_stop();
+}
+
+std::optional<std::size_t> RunBoard::take(const QString &host)
 {
     std::unique_lock lock(mutex_);
-    std::optional<std::size_t> step;
-    changed_.wait(lock, stop, [&] {
-        step = scheduler_.next(host);
-        return step.has_value() || !scheduler_.hasWaiting(host) || report_.outOfTime;
+    std::optional<std::size_t> index;
+    changed_.wait(lock, stop_.get_token(), [&] {
+        index = scheduler_.next(host);
+        return index.has_value() || !scheduler_.hasWaiting(host) || report_.outOfTime;
     });
-    if (!step || stop.stop_requested())
+    if (!index || stop_.stop_requested())
         return std::nullopt;
-    if (report_.outOfTime || (mayBegin_ && !mayBegin_())) {
+    if (report_.outOfTime || (!defersStop_ && mayBegin_ && !mayBegin_())) {
         report_.outOfTime = true;
         changed_.notify_all();
         return std::nullopt;
     }
-    scheduler_.start(*step);
-    return step;
+    const Step &step = plan_.steps[*index];
+    if (step.uninterruptible && !std::exchange(defersStop_, true))
+        events_.emitEvent(HostNote{host, RunText::tr("The next steps cannot be cancelled.")});
+    scheduler_.start(*index);
+    report_.startedSteps << step.id;
+    return index;
 }
 
-void RunBoard::settle(std::size_t step, const Result<> &result, std::chrono::milliseconds time,
-                      const std::stop_token &stop)
+void RunBoard::settle(std::size_t step, const StepResult &ended, std::chrono::milliseconds time)
 {
     const Step &done = plan_.steps[step];
+    const Result<> &result = ended.result;
     if (result)
         events_.emitEvent(StepFinished{done.id, done.host, time.count()});
     else if (result.error().kind == ErrorKind::Cancelled)
@@ -36,22 +59,37 @@ void RunBoard::settle(std::size_t step, const Result<> &result, std::chrono::mil
 
     {
         const std::lock_guard lock(mutex_);
+        report_.outputs.insert(done.id, ended.output);
         if (result) {
             scheduler_.finished(step);
             ++report_.finished;
+            report_.finishedSteps << done.id;
         } else if (result.error().kind == ErrorKind::Cancelled) {
             // A question that the user declined may cancel one step alone; what needs it must not wait for ever.
             const std::vector<Scheduler::Skip> skips = scheduler_.failed(step);
             ++report_.cancelled;
-            if (!stop.stop_requested())
+            if (!stop_.stop_requested())
                 announceSkips(skips);
+        } else if (done.optional) {
+            scheduler_.finished(step);
+            report_.warnings.push_back(result.error());
         } else {
             announceSkips(isHostLost(result.error()) ? scheduler_.lost(step) : scheduler_.failed(step));
             ++report_.failed;
             report_.errors.push_back(result.error());
         }
+        leave(done);
     }
     changed_.notify_all();
+}
+
+void RunBoard::leave(const Step &step)
+{
+    if (!step.uninterruptible || --uninterruptibleLeft_ > 0)
+        return;
+    defersStop_ = false;
+    if (isStopWanted_)
+        stop_.request_stop();
 }
 
 void RunBoard::announceSkips(const std::vector<Scheduler::Skip> &skips)
@@ -60,16 +98,17 @@ void RunBoard::announceSkips(const std::vector<Scheduler::Skip> &skips)
         const Step &step = plan_.steps[skip.step];
         events_.emitEvent(StepSkipped{step.id, step.host, plan_.steps[skip.because].id});
         ++report_.skipped;
+        leave(step);
     }
 }
 
-RunReport RunBoard::report(const std::stop_token &stop) const
+RunReport RunBoard::report() const
 {
     const std::lock_guard lock(mutex_);
     RunReport report = report_;
     const auto ended = static_cast<std::size_t>(report.finished) + static_cast<std::size_t>(report.failed)
-                       + static_cast<std::size_t>(report.skipped);
-    const bool stopped = stop.stop_requested() && ended < plan_.steps.size();
+                       + static_cast<std::size_t>(report.skipped) + report.warnings.size();
+    const bool stopped = stop_.stop_requested() && ended < plan_.steps.size();
     if (stopped || ((report.cancelled > 0 || report.outOfTime) && report.failed == 0))
         report.outcome = RunOutcome::Cancelled;
     else

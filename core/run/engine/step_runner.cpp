@@ -1,5 +1,6 @@
 #include "core/run/engine/step_runner.h"
 
+#include "core/base/pause.h"
 #include "core/run/engine/command_runner.h"
 #include "core/run/engine/step_log.h"
 #include "core/run/run_text.h"
@@ -11,6 +12,8 @@ namespace howdah {
 namespace {
 
 constexpr qsizetype shortCommand = 100;
+constexpr qsizetype keptOutput = qsizetype{64} * 1024;
+constexpr int pollsBeforeRepeat = 5;
 
 QString shortDisplay(const Command &command)
 {
@@ -31,45 +34,128 @@ QString statusText(int status)
 
 class StepRun {
 public:
-    StepRun(const Step &step, Transport &transport, EventStream &events, const ExecutorOptions &options,
+    StepRun(const Step &step, RunHosts &hosts, EventStream &events, const ExecutorOptions &options,
             const std::stop_token &stop)
         : step_(step),
-          transport_(transport),
+          hosts_(hosts),
           events_(events),
           stop_(stop),
           waits_(step, events, options.tellEvery),
           log_(step, events, waits_),
-          run_{step.host, [this](Stream stream, const QByteArray &bytes) { log_.take(stream, bytes); },
+          run_{step.host, [this](Stream stream, const QByteArray &bytes) { takeOutput(stream, bytes); },
                [this](const QString &text) {
-                   events_.emitEvent(HostNote{step_.host, events_.redacted(text)});
+                   events_.emitEvent(HostNote{run_.host, events_.redacted(text)});
                },
                options}
     {}
 
-    Result<> runAll()
+    StepResult runAll()
     {
         for (const Change &change : step_.changes) {
             waits_.begin(change);
-            for (const Command &command : change.commands) {
-                if (const Result<> done = runOne(command); !done)
-                    return done;
-            }
+            const Result<WaitState> state = change.when ? await(*change.when, Timer::now()) : WaitState{Kind::Met};
+            if (state && state->kind == Kind::SkipStep)
+                break;
+            if (state && state->kind == Kind::SkipChange)
+                continue;
+            if (const Result<> done = state ? apply(change, state->host) : fail(state.error()); !done)
+                return {done, output_};
         }
-        return {};
+        return {{}, output_};
     }
 
 private:
+    using Kind = WaitState::Kind;
+    using Timer = std::chrono::steady_clock;
+
+    [[nodiscard]] Error cancelled() const
+    {
+        return {ErrorKind::Cancelled, RunText::tr("%1 on %2 was stopped").arg(step_.title, step_.host), {}, {}};
+    }
+
+    Result<> apply(const Change &change, const QString &host)
+    {
+        run_.host = host.isEmpty() ? step_.host : host;
+        if (run_.host != step_.host)
+            log_.note(RunText::tr("On %1:").arg(run_.host));
+        const QByteArray previous = output_.value_or(CommandOutput()).out;
+        for (std::optional<Timer::time_point> began;;) {
+            for (const Command &command : change.commands) {
+                if (const Result<> done = runOne(change.readsOutput ? command.withInput(previous) : command); !done)
+                    return done;
+            }
+            began = began.value_or(Timer::now());
+            const Result<WaitState> state = change.until ? await(*change.until, *began) : WaitState{Kind::Met};
+            if (!state || state->kind != Kind::Repeat)
+                return state ? Result<>() : fail(state.error());
+            (void)pauseFor(run_.options.pollInterval * pollsBeforeRepeat, stop_);
+        }
+    }
+
+    Result<WaitState> await(const Wait &wait, Timer::time_point began)
+    {
+        log_.note(RunText::tr("Wait until %1").arg(wait.description));
+        for (Timer::time_point deadline = began + wait.limit;;) {
+            const Timer::time_point asked = Timer::now();
+            const ClusterFacts facts = pollCluster();
+            if (stop_.stop_requested())
+                return fail(cancelled());
+            const auto elapsed = std::chrono::duration_cast<std::chrono::seconds>(Timer::now() - began);
+            const bool expired = Timer::now() >= deadline;
+            const WaitState state = wait.check({facts, output_, elapsed, expired});
+            waits_.report(state.progress);
+            if (state.kind == Kind::Failed)
+                return fail(events_.redacted(state.error));
+            if (state.kind == Kind::Progressing)
+                deadline = Timer::now() + wait.limit;
+            else if (expired && (state.kind == Kind::Pending || state.kind == Kind::Repeat))
+                return fail(ErrorKind::Timeout,
+                            RunText::tr("%1 on %2: timed out after %3 s while waiting until %4")
+                                .arg(step_.title, step_.host, QString::number(elapsed.count()), wait.description));
+            else if (state.kind != Kind::Pending)
+                return state;
+            if (!pauseFor(restAfter(asked, run_.options.pollInterval), stop_))
+                return fail(cancelled());
+        }
+    }
+
+    ClusterFacts pollCluster()
+    {
+        const std::unique_lock allHosts(hosts_.inUse);
+        return run_.options.poll(stop_);
+    }
+
+    void takeOutput(Stream stream, const QByteArray &bytes)
+    {
+        QByteArray &kept = stream == Stream::Out ? collected_.out : collected_.err;
+        kept += bytes;
+        if (kept.size() > 2 * keptOutput)
+            kept = kept.right(keptOutput);
+        if (stream == Stream::Err || !isRequest_)
+            log_.take(stream, bytes);
+    }
+
     Result<> runOne(const Command &command)
     {
+        std::shared_lock ownHost(hosts_.inUse, std::defer_lock);
+        std::unique_lock allHosts(hosts_.inUse, std::defer_lock);
+        if (run_.host == step_.host)
+            ownHost.lock();
+        else
+            allHosts.lock();
         if (stop_.stop_requested())
-            return fail(ErrorKind::Cancelled, RunText::tr("%1 on %2 was stopped").arg(step_.title, step_.host));
+            return fail(cancelled());
+        isRequest_ = command.mode() == CommandMode::Request;
         log_.begin(command);
-        const Result<int> status = carryOut(command, transport_, run_, stop_);
+        const Result<int> status = runCommand(command, *hosts_.transports.value(run_.host), run_, stop_);
         log_.end();
-        if (status && *status == 0)
-            return {};
+        collected_.status = status.value_or(0);
+        output_ = status ? Result<CommandOutput>(collected_) : fail(status.error());
+        collected_ = {};
         if (!status && status.error().kind == ErrorKind::Cancelled)
-            return fail(ErrorKind::Cancelled, RunText::tr("%1 on %2 was stopped").arg(step_.title, step_.host));
+            return fail(cancelled());
+        if (isRequest_ || (status && *status == 0))
+            return {};
         return fail(events_.redacted(status ? exitError(command, *status) : runError(command, status.error())));
     }
 
@@ -79,7 +165,7 @@ private:
         const Diagnosis diagnosis = diagnose(log_.kept());
         Error error{
             ErrorKind::RemoteExit,
-            RunText::tr("%1 on %2: “%3” %4").arg(step_.title, step_.host, shortDisplay(command), statusText(status)),
+            RunText::tr("%1 on %2: “%3” %4").arg(step_.title, run_.host, shortDisplay(command), statusText(status)),
             diagnosis.hint, diagnosis.evidence.join(QLatin1Char('\n'))};
         if (!diagnosis.cause.isEmpty())
             error.what += QStringLiteral(": ") + diagnosis.cause;
@@ -88,7 +174,7 @@ private:
 
     Error runError(const Command &command, Error error)
     {
-        error.what = RunText::tr("%1 on %2: %3").arg(step_.title, step_.host, error.what);
+        error.what = RunText::tr("%1 on %2: %3").arg(step_.title, run_.host, error.what);
         if (error.kind != ErrorKind::Timeout && error.kind != ErrorKind::RemoteExit)
             return error;
         error.what += QStringLiteral(" (“%1”)").arg(shortDisplay(command));
@@ -108,7 +194,7 @@ private:
         if (!step_.diagnose)
             return;
         const Command question = step_.diagnose->within(std::min(step_.diagnose->limit(), run_.options.diagnoseLimit));
-        const Result<CommandOutput> answer = transport_.run(question, stop_);
+        const Result<CommandOutput> answer = hosts_.transports.value(step_.host)->run(question, stop_);
         if (answer)
             log_.takeDiagnostics(answer->out + answer->err);
         else if (answer.error().kind != ErrorKind::Cancelled)
@@ -116,20 +202,23 @@ private:
     }
 
     const Step &step_;
-    Transport &transport_;
+    RunHosts &hosts_;
     EventStream &events_;
     const std::stop_token &stop_;
     WaitTeller waits_;
     StepLogWriter log_;
     CommandRun run_;
+    bool isRequest_ = false;
+    CommandOutput collected_;      ///< of the command that is running
+    Result<CommandOutput> output_; ///< of the last one that has ended
 };
 
 } // namespace
 
-Result<> runStep(const Step &step, Transport &transport, EventStream &events, const ExecutorOptions &options,
-                 const std::stop_token &stop)
+StepResult runStep(const Step &step, RunHosts &hosts, EventStream &events, const ExecutorOptions &options,
+                   const std::stop_token &stop)
 {
-    return StepRun(step, transport, events, options, stop).runAll();
+    return StepRun(step, hosts, events, options, stop).runAll();
 }
 
 } // namespace howdah

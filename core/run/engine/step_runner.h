@@ -2,14 +2,19 @@
 
 #include "core/plan/plan.h"
 #include "core/run/engine/event_stream.h"
-#include "core/run/engine/executor.h"
+#include "core/run/engine/run_hosts.h"
 
 namespace howdah {
 
-/// Runs the commands of one step, one after another, on the thread that calls. Output and notes become events; the step's own events
-/// (started, finished, …) are the caller's. The first command that fails ends the step: its diagnose command is run, and the error
-/// says which command ended how on which host, the cause and what to do. Errors are redacted; Cancelled when stopped.
-[[nodiscard]] Result<> runStep(const Step &step, Transport &transport, EventStream &events,
-                               const ExecutorOptions &options, const std::stop_token &stop);
+struct StepResult {
+    Result<> result;
+    Result<CommandOutput> output; ///< of the last command that ran
+};
+
+/// Runs the changes of one step in order, on the calling thread. Output and progress become events; the caller sends the step's own events
+/// (started, finished, …). The first command or wait that fails ends the step. After a command has failed, the step's diagnose command runs,
+/// and the error names the command, the host, the cause and the next step. Errors are redacted; Cancelled when stopped.
+[[nodiscard]] StepResult runStep(const Step &step, RunHosts &hosts, EventStream &events, const ExecutorOptions &options,
+                                 const std::stop_token &stop);
 
 } // namespace howdah

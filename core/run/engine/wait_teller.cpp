@@ -41,6 +41,7 @@ void WaitTeller::begin(const Change &change)
 {
     const std::scoped_lock lock(mutex_);
     summary_ = change.summary;
+    change_ = &change;
     began_ = Clock::now();
     due_ = began_ + interval_;
     wakes_.notify_one();
@@ -49,6 +50,8 @@ void WaitTeller::begin(const Change &change)
 bool WaitTeller::takes(const QString &redactedLine)
 {
     constexpr QLatin1Char space(' ');
+    if (change_ != nullptr && change_->progress)
+        report(change_->progress(redactedLine));
     if (!redactedLine.startsWith(QLatin1String("howdah-waits ")))
         return false;
     const QString what = awaited(redactedLine.section(space, 1, 1), redactedLine.section(space, 2));
@@ -58,6 +61,15 @@ bool WaitTeller::takes(const QString &redactedLine)
     say(what);
     due_ = Clock::now() + interval_ * 3 / 2; // its next line comes a little late
     return true;
+}
+
+void WaitTeller::report(const QString &progress)
+{
+    const std::scoped_lock lock(mutex_);
+    if (progress.isEmpty() || std::exchange(summary_, progress) == progress)
+        return;
+    say(events_.redacted(progress));
+    due_ = Clock::now() + interval_;
 }
 
 void WaitTeller::tick(const std::stop_token &stop)

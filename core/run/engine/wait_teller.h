@@ -16,6 +16,8 @@ public:
     void begin(const Change &change);
     /// A script that knows better prints "howdah-waits WORD [DETAIL]" about every ten seconds. False: it is no such line.
     bool takes(const QString &redactedLine);
+    /// Shows this progress now, and instead of the summary from now on. Ignores "" and a repetition.
+    void report(const QString &progress);
 
 private:
     using Clock = std::chrono::steady_clock;
@@ -29,6 +31,7 @@ private:
     std::mutex mutex_;
     std::condition_variable_any wakes_;
     QString summary_;
+    const Change *change_ = nullptr;
     Clock::time_point began_ = Clock::now();
     Clock::time_point due_ = began_ + interval_;
     std::jthread ticker_; // last: it uses all of the above

@@ -11,12 +11,13 @@ QString journalFolder()
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/howdah/runs");
 }
 
-QString newJournalPath(const QString &folder, const QString &cluster, const QDateTime &when)
+QString newJournalPath(const QString &folder, const QString &cluster, const QDateTime &when, const QString &workflow)
 {
     const QDir directory(folder);
     directory.mkpath(QStringLiteral("."));
-    return directory.filePath(
-        QStringLiteral("%1-%2.jsonl").arg(cluster, when.toUTC().toString(QStringLiteral("yyyyMMdd-HHmmss"))));
+    return directory.filePath(QStringLiteral("%1-%2%3.jsonl")
+                                  .arg(cluster, when.toUTC().toString(QStringLiteral("yyyyMMdd-HHmmss")),
+                                       workflow.isEmpty() ? QString() : QLatin1Char('-') + workflow));
 }
 
 QStringList journalsOf(const QString &folder, const QString &cluster)

@@ -37,12 +37,12 @@ QString silentService(const Project &project, const HostFacts &host)
 }
 
 /// What a plan has to wait for, and for how long.
-struct Wait {
+struct Delay {
     QString what; ///< "" = for nothing
     std::chrono::seconds limit{};
 };
 
-Wait waitOf(const Project &project, const ClusterFacts &facts, std::chrono::seconds limit)
+Delay delayOf(const Project &project, const ClusterFacts &facts, std::chrono::seconds limit)
 {
     if (choosesLeader(facts, project.postgres.port))
         return {RunText::tr("the cluster to choose its leader"), limit};
@@ -62,7 +62,7 @@ Survey settledSurvey(const Project &project, const TransportFactory &connect, co
     const auto began = std::chrono::steady_clock::now();
     for (bool told = false;; told = true) {
         Survey found = survey(project, connect, known, options, {}, stop);
-        const Wait wait = waitOf(project, found.facts, limit);
+        const Delay wait = delayOf(project, found.facts, limit);
         if (wait.what.isEmpty() || stop.stop_requested() || std::chrono::steady_clock::now() >= began + wait.limit)
             return found;
         if (!told && waiting)

@@ -20,7 +20,7 @@ class DetachedOnAHost : public testing::Test {
 protected:
     void SetUp() override { ASSERT_FALSE(prefix.isEmpty()) << "HOWDAH_LAB_SSH is not set"; }
 
-    Result<int> runIt(const Command &command) { return carryOut(command, transport, run, stop.get_token()); }
+    Result<int> runIt(const Command &command) { return runCommand(command, transport, run, stop.get_token()); }
 
     QByteArray onHost(const QString &script)
     {

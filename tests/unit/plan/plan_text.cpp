@@ -44,11 +44,19 @@ QString textOf(const Command &command)
         notes << "detached as " + command.unit();
     if (command.mode() == CommandMode::Reboot)
         notes << "reboot";
+    if (command.mode() == CommandMode::Request)
+        notes << "sent once";
     if (command.limit() != std::chrono::seconds(60))
         notes << QStringLiteral("within %1s").arg(command.limit().count());
     const QString head = notes.isEmpty() ? QString() : '(' + notes.join(", ") + ") ";
     const QStringList lines = (head + command.display()).split('\n');
     return "      $ " + lines.join("\n        ") + '\n';
+}
+
+QString textOf(const std::optional<Wait> &wait)
+{
+    return wait ? QStringLiteral("      wait up to %1s until %2\n").arg(wait->limit.count()).arg(wait->description)
+                : QString();
 }
 
 QStringList namesOf(const std::vector<Loss> &losses)
@@ -65,15 +73,23 @@ QString textOf(const Step &step, NewFiles newFiles)
     for (const StepQuorum &quorum : step.quorums)
         text += QStringLiteral("    needs %1 of: %2\n").arg(quorum.atLeast).arg(quorum.of.join(", "));
     text += listed("restarts", step.restarts()) + listed("destroys", namesOf(step.losses()));
+    for (const auto &[isSet, flag] : {std::pair(step.optional, "optional"),
+                                      {step.uninterruptible, "uninterruptible"},
+                                      {step.endsUndo, "ends undo"}})
+        text += isSet ? QStringLiteral("    %1\n").arg(flag) : QString();
     for (const Change &change : step.changes) {
         text += "  * " + change.summary + '\n';
         for (const Note &note : change.notes)
             text += "      note: " + note.what + " (" + note.hint + ")\n";
         for (const FileDiff &diff : change.diffs)
             text += textOf(diff, newFiles);
+        text += textOf(change.when);
         for (const Command &command : change.commands)
             text += textOf(command);
+        text += textOf(change.until);
     }
+    for (const Command &command : step.undo)
+        text += "  undo:\n" + textOf(command);
     if (step.diagnose)
         text += "  ? " + step.diagnose->display() + '\n';
     return text + '\n';

@@ -154,7 +154,7 @@ TEST_F(Recover, EtcdIsMadeAnewFromTheSurvivor)
         hosts_["pg1"]->expect({.contains = QStringLiteral("member add %1 --learner").arg(QLatin1String(host)),
                                .out = "pg1=http://pg1:2380,pg2=http://pg2:2380\n"});
         hosts_[host]->expect({.matches = [](const Command &command) {
-            return command.argv().contains("pg1=http://pg1:2380,pg2=http://pg2:2380")
+            return command.input().contains("pg1=http://pg1:2380,pg2=http://pg2:2380")
                    && command.display().contains("ETCD_INITIAL_CLUSTER_STATE=existing");
         }});
         hosts_["pg1"]->expect({.contains = QStringLiteral("member promote (%1)").arg(QLatin1String(host))});
@@ -348,9 +348,8 @@ TEST(EtcdCommands, RemoveNoData)
     const Host &host = found.project.hosts.front();
     for (const Command &command :
          {startEtcd(found.project), stopEtcd(found.project), keepEtcdData(found.project, stamp),
-          forceEtcd(found.project), addEtcdLearner(found.project, host),
-          joinEtcd(found.project, stamp, "pg1=https://pg1:2380"), promoteEtcdLearner(found.project, host),
-          removeEtcdMembers(found.project, {"https://pg1:2380"}),
+          forceEtcd(found.project), addEtcdLearner(found.project, host), joinEtcd(found.project, stamp),
+          promoteEtcdLearner(found.project, host), removeEtcdMembers(found.project, {"https://pg1:2380"}),
           putOldEtcdMemberAside(found.project, "/var/lib/etcd/demo.etcd"),
           joinRunningEtcd(found.project, "pg1=https://pg1:2380")}) {
         const QString text = command.argv().join(' ');

@@ -153,7 +153,7 @@ TEST_F(RecoveryLookTest, WaitingDoesNotHelpWhenEveryMemberFailsToStart)
 
 TEST_F(RecoveryLookTest, TheSettingsOfARejoinedEtcdMemberAreSynced)
 {
-    const QString script = joinEtcd(project_, "stamp", "pg1=https://pg1:2380").argv().join(' ');
+    const QString script = joinEtcd(project_, "stamp").argv().join(' ');
     EXPECT_THAT(script.mid(script.lastIndexOf("sed -i")).toStdString(), HasSubstr("sync -f \"$settings\""));
 }
 

@@ -22,7 +22,7 @@ protected:
 
     Result<int> reboot()
     {
-        return carryOut(Command::program({"systemctl", "reboot"}).reboot(), transport, run, stop.get_token());
+        return runCommand(Command::program({"systemctl", "reboot"}).reboot(), transport, run, stop.get_token());
     }
 
     static Result<CommandOutput> says(const QByteArray &out, int status = 0) { return CommandOutput{status, out, {}}; }
