@@ -56,6 +56,15 @@ public:
             "Show times in UTC alone, instead of this computer's zone");
     }
 
+    /// For every command that changes the cluster.
+    void workflow(CLI::App *command, CommonOptions &options)
+    {
+        command->add_flag("--dry-run", options.dryRun, "Show the steps with their full scripts, and run nothing");
+        command->add_flag("-v,--verbose", options.verbose, "Show the hosts' output too");
+        text(command, "--journal", options.runLog, "Where the run log is written; default: ~/.local/share/howdah/runs",
+             fileKind);
+    }
+
     /// With -o json as well: for a command whose result a program may want to read.
     void commonWithOutput(CLI::App *command, CommonOptions &options)
     {

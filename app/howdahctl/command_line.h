@@ -20,6 +20,12 @@ struct CommonOptions {
     bool json = false;          ///< -o json
     bool assumeYes = false;     ///< --yes
     bool noInput = false;       ///< --no-input: a question is an error
+    // Of the commands that run a workflow.
+    QString confirm;        ///< --confirm: the name that agrees to a loss; "" = none
+    QString runLog;         ///< --journal; "" = with the user's other run logs
+    bool verbose = false;   ///< --verbose: the hosts' output too
+    bool dryRun = false;    ///< --dry-run: print the plan with all scripts, and run nothing
+    bool onlyCheck = false; ///< update --check
 };
 
 struct PlanOptions {
@@ -28,9 +34,6 @@ struct PlanOptions {
 };
 
 struct DeployOptions {
-    QString journal;      ///< "" = beside the state of the user's other runs
-    QString confirm;      ///< what was typed for losses; "" = nothing
-    bool verbose = false; ///< the hosts' output too
     /// Gives these hosts new keys and certificates first, without names all of them.
     std::optional<QStringList> renew{};
     bool changeAuthority = false; ///< takes the change of the cluster's CA one step further
@@ -40,11 +43,9 @@ struct DeployOptions {
 };
 
 struct UpdateOptions {
-    bool check = false;  ///< only say what there is
     bool system = false; ///< every package, not the cluster's alone
     QString at{};        ///< when it begins; "" = now
     QString until{};     ///< after which no further host does
-    DeployOptions run{}; ///< journal and output
 };
 
 struct StatusOptions {
@@ -79,9 +80,9 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options);
 int runUpdate(const CommonOptions &common, const UpdateOptions &options);
 int runStatus(const CommonOptions &common, const StatusOptions &options);
 /// Without an agreement it says what was found and what it would do (exit code 6), else it does it.
-int runRecover(const CommonOptions &common, const QString &confirm);
+int runRecover(const CommonOptions &common);
 /// The same for taking a cluster that lives back to a moment.
-int runRestore(const CommonOptions &common, const RestoreOrder &order, const QString &confirm);
+int runRestore(const CommonOptions &common, const RestoreOrder &order);
 /// What the sessions of a member do, and who blocks whom; or ends one.
 int runActivity(const CommonOptions &common, const ActivityOptions &options);
 /// Says how a client connects. Asks no host.

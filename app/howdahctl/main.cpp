@@ -65,7 +65,6 @@ int main(int argc, char **argv)
     UpdateOptions updateOptions;
     ImportOptions importOptions;
     QString newFile;
-    QString confirm;
     bool offline = false;
     int code = 0;
 
@@ -93,23 +92,19 @@ int main(int argc, char **argv)
     CLI::App *deploy = app.add_subcommand("deploy", "Bring the hosts to what the project wants");
     arguments.common(deploy, common);
     deploy->add_flag("-y,--yes", common.assumeYes, "Agree to the plan beforehand");
-    deploy->add_flag("-v,--verbose", deployOptions.verbose, "Show the hosts' output too");
+    arguments.workflow(deploy, common);
     deploy->add_flag_callback(
         "--renew-certificates", [&] { deployOptions.renew.emplace(); }, "As renew without --host");
     arguments.text(
-        deploy, "--confirm", deployOptions.confirm,
+        deploy, "--confirm", common.confirm,
         "The cluster's name: agrees to the plan, and to the loss of what disks hold that the project allows to wipe",
         clusterKind);
-    arguments.text(deploy, "--journal", deployOptions.journal,
-                   "Where the run's journal is written; else in ~/.local/share/howdah/runs", fileKind);
     deploy->callback([&] { code = runDeploy(common, deployOptions); });
 
     const auto asForDeploy = [&](CLI::App *command) {
         command->add_flag("-y,--yes", common.assumeYes, "Agree to the plan beforehand");
-        command->add_flag("-v,--verbose", deployOptions.verbose, "Show the hosts' output too");
-        arguments.text(command, "--confirm", deployOptions.confirm, "As for deploy", clusterKind);
-        arguments.text(command, "--journal", deployOptions.journal,
-                       "Where the run's journal is written; else in ~/.local/share/howdah/runs", fileKind);
+        arguments.workflow(command, common);
+        arguments.text(command, "--confirm", common.confirm, "As for deploy", clusterKind);
     };
 
     std::vector<std::string> what;
@@ -152,7 +147,7 @@ int main(int argc, char **argv)
     CLI::App *update =
         app.add_subcommand("update", "Bring a running cluster to the newest packages, one host after another");
     arguments.common(update, common);
-    update->add_flag("--check", updateOptions.check, "Only say what there is to update (exit code 6)");
+    update->add_flag("--check", common.onlyCheck, "Only say what there is to update (exit code 6)");
     update->add_flag("--system", updateOptions.system,
                      "All packages of the hosts, and a reboot where one is needed and os.allow_reboot lets it");
     arguments.text(update, "--at", updateOptions.at,
@@ -160,9 +155,7 @@ int main(int argc, char **argv)
     arguments.text(update, "--until", updateOptions.until,
                    "Begin no further host after this time (exit code 6 if some are left)", timeKind);
     update->add_flag("-y,--yes", common.assumeYes, "Agree to the plan beforehand");
-    update->add_flag("-v,--verbose", updateOptions.run.verbose, "Show the hosts' output too");
-    arguments.text(update, "--journal", updateOptions.run.journal,
-                   "Where the run's journal is written; else in ~/.local/share/howdah/runs", fileKind);
+    arguments.workflow(update, common);
     update->footer("PostgreSQL, its extensions, Patroni, etcd, HAProxy and pgBackRest. The leader comes last, after it "
                    "has handed over: writers "
                    "are\ninterrupted once, for some seconds. Whatever stops it, the same command goes on.");
@@ -212,8 +205,9 @@ int main(int argc, char **argv)
     CLI::App *recover =
         app.add_subcommand("recover", "Look at a cluster that is down, and bring it back in the right order");
     arguments.commonWithOutput(recover, common);
+    arguments.workflow(recover, common);
     recover->add_flag("-y,--yes", common.assumeYes, "Agree to the steps beforehand");
-    arguments.text(recover, "--confirm", confirm, "The cluster's name: agrees to what may be lost", clusterKind);
+    arguments.text(recover, "--confirm", common.confirm, "The cluster's name: agrees to what may be lost", clusterKind);
     recover->footer(
         "Reads, before anything is started, the control data and the WAL of every member and the data of every\n"
         "etcd voter. The newest member goes first; one with another cluster's data never. When etcd has lost its\n"
@@ -221,12 +215,13 @@ int main(int argc, char **argv)
         "Nothing is changed before you agree: when asked, with --yes where nothing can be lost, or with --confirm.\n"
         "Exit codes: 0 nothing to do or done, 4 refused, 5 the cluster serves and something is left open,\n"
         "6 there is something to do.");
-    recover->callback([&] { code = runRecover(common, confirm); });
+    recover->callback([&] { code = runRecover(common); });
 
     howdah::RestoreOrder order;
     QString moment;
     CLI::App *restore = app.add_subcommand("restore", "Take the cluster back to a moment, or make a copy as of then");
     arguments.commonWithOutput(restore, common);
+    arguments.workflow(restore, common);
     arguments.text(restore, "--to", moment, "The moment (ISO 8601 with its zone)", timeKind)->required();
     arguments.text(restore, "--on", order.on, "The member that makes the copy; without it whoever has most room",
                    memberKind);
@@ -234,8 +229,8 @@ int main(int argc, char **argv)
         ->check(CLI::PositiveNumber);
     restore->add_flag("--only-copy", order.onlyCopy, "A copy beside the data of that member, and nothing else");
     restore->add_flag("-y,--yes", common.assumeYes, "Agree to a copy beforehand");
-    arguments.text(restore, "--confirm", confirm, "The cluster's name: agrees to the loss of what was written since",
-                   clusterKind);
+    arguments.text(restore, "--confirm", common.confirm,
+                   "The cluster's name: agrees to the loss of what was written since", clusterKind);
     restore->footer(
         "Restores a copy beside the data of one member while the cluster serves on. When it has reached the moment, "
         "the\n"
@@ -246,7 +241,7 @@ int main(int argc, char **argv)
     restore->callback([&] {
         const std::optional<QDateTime> to = timeOf(moment);
         order.to = to.value_or(QDateTime()).toUTC();
-        code = to ? runRestore(common, order, confirm) : UsageError;
+        code = to ? runRestore(common, order) : UsageError;
     });
 
     const OperationCommands operations(app, arguments, common, code);

@@ -4,18 +4,11 @@
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/terminal/terminal_interaction.h"
 
-#include "core/plan/rotation.h"
 #include "core/project/file/project_file.h"
 #include "core/project/required_secrets.h"
-#include "core/project/tls_names.h"
-#include "core/recovery/recovery_request.h"
 #include "core/remote/ssh/ssh_transport.h"
-#include "core/run/survey/settled_survey.h"
 #include "core/run/survey/watch.h"
-#include "core/secrets/generate.h"
-#include "core/tls/cluster_certificates.h"
-
-#include <QDateTime>
+#include "core/workflow/deploy/secret_changes.h"
 
 #include <algorithm>
 
@@ -128,20 +121,12 @@ Result<PlanInputs> Session::planInputs() const
         return fail(secrets.error());
 
     const bool isNew = secrets->isEmpty();
-    bool changed = !typed.isEmpty();
     secrets->insert(typed);
-    for (const RequiredSecret &required : requiredSecrets(project_)) {
-        if (secrets->contains(required.name))
-            continue;
-        secrets->insert(required.name, generatePassword());
-        changed = true;
-    }
-    const Result<bool> certified = completeCertificates(project_, *secrets, QDateTime::currentDateTimeUtc());
-    if (!certified)
-        return fail(certified.error());
-    changed = changed || *certified;
+    const Result<bool> generated = generateMissingSecrets(project_, *secrets);
+    if (!generated)
+        return fail(generated.error());
     // Stored before anything uses them: a password that is on a host and nowhere else is lost.
-    if (changed) {
+    if (*generated || !typed.isEmpty()) {
         if (Result<> stored = secrets_->store(project_.id, *secrets); !stored)
             return fail(stored.error());
         if (isNew)
@@ -150,101 +135,6 @@ Result<PlanInputs> Session::planInputs() const
                     .arg(project_.cluster, secrets_->name()));
     }
     return readPlanInputs(project_, *secrets);
-}
-
-Result<> Session::renewCertificates(PlanInputs &inputs, const QStringList &hosts) const
-{
-    const QStringList certified = certifiedHosts(project_);
-    if (certified.isEmpty())
-        return fail(ErrorKind::Usage, QStringLiteral("cluster %1 has no certificates").arg(project_.cluster),
-                    QStringLiteral("its project says security.tls: false"));
-    for (const QString &host : hosts) {
-        if (!certified.contains(host))
-            return fail(ErrorKind::Usage, QStringLiteral("no host \"%1\" has a certificate").arg(host),
-                        QStringLiteral("%1 have one").arg(certified.join(QStringLiteral(", "))));
-    }
-    const Result<bool> made = completeCertificates(project_, inputs.secrets, QDateTime::currentDateTimeUtc(),
-                                                   hosts.isEmpty() ? certified : hosts);
-    return made ? Result<>() : fail(made.error());
-}
-
-Result<QString> Session::changeAuthority(PlanInputs &inputs) const
-{
-    const Result<AuthorityChange> change =
-        howdah::changeAuthority(project_, inputs.secrets, QDateTime::currentDateTimeUtc());
-    if (!change)
-        return fail(change.error());
-    const QString authority = tlsAuthorityFile(project_.cluster);
-    switch (*change) {
-    case AuthorityChange::Announced:
-        return QStringLiteral(
-                   "Step 1 of 3: every host trusts a new CA besides the old one. Now give clients that verify "
-                   "the server %1 of any host, then run this again.")
-            .arg(authority);
-    case AuthorityChange::Changed:
-        return QStringLiteral("Step 2 of 3: all certificates are the new CA's. Run this again to end the trust in the "
-                              "old one.");
-    case AuthorityChange::Ended: break;
-    }
-    return QStringLiteral("Step 3 of 3: nobody trusts the old CA any more.");
-}
-
-Result<> Session::storeCertificates(const Secrets &secrets) const
-{
-    Result<Secrets> all = secrets_->load(project_.id);
-    if (!all)
-        return fail(all.error());
-    const auto areCertificates = [](const QString &name) { return name.startsWith(QLatin1String("tls/")); };
-    const QStringList known = all->keys();
-    for (const QString &name : known) {
-        if (areCertificates(name) && !secrets.contains(name))
-            all->remove(name);
-    }
-    for (auto it = secrets.cbegin(); it != secrets.cend(); ++it) {
-        if (areCertificates(it.key()))
-            all->insert(it.key(), it.value());
-    }
-    return secrets_->store(project_.id, *all);
-}
-
-Result<> Session::renewSecrets(PlanInputs &inputs, const QStringList &names, bool typed) const
-{
-    for (const RequiredSecret &required : requiredSecrets(project_)) {
-        if (!names.contains(required.name) || isBeingReplaced(inputs.secrets, required.name))
-            continue;
-        if (required.generated && !typed) {
-            replaceSecret(inputs.secrets, required.name, generatePassword());
-            continue;
-        }
-        const std::optional<Secret> value =
-            common_.noInput ? std::nullopt : promptSecret(QStringLiteral("New %1").arg(required.label), stop());
-        if (!value || value->isEmpty())
-            return fail(ErrorKind::Usage, QStringLiteral("there is no new %1").arg(required.label),
-                        QStringLiteral("answer the question at a terminal; or write it into %1 and deploy")
-                            .arg(secrets_->name()));
-        replaceSecret(inputs.secrets, required.name, *value);
-    }
-    return {};
-}
-
-Result<> Session::storeRenewed(const Secrets &secrets, const QStringList &names) const
-{
-    Result<Secrets> all = secrets_->load(project_.id);
-    if (!all)
-        return fail(all.error());
-    for (const QString &name : names) {
-        for (const QString &part : {name, secret_name::replaced(name)})
-            all->insert(part, secrets.value(part));
-    }
-    return secrets_->store(project_.id, *all);
-}
-
-Result<> Session::forgetReplaced(const Secrets &deployed) const
-{
-    Result<Secrets> all = secrets_->load(project_.id);
-    if (!all)
-        return fail(all.error());
-    return forgetReplacedSecrets(*all, deployed) ? secrets_->store(project_.id, *all) : Result<>();
 }
 
 Result<Secrets> Session::knownSecrets() const
@@ -275,74 +165,19 @@ Result<Survey> Session::ask(bool mustAll, const Transports &known, bool candidat
     return checked(survey(project_, connect_, known, options, {}, stop()), mustAll);
 }
 
-Result<Survey> Session::lookForRecovery() const
+ClusterSession Session::cluster() const
 {
-    return checked(survey(project_, connect_, {}, {false, common_.knownHostsFile, true, recoveryRequest}, {}, stop()),
-                   false);
-}
-
-Result<Survey> Session::askSettled(const Transports &known) const
-{
-    const auto waiting = [](const QString &what) { tell(QStringLiteral("waiting for %1").arg(what)); };
-    const SurveyOptions options{.knownHostsFile = common_.knownHostsFile, .timeSync = false};
-    return checked(settledSurvey(project_, connect_, known, options, waiting, stop()), true);
-}
-
-Result<Survey> Session::askAgain(const Transports &known) const
-{
-    for (const std::shared_ptr<Transport> &transport : known) {
-        const Result<CommandOutput> answer = transport->run(Command::program({QStringLiteral("true")}).as({}), stop());
-        if (!answer && answer.error().kind == ErrorKind::Connect)
-            (void)transport->reconnect(std::chrono::seconds(20), stop()); // what is still lost is told by the survey
-    }
-    return askSettled(known);
-}
-
-Result<RunLock> Session::lockHosts(const char *doing)
-{
-    const Result<Survey> all = checked(connectHosts(project_, connect_, common_.knownHostsFile, stop()), true);
-    if (!all)
-        return fail(all.error());
-    return lockHosts(all->transports, QStringLiteral("%1 cluster %2").arg(QLatin1String(doing), project_.cluster));
-}
-
-Result<RunLock> Session::lockHosts(const Transports &transports, const QString &task)
-{
-    Result<RunLock> lock = RunLock::take(transports, task, stop(), [](const QString &host, const QString &text) {
-        tell(QStringLiteral("%1: %2").arg(host, text));
-    });
-    if (lock)
-        connect_ = lock->guarding(connect_);
-    return lock;
-}
-
-std::optional<Error> Session::silence(const Survey &found) const
-{
-    if (!found.facts.isEmpty() || found.failures.isEmpty())
-        return std::nullopt;
-    return Error{ErrorKind::Connect,
-                 QStringLiteral("no host of cluster %1 answers, so nothing is known of it").arg(project_.cluster),
-                 found.failures.first().hint,
-                 {}};
+    const auto notify = [](const QString &host, const QString &text) {
+        tell(host.isEmpty() ? text : QStringLiteral("%1: %2").arg(host, text));
+    };
+    return {project_, {connect_, common_.knownHostsFile, notify, common_.projectFile}};
 }
 
 Result<Survey> Session::checked(Survey found, bool mustAll) const
 {
     if (stop().stop_requested())
         return fail(ErrorKind::Cancelled, QStringLiteral("stopped; nothing was changed"));
-    if (!mustAll || found.failures.isEmpty())
-        return found;
-    Error first = found.failures.first();
-    if (first.kind == ErrorKind::Timeout) // silence is a host that cannot be reached
-        first.kind = ErrorKind::Connect;
-    if (found.failures.size() == 1)
-        return fail(first);
-    QStringList all;
-    for (const Error &error : found.failures)
-        all << error.what;
-    return fail(first.kind,
-                QStringLiteral("%1 of %2 hosts did not answer").arg(found.failures.size()).arg(project_.hosts.size()),
-                first.hint, all.join(QLatin1Char('\n')));
+    return mustAll ? requireAllHosts(project_, std::move(found)) : found;
 }
 
 } // namespace howdah::ctl

@@ -6,9 +6,8 @@
 #include "core/base/redactor.h"
 #include "core/plan/planner.h"
 #include "core/project/purpose.h"
-#include "core/run/lock/run_lock.h"
-#include "core/run/survey/survey.h"
 #include "core/secrets/secret_store.h"
+#include "core/workflow/cluster_session.h"
 
 #include <memory>
 #include <optional>
@@ -32,38 +31,14 @@ public:
     /// the offers of its package sources and whether its clock is synchronized.
     [[nodiscard]] Result<Survey> ask(bool mustAll, const Transports &known = {}, bool candidates = false) const;
 
-    /// Makes new keys and certificates for these hosts, for all with an empty list; they are not stored yet.
-    [[nodiscard]] Result<> renewCertificates(PlanInputs &inputs, const QStringList &hosts) const;
-    /// Takes the change of the cluster's CA one step further, and says what comes next; nothing is stored yet.
-    [[nodiscard]] Result<QString> changeAuthority(PlanInputs &inputs) const;
-    /// Stores certificates, their keys and CA, and leaves everything else as it is by now.
-    [[nodiscard]] Result<> storeCertificates(const Secrets &secrets) const;
-    /// Puts new secrets in the place of these: generated, or typed where only the DBA knows them, and everywhere with `typed`. Nothing is
-    /// stored yet.
-    [[nodiscard]] Result<> renewSecrets(PlanInputs &inputs, const QStringList &names, bool typed) const;
-    /// Stores what renewSecrets() has changed, and leaves everything else as it is by now.
-    [[nodiscard]] Result<> storeRenewed(const Secrets &secrets, const QStringList &names) const;
-    /// Every host has the `deployed` secrets: the values that they replaced are removed from the store.
-    [[nodiscard]] Result<> forgetReplaced(const Secrets &deployed) const;
-    /// Asks all hosts, after a cluster that is choosing its leader has one: for what is about to change them.
-    [[nodiscard]] Result<Survey> askSettled(const Transports &known) const;
-    /// The same over connections of which one may have ended while a question stood.
-    [[nodiscard]] Result<Survey> askAgain(const Transports &known) const;
-    /// Connects to all hosts and keeps every other Howdah from changing them; a host that does not answer is an error.
-    /// Connections that are made later hold their host, too.
-    [[nodiscard]] Result<RunLock> lockHosts(const char *doing = "deploys");
-    /// As lockHosts, for hosts that have answered.
-    [[nodiscard]] Result<RunLock> lockHosts(const Transports &transports, const QString &task);
     /// Asks every host what its services do now: less, and faster. Hosts that do not answer are among the failures.
     [[nodiscard]] Result<Survey> look(const Transports &known = {}) const;
     /// As look(), with the health checks.
     [[nodiscard]] Result<Survey> checkHealth(const Transports &known) const;
-    /// Asks every host what its services do and what lies in its data, for a cluster that is down.
-    [[nodiscard]] Result<Survey> lookForRecovery() const;
+    /// New connections to the hosts, for a workflow.
+    [[nodiscard]] ClusterSession cluster() const;
 
-    /// Set when no host has told anything: then nothing is known of the cluster, not even that it has no leader.
-    [[nodiscard]] std::optional<Error> silence(const Survey &found) const;
-
+    [[nodiscard]] const std::shared_ptr<SecretStore> &secrets() const { return secrets_; }
     [[nodiscard]] const Project &project() const { return project_; }
     [[nodiscard]] const CommonOptions &common() const { return common_; }
     [[nodiscard]] const TransportFactory &connect() const { return connect_; }

@@ -1,16 +1,13 @@
 #include "app/howdahctl/commands/adopt_commands.h"
 
-#include "app/howdahctl/commands/run_plan.h"
-#include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/output/plan_text.h"
-#include "app/howdahctl/terminal/agreement.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/terminal/terminal_interaction.h"
+#include "app/howdahctl/workflow_command.h"
 
 #include "core/project/file/project_file.h"
 #include "core/remote/ssh/ssh_transport.h"
-#include "core/workflow/deploy/confirm_plan.h"
-#include "core/workflow/give_back/give_back.h"
+#include "core/workflow/give_back/give_back_workflow.h"
 
 namespace howdah::ctl {
 
@@ -45,9 +42,7 @@ AdoptCommands::AdoptCommands(CLI::App &app, Arguments &arguments, CommonOptions 
         app.add_subcommand("give-back", "Undo a take-over: the servers of before run again, with all rows");
     arguments.common(back, common);
     back->add_flag("-y,--yes", common.assumeYes, "Agree to the plan beforehand");
-    back->add_flag("-v,--verbose", run_.verbose, "Show the hosts' output too");
-    arguments.text(back, "--journal", run_.journal,
-                   "Where the run's journal is written; else in ~/.local/share/howdah/runs", fileKind);
+    arguments.workflow(back, common);
     back->callback([this, &code] { code = giveBack(); });
 }
 
@@ -86,38 +81,17 @@ int AdoptCommands::giveBack() const
     Result<Session> session = Session::open(common_, Purpose::Deploy, false);
     if (!session)
         return report(session.error());
-    // It needs none: they are only kept out of what is shown.
-    const PlanInputs inputs{session->knownSecrets().value_or(Secrets()), {}, {}};
-    const Result<RunLock> lock = session->lockHosts("gives back");
-    if (!lock)
-        return report(lock.error());
-    const auto look = [&] { return session->ask(true, lock->transports()); };
-    const Result<Survey> found = look();
-    if (!found)
-        return report(found.error());
-    const QDateTime looked = QDateTime::currentDateTimeUtc();
-    const Plan wanted = planGiveBack(session->project(), found->facts, inputs);
-    if (wanted.isEmpty()) {
-        print(QStringLiteral("Nothing is taken over. Nothing was changed."));
-        return Success;
-    }
-    tell(planText(wanted, false).trimmed());
-    if (!wanted.blocked.empty())
-        return BlockedPlan;
-    const std::optional<Consent> consent = agreed(common_, {session->project().cluster, wanted.losses()}, {},
-                                                  QStringLiteral("Run these %1 steps?").arg(wanted.steps.size()));
-    if (!consent)
-        return UsageError;
-    if (const Result<> same = confirmPlan(wanted, looked, session->project(), inputs, look, planGiveBack); !same)
-        return report(same.error());
-    const Result<RunReport> done = carryOut(*session, wanted, inputs, found->transports, *consent, run_);
-    if (!done)
-        return report(done.error());
-    if (done->outcome != RunOutcome::Succeeded)
-        return unfinished(*done, wanted.steps.size(), QStringLiteral("give-back"));
-    print(QStringLiteral("The servers of before run again. etcd and HAProxy stay, and serve nobody; a deploy would "
-                         "take the servers over once more."));
-    return Success;
+    const auto preview = [](const Prepared &prepared) {
+        if (!prepared.plan.isEmpty())
+            tell(planText(prepared.plan, false).trimmed());
+        return prepared.plan.blocked.empty() ? std::nullopt : std::optional<int>(BlockedPlan);
+    };
+    const auto conclude = [](const Prepared &prepared, const Outcome &outcome) {
+        const std::optional<int> code = reportUnfinished(prepared, outcome, QStringLiteral("give-back"));
+        return code ? *code : printSummary(prepared, outcome);
+    };
+    GiveBackWorkflow workflow;
+    return runCommand(*session, workflow, {preview, conclude});
 }
 
 } // namespace howdah::ctl

@@ -18,7 +18,6 @@ private:
     CommonOptions &common_;
     AdoptionWish wish_;
     QString output_;
-    DeployOptions run_;
 };
 
 } // namespace howdah::ctl

@@ -9,13 +9,11 @@ Result<Asked> askCluster(const CommonOptions &common)
     Result<Session> session = Session::open(common, Purpose::Tend, false);
     if (!session)
         return fail(session.error());
-    Result<Survey> found = session->look();
+    Result<Survey> found = requireAnyHost(session->project(), session->look());
     if (!found)
         return fail(found.error());
     for (const Error &error : found->failures)
         tell(QStringLiteral("howdahctl: %1").arg(error.what));
-    if (const std::optional<Error> silence = session->silence(*found))
-        return fail(*silence);
     ClusterStatus status = clusterStatus(session->project(), found->facts);
     return Asked{std::move(*session), std::move(*found), std::move(status)};
 }

@@ -1,169 +1,123 @@
-#include "app/howdahctl/command_line.h"
-#include "app/howdahctl/commands/run_plan.h"
-#include "app/howdahctl/exit_code.h"
+// deploy, rotate, renew and update.
+
 #include "app/howdahctl/output/plan_text.h"
 #include "app/howdahctl/output/status_text.h"
-#include "app/howdahctl/session.h"
-#include "app/howdahctl/terminal/agreement.h"
 #include "app/howdahctl/terminal/console.h"
+#include "app/howdahctl/terminal/terminal_interaction.h"
+#include "app/howdahctl/workflow_command.h"
 
 #include "core/plan/rotation.h"
-#include "core/project/required_secrets.h"
-#include "core/workflow/deploy/after_run.h"
-#include "core/workflow/deploy/confirm_plan.h"
-#include "core/workflow/deploy/disks_to_wipe.h"
-
-#include <QDateTime>
+#include "core/workflow/deploy/deploy_workflow.h"
+#include "core/workflow/update/update_workflow.h"
 
 namespace howdah::ctl {
 
 namespace {
 
-/// What the run has new, as the DBA asked for it. The hosts get it with the plan, and the store when that was agreed to.
-Result<> renew(const Session &session, const DeployOptions &options, const QStringList &rotated, PlanInputs &inputs)
+Result<Secret> askNewSecret(const Session &session, const RequiredSecret &required)
 {
-    if (options.renew) {
-        if (const Result<> renewed = session.renewCertificates(inputs, *options.renew); !renewed)
-            return renewed;
-    }
-    return session.renewSecrets(inputs, rotated, options.typed);
+    const std::optional<Secret> value =
+        session.common().noInput ? std::nullopt
+                                 : promptSecret(QStringLiteral("New %1").arg(required.label), session.stop());
+    if (value && !value->isEmpty())
+        return *value;
+    return fail(ErrorKind::Usage, QStringLiteral("there is no new %1").arg(required.label),
+                QStringLiteral("answer the question at a terminal; or write it into %1 and deploy")
+                    .arg(session.secrets()->name()));
 }
 
-/// A secret whose old value is still stored gets no new one, so that its interrupted rotation is completed. If the hosts already match the
-/// `stored` secrets, that rotation is complete, and the secret is rotated again.
-Result<> renewAfterInterruption(const Session &session, const DeployOptions &options, QStringList rotated,
-                                const Survey &found, const PlanInputs &stored, PlanInputs &inputs)
+int concludeDeployment(const Prepared &prepared, const Outcome &outcome, const DeploymentResult &result,
+                       const QString &command)
 {
-    rotated.removeIf([&](const QString &name) { return !isBeingReplaced(stored.secrets, name); });
-    if (rotated.isEmpty())
-        return {};
-    if (!plan(session.project(), found.facts, stored).isEmpty()) {
-        tell(QStringLiteral("howdahctl: completing the interrupted rotation of %1 with the values that it stored; to "
-                            "change them again, run rotate once more")
-                 .arg(rotated.join(QStringLiteral(", "))));
-        return {};
+    if (const std::optional<int> code = reportUnfinished(prepared, outcome, command))
+        return *code;
+    if (result.status)
+        print(statusText(prepared.project, *result.status, result.status->isHealthy()).trimmed());
+    for (const Proof &proof : result.proofs) {
+        print(QStringLiteral("Proof\n  written at %1 through %2 (%3)")
+                  .arg(proof.position, proof.writtenThrough, proof.leaderAddress));
+        if (!proof.readThrough.isEmpty())
+            print(QStringLiteral("  read through %1 (%2), which had replayed it")
+                      .arg(proof.readThrough, proof.replicaAddress));
     }
-    for (const QString &name : std::as_const(rotated))
-        inputs.secrets.remove(secret_name::replaced(name));
-    return session.renewSecrets(inputs, rotated, options.typed);
+    if (const QString unmet = result.settings ? settingsText(*result.settings) : QString(); !unmet.isEmpty())
+        print(unmet.trimmed());
+    if (!outcome.error)
+        return Success;
+    Error error = *outcome.error;
+    if (result.left && !result.left->isEmpty())
+        error.evidence = planText(*result.left, false);
+    return report(error);
 }
 
-/// Says what comes next. A host that has yet to get the step before would meet certificates that it does not trust.
-Result<QString> changeAuthority(const Session &session, const DeployOptions &options, const Survey &found,
-                                PlanInputs &inputs)
+std::optional<int> previewDeployment(const CommonOptions &common, const Plan &plan)
 {
-    if (!options.changeAuthority)
-        return QString();
-    if (!plan(session.project(), found.facts, inputs).isEmpty())
-        return fail(ErrorKind::Blocked,
-                    QStringLiteral("the hosts are not as the project wants them, and a CA is only "
-                                   "changed on hosts that are"),
-                    QStringLiteral("deploy first"));
-    return session.changeAuthority(inputs);
+    if (plan.isEmpty())
+        print(QStringLiteral("Nothing to do: every host is as the project wants it. Nothing was changed."));
+    else if (!common.assumeYes || !plan.blocked.empty())
+        tell(planText(plan, false).trimmed());
+    else if (const QString notes = notesText(plan); !notes.isEmpty())
+        tell(notes.trimmed());
+    return plan.blocked.empty() ? std::nullopt : std::optional<int>(BlockedPlan);
 }
 
-/// Before the first host gets them: a run that is cut is finished by the next one, with the same.
-Result<> storeRenewed(const Session &session, const DeployOptions &options, const QStringList &rotated,
-                      const PlanInputs &inputs)
+std::optional<int> previewUpdate(const CommonOptions &common, const Plan &plan)
 {
-    if (options.renew || options.changeAuthority) {
-        if (const Result<> stored = session.storeCertificates(inputs.secrets); !stored)
-            return stored;
+    if (plan.isEmpty()) {
+        print(QStringLiteral("Every host has the newest packages, and runs them. Nothing was changed."));
+        return Success;
     }
-    return session.storeRenewed(inputs.secrets, rotated);
+    if (common.onlyCheck && plan.blocked.empty()) {
+        print(planText(plan, false).trimmed());
+        return Pending;
+    }
+    tell(planText(plan, false).trimmed());
+    return plan.blocked.empty() ? std::nullopt : std::optional<int>(BlockedPlan);
 }
 
 } // namespace
 
 int runDeploy(const CommonOptions &common, const DeployOptions &options)
 {
-    Result<Session> session = Session::open(common, Purpose::Deploy);
+    const Result<Session> session = Session::open(common, Purpose::Deploy);
     if (!session)
         return report(session.error());
     const Result<QStringList> rotated =
         options.rotate ? secretsToRotate(session->project(), *options.rotate) : Result<QStringList>();
     if (!rotated)
         return report(rotated.error());
-    Result<PlanInputs> inputs = session->planInputs();
-    if (!inputs)
-        return report(inputs.error());
-    // Before the hosts are asked: nobody may change them between the plan and the run.
-    Result<RunLock> taken = session->lockHosts();
-    if (!taken)
-        return report(taken.error());
-    std::optional<RunLock> lock(std::move(*taken));
-    // Two first deployments at once make secrets each: those that were stored last are the cluster's.
-    inputs = session->planInputs();
-    if (!inputs)
-        return report(inputs.error());
-    const PlanInputs before = *inputs;
-    if (const Result<> renewed = renew(*session, options, *rotated, *inputs); !renewed)
-        return report(renewed.error());
-    Result<Survey> found = session->askSettled(lock->transports());
-    if (!found)
-        return report(found.error());
-    if (const Result<> renewed = renewAfterInterruption(*session, options, *rotated, *found, before, *inputs); !renewed)
-        return report(renewed.error());
+    const auto ask = [&](const RequiredSecret &required) { return askNewSecret(*session, required); };
+    DeployWorkflow workflow(session->secrets(), {*rotated, options.typed, ask, options.renew, options.changeAuthority});
+    const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
+        const int code = concludeDeployment(prepared, outcome, workflow.result(), QStringLiteral("deploy"));
+        if (workflow.result().status && !workflow.nextStep().isEmpty())
+            print(workflow.nextStep());
+        return code;
+    };
+    return runCommand(*session, workflow,
+                      {.preview = [&](const Prepared &prepared) { return previewDeployment(common, prepared.plan); },
+                       .conclude = conclude,
+                       .secrets = WorkflowCommand::Secrets::Complete});
+}
 
-    const Result<QString> next = changeAuthority(*session, options, *found, *inputs);
-    if (!next)
-        return report(next.error());
-
-    lookIntoDisksToWipe(session->project(), *found, session->stop());
-    const QDateTime looked = QDateTime::currentDateTimeUtc();
-    const Plan wanted = plan(session->project(), found->facts, *inputs);
-    if (!wanted.blocked.empty()) {
-        tell(planText(wanted, false).trimmed());
-        return BlockedPlan;
-    }
-    if (wanted.isEmpty()) {
-        if (const Result<> forgotten = session->forgetReplaced(inputs->secrets); !forgotten)
-            return report(forgotten.error());
-        lock.reset();
-        print(QStringLiteral("Nothing to do: every host is as the project wants it. Nothing was changed."));
-        return prove(*session, *found, settingsSeen(found->facts));
-    }
-    if (!common.assumeYes)
-        tell(planText(wanted, false).trimmed());
-    else if (const QString notes = notesText(wanted); !notes.isEmpty())
-        tell(notes.trimmed());
-    const std::optional<Consent> consent =
-        agreed(common, {session->project().cluster, wanted.losses()}, options.confirm,
-               QStringLiteral("Run these %1 steps?").arg(wanted.steps.size()));
-    if (!consent)
-        return UsageError;
-    // While somebody read, a connection may have been lost, its lock with it, and another run have been there.
-    if (const Result<> confirmed = confirmPlan(wanted, looked, session->project(), *inputs,
-                                               [&] { return session->askAgain(found->transports); });
-        !confirmed)
-        return report(confirmed.error());
-
-    if (const Result<> stored = storeRenewed(*session, options, *rotated, *inputs); !stored)
-        return report(stored.error());
-
-    Result<RunReport> done = carryOut(*session, wanted, *inputs, found->transports, *consent, options);
-    if (!done)
-        return report(done.error());
-    if (done->outcome != RunOutcome::Succeeded)
-        return unfinished(*done, wanted.steps.size(), QStringLiteral("deploy"));
-
-    // Planned once more on fresh facts: that nothing is left is the proof that it worked.
-    const Result<AfterRun> after = lookAfterRun(
-        session->project(), *inputs, [&] { return session->ask(true, found->transports); }, session->stop());
-    if (!after)
-        return report(after.error());
-    if (!after->left.isEmpty())
-        return report(Error{ErrorKind::NotConverged,
-                            QStringLiteral("every step ran, and yet the hosts are not as planned"),
-                            QStringLiteral("deploy again; if the same remains, something on the hosts undoes it"),
-                            planText(after->left, true)});
-    if (const Result<> forgotten = session->forgetReplaced(inputs->secrets); !forgotten)
-        return report(forgotten.error());
-    lock.reset();
-    const int proven = prove(*session, after->found, after->settings);
-    if (!next->isEmpty())
-        print(*next);
-    return proven;
+int runUpdate(const CommonOptions &common, const UpdateOptions &options)
+{
+    const Result<MaintenanceWindow> window =
+        MaintenanceWindow::read(options.at, options.until, QDateTime::currentDateTime());
+    if (!window)
+        return report(window.error());
+    const Result<Session> session = Session::open(common, Purpose::Deploy);
+    if (!session)
+        return report(session.error());
+    UpdateWorkflow workflow(options.system, window->from.isValid());
+    const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
+        return concludeDeployment(prepared, outcome, workflow.result(), QStringLiteral("update"));
+    };
+    return runCommand(*session, workflow,
+                      {.preview = [&](const Prepared &prepared) { return previewUpdate(common, prepared.plan); },
+                       .conclude = conclude,
+                       .secrets = WorkflowCommand::Secrets::Complete,
+                       .window = *window});
 }
 
 } // namespace howdah::ctl

@@ -1,19 +1,16 @@
 #include "app/howdahctl/commands/operate.h"
 
 #include "app/howdahctl/commands/asked_cluster.h"
-#include "app/howdahctl/exit_code.h"
-#include "app/howdahctl/terminal/agreement.h"
+#include "app/howdahctl/output/plan_text.h"
 #include "app/howdahctl/terminal/console.h"
+#include "app/howdahctl/workflow_command.h"
 
 #include "core/base/line_splitter.h"
-#include "core/cluster/back_up.h"
 #include "core/cluster/journal/events.h"
-#include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/operation_parts.h"
-#include "core/cluster/steer.h"
 #include "core/facts/postgres/lsn.h"
-#include "core/project/required_secrets.h"
-#include "core/run/diagnosis/diagnosis.h"
+#include "core/workflow/backup/backup_workflow.h"
+#include "core/workflow/operation/operation_workflow.h"
 
 #include <QFileInfo>
 #include <QJsonArray>
@@ -34,41 +31,37 @@ QString name(Answered answered)
     return QStringLiteral("unsure");
 }
 
-void tellOnTheWay(const QString &text)
+std::optional<int> previewOperation(const Prepared &prepared)
 {
-    tell(QStringLiteral("  %1").arg(text));
+    for (const Error &error : prepared.failures)
+        tell(QStringLiteral("howdahctl: %1").arg(error.what));
+    if (!prepared.plan.blocked.empty())
+        return report(prepared.plan.blocked.front());
+    tellForecast(prepared);
+    if (prepared.plan.steps.size() > 1)
+        tell(planText(prepared.plan, false).trimmed());
+    return std::nullopt;
 }
 
-int tellOutcome(const CommonOptions &common, const Operation &operation, const OperationForecast &seen,
-                const SteerOutcome &outcome)
+int concludeOperation(const CommonOptions &common, const QString &title, const Outcome &outcome,
+                      const std::optional<OperationResult> &result)
 {
-    const double seconds = static_cast<double>(outcome.took.count()) / 1000;
-    const bool refused = outcome.answer.answered == Answered::Refused;
-    if (common.json) {
-        const QJsonObject result{
-            {QStringLiteral("operation"), seen.title},       {QStringLiteral("answer"), name(outcome.answer.answered)},
-            {QStringLiteral("text"), outcome.answer.text},   {QStringLiteral("settled"), outcome.settled},
-            {QStringLiteral("open"), outcome.open},          {QStringLiteral("seconds"), seconds},
-            {QStringLiteral("leader"), outcome.after.leader}};
-        print(QString::fromUtf8(QJsonDocument(result).toJson(QJsonDocument::Compact)));
+    if (common.json && result) {
+        const QJsonObject json{
+            {QStringLiteral("operation"), title},          {QStringLiteral("answer"), name(result->answer.answered)},
+            {QStringLiteral("text"), result->answer.text}, {QStringLiteral("settled"), result->settled},
+            {QStringLiteral("open"), result->open},        {QStringLiteral("seconds"), outcome.seconds()},
+            {QStringLiteral("leader"), result->leader}};
+        print(QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact)));
     }
-    if (refused)
-        return report(Error{ErrorKind::Blocked,
-                            isForHost(operation) ? QStringLiteral("the host refuses: %1").arg(outcome.answer.text)
-                                                 : QStringLiteral("Patroni refuses: %1").arg(outcome.answer.text),
-                            QStringLiteral("nothing was changed"),
-                            {}});
-    if (!outcome.settled)
-        return report(Error{ErrorKind::NotConverged,
-                            QStringLiteral("%1: it is not so after %2 s").arg(seen.title).arg(seconds, 0, 'f', 1),
-                            QStringLiteral("it may still come to be: look with howdahctl status"),
-                            outcome.answer.text});
-    if (!outcome.open.isEmpty())
-        tell(QStringLiteral("howdahctl: %1").arg(outcome.open));
+    if (outcome.error)
+        return report(*outcome.error);
+    for (const QString &line : outcome.details)
+        tell(QStringLiteral("  %1").arg(line));
     if (!common.json)
-        print(outcome.answer.answered == Answered::Scheduled
-                  ? QStringLiteral("%1: scheduled").arg(seen.title)
-                  : QStringLiteral("%1: done after %2 s").arg(seen.title).arg(seconds, 0, 'f', 1));
+        print(result && result->answer.answered == Answered::Scheduled
+                  ? QStringLiteral("%1: scheduled").arg(title)
+                  : QStringLiteral("%1: done after %2 s").arg(title).arg(outcome.seconds(), 0, 'f', 1));
     return Success;
 }
 
@@ -91,57 +84,22 @@ Result<QJsonDocument> askLeader(Asked &asked, const QString &path)
 
 } // namespace
 
-int operate(const CommonOptions &common, const Operation &wanted, const QString &confirm)
+int operate(const CommonOptions &common, const Operation &operation)
 {
     if (!common.secretsFile.isEmpty() && !QFileInfo::exists(common.secretsFile))
         return report(Error{ErrorKind::Usage,
                             QStringLiteral("there is no secrets file %1").arg(common.secretsFile),
                             QStringLiteral("name the one with which the cluster was deployed"),
                             {}});
-    Result<Asked> asked = askCluster(common);
-    if (!asked)
-        return report(asked.error());
-    const Project &project = asked->session.project();
-    const Operation operation = decided(wanted, asked->status);
-    const OperationForecast seen = forecast(operation, project, asked->status);
-    if (seen.refused)
-        return report(*seen.refused);
-    const std::optional<Consent> consent = agreed(common, seen, confirm);
-    if (!consent)
-        return UsageError;
-    Result<Secrets> secrets = asked->session.knownSecrets();
-    if (!secrets)
-        return report(secrets.error());
-
-    Result<RunLock> lock = asked->session.lockHosts(
-        asked->found.transports, QStringLiteral("changes cluster %1 (%2)").arg(project.cluster, seen.title));
-    if (!lock)
-        return report(lock.error());
-    Transports transports = lock->transports();
-    const auto look = [&](const std::stop_token &) {
-        Result<Survey> now = asked->session.look(transports);
-        if (!now)
-            return asked->status;
-        transports = now->transports;
-        for (auto lost = now->failures.keyBegin(); lost != now->failures.keyEnd(); ++lost)
-            transports.remove(*lost);
-        return clusterStatus(project, now->facts);
+    const Result<Session> session = Session::open(common, Purpose::Tend, false);
+    if (!session)
+        return report(session.error());
+    OperationWorkflow workflow(operation);
+    const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
+        return concludeOperation(common, prepared.forecast.title, outcome, workflow.result());
     };
-    const QDateTime began = QDateTime::currentDateTimeUtc();
-    SteerInput input{project,
-                     asked->status,
-                     *consent,
-                     secrets->value(QLatin1String(secret_name::restApi)),
-                     [&](const QString &member) { return transports.value(member); },
-                     look,
-                     tellOnTheWay};
-    input.redactor = Redactor(*secrets);
-    Result<SteerOutcome> outcome = steer(operation, input, asked->session.stop());
-    record(project, seen.title, began,
-           outcome ? outcome->settled ? QStringLiteral("done") : name(outcome->answer.answered) : outcome.error().what);
-    if (!outcome)
-        return report(outcome.error());
-    return tellOutcome(common, operation, seen, *outcome);
+    return runCommand(*session, workflow,
+                      {.preview = previewOperation, .conclude = conclude, .secrets = WorkflowCommand::Secrets::Read});
 }
 
 int showConfig(const CommonOptions &common)
@@ -180,41 +138,11 @@ int showHistory(const CommonOptions &common)
 
 int makeBackup(const CommonOptions &common, const QString &type)
 {
-    Result<Asked> asked = askCluster(common);
-    if (!asked)
-        return report(asked.error());
-    const Project &project = asked->session.project();
-    if (project.backup.type == RepositoryType::None)
-        return report(
-            Error{ErrorKind::Usage, QStringLiteral("%1 has no backup repository").arg(project.cluster), {}, {}});
-    const std::shared_ptr<Transport> leader = asked->found.transports.value(asked->status.leader);
-    if (!leader) {
-        Error why =
-            uncheckedLeader(asked->status).value_or(Error{{}, QStringLiteral("there is no leader to back up"), {}, {}});
-        why.kind = ErrorKind::Connect;
-        return report(why);
-    }
-    tell(QStringLiteral("%1 backup on %2").arg(type, asked->status.leader));
-    const QDateTime began = QDateTime::currentDateTimeUtc();
-    const Result<> done =
-        backUp(project, type, *leader, asked->session.redactor(), tellOnTheWay, asked->session.stop());
-    record(project, QStringLiteral("%1 backup").arg(type), began, done ? QStringLiteral("done") : done.error().what);
-    if (!done)
-        return report(explained(done.error()));
-    Result<Survey> after = asked->session.look(asked->found.transports);
-    if (!after)
-        return report(after.error());
-    const ClusterStatus status = clusterStatus(project, after->facts);
-    const auto newest = [](const ClusterStatus &one) {
-        return one.backups.empty() ? QString() : one.backups.back().label;
-    };
-    if (newest(status) == newest(asked->status))
-        return report(Error{ErrorKind::NotConverged,
-                            QStringLiteral("the unit ended well, and yet the repository shows no new backup"),
-                            {},
-                            {}});
-    print(QStringLiteral("backed up: %1").arg(newest(status)));
-    return Success;
+    const Result<Session> session = Session::open(common, Purpose::Tend, false);
+    if (!session)
+        return report(session.error());
+    BackupWorkflow workflow(type);
+    return runCommand(*session, workflow, {.preview = previewOperation, .conclude = printSummary, .asks = false});
 }
 
 int showLogs(const CommonOptions &common, const QString &host, const QString &source, int lines, bool follow)

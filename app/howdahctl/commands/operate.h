@@ -8,7 +8,7 @@ namespace howdah::ctl {
 
 /// Asks the cluster, tells what will happen, asks whether to go on (--yes agrees beforehand; what may lose data wants --confirm with the
 /// cluster's name, or the name typed), does it, and looks until it is so. Returns the exit code.
-int operate(const CommonOptions &common, const Operation &operation, const QString &confirm);
+int operate(const CommonOptions &common, const Operation &operation);
 
 /// Shows Patroni's dynamic configuration.
 int showConfig(const CommonOptions &common);

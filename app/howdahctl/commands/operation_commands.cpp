@@ -53,7 +53,7 @@ int changeConfig(const CommonOptions &common, const OperationArguments &given)
             return UsageError;
         }
     }
-    return operate(common, PatchConfig{changes}, given.confirm);
+    return operate(common, PatchConfig{changes});
 }
 
 } // namespace
@@ -78,11 +78,12 @@ CLI::App *OperationCommands::add(const char *name, const char *help)
 void OperationCommands::agreeing(CLI::App *command)
 {
     command->add_flag("-y,--yes", common_.assumeYes, "Agree beforehand");
+    arguments_.workflow(command, common_);
 }
 
 void OperationCommands::run(const Operation &operation)
 {
-    code_ = operate(common_, operation, given_.confirm);
+    code_ = operate(common_, operation);
 }
 
 void OperationCommands::addLeadership()
@@ -104,8 +105,9 @@ void OperationCommands::addLeadership()
 
     CLI::App *failover = add("failover", "Make a replica leader although the leader is lost; may lose data");
     arguments_.text(failover, "candidate", given_.candidate, "The member that shall lead", memberKind)->required();
-    arguments_.text(failover, "--confirm", given_.confirm, "The cluster's name: agrees to what may be lost",
+    arguments_.text(failover, "--confirm", common_.confirm, "The cluster's name: agrees to what may be lost",
                     clusterKind);
+    arguments_.workflow(failover, common_);
     failover->callback([this] { run(Failover{given_.candidate}); });
 }
 
@@ -148,7 +150,7 @@ void OperationCommands::addMembers()
                      "Copy over the old data: quicker, needs no room. Without it they are renamed and kept");
     reinit->add_flag("--from-leader", given_.fromLeader,
                      "With --overwrite: from the leader, not from a backup (Patroni 4.1 and later)");
-    arguments_.text(reinit, "--confirm", given_.confirm,
+    arguments_.text(reinit, "--confirm", common_.confirm,
                     "With --overwrite: the member's name, agrees to the loss of its data", clusterKind);
     reinit->callback([this] { run(Reinitialize{given_.member, given_.overwrite, given_.fromLeader}); });
 }

@@ -11,7 +11,6 @@ struct OperationArguments {
     QString member;
     QString candidate;
     QString at;
-    QString confirm;
     QString backupType = QStringLiteral("full");
     QString source = QStringLiteral("patroni");
     QStringList settings;

@@ -1,20 +1,117 @@
-#include "app/howdahctl/commands/recovery_run.h"
-#include "app/howdahctl/exit_code.h"
+// recover and restore.
+
 #include "app/howdahctl/terminal/console.h"
+#include "app/howdahctl/workflow_command.h"
+
+#include "core/recovery/recovery_json.h"
+#include "core/workflow/recovery/recovery_workflow.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
 
 namespace howdah::ctl {
 
-int runRecover(const CommonOptions &common, const QString &confirm)
+namespace {
+
+void printDiagnosis(const RecoveryPicture &picture)
 {
-    Result<Session> session = Session::open(common, Purpose::Tend, false);
+    print(QStringLiteral("%1\n").arg(picture.summary));
+    print(QStringLiteral("Found:"));
+    for (const QString &line : picture.found)
+        print(QStringLiteral("  %1").arg(line));
+    if (picture.steps.empty())
+        return;
+    print(QStringLiteral("\nTo be done, in this order:"));
+    int number = 0;
+    for (const RecoveryStep &step : picture.steps)
+        print(QStringLiteral("  %1. %2: %3").arg(++number).arg(step.title, step.reason));
+    print({});
+}
+
+QJsonObject resultJson(const RecoveryResult &result, double seconds)
+{
+    QJsonObject json{{QStringLiteral("leader"), result.after.leader},
+                     {QStringLiteral("timeline"), result.timeline},
+                     {QStringLiteral("system_identifier"), result.systemIdentifier},
+                     {QStringLiteral("healthy"), result.after.isHealthy()},
+                     {QStringLiteral("kept"), QJsonArray::fromStringList(result.kept)},
+                     {QStringLiteral("open"), QJsonArray::fromStringList(result.open)},
+                     {QStringLiteral("seconds"), seconds},
+                     {QStringLiteral("status"), howdah::toJson(result.after)}};
+    if (result.restored)
+        json.insert(QStringLiteral("restored"), howdah::toJson(*result.restored));
+    return json;
+}
+
+void printResult(const RecoveryResult &result, const Outcome &outcome)
+{
+    print(QStringLiteral("%1 leads on timeline %2, system identifier %3, after %4 s")
+              .arg(result.after.leader)
+              .arg(result.timeline)
+              .arg(result.systemIdentifier)
+              .arg(outcome.seconds(), 0, 'f', 1));
+    for (const MemberStatus &member : result.after.members)
+        print(QStringLiteral("  %1: %2")
+                  .arg(member.name,
+                       member.role.isEmpty() ? member.state : member.role + QStringLiteral(", ") + member.state));
+    print(QStringLiteral("  etcd: %1 of %2 voters are healthy")
+              .arg(result.after.etcdHealthy)
+              .arg(result.after.etcdVoters));
+    for (const QString &line : outcome.details)
+        print(QStringLiteral("  %1").arg(line));
+    if (!result.intoCopy.isEmpty())
+        print(QStringLiteral("To open it on its host, look into it, and close it again; then it can be removed:\n  %1")
+                  .arg(result.intoCopy.join(QStringLiteral("\n  "))));
+}
+
+int runRecovery(const CommonOptions &common, const std::optional<RestoreOrder> &order)
+{
+    const Result<Session> session = Session::open(common, Purpose::Tend, false);
     if (!session)
         return report(session.error());
-    const Project &project = session->project();
-    const Result<Survey> found = session->lookForRecovery();
-    if (!found)
-        return report(found.error());
-    return carryOut(*session, *found, recoveryPicture(project, recoveryLook(project, found->facts, found->failures)),
-                    confirm, QStringLiteral("recovers cluster %1").arg(project.cluster));
+    RecoveryWorkflow workflow(order);
+    QJsonObject json;
+    const auto finish = [&](int code) {
+        if (common.json)
+            print(QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact)));
+        return code;
+    };
+    const auto preview = [&](const Prepared &prepared) -> std::optional<int> {
+        const RecoveryPicture picture = workflow.picture(prepared);
+        json.insert(QStringLiteral("picture"), howdah::toJson(picture));
+        if (!common.json)
+            printDiagnosis(picture);
+        if (prepared.plan.steps.empty())
+            return finish(prepared.plan.isEmpty() ? Success : report(prepared.plan.blocked.front()));
+        tellForecast(prepared);
+        return std::nullopt;
+    };
+    const auto conclude = [&](const Prepared &, const Outcome &outcome) {
+        const std::optional<RecoveryResult> &result = workflow.result();
+        json.insert(QStringLiteral("outcome"),
+                    result ? QJsonValue(resultJson(*result, outcome.seconds())) : QJsonValue());
+        if (!common.json && result)
+            printResult(*result, outcome);
+        else if (!common.json && !outcome.error)
+            print(outcome.summary);
+        if (!outcome.error && result && !result->after.isHealthy())
+            tell(QStringLiteral("howdahctl: the cluster serves and is not whole: see howdahctl status; run recover "
+                                "again when the missing hosts are back"));
+        return finish(outcome.error ? report(*outcome.error) : Success);
+    };
+    return runCommand(*session, workflow, {preview, conclude, [&] { return finish(Pending); }});
+}
+
+} // namespace
+
+int runRecover(const CommonOptions &common)
+{
+    return runRecovery(common, std::nullopt);
+}
+
+int runRestore(const CommonOptions &common, const RestoreOrder &order)
+{
+    return runRecovery(common, order);
 }
 
 } // namespace howdah::ctl

@@ -45,14 +45,14 @@ int tellFound(const Session &session, const Survey &found, std::optional<std::ve
     const CommonOptions &common = session.common();
     for (const Error &error : found.failures)
         tell(QStringLiteral("howdahctl: %1").arg(error.what));
-    const std::optional<Error> silence = session.silence(found);
-    if (silence && !common.json)
-        return report(*silence);
+    const Result<Survey> answered = requireAnyHost(session.project(), found);
+    if (!answered && !common.json)
+        return report(answered.error());
     const ClusterStatus status = clusterStatus(session.project(), found.facts);
     alerts = alertsOf({session.project(), status, found.facts, found.failures, QDateTime::currentDateTimeUtc()},
                       alerts ? &*alerts : nullptr);
     show(common, session.project(), status, *alerts);
-    return silence ? ConnectError : isHealthy(status, *alerts) ? Success : Failed;
+    return !answered ? ConnectError : isHealthy(status, *alerts) ? Success : Failed;
 }
 
 } // namespace

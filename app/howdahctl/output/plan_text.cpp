@@ -37,6 +37,27 @@ QJsonArray notesJson(const std::vector<Note> &notes)
     return all;
 }
 
+QString commandText(const Command &command)
+{
+    const QString full = command.fullText();
+    if (command.label().isEmpty() || command.label() == full)
+        return indented(full, QStringLiteral("      $ "));
+    return indented(command.label(), QStringLiteral("      $ ")) + indented(full, QStringLiteral("        | "));
+}
+
+QString waitText(const std::optional<Wait> &wait)
+{
+    return wait ? QStringLiteral("      wait until %1\n").arg(wait->description) : QString();
+}
+
+QJsonArray commandsJson(const std::vector<Command> &commands, QString (Command::*text)() const)
+{
+    QJsonArray all;
+    for (const Command &command : commands)
+        all.append((command.*text)());
+    return all;
+}
+
 QString changeText(const Change &change, bool withDiffs)
 {
     QString text = QStringLiteral("    %1\n").arg(change.summary);
@@ -53,9 +74,10 @@ QString changeText(const Change &change, bool withDiffs)
         return text;
     for (const FileDiff &diff : change.diffs)
         text += QStringLiteral("      %1\n").arg(diff.path) + indented(diff.unified, QStringLiteral("        "));
+    text += waitText(change.when);
     for (const Command &command : change.commands)
-        text += indented(command.display(), QStringLiteral("      $ "));
-    return text;
+        text += commandText(command);
+    return text + waitText(change.until);
 }
 
 } // namespace
@@ -74,6 +96,8 @@ QString planText(const Plan &plan, bool withDiffs)
         text += QStringLiteral("%1  %2\n").arg(step.id, -24).arg(step.title);
         for (const Change &change : step.changes)
             text += changeText(change, withDiffs);
+        if (withDiffs && !step.undo.empty())
+            text += changeText({QStringLiteral("If the run fails, undo this step:"), {}, step.undo, {}, {}}, true);
     }
     return text + QStringLiteral("%1 steps on %2 hosts.\n").arg(plan.steps.size()).arg(hosts.size());
 }
@@ -94,14 +118,14 @@ QJsonObject planJson(const Plan &plan)
     for (const Step &step : plan.steps) {
         QJsonArray changes;
         for (const Change &change : step.changes) {
-            QJsonArray commands;
-            for (const Command &command : change.commands)
-                commands.append(command.display());
             QJsonArray diffs;
             for (const FileDiff &diff : change.diffs)
                 diffs.append(QJsonObject{{QStringLiteral("path"), diff.path}, {QStringLiteral("diff"), diff.unified}});
             changes.append(QJsonObject{{QStringLiteral("summary"), change.summary},
-                                       {QStringLiteral("commands"), commands},
+                                       {QStringLiteral("commands"), commandsJson(change.commands, &Command::display)},
+                                       {QStringLiteral("scripts"), commandsJson(change.commands, &Command::fullText)},
+                                       {QStringLiteral("wait_before"), change.when.value_or(Wait()).description},
+                                       {QStringLiteral("wait_after"), change.until.value_or(Wait()).description},
                                        {QStringLiteral("diffs"), diffs},
                                        {QStringLiteral("interrupts"), QJsonArray::fromStringList(change.restarts)},
                                        {QStringLiteral("destroys"), lossesJson(change.losses)},
@@ -111,7 +135,8 @@ QJsonObject planJson(const Plan &plan)
                                  {QStringLiteral("host"), step.host},
                                  {QStringLiteral("title"), step.title},
                                  {QStringLiteral("needs"), QJsonArray::fromStringList(step.needs)},
-                                 {QStringLiteral("changes"), changes}});
+                                 {QStringLiteral("changes"), changes},
+                                 {QStringLiteral("undo"), commandsJson(step.undo, &Command::fullText)}});
     }
     QJsonArray blocked;
     for (const Error &error : plan.blocked)

@@ -20,8 +20,11 @@ QString seconds(qint64 milliseconds)
 
 } // namespace
 
-Progress::Progress(int hostNameWidth, bool verbose)
-    : width_(hostNameWidth), verbose_(verbose), live_(stderrIsTerminal() ? std::make_unique<LiveBlock>() : nullptr)
+Progress::Progress(int hostNameWidth, bool verbose, bool showsErrors)
+    : width_(hostNameWidth),
+      verbose_(verbose),
+      showsErrors_(showsErrors),
+      live_(stderrIsTerminal() ? std::make_unique<LiveBlock>() : nullptr)
 {}
 
 void Progress::line(const QString &host, const QString &text) const
@@ -39,33 +42,37 @@ void Progress::apply(const RunEvent &event)
 {
     if (live_)
         live_->apply(event);
-    std::visit(
-        Overloaded{
-            [](const RunStarted &) {},
-            [this](const StepStarted &step) {
-                if (!live_)
-                    line(step.host, QStringLiteral("… %1").arg(step.title));
-            },
-            [this](const StepLog &log) {
-                if (verbose_ || (log.level == LogLevel::Wait && !live_))
-                    line(log.host, QStringLiteral("  | %1").arg(log.line));
-            },
-            [this](const StepFinished &step) {
-                line(step.host, QStringLiteral("✓ %1 (%2)")
-                                    .arg(step.step.section(QLatin1Char('/'), 1), seconds(step.milliseconds)));
-            },
-            [this](const StepFailed &step) { line(step.host, QStringLiteral("✗ %1").arg(describe(step.error))); },
-            [this](const StepSkipped &step) {
-                line(step.host, QStringLiteral("- %1 not run: it needs %2")
-                                    .arg(step.step.section(QLatin1Char('/'), 1), step.because));
-            },
-            [this](const StepCancelled &step) {
-                line(step.host, QStringLiteral("- %1 stopped").arg(step.step.section(QLatin1Char('/'), 1)));
-            },
-            [this](const HostNote &note) { line(note.host, note.text); },
-            [](const RunFinished &) {},
-        },
-        event.what);
+    std::visit(Overloaded{
+                   [](const RunStarted &) {},
+                   [this](const StepStarted &step) {
+                       if (!live_)
+                           line(step.host, QStringLiteral("… %1").arg(step.title));
+                   },
+                   [this](const StepLog &log) {
+                       if (verbose_ || (log.level == LogLevel::Wait && !live_))
+                           line(log.host, QStringLiteral("  | %1").arg(log.line));
+                   },
+                   [this](const StepFinished &step) {
+                       line(step.host, QStringLiteral("✓ %1 (%2)")
+                                           .arg(step.step.section(QLatin1Char('/'), 1), seconds(step.milliseconds)));
+                   },
+                   [this](const StepFailed &step) {
+                       line(step.host,
+                            QStringLiteral("✗ %1").arg(showsErrors_ ? describe(step.error)
+                                                                    : step.step.section(QLatin1Char('/'), 1)));
+                   },
+                   [this](const StepSkipped &step) {
+                       if (showsErrors_)
+                           line(step.host, QStringLiteral("- %1 not run: it needs %2")
+                                               .arg(step.step.section(QLatin1Char('/'), 1), step.because));
+                   },
+                   [this](const StepCancelled &step) {
+                       line(step.host, QStringLiteral("- %1 stopped").arg(step.step.section(QLatin1Char('/'), 1)));
+                   },
+                   [this](const HostNote &note) { line(note.host, note.text); },
+                   [](const RunFinished &) {},
+               },
+               event.what);
 }
 
 } // namespace howdah::ctl

@@ -12,7 +12,8 @@ namespace howdah::ctl {
 /// Called from worker threads, one call at a time.
 class Progress {
 public:
-    Progress(int hostNameWidth, bool verbose);
+    /// Without `showsErrors` a failed step is only named, because the command reports its error at the end.
+    Progress(int hostNameWidth, bool verbose, bool showsErrors);
 
     void apply(const RunEvent &event);
 
@@ -21,6 +22,7 @@ private:
 
     int width_;
     bool verbose_;
+    bool showsErrors_;
     std::unique_ptr<LiveBlock> live_; ///< null without a terminal
 };
 

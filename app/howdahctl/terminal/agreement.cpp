@@ -49,12 +49,9 @@ std::optional<Consent> agreed(const CommonOptions &common, const OperationForeca
     return agreed(common, seen.peril, confirm, QStringLiteral("Go on?"));
 }
 
-void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome,
-            bool isRestore)
+void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome)
 {
-    JournalEntry entry = askedHere(began, title, outcome);
-    entry.isRestore = isRestore;
-    const Result<> written = ClusterJournal::of(project.id).append(entry);
+    const Result<> written = ClusterJournal::of(project.id).append(askedHere(began, title, outcome));
     if (!written)
         tell(QStringLiteral("howdahctl: %1").arg(written.error().what));
 }

@@ -19,7 +19,6 @@ namespace howdah::ctl {
                                             const QString &confirm);
 
 /// For the time line of events; what was done is done, whether this can be written or not.
-void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome,
-            bool isRestore = false);
+void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome);
 
 } // namespace howdah::ctl

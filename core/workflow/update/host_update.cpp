@@ -6,16 +6,45 @@
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/packages/kept_libraries.h"
 #include "core/plan/recipes/patroni/await_member.h"
+#include "core/plan/recipes/patroni/configured_patroni.h"
 #include "core/plan/recipes/postgres/requirements_recipe.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
+#include "core/workflow/operation/operation_change.h"
 #include "core/workflow/update/newer_packages.h"
 #include "core/workflow/update/update_commands.h"
 
 #include <algorithm>
 
 namespace howdah {
+
+namespace {
+
+/// From the member's own configuration, so that an update works without the project's secrets.
+Secret configuredRestPassword(const PlanContext &context, const Host &member)
+{
+    const YamlValue config = configuredPatroni(context, member);
+    const YamlValue *value = &config;
+    for (const char *key : {"restapi", "authentication", "password"})
+        value = value == nullptr ? nullptr : value->find(QLatin1String(key));
+    return value == nullptr ? Secret() : Secret(value->text.toUtf8());
+}
+
+std::vector<Note> slotsLeftBehind(const PlanContext &context)
+{
+    const HostFacts &leader = context.factsOf(*context.leader);
+    QStringList names = leader.live ? leader.live->logicalSlots : QStringList();
+    for (const LogicalSlot &slot : context.project.postgres.logicalSlots)
+        names.removeAll(slot.name);
+    if (names.isEmpty())
+        return {};
+    return {{PlanText::tr("leaves these logical replication slots behind on %1: %2")
+                 .arg(context.leader->name, names.join(QStringLiteral(", "))),
+             PlanText::tr("to move them with the leader, add them to postgres.slots and deploy first")}};
+}
+
+} // namespace
 
 HostUpdate::HostUpdate(const PlanContext &context, const Host &host, bool system)
     : context_(context),
@@ -124,12 +153,17 @@ void HostUpdate::addLeaving(StepBuilder &step) const
         return;
     step.add(Act::always(PlanText::tr("Make sure that the cluster can spare this member"),
                          {awaitOtherMembers(context_, host_)}));
-    step.add(Act::always(&host_ == context_.leader
+    Change switchover = switchoverIfLeader(context_.project, host_.name, configuredRestPassword(context_, host_));
+    switchover.summary = &host_ == context_.leader
                              ? PlanText::tr("Hand over leadership: writers are interrupted for some seconds")
-                             : PlanText::tr("Hand over leadership, should it have come here by then"),
-                         {handOverLead(context_, host_), awaitMember(context_, host_, MemberStart::Election, false)}));
-    if (&host_ == context_.leader)
+                             : PlanText::tr("Hand over leadership, should it have come here by then");
+    step.addChange(switchover);
+    if (&host_ == context_.leader) {
         step.note(switchoverNotes(context_));
+        step.note(slotsLeftBehind(context_));
+    }
+    step.follow(PlanText::tr("Wait until it runs as a replica"),
+                awaitMember(context_, host_, MemberStart::Election, false));
 }
 
 void HostUpdate::addPackages(StepBuilder &step) const

@@ -48,22 +48,6 @@ until said=$(etcdctl endpoint health --cluster 2>&1); do
 done
 )sh";
 
-constexpr auto handOverScript = R"sh(leads || exit 0
-while [ -n "$(in_database postgres "SELECT 1 FROM pg_stat_activity WHERE application_name = 'pgBackRest [backup]'")" ]; do
-    bear 300 "a backup runs on $member, which a switchover would end"
-done
-# What is written now, need not be written while nobody leads.
-in_database postgres CHECKPOINT
-began=$(now) tries=0
-while :; do
-    # It may be refused at first: a replica that has just come back is none that Patroni trusts yet. patronictl ends well all the same.
-    [ $((tries % 5)) -ne 0 ] || timeout 60 patronictl -c "$config" switchover "$cluster" --leader "$member" --force || :
-    leads || exit 0
-    tries=$((tries + 1))
-    bear 120 "no other member takes over from $member (nofailover, lag)"
-done
-)sh";
-
 // One that is told to stay behind has done its part when it receives.
 constexpr auto caughtUpScript = R"sh(until leads; do
     case $(in_database postgres "SELECT pg_wal_lsn_diff(latest_end_lsn, pg_last_wal_replay_lsn()) < 16 * 1024 * 1024
@@ -136,13 +120,6 @@ Command awaitAllVoters(const Project &project)
     return etcdScript(project, allVotersScript, {})
         .within(240s)
         .shownAs(PlanText::tr("etcdctl endpoint health --cluster, until all are"));
-}
-
-Command handOverLead(const PlanContext &context, const Host &host)
-{
-    return onMember(context, host, handOverScript)
-        .shownAs(PlanText::tr("if it leads, and when no backup runs: patronictl switchover %1 --leader %2 --force")
-                     .arg(context.project.cluster, host.name));
 }
 
 Command awaitCaughtUp(const PlanContext &context, const Host &host)

@@ -11,9 +11,6 @@ namespace howdah {
 [[nodiscard]] Command awaitOtherMembers(const PlanContext &context, const Host &host);
 [[nodiscard]] Command awaitAllVoters(const Project &project);
 
-/// To whoever is best, unless this member does not lead.
-[[nodiscard]] Command handOverLead(const PlanContext &context, const Host &host);
-
 /// Ends when this member leads, or streams and has replayed nearly all that the leader has: only then could it take over.
 [[nodiscard]] Command awaitCaughtUp(const PlanContext &context, const Host &host);
 

@@ -1,7 +1,6 @@
 #include "core/recovery/restore_picture.h"
 
-#include "core/recovery/etcd_commands.h"
-#include "core/recovery/restore_commands.h"
+#include "core/workflow/recovery/recovery_plan.h"
 #include "tests/unit/plan/plan_text.h"
 
 #include <gmock/gmock.h>
@@ -72,23 +71,7 @@ protected:
 
 TEST_F(RestorePicture, MatchesTheGoldenPlan)
 {
-    const RecoveryPicture restore = picture();
-    const QString stamp = "20261122-120000";
-    Plan plan;
-    for (const RecoveryStep &step : restore.steps) {
-        const QMap<RecoveryAct, std::vector<Command>> commands{
-            {RecoveryAct::ArchiveWal, {archiveWal(project_)}},
-            {RecoveryAct::RestoreCopy,
-             {refuseTablespaces(step.directory), restoreCopy(project_, restore.restore, step.directory)}},
-            {RecoveryAct::PutDataAside, {putDataAside(project_, step.directory, stamp)}},
-            {RecoveryAct::ForgetPosition, {forgetPosition(project_)}},
-            {RecoveryAct::TakeCopy, {takeCopy(project_, restore.restore, step.directory, stamp)}},
-            {RecoveryAct::EndRecovery, {endRecovery(project_, step.directory)}},
-            {RecoveryAct::BackUp, {fullBackup(project_)}}};
-        const Change change{step.reason, {}, commands.value(step.act), {}, {}};
-        plan.steps.push_back({step.host + '/' + name(step.act), step.host, step.title, {}, {}, {change}, {}});
-    }
-    expectGoldenWithScripts("restore", plan);
+    expectGoldenWithScripts("restore", planRecovery(project_, picture(), "20261122-120000"));
 }
 
 QStringList stepsOf(const RecoveryPicture &picture)

@@ -1,0 +1,128 @@
+#include "app/howdahctl/workflow_command.h"
+
+#include "app/howdahctl/output/plan_text.h"
+#include "app/howdahctl/output/progress.h"
+#include "app/howdahctl/terminal/agreement.h"
+#include "app/howdahctl/terminal/console.h"
+
+#include <QJsonDocument>
+
+namespace howdah::ctl {
+
+namespace {
+
+int widestName(const Project &project)
+{
+    qsizetype width = 0;
+    for (const Host &host : project.hosts)
+        width = std::max(width, host.name.size());
+    return static_cast<int>(width);
+}
+
+int showDryRun(const CommonOptions &common, const Plan &plan)
+{
+    print(common.json ? QString::fromUtf8(QJsonDocument(planJson(plan)).toJson()).trimmed()
+                      : planText(plan, true).trimmed());
+    if (!plan.blocked.empty())
+        return exitCodeOf(plan.blocked.front().kind);
+    return plan.isEmpty() ? Success : Pending;
+}
+
+Result<PlanInputs> inputsFor(const Session &session, WorkflowCommand::Secrets need)
+{
+    if (need == WorkflowCommand::Secrets::Complete)
+        return session.planInputs();
+    const Result<Secrets> stored = session.knownSecrets();
+    if (!stored && need == WorkflowCommand::Secrets::Read)
+        return fail(stored.error());
+    return PlanInputs{stored.value_or(Secrets()), {}, {}};
+}
+
+} // namespace
+
+int runCommand(const Session &session, Workflow &workflow, const WorkflowCommand &command)
+{
+    const CommonOptions &common = session.common();
+    // Any question for a secret comes before the hosts are locked.
+    const Result<PlanInputs> inputs = inputsFor(session, command.secrets);
+    if (!inputs)
+        return report(inputs.error());
+    const WorkflowInfo info = workflow.info(session.project());
+    const bool isAgreed = common.assumeYes || !common.confirm.isEmpty();
+    const PrepareOptions preparing{
+        .inputs = [&] { return command.secrets == WorkflowCommand::Secrets::Complete ? session.planInputs() : inputs; },
+        .lock =
+            (info.isDeployment || isAgreed) && !common.dryRun && !common.onlyCheck && !command.window.from.isValid()};
+    ClusterSession cluster = session.cluster();
+    const Result<Prepared> prepared = prepareWorkflow(workflow, cluster, preparing, session.stop());
+    if (!prepared)
+        return report(prepared.error());
+    if (common.dryRun)
+        return showDryRun(common, prepared->plan);
+    if (const std::optional<int> code = command.preview(*prepared))
+        return *code;
+
+    std::optional<Consent> consent = Consent();
+    if (command.asks && !prepared->plan.isEmpty())
+        consent = agreed(common, prepared->forecast.peril, common.confirm,
+                         prepared->plan.steps.size() > 1
+                             ? QStringLiteral("Run these %1 steps?").arg(prepared->plan.steps.size())
+                             : QStringLiteral("Go on?"));
+    if (!consent)
+        return command.declined();
+
+    std::optional<Progress> progress;
+    const RunOptions options{
+        .events = [&](const RunEvent &event) { progress->apply(event); },
+        .starting =
+            [&](const Plan &) { progress.emplace(widestName(session.project()), common.verbose, info.isDeployment); },
+        .runLog = common.runLog,
+        .window = command.window};
+    const Outcome outcome = runWorkflow(workflow, *prepared, *consent, cluster, options, session.stop());
+    progress.reset();
+    if (!outcome.runLogError.isEmpty())
+        tell(QStringLiteral("howdahctl: the run log is incomplete: %1").arg(outcome.runLogError));
+    else if (outcome.error && !outcome.runLog.isEmpty())
+        tell(QStringLiteral("Run log: %1").arg(outcome.runLog));
+    return command.conclude(*prepared, outcome);
+}
+
+void tellForecast(const Prepared &prepared)
+{
+    tell(prepared.forecast.title);
+    for (const QString &effect : prepared.forecast.effects)
+        tell(QStringLiteral("  ") + effect);
+}
+
+int printSummary(const Prepared &, const Outcome &outcome)
+{
+    if (outcome.error)
+        return report(*outcome.error);
+    print((QStringList{outcome.summary} + outcome.details).join(QLatin1Char('\n')));
+    return Success;
+}
+
+std::optional<int> reportUnfinished(const Prepared &prepared, const Outcome &outcome, const QString &command)
+{
+    if (!outcome.run || outcome.run->outcome == RunOutcome::Succeeded)
+        return std::nullopt;
+    const RunReport &run = *outcome.run;
+    const QString done = QStringLiteral("%1 of %2 steps").arg(run.finished).arg(prepared.plan.steps.size());
+    if (run.outOfTime && run.failed == 0) {
+        tell(QStringLiteral("howdahctl: the time is over after %1, and no host is half done; %2 again to go on")
+                 .arg(done, command));
+        return Pending;
+    }
+    if (run.outcome == RunOutcome::Cancelled) {
+        tell(QStringLiteral("howdahctl: stopped after %1; %2 again to go on").arg(done, command));
+        return Interrupted;
+    }
+    tell(QStringLiteral("howdahctl: %1 step(s) failed, %2 not run, %3 done; settle the cause and %4 again to go on")
+             .arg(run.failed)
+             .arg(run.skipped)
+             .arg(run.finished)
+             .arg(command));
+    return Failed;
+}
+
+} // namespace howdah::ctl

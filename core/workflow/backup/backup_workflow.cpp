@@ -1,0 +1,80 @@
+#include "core/workflow/backup/backup_workflow.h"
+
+#include "core/cluster/operation/leader_lock.h"
+#include "core/workflow/backup/backup_commands.h"
+#include "core/workflow/workflow_text.h"
+
+namespace howdah {
+
+namespace {
+
+QString repositoryName(const BackupSettings &backup)
+{
+    return backup.type == RepositoryType::S3
+               ? WorkflowText::tr("bucket %1 at %2:%3").arg(backup.s3.bucket, backup.s3.endpoint).arg(backup.s3.port)
+               : backup.path;
+}
+
+QString newestBackup(const Project &project, const ClusterFacts &facts)
+{
+    const ClusterStatus status = clusterStatus(project, facts);
+    return status.backups.empty() ? QString() : status.backups.back().label;
+}
+
+} // namespace
+
+/// A backup can take hours, and must not prevent a failover meanwhile. pgBackRest has its own lock.
+WorkflowInfo BackupWorkflow::info(const Project &) const
+{
+    return {QStringLiteral("backup"), {}, WorkflowInfo::Locks::None};
+}
+
+Result<Survey> BackupWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
+{
+    return requireAnyHost(session.project(), session.survey({.live = true}, stop));
+}
+
+Plan BackupWorkflow::plan(const Snapshot &snapshot) const
+{
+    const Project &project = snapshot.project;
+    if (project.backup.type == RepositoryType::None)
+        return {{}, {{ErrorKind::Usage, WorkflowText::tr("%1 has no backup repository").arg(project.cluster), {}, {}}}};
+    const ClusterStatus status = clusterStatus(project, snapshot.facts);
+    if (!snapshot.facts.contains(status.leader)) {
+        Error error =
+            uncheckedLeader(status).value_or(Error{{}, WorkflowText::tr("there is no leader to back up"), {}, {}});
+        error.kind = ErrorKind::Connect;
+        return {{}, {error}};
+    }
+    const QString repository = repositoryName(project.backup);
+    Change backup{WorkflowText::tr("Back up to %1").arg(repository), {}, {startBackup(project, type_)}, {}, {}};
+    backup.progress = backupProgress;
+
+    Plan plan;
+    appendStep(plan, status.leader, QStringLiteral("repository"),
+               WorkflowText::tr("Check access to %1").arg(repository))
+        .changes.push_back({WorkflowText::tr("List the backups"), {}, {listRepository(project)}, {}, {}});
+    Step &step = appendStep(plan, status.leader, QStringLiteral("backup"), WorkflowText::tr("%1 backup").arg(type_));
+    step.changes.push_back(backup);
+    step.diagnose = backupLog(project, type_);
+    return plan;
+}
+
+Outcome BackupWorkflow::verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
+                               const std::stop_token &stop)
+{
+    if (const std::optional<Error> failure = failureOf(report))
+        return {failure};
+    const Result<Survey> found = survey(session, stop);
+    if (!found)
+        return {found.error()};
+    const QString label = newestBackup(prepared.project, found->facts);
+    if (label.isEmpty() || label == newestBackup(prepared.project, prepared.facts))
+        return {Error{ErrorKind::NotConverged,
+                      WorkflowText::tr("pgBackRest reported success, but the repository lists no new backup"),
+                      WorkflowText::tr("Check access to the repository with howdahctl check."),
+                      {}}};
+    return {std::nullopt, WorkflowText::tr("backed up: %1").arg(label)};
+}
+
+} // namespace howdah

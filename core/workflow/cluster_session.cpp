@@ -1,0 +1,176 @@
+#include "core/workflow/cluster_session.h"
+
+#include "core/run/survey/settled_survey.h"
+#include "core/run/survey/watch.h"
+#include "core/workflow/workflow_text.h"
+
+namespace howdah {
+
+namespace {
+
+constexpr std::chrono::seconds retryUnreachableAfter{15};
+
+Error cancelledBeforeRun()
+{
+    return {ErrorKind::Cancelled, WorkflowText::tr("cancelled while gathering facts from the hosts"), {}, {}};
+}
+
+} // namespace
+
+ClusterSession::ClusterSession(Project project, Options options, Transports open)
+    : project_(std::move(project)), options_(std::move(options)), transports_(std::move(open))
+{}
+
+void ClusterSession::notify(const QString &text) const
+{
+    if (options_.notify)
+        options_.notify({}, text);
+}
+
+Project ClusterSession::projectWith(const std::function<bool(const QString &host)> &isIncluded) const
+{
+    Project part = project_;
+    std::erase_if(part.hosts, [&](const Host &host) { return !isIncluded(host.name); });
+    return part;
+}
+
+bool ClusterSession::failedRecently(const QString &host) const
+{
+    const auto failure = failures_.constFind(host);
+    return failure != failures_.cend() && Clock::now() - failure->when < retryUnreachableAfter;
+}
+
+bool ClusterSession::reconnect(const QString &host, std::chrono::seconds limit, const std::stop_token &stop)
+{
+    const Result<> connected = transports_.value(host)->reconnect(limit, stop);
+    if (connected)
+        failures_.remove(host);
+    else if (!stop.stop_requested())
+        failures_.insert(host, {connected.error(), Clock::now()});
+    return connected.has_value();
+}
+
+Result<Survey> ClusterSession::gather(const std::function<Survey(const Project &)> &ask, const std::stop_token &stop)
+{
+    const Project asked = projectWith([this](const QString &host) { return !lock_ || transports_.contains(host); });
+    Survey found = ask(asked);
+    bool reconnected = false;
+    for (auto failure = found.failures.cbegin(); failure != found.failures.cend(); ++failure) {
+        if (!found.transports.contains(failure.key()))
+            failures_.insert(failure.key(), {failure.value(), Clock::now()});
+        else if (failure->kind == ErrorKind::Connect && transports_.contains(failure.key()))
+            reconnected = reconnect(failure.key(), std::chrono::seconds(20), stop) || reconnected;
+    }
+    transports_.insert(found.transports);
+    if (reconnected)
+        found = ask(asked);
+    if (stop.stop_requested())
+        return fail(cancelledBeforeRun());
+    for (const Host &host : project_.hosts) {
+        if (asked.findHost(host.name) == nullptr)
+            found.failures.insert(host.name, failures_.value(host.name).error);
+    }
+    return found;
+}
+
+Result<Survey> ClusterSession::survey(SurveyOptions options, const std::stop_token &stop)
+{
+    options.knownHostsFile = options_.knownHostsFile;
+    return gather(
+        [&](const Project &asked) { return howdah::survey(asked, options_.connect, transports_, options, {}, stop); },
+        stop);
+}
+
+Result<Survey> ClusterSession::surveyWhenStable(SurveyOptions options, const std::stop_token &stop)
+{
+    options.knownHostsFile = options_.knownHostsFile;
+    const auto waiting = [this](const QString &what) { notify(WorkflowText::tr("waiting for %1").arg(what)); };
+    return gather(
+        [&](const Project &asked) {
+            return settledSurvey(asked, options_.connect, transports_, options, waiting, stop);
+        },
+        stop);
+}
+
+ClusterFacts ClusterSession::poll(const std::stop_token &stop)
+{
+    const Project asked =
+        projectWith([this](const QString &host) { return transports_.contains(host) && !failedRecently(host); });
+    const SurveyOptions services{
+        .request = [this](const Project &, const Host &host) { return watchRequest(project_, host, Look::Services); }};
+    const Survey found = howdah::survey(asked, options_.connect, transports_, services, {}, stop);
+    for (auto failure = found.failures.cbegin(); failure != found.failures.cend(); ++failure) {
+        if (failure->kind == ErrorKind::Connect || failure->kind == ErrorKind::Timeout)
+            (void)reconnect(failure.key(), std::chrono::seconds(3), stop);
+    }
+    return found.facts;
+}
+
+Result<> ClusterSession::lock(const QString &task, bool allHosts, const std::stop_token &stop)
+{
+    if (lock_)
+        return {};
+    const Project missing =
+        projectWith([this](const QString &host) { return !transports_.contains(host) && !failedRecently(host); });
+    Survey reached = connectHosts(missing, options_.connect, options_.knownHostsFile, stop);
+    if (stop.stop_requested())
+        return fail(cancelledBeforeRun());
+    transports_.insert(reached.transports);
+    for (const Host &host : project_.hosts) {
+        if (reached.failures.contains(host.name))
+            failures_.insert(host.name, {reached.failures.value(host.name), Clock::now()});
+        else if (!transports_.contains(host.name))
+            reached.failures.insert(host.name, failures_.value(host.name).error);
+    }
+    if (const Result<Survey> all = requireAllHosts(project_, reached); allHosts && !all)
+        return fail(all.error());
+    Result<RunLock> taken = RunLock::take(transports_, task, stop, options_.notify);
+    if (!taken)
+        return fail(taken.error());
+    lock_.emplace(std::move(*taken));
+    locked_ = QDateTime::currentDateTimeUtc();
+    transports_ = lock_->transports();
+    return {};
+}
+
+void ClusterSession::unlock()
+{
+    lock_.reset();
+}
+
+void ClusterSession::disconnect()
+{
+    unlock();
+    transports_.clear();
+}
+
+Result<Survey> requireAllHosts(const Project &project, Result<Survey> found)
+{
+    if (!found || found->failures.isEmpty())
+        return found;
+    Error first = found->failures.first();
+    if (first.kind == ErrorKind::Timeout) // a silent host is an unreachable host
+        first.kind = ErrorKind::Connect;
+    if (found->failures.size() == 1)
+        return fail(first);
+    QStringList all;
+    for (const Error &error : std::as_const(found->failures))
+        all << error.what;
+    return fail(first.kind,
+                WorkflowText::tr("%1 of %2 hosts did not answer").arg(found->failures.size()).arg(project.hosts.size()),
+                first.hint, all.join(QLatin1Char('\n')));
+}
+
+Result<Survey> requireAnyHost(const Project &project, Result<Survey> found)
+{
+    if (!found || !found->facts.isEmpty() || found->failures.isEmpty())
+        return found;
+    QStringList all;
+    for (const Error &error : std::as_const(found->failures))
+        all << error.what;
+    return fail(ErrorKind::Connect,
+                WorkflowText::tr("no host of cluster %1 answers, so its state is unknown").arg(project.cluster),
+                found->failures.first().hint, all.join(QLatin1Char('\n')));
+}
+
+} // namespace howdah

@@ -1,0 +1,97 @@
+#include "core/workflow/deploy/converging_workflow.h"
+
+#include "core/base/pause.h"
+#include "core/cluster/journal/served_mark.h"
+#include "core/cluster/status/await_healthy.h"
+#include "core/workflow/workflow_text.h"
+
+namespace howdah {
+
+Result<> ConvergingWorkflow::converged(const Prepared &)
+{
+    return {};
+}
+
+/// Patroni reports the dynamic configuration as it last read it, up to loop_wait earlier, and hosts that have just built replicas or taken
+/// a backup can be slow to answer. So a plan that is not empty, or a setting that is not in effect, gets some time.
+Result<ClusterFacts> ConvergingWorkflow::awaitEmptyPlan(const Prepared &prepared, ClusterSession &session,
+                                                        const std::stop_token &stop)
+{
+    using Clock = std::chrono::steady_clock;
+    const Clock::time_point nextCycle = Clock::now() + std::chrono::seconds(prepared.project.patroni.loopWait + 5);
+    const Clock::time_point limit = nextCycle + std::chrono::seconds(45);
+    Snapshot snapshot = prepared;
+    do {
+        const Result<Survey> found = requireAllHosts(prepared.project, session.survey(surveyOptions(), stop));
+        if (!found)
+            return fail(found.error());
+        snapshot.facts = found->facts;
+        Plan left = plan(snapshot);
+        SettingsSeen settings = settingsSeen(snapshot.facts);
+        const bool mayArrive = settings.mayStillArrive() && Clock::now() <= nextCycle;
+        if ((left.isEmpty() && !mayArrive) || Clock::now() > limit) {
+            result_.left = std::move(left);
+            result_.settings = std::move(settings);
+            return snapshot.facts;
+        }
+    } while (pauseFor(std::chrono::seconds(1), stop));
+    return fail(ErrorKind::Cancelled, WorkflowText::tr("cancelled while verifying the result"));
+}
+
+Result<> ConvergingWorkflow::verifyService(const ClusterFacts &facts, ClusterSession &session,
+                                           const std::stop_token &stop)
+{
+    const Project &project = session.project();
+    const auto poll = [&](const std::stop_token &token) {
+        return session.survey({.live = true}, token).value_or(Survey()).facts;
+    };
+    const ClusterStatus &status = result_.status.emplace(awaitHealthy(project, facts, poll, stop));
+    const std::shared_ptr<Transport> leader = session.transports().value(status.leader);
+    if (!leader)
+        return fail(ErrorKind::NotConverged, WorkflowText::tr("cluster %1 has no leader").arg(project.cluster),
+                    WorkflowText::tr("Run howdahctl status for the cause, then deploy again."));
+    markAsServed(project.id);
+    Result<> served;
+    for (const Host *balancer : project.withRole(Role::Haproxy)) {
+        if (const Result<Proof> proof = proveService(project, *balancer, *leader, stop))
+            result_.proofs.push_back(*proof);
+        else if (served)
+            served = fail(proof.error());
+    }
+    if (const QString why = unhealthyText(status); served && !why.isEmpty())
+        return fail(
+            ErrorKind::NotConverged,
+            WorkflowText::tr("every host matches the project, but %1 is not healthy: %2").arg(project.cluster, why),
+            unhealthyHint(status, session.options().projectFile));
+    return served;
+}
+
+Outcome ConvergingWorkflow::verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
+                                   const std::stop_token &stop)
+{
+    result_ = {};
+    if (const std::optional<Error> failure = failureOf(report))
+        return {failure};
+    Result<ClusterFacts> facts = prepared.facts;
+    if (prepared.plan.isEmpty() && session.isLockedSince(prepared.when)) {
+        result_.left = prepared.plan;
+        result_.settings = settingsSeen(prepared.facts);
+    } else {
+        facts = awaitEmptyPlan(prepared, session, stop);
+    }
+    if (!facts)
+        return {facts.error()};
+    if (!result_.left.value_or(Plan()).isEmpty())
+        return {Error{ErrorKind::NotConverged,
+                      WorkflowText::tr("every step ran, but the hosts are not as planned"),
+                      WorkflowText::tr("Run it again. If the same steps remain, something on the hosts reverts them."),
+                      {}}};
+    if (const Result<> finished = converged(prepared); !finished)
+        return {finished.error()};
+    session.unlock();
+    if (const Result<> served = verifyService(*facts, session, stop); !served)
+        return {served.error()};
+    return {std::nullopt, WorkflowText::tr("done")};
+}
+
+} // namespace howdah

@@ -1,0 +1,39 @@
+#pragma once
+
+#include "core/cluster/proof.h"
+#include "core/facts/postgres/unmet_settings.h"
+#include "core/workflow/workflow.h"
+
+namespace howdah {
+
+/// What was verified after a deployment or an update. Each member is absent or empty if verification ended before it.
+struct DeploymentResult {
+    std::optional<Plan> left; ///< planned again afterwards; empty if the run worked
+    std::optional<SettingsSeen> settings;
+    std::optional<ClusterStatus> status;
+    std::vector<Proof> proofs; ///< one for each load balancer
+};
+
+/// A workflow that has succeeded when a new plan is empty, the cluster is healthy, and a write and a read pass through every load balancer.
+class ConvergingWorkflow : public Workflow {
+public:
+    [[nodiscard]] Outcome verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
+                                 const std::stop_token &stop) override;
+    [[nodiscard]] const DeploymentResult &result() const { return result_; }
+
+protected:
+    /// The facts that plan() needs.
+    [[nodiscard]] virtual SurveyOptions surveyOptions() const = 0;
+    /// Called when the new plan is empty, while the hosts are still locked.
+    [[nodiscard]] virtual Result<> converged(const Prepared &prepared);
+
+private:
+    [[nodiscard]] Result<ClusterFacts> awaitEmptyPlan(const Prepared &prepared, ClusterSession &session,
+                                                      const std::stop_token &stop);
+    [[nodiscard]] Result<> verifyService(const ClusterFacts &facts, ClusterSession &session,
+                                         const std::stop_token &stop);
+
+    DeploymentResult result_;
+};
+
+} // namespace howdah

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "core/workflow/deploy/converging_workflow.h"
+#include "core/workflow/deploy/secret_changes.h"
+
+namespace howdah {
+
+/// Makes the hosts match the project. Rotating a password, a certificate or the CA is a deployment with new secrets.
+class DeployWorkflow final : public ConvergingWorkflow {
+public:
+    /// The store is used only to save `changes`, and to finish a rotation.
+    explicit DeployWorkflow(std::shared_ptr<SecretStore> store, SecretChanges changes = {})
+        : store_(std::move(store)), changes_(std::move(changes))
+    {}
+
+    [[nodiscard]] WorkflowInfo info(const Project &project) const override;
+    [[nodiscard]] Result<Survey> survey(ClusterSession &session, const std::stop_token &stop) const override;
+    [[nodiscard]] Result<> decide(Snapshot &snapshot, ClusterSession &session, const std::stop_token &stop) override;
+    [[nodiscard]] Plan plan(const Snapshot &snapshot) const override;
+    [[nodiscard]] Result<> beforeRun(const Prepared &prepared) override;
+
+    /// What the user must do once the deployment has succeeded; "" = nothing.
+    [[nodiscard]] const QString &nextStep() const { return nextStep_; }
+
+private:
+    [[nodiscard]] SurveyOptions surveyOptions() const override;
+    [[nodiscard]] Result<> converged(const Prepared &prepared) override;
+
+    const std::shared_ptr<SecretStore> store_;
+    const SecretChanges changes_;
+    QString nextStep_;
+};
+
+} // namespace howdah

@@ -1,0 +1,149 @@
+#include "core/workflow/deploy/secret_changes.h"
+
+#include "core/plan/rotation.h"
+#include "core/project/tls_names.h"
+#include "core/secrets/generate.h"
+#include "core/tls/cluster_certificates.h"
+#include "core/workflow/workflow_text.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+bool isDeployed(const Snapshot &snapshot)
+{
+    return plan(snapshot.project, snapshot.facts, snapshot.inputs).isEmpty();
+}
+
+Result<> renewHostCertificates(Snapshot &snapshot, const QStringList &hosts)
+{
+    const QStringList certified = certifiedHosts(snapshot.project);
+    if (certified.isEmpty())
+        return fail(ErrorKind::Usage, WorkflowText::tr("cluster %1 has no certificates").arg(snapshot.project.cluster),
+                    WorkflowText::tr("Its project has security.tls: false."));
+    for (const QString &host : hosts) {
+        if (!certified.contains(host))
+            return fail(ErrorKind::Usage, WorkflowText::tr("no host \"%1\" has a certificate").arg(host),
+                        WorkflowText::tr("Choose one of: %1.").arg(certified.join(QStringLiteral(", "))));
+    }
+    const Result<bool> made = completeCertificates(snapshot.project, snapshot.inputs.secrets, snapshot.when,
+                                                   hosts.isEmpty() ? certified : hosts);
+    return made ? Result<>() : fail(made.error());
+}
+
+Result<QString> advanceAuthority(Snapshot &snapshot)
+{
+    // A host that has missed the previous step would meet certificates that it does not trust.
+    if (!isDeployed(snapshot))
+        return fail(ErrorKind::Blocked,
+                    WorkflowText::tr("the CA cannot be rotated while the hosts differ from the project"),
+                    WorkflowText::tr("deploy first"));
+    const Result<AuthorityChange> change = changeAuthority(snapshot.project, snapshot.inputs.secrets, snapshot.when);
+    if (!change)
+        return fail(change.error());
+    switch (*change) {
+    case AuthorityChange::Announced:
+        return WorkflowText::tr("Step 1 of 3: every host trusts the new CA and the old one. Copy %1 from any host to "
+                                "the clients that verify the server, then run this again.")
+            .arg(tlsAuthorityFile(snapshot.project.cluster));
+    case AuthorityChange::Changed:
+        return WorkflowText::tr(
+            "Step 2 of 3: all certificates are signed by the new CA. Run this again to stop trusting the old one.");
+    case AuthorityChange::Ended: break;
+    }
+    return WorkflowText::tr("Step 3 of 3: the old CA is no longer trusted.");
+}
+
+/// A secret whose old value is still stored keeps its new value, so that its interrupted rotation is completed. If the hosts already match
+/// the stored secrets, that rotation is complete, and the secret is rotated again.
+void resumeRotation(const QStringList &names, Snapshot &snapshot, const ClusterSession &session)
+{
+    QStringList interrupted = names;
+    interrupted.removeIf([&](const QString &name) { return !isBeingReplaced(snapshot.inputs.secrets, name); });
+    if (interrupted.isEmpty())
+        return;
+    if (!isDeployed(snapshot)) {
+        session.notify(WorkflowText::tr("completing the interrupted rotation of %1 with the values that it stored; to "
+                                        "change them again, rotate once more")
+                           .arg(interrupted.join(QStringLiteral(", "))));
+        return;
+    }
+    for (const QString &name : std::as_const(interrupted))
+        snapshot.inputs.secrets.remove(secret_name::replaced(name));
+}
+
+bool isCertificateName(const QString &name)
+{
+    return name.startsWith(QLatin1String("tls/"));
+}
+
+} // namespace
+
+Result<bool> generateMissingSecrets(const Project &project, Secrets &secrets)
+{
+    bool generated = false;
+    for (const RequiredSecret &required : requiredSecrets(project)) {
+        if (!required.generated || secrets.contains(required.name))
+            continue;
+        secrets.insert(required.name, generatePassword());
+        generated = true;
+    }
+    const Result<bool> certified = completeCertificates(project, secrets, QDateTime::currentDateTimeUtc());
+    return certified ? Result<bool>(generated || *certified) : certified;
+}
+
+Result<QString> applySecretChanges(const SecretChanges &changes, Snapshot &snapshot, const ClusterSession &session)
+{
+    resumeRotation(changes.rotate, snapshot, session);
+    Secrets &secrets = snapshot.inputs.secrets;
+    for (const RequiredSecret &required : requiredSecrets(snapshot.project)) {
+        if (!changes.rotate.contains(required.name) || isBeingReplaced(secrets, required.name))
+            continue;
+        const Result<Secret> value = required.generated && !changes.typed ? generatePassword() : changes.ask(required);
+        if (!value)
+            return fail(value.error());
+        replaceSecret(secrets, required.name, *value);
+    }
+    if (changes.renewCertificates) {
+        if (const Result<> renewed = renewHostCertificates(snapshot, *changes.renewCertificates); !renewed)
+            return fail(renewed.error());
+    }
+    return changes.rotateAuthority ? advanceAuthority(snapshot) : QString();
+}
+
+Result<> storeSecretChanges(const SecretChanges &changes, const Snapshot &snapshot, SecretStore &store)
+{
+    const bool withCertificates = changes.renewCertificates || changes.rotateAuthority;
+    if (!withCertificates && changes.rotate.isEmpty())
+        return {};
+    Result<Secrets> stored = store.load(snapshot.project.id);
+    if (!stored)
+        return fail(stored.error());
+    const Secrets &secrets = snapshot.inputs.secrets;
+    QStringList names = withCertificates ? stored->keys() + secrets.keys() : QStringList();
+    names.removeIf(std::not_fn(isCertificateName));
+    for (const QString &name : changes.rotate)
+        names << name << secret_name::replaced(name);
+    for (const QString &name : std::as_const(names)) {
+        if (secrets.contains(name))
+            stored->insert(name, secrets.value(name));
+        else
+            stored->remove(name);
+    }
+    return store.store(snapshot.project.id, *stored);
+}
+
+Result<> finishRotation(const Snapshot &snapshot, SecretStore &store)
+{
+    if (std::ranges::none_of(snapshot.inputs.secrets.keys(), isReplacedValue))
+        return {};
+    Result<Secrets> stored = store.load(snapshot.project.id);
+    if (!stored)
+        return fail(stored.error());
+    return forgetReplacedSecrets(*stored, snapshot.inputs.secrets) ? store.store(snapshot.project.id, *stored)
+                                                                   : Result<>();
+}
+
+} // namespace howdah

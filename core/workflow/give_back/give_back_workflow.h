@@ -1,0 +1,17 @@
+#pragma once
+
+#include "core/workflow/workflow.h"
+
+namespace howdah {
+
+/// Undoes an adoption; see planGiveBack().
+class GiveBackWorkflow final : public Workflow {
+public:
+    [[nodiscard]] WorkflowInfo info(const Project &project) const override;
+    [[nodiscard]] Result<Survey> survey(ClusterSession &session, const std::stop_token &stop) const override;
+    [[nodiscard]] Plan plan(const Snapshot &snapshot) const override;
+    [[nodiscard]] Outcome verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
+                                 const std::stop_token &stop) override;
+};
+
+} // namespace howdah

@@ -1,0 +1,163 @@
+#include "core/workflow/operation/operation_change.h"
+
+#include "core/cluster/ask_server.h"
+#include "core/cluster/operation/operation_parts.h"
+#include "core/workflow/workflow_text.h"
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr auto backupRunsMarker = "howdah-backup-runs";
+
+// A checkpoint now leaves less to write while there is no leader.
+constexpr auto prepareSwitchoverScript = R"sh(read -r seconds when_busy
+while [ -n "$(ask -c "SELECT 1 FROM pg_stat_activity WHERE application_name = 'pgBackRest [backup]'")" ]; do
+    [ -n "${waiting:-}" ] || echo howdah-backup-runs >&2
+    waiting=yes seconds=$((seconds - 1))
+    if [ "$seconds" -lt 0 ]; then
+        [ "$when_busy" = fail ] || break
+        echo 'a backup is still running, and a switchover would cancel it' >&2
+        exit 1
+    fi
+    sleep 1
+done
+ask -c 'SET statement_timeout = 0' -c CHECKPOINT
+)sh";
+
+Command prepareSwitchover(const Project &project, std::chrono::seconds backupLimit, bool mayCancelBackup)
+{
+    return serverScript(project, QLatin1String(prepareSwitchoverScript),
+                        QStringLiteral("%1 %2\n")
+                            .arg(backupLimit.count())
+                            .arg(QLatin1String(mayCancelBackup ? "continue" : "fail")))
+        .shownAs(WorkflowText::tr("wait up to %1 s for a running backup, then CHECKPOINT").arg(backupLimit.count()));
+}
+
+QString switchoverProgress(const QString &line)
+{
+    return line == QLatin1String(backupRunsMarker) ? WorkflowText::tr("waiting for a running backup to finish")
+                                                   : QString();
+}
+
+/// Will the cluster's state show whether it happened? A restart shows only in the start time that the member itself reports.
+bool isObservable(const Operation &operation, const ClusterStatus &before)
+{
+    const auto *restart = std::get_if<Restart>(&operation);
+    const auto *copy = std::get_if<Reinitialize>(&operation);
+    const QString name = restart != nullptr ? restart->member : copy != nullptr ? copy->member : QString();
+    const MemberStatus *member = memberOf(before, name);
+    return leavesTrace(operation) && (name.isEmpty() || (member != nullptr && member->started.isValid()));
+}
+
+QString leaderNews(const ClusterStatus &before, const ClusterStatus &now)
+{
+    if (now.leader == before.leader)
+        return {};
+    return now.leader.isEmpty() ? WorkflowText::tr("no leader") : WorkflowText::tr("%1 is the leader").arg(now.leader);
+}
+
+WaitState checkResult(const Operation &operation, const OperationContext &context, const QString &title,
+                      const WaitInput &input)
+{
+    const OperationAnswer answer = answerOf(operation, input.output);
+    if (answer.answered == Answered::Refused)
+        return WaitState::failed({ErrorKind::Blocked,
+                                  isForHost(operation) ? WorkflowText::tr("The host refused: %1").arg(answer.text)
+                                                       : WorkflowText::tr("Patroni refused: %1").arg(answer.text),
+                                  {},
+                                  {}});
+    const bool isUnknowable = answer.answered == Answered::Unsure && !isObservable(operation, context.before);
+    const ClusterStatus now = clusterStatus(context.project, input.facts);
+    if (!isUnknowable && isSettled(operation, context.before, now))
+        return {WaitState::Kind::Met, leaderNews(context.before, now)};
+    if (!isUnknowable && !input.expired && !context.abandon.stop_requested())
+        return {WaitState::Kind::Pending, leaderNews(context.before, now)};
+    return WaitState::failed({ErrorKind::NotConverged,
+                              WorkflowText::tr("%1: not confirmed after %2 s").arg(title).arg(input.elapsed.count()),
+                              WorkflowText::tr("It may still complete. Check in Monitor or with howdahctl status."),
+                              answer.text});
+}
+
+Change requestAndWait(const Operation &operation, const OperationContext &context, const QString &title)
+{
+    const OperationCall call = callFor(operation, context.before);
+    const Command request =
+        call.command ? *call.command
+                     : restCommand(restAddressOf(context.project, call.member, context.restPassword), call.request);
+    Change change{title, {}, {request.request()}, {}, {}};
+    change.until = Wait{WorkflowText::tr("the cluster shows the result"), settleLimit(operation, context.project),
+                        [=](const WaitInput &input) { return checkResult(operation, context, title, input); }};
+    return change;
+}
+
+Change switchoverChange(const Switchover &switchover, const OperationContext &context, const QString &title,
+                        const Command &prepare)
+{
+    Change change = requestAndWait(switchover, context, title);
+    change.commands.insert(change.commands.begin(), prepare);
+    change.progress = switchoverProgress;
+    return change;
+}
+
+} // namespace
+
+OperationAnswer answerOf(const Operation &operation, const Result<CommandOutput> &output)
+{
+    if (!output)
+        return {Answered::Unsure, output.error().what};
+    if (isForHost(operation))
+        return {output->status == 0 ? Answered::Done : Answered::Refused,
+                QString::fromUtf8(output->status == 0 ? output->out : output->err).trimmed()};
+    if (output->status != 0 || output->out.isEmpty())
+        return {Answered::Unsure, WorkflowText::tr("Patroni did not answer")};
+    const Result<RestAnswer> answer = parseRestAnswer(output->out);
+    return answer ? judge(operation, *answer) : OperationAnswer{Answered::Unsure, answer.error().what};
+}
+
+Change operationChange(const Operation &operation, const OperationContext &context)
+{
+    const QString title = forecast(operation, context.project, context.before).title;
+    const auto *switchover = std::get_if<Switchover>(&operation);
+    if (switchover == nullptr || switchover->at.isValid())
+        return requestAndWait(operation, context, title);
+    // A leader that is too sick for a checkpoint is a reason for the switchover, so a failure is ignored.
+    return switchoverChange(
+        *switchover, context, title,
+        prepareSwitchover(context.project, switchoverBackupWait, true).within(switchoverBackupWait + 60s).request());
+}
+
+Change switchoverIfLeader(const Project &project, const QString &member, const Secret &restPassword)
+{
+    using Kind = WaitState::Kind;
+    OperationContext context{project, {}, restPassword};
+    context.before.leader = member;
+    const QString title = WorkflowText::tr("Switch over from %1").arg(member);
+    Change change = switchoverChange({}, context, title, prepareSwitchover(project, 300s, false).within(1h));
+    change.when =
+        Wait{WorkflowText::tr("the leader is known; skip this unless it is %1").arg(member), 120s,
+             [=](const WaitInput &input) {
+                 const QString leader = clusterStatus(project, input.facts).leader;
+                 return WaitState{leader.isEmpty() ? Kind::Pending : leader == member ? Kind::Met : Kind::SkipChange};
+             }};
+    change.until = Wait{
+        WorkflowText::tr("another member is the leader"), 120s, [=](const WaitInput &input) {
+            const ClusterStatus now = clusterStatus(project, input.facts);
+            const OperationAnswer answer = answerOf(Switchover{}, input.output);
+            if (isSettled(Switchover{}, context.before, now))
+                return WaitState{Kind::Met, leaderNews(context.before, now)};
+            if (input.expired)
+                return WaitState::failed(
+                    {ErrorKind::NotConverged, WorkflowText::tr("The switchover from %1 did not complete").arg(member),
+                     WorkflowText::tr("Check the replicas' lag and nofailover tags with howdahctl status."),
+                     answer.text});
+            const bool isRefused = now.leader == member && answer.answered != Answered::Done;
+            return isRefused ? WaitState{Kind::Repeat, answer.text}
+                             : WaitState{Kind::Pending, leaderNews(context.before, now)};
+        }};
+    return change;
+}
+
+} // namespace howdah

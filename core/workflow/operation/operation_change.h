@@ -1,0 +1,29 @@
+#pragma once
+
+#include "core/cluster/operation/operation.h"
+#include "core/resource/change.h"
+
+#include <stop_token>
+
+namespace howdah {
+
+/// What the request of one operation is made from.
+struct OperationContext {
+    Project project;
+    ClusterStatus before;
+    Secret restPassword;
+    std::stop_token abandon{}; ///< ends the wait for the result; the operation itself continues in the cluster
+};
+
+/// Sends the request once, and waits until the cluster shows the result. A lost or unclear answer is no failure: the cluster's state decides.
+/// Runs on callFor().member. Not for a rolling restart, which is a series of these.
+[[nodiscard]] Change operationChange(const Operation &operation, const OperationContext &context);
+
+/// How Patroni or the host answered that request.
+[[nodiscard]] OperationAnswer answerOf(const Operation &operation, const Result<CommandOutput> &output);
+
+/// The same switchover for a run that nobody watches. It is skipped unless `member` is the leader when its turn comes. It does not cancel
+/// a running backup, and it is repeated while Patroni refuses: a replica that has just restarted is not a candidate yet.
+[[nodiscard]] Change switchoverIfLeader(const Project &project, const QString &member, const Secret &restPassword);
+
+} // namespace howdah

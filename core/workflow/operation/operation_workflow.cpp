@@ -1,0 +1,191 @@
+#include "core/workflow/operation/operation_workflow.h"
+
+#include "core/cluster/ask_server.h"
+#include "core/cluster/operation/operation_parts.h"
+#include "core/facts/postgres/lost_slot.h"
+#include "core/project/member_slot.h"
+#include "core/project/required_secrets.h"
+#include "core/run/survey/watch.h"
+#include "core/workflow/operation/operation_change.h"
+#include "core/workflow/workflow_text.h"
+
+namespace howdah {
+
+namespace {
+
+/// "restart" of "restart of pg1".
+QString verbOf(const Operation &operation)
+{
+    return std::visit(Overloaded{
+                          [](const Switchover &) { return QStringLiteral("switchover"); },
+                          [](const Failover &) { return QStringLiteral("failover"); },
+                          [](const Restart &) { return QStringLiteral("restart"); },
+                          [](const RollingRestart &) { return QStringLiteral("restart"); },
+                          [](const Reload &) { return QStringLiteral("reload"); },
+                          [](const Reinitialize &) { return QStringLiteral("reinit"); },
+                          [](const Pause &) { return QStringLiteral("pause"); },
+                          [](const Resume &) { return QStringLiteral("resume"); },
+                          [](const PatchConfig &) { return QStringLiteral("config"); },
+                          [](const CancelSwitchover &) { return QStringLiteral("cancel-switchover"); },
+                          [](const CancelRestart &) { return QStringLiteral("cancel-restart"); },
+                          [](const ServiceOrder &order) { return QString::fromLatin1(order.start ? "start" : "stop"); },
+                      },
+                      operation);
+}
+
+/// The member that clients lose, at least for a moment; "" = none.
+QString interruptedMember(const Operation &operation, const QString &leader)
+{
+    if (std::holds_alternative<Switchover>(operation))
+        return leader;
+    if (const auto *restart = std::get_if<Restart>(&operation))
+        return restart->member;
+    const auto *order = std::get_if<ServiceOrder>(&operation);
+    return order != nullptr && !order->start && order->service == HostService::Patroni ? order->host : QString();
+}
+
+std::optional<Error> interruptsNewLeader(const Operation &operation, const QString &reviewed, const QString &leader)
+{
+    if (leader.isEmpty() || leader == reviewed || interruptedMember(operation, leader) != leader)
+        return std::nullopt;
+    return refusal(WorkflowText::tr("%1 has become the leader, and this would interrupt it").arg(leader),
+                   WorkflowText::tr("Check the cluster, then try again."));
+}
+
+/// Between the restarts of a rolling restart.
+Wait leaderGuard(const Operation &next, const OperationContext &context)
+{
+    return {WorkflowText::tr("the cluster has a leader, and no new leader is restarted"), std::chrono::seconds(0),
+            [next, project = context.project, reviewed = context.before.leader](const WaitInput &input) {
+                const QString leader = clusterStatus(project, input.facts).leader;
+                if (leader.isEmpty())
+                    return WaitState::failed(
+                        refusal(WorkflowText::tr("the cluster has no leader; the remaining members were not restarted"),
+                                WorkflowText::tr("Wait until the failover completes, then try again.")));
+                const std::optional<Error> refused = interruptsNewLeader(next, reviewed, leader);
+                return refused ? WaitState::failed(*refused) : WaitState{WaitState::Kind::Met};
+            }};
+}
+
+/// A reinitialized member would otherwise find the same invalidated slot. If this fails, the alert for the slot remains.
+void addLostSlot(Plan &plan, const Operation &operation, const Snapshot &snapshot, const ClusterStatus &status)
+{
+    const auto *reinitialize = std::get_if<Reinitialize>(&operation);
+    const MemberStatus *member = reinitialize != nullptr ? memberOf(status, reinitialize->member) : nullptr;
+    if (member == nullptr || !member->slotLost || !snapshot.facts.contains(status.leader))
+        return;
+    const QString title = WorkflowText::tr("Recreate the invalidated replication slot of %1").arg(member->name);
+    const Command recreate =
+        serverScript(snapshot.project, QStringLiteral("ask\n"), recreateLostSlotSql(memberSlotName(member->name)));
+    Step &step = appendStep(plan, status.leader, QStringLiteral("slot"), title);
+    step.changes.push_back({title, {}, {recreate.shownAs(title)}, {}, {}});
+    step.optional = true;
+}
+
+Error unreachableMember(const Snapshot &snapshot, const QString &member)
+{
+    Error error =
+        snapshot.failures.value(member, {{},
+                                         WorkflowText::tr("no member of %1 answers").arg(snapshot.project.cluster),
+                                         WorkflowText::tr("Run howdahctl status to see which hosts are reachable."),
+                                         {}});
+    error.kind = ErrorKind::Connect;
+    return error;
+}
+
+} // namespace
+
+WorkflowInfo OperationWorkflow::info(const Project &project) const
+{
+    return {verbOf(operation_),
+            QStringLiteral("changes cluster %1 (%2)").arg(project.cluster, operationName(operation_))};
+}
+
+Result<Survey> OperationWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
+{
+    // Only a reinitialization needs the size of the last backup, and the repository can be slow.
+    const Look look = std::holds_alternative<Reinitialize>(operation_) ? Look::Repository : Look::Services;
+    const auto request = [&](const Project &, const Host &host) { return watchRequest(session.project(), host, look); };
+    return requireAnyHost(session.project(), session.survey({.request = request}, stop));
+}
+
+Result<> OperationWorkflow::decide(Snapshot &snapshot, ClusterSession &, const std::stop_token &)
+{
+    operation_ = decided(operation_, clusterStatus(snapshot.project, snapshot.facts));
+    return {};
+}
+
+OperationForecast OperationWorkflow::forecast(const Snapshot &snapshot, const Plan &) const
+{
+    return howdah::forecast(operation_, snapshot.project, clusterStatus(snapshot.project, snapshot.facts));
+}
+
+Plan OperationWorkflow::plan(const Snapshot &snapshot) const
+{
+    const OperationContext context{snapshot.project, clusterStatus(snapshot.project, snapshot.facts),
+                                   snapshot.inputs.secrets.value(QLatin1String(secret_name::restApi)),
+                                   abandon_.get_token()};
+    const OperationForecast seen = howdah::forecast(operation_, snapshot.project, context.before);
+    if (seen.refused)
+        return {{}, {*seen.refused}};
+    Plan plan;
+    addLostSlot(plan, operation_, snapshot, context.before);
+    bool isFirst = true;
+    for (const Operation &turn : turnsOf(operation_, context.before)) {
+        const QString member = callFor(turn, context.before).member;
+        if (!snapshot.facts.contains(member))
+            return {{}, {unreachableMember(snapshot, member)}};
+        Change change = operationChange(turn, context);
+        if (std::exchange(isFirst, false))
+            change.losses = seen.peril.losses;
+        else
+            change.when = leaderGuard(turn, context);
+        appendStep(plan, member, verbOf(turn), change.summary).changes.push_back(change);
+    }
+    return plan;
+}
+
+/// The request may go to another member by now. It must not interrupt a leader that was elected during the review.
+Result<> OperationWorkflow::confirm(const Prepared &reviewed, const Prepared &current) const
+{
+    const QString then = clusterStatus(reviewed.project, reviewed.facts).leader;
+    const ClusterStatus now = clusterStatus(current.project, current.facts);
+    for (const Operation &turn : turnsOf(operation_, now)) {
+        if (const std::optional<Error> refused = interruptsNewLeader(turn, then, now.leader))
+            return fail(*refused);
+    }
+    return {};
+}
+
+Outcome OperationWorkflow::verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
+                                  const std::stop_token &stop)
+{
+    result_.reset();
+    Outcome outcome{failureOf(report), WorkflowText::tr("done")};
+    if (report.outcome == RunOutcome::Cancelled || report.startedSteps.isEmpty())
+        return outcome;
+    const ClusterStatus after = clusterStatus(prepared.project, session.poll(stop));
+    QStringList open;
+    for (const Operation &turn : turnsOf(operation_, clusterStatus(prepared.project, prepared.facts)))
+        open << (outcome.error ? QString() : leftOpen(turn, after));
+    for (const Error &warning : report.warnings)
+        open << warning.what;
+    open.removeAll(QString());
+
+    OperationResult &result = result_.emplace();
+    result.answer = answerOf(operation_, report.outputs.value(report.startedSteps.last()));
+    result.answer.text = Redactor(prepared.inputs.secrets).redact(result.answer.text);
+    result.settled = !outcome.error;
+    result.open = open.join(QStringLiteral("; "));
+    result.leader = after.leader;
+    if (result.answer.answered == Answered::Scheduled)
+        outcome.summary = WorkflowText::tr("scheduled");
+    if (outcome.error && result.answer.answered == Answered::Refused && report.finished == 0)
+        outcome.error->hint = WorkflowText::tr("Nothing was changed.");
+    if (!outcome.error && !result.answer.text.isEmpty())
+        outcome.details << result.answer.text;
+    outcome.details << open;
+    return outcome;
+}
+
+} // namespace howdah

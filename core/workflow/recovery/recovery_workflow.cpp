@@ -1,0 +1,186 @@
+#include "core/workflow/recovery/recovery_workflow.h"
+
+#include "core/recovery/recovery_request.h"
+#include "core/recovery/restore_commands.h"
+#include "core/recovery/restore_picture.h"
+#include "core/recovery/ways_into_copy.h"
+#include "core/workflow/recovery/recovery_plan.h"
+#include "core/workflow/workflow_text.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+void appendHint(Error &error, const QString &sentence)
+{
+    if (!error.hint.isEmpty())
+        error.hint += error.hint.endsWith(QLatin1Char('.')) ? QStringLiteral(" ") : QStringLiteral(". ");
+    error.hint += sentence;
+}
+
+std::optional<RestoreReport> reportIn(const Result<CommandOutput> &output)
+{
+    const QStringList lines = QString::fromUtf8(output.value_or(CommandOutput()).out).split(QLatin1Char('\n'));
+    for (auto line = lines.crbegin(); line != lines.crend(); ++line) {
+        if (std::optional<RestoreReport> report = parseRestoreReport(*line))
+            return report;
+    }
+    return std::nullopt;
+}
+
+/// What the finished steps have left on the hosts.
+RecoveryResult resultOfSteps(const Prepared &prepared, const RecoveryPicture &picture, const RunReport &report,
+                             const QString &stamp)
+{
+    RecoveryResult result;
+    for (std::size_t i = 0; i < picture.steps.size(); ++i) {
+        const RecoveryStep &step = picture.steps[i];
+        const QString &id = prepared.plan.steps[i].id;
+        if (!report.finishedSteps.contains(id))
+            continue;
+        result.kept << keptBy(step, prepared.project, picture.restore, stamp);
+        if (step.act == RecoveryAct::RestoreCopy)
+            result.restored = reportIn(report.outputs.value(id));
+        if (step.act == RecoveryAct::RestoreCopy && picture.restore.onlyCopy)
+            result.intoCopy = waysIntoCopy(prepared.project, restoredCopy(step.directory, picture.restore));
+    }
+    result.kept.removeAll(QString());
+    for (const Error &warning : report.warnings)
+        result.open << describe(warning);
+    return result;
+}
+
+/// Adds the state in which the failure of this step leaves the cluster.
+Error withClusterState(Error error, const RecoveryStep &step, const RecoveryPicture &picture, const RunReport &report,
+                       const QStringList &kept, bool wasDown)
+{
+    if (step.act == RecoveryAct::RestoreCopy) {
+        error.what += WorkflowText::tr("; the cluster was not changed");
+        appendHint(error, WorkflowText::tr("Any files that were restored remain in %1; a restore to the same target on "
+                                           "that member reuses them.")
+                              .arg(step.host + QLatin1Char(':') + restoredCopy(step.directory, picture.restore)));
+    } else if (report.undo == RunReport::Undo::Done) {
+        error.what += WorkflowText::tr("; Patroni was started again with the previous data");
+    } else if (wasDown) {
+        appendHint(error, WorkflowText::tr("The cluster may be down; run howdahctl recover."));
+        if (!kept.isEmpty())
+            appendHint(error, WorkflowText::tr("The previous data is in %1.").arg(kept.join(QStringLiteral(", "))));
+    } else if (error.kind == ErrorKind::Cancelled || error.hint.isEmpty()) {
+        appendHint(error, WorkflowText::tr("The finished steps stay in effect; howdahctl recover shows what is left."));
+    }
+    return error;
+}
+
+Outcome outcomeOf(const RecoveryResult &result)
+{
+    Outcome outcome;
+    outcome.summary =
+        result.intoCopy.isEmpty()
+            ? WorkflowText::tr("done: %1 is the leader on timeline %2").arg(result.after.leader).arg(result.timeline)
+            : WorkflowText::tr("done: the copy is ready next to the cluster's data");
+    if (result.restored)
+        outcome.details << result.restored->sentences();
+    for (const QString &kept : result.kept)
+        outcome.details << WorkflowText::tr("kept: %1").arg(kept);
+    if (result.after.leader.isEmpty() || !result.open.isEmpty())
+        outcome.error = {
+            ErrorKind::NotConverged,
+            result.after.leader.isEmpty()
+                ? WorkflowText::tr("every step ran, but the cluster has no leader")
+                : WorkflowText::tr("%1 is the leader, but not every step succeeded").arg(result.after.leader),
+            WorkflowText::tr("Check with howdahctl status; howdahctl recover shows what is left."),
+            result.open.join(QLatin1Char('\n'))};
+    return outcome;
+}
+
+} // namespace
+
+RecoveryWorkflow::RecoveryWorkflow(std::optional<RestoreOrder> restore, const QDateTime &now)
+    : restore_(std::move(restore)), stamp_(now.toUTC().toString(QStringLiteral("yyyyMMdd-HHmmss")))
+{}
+
+WorkflowInfo RecoveryWorkflow::info(const Project &project) const
+{
+    const QString name = restore_ ? QStringLiteral("restore") : QStringLiteral("recover");
+    return {.name = name,
+            .task = QStringLiteral("%1s cluster %2").arg(name, project.cluster),
+            .isRestore = restore_.has_value()};
+}
+
+Result<Survey> RecoveryWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
+{
+    if (restore_)
+        return requireAnyHost(session.project(), session.survey({.live = true}, stop));
+    return session.survey({.live = true, .request = recoveryRequest}, stop);
+}
+
+/// The member with the most free space can be another one a moment later.
+Result<> RecoveryWorkflow::decide(Snapshot &snapshot, ClusterSession &, const std::stop_token &)
+{
+    if (restore_)
+        restore_->on = picture(snapshot).restore.on;
+    return {};
+}
+
+RecoveryPicture RecoveryWorkflow::picture(const Snapshot &snapshot) const
+{
+    return restore_
+               ? restorePicture(snapshot.project, snapshot.facts, *restore_, snapshot.when)
+               : recoveryPicture(snapshot.project, recoveryLook(snapshot.project, snapshot.facts, snapshot.failures));
+}
+
+Plan RecoveryWorkflow::plan(const Snapshot &snapshot) const
+{
+    return planRecovery(snapshot.project, picture(snapshot), stamp_);
+}
+
+OperationForecast RecoveryWorkflow::forecast(const Snapshot &snapshot, const Plan &) const
+{
+    return picture(snapshot).forecast;
+}
+
+/// Parts of a cluster come back by themselves during the review, so a recovery may have fewer steps by now, but no others.
+Result<> RecoveryWorkflow::confirm(const Prepared &reviewed, const Prepared &current) const
+{
+    if (restore_)
+        return Workflow::confirm(reviewed, current);
+    const auto wasReviewed = [&](const Step &step) {
+        return std::ranges::any_of(reviewed.plan.steps, [&](const Step &other) {
+            return other.title == step.title && commandsOf(other) == commandsOf(step);
+        });
+    };
+    return std::ranges::all_of(current.plan.steps, wasReviewed) ? Result<>() : fail(planIsStale());
+}
+
+Outcome RecoveryWorkflow::verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
+                                 const std::stop_token &stop)
+{
+    result_.reset();
+    const RecoveryPicture planned = picture(prepared);
+    if (prepared.plan.isEmpty())
+        return {std::nullopt, planned.summary};
+    RecoveryResult result = resultOfSteps(prepared, planned, report, stamp_);
+    if (const std::optional<Error> failure = failureOf(report)) {
+        // The steps run one after another.
+        const auto last = static_cast<std::size_t>(std::max<qsizetype>(report.startedSteps.size() - 1, 0));
+        const RecoveryStep &step = planned.steps[last];
+        const bool wasDown = prepared.plan.steps[last].uninterruptible && report.failed > 0;
+        if (step.act != RecoveryAct::BackUp || report.failed == 0)
+            return {withClusterState(*failure, step, planned, report, result.kept, wasDown)};
+        result.open << describe(*failure)
+                    << WorkflowText::tr("%1 has no replicas yet; howdahctl recover takes the backup and starts them")
+                           .arg(step.host);
+    }
+    const Result<Survey> found = session.survey({.live = true}, stop);
+    if (!found)
+        return {found.error()};
+    result.after = clusterStatus(prepared.project, found->facts);
+    const HostFacts leader = found->facts.value(result.after.leader);
+    result.timeline = leaderTimeline(result.after, found->facts);
+    result.systemIdentifier = leader.control.isEmpty() ? QString() : leader.control.first().systemIdentifier;
+    return outcomeOf(result_.emplace(std::move(result)));
+}
+
+} // namespace howdah

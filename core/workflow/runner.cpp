@@ -1,0 +1,184 @@
+#include "core/workflow/runner.h"
+
+#include "core/base/moment.h"
+#include "core/base/redacted.h"
+#include "core/run/journal/journal.h"
+#include "core/run/journal/journal_folder.h"
+#include "core/workflow/workflow_text.h"
+
+namespace howdah {
+
+namespace {
+
+Result<> lockFor(const WorkflowInfo &info, ClusterSession &session, const std::stop_token &stop)
+{
+    if (info.locks == WorkflowInfo::Locks::None)
+        return {};
+    return session.lock(info.task, info.locks == WorkflowInfo::Locks::AllHosts, stop);
+}
+
+Result<Snapshot> takeSnapshot(const Workflow &workflow, ClusterSession &session, PlanInputs inputs,
+                              const std::stop_token &stop)
+{
+    Result<Survey> found = workflow.survey(session, stop);
+    if (!found)
+        return fail(found.error());
+    return Snapshot{session.project(), std::move(inputs), std::move(found->facts), std::move(found->failures),
+                    QDateTime::currentDateTimeUtc()};
+}
+
+class WorkflowRun {
+public:
+    WorkflowRun(Workflow &workflow, ClusterSession &session, const RunOptions &options, std::stop_token stop)
+        : workflow_(workflow),
+          session_(session),
+          options_(options),
+          stop_(std::move(stop)),
+          info_(workflow.info(session.project()))
+    {}
+
+    Outcome run(const Prepared &reviewed, const Consent &consent)
+    {
+        if (!reviewed.plan.blocked.empty())
+            return {reviewed.plan.blocked.front()};
+        const Result<Prepared> current = reviewed.plan.isEmpty() ? reviewed : currentPlan(reviewed);
+        if (!current)
+            return {current.error()};
+        if (current->plan.isEmpty())
+            return workflow_.verify(*current, {}, session_, stop_);
+
+        const QDateTime began = QDateTime::currentDateTimeUtc();
+        const Result<RunReport> report = executeLogged(*current, consent, began);
+        Outcome outcome = report ? workflow_.verify(*current, *report, session_, stop_) : Outcome{report.error()};
+        if (report)
+            outcome.run = *report;
+        outcome.took = std::chrono::milliseconds(began.msecsTo(QDateTime::currentDateTimeUtc()));
+        outcome.runLog = runLog_;
+        outcome.runLogError = runLogError_;
+        redact(outcome, Redactor(current->inputs.secrets));
+        if (!info_.isDeployment)
+            record(outcome, current->forecast.title, began);
+        return outcome;
+    }
+
+private:
+    /// Hosts can change while somebody reads the plan, and a lost connection loses its lock.
+    Result<Prepared> currentPlan(const Prepared &reviewed)
+    {
+        if (options_.window.from > QDateTime::currentDateTimeUtc()) {
+            session_.disconnect();
+            session_.notify(WorkflowText::tr("waiting until %1; Howdah must keep running until then")
+                                .arg(momentText(options_.window.from)));
+            if (const Result<> due = options_.window.await(stop_); !due)
+                return fail(due.error());
+        }
+        if (const Result<> locked = lockFor(info_, session_, stop_); !locked)
+            return fail(locked.error());
+        // A negative age means that the clock was set back.
+        const qint64 age = reviewed.when.secsTo(QDateTime::currentDateTimeUtc());
+        if (session_.isLockedSince(reviewed.when) && age >= 0 && age < 5)
+            return reviewed;
+        Result<Snapshot> snapshot = takeSnapshot(workflow_, session_, reviewed.inputs, stop_);
+        if (!snapshot)
+            return fail(snapshot.error());
+        Prepared current = planWorkflow(workflow_, std::move(*snapshot));
+        if (!current.plan.blocked.empty())
+            return fail(current.plan.blocked.front());
+        if (const Result<> confirmed = workflow_.confirm(reviewed, current); !confirmed)
+            return fail(confirmed.error());
+        return current;
+    }
+
+    Result<RunReport> executeLogged(const Prepared &prepared, const Consent &consent, const QDateTime &began)
+    {
+        if (const Result<> agreed = consent.covers(prepared.plan.losses()); !agreed)
+            return fail(agreed.error());
+        const QString path = options_.runLog.isEmpty()
+                                 ? newJournalPath(journalFolder(), prepared.project.cluster, began,
+                                                  info_.isDeployment ? QString() : info_.name)
+                                 : options_.runLog;
+        // A full disk on this computer must not prevent a failover.
+        Result<JournalWriter> log = JournalWriter::open(path);
+        if (!log && (info_.isDeployment || !options_.runLog.isEmpty()))
+            return fail(log.error());
+        runLog_ = log ? path : QString();
+        if (const Result<> saved = workflow_.beforeRun(prepared); !saved)
+            return fail(saved.error());
+        if (options_.starting)
+            options_.starting(prepared.plan);
+
+        ExecutorOptions limits = options_.limits;
+        limits.mayBegin = [this] { return !options_.window.isOver(QDateTime::currentDateTimeUtc()); };
+        limits.poll = [this](const std::stop_token &stop) { return session_.poll(stop); };
+        const RunEventSink sink = [&](const RunEvent &event) {
+            if (log)
+                log->write(event);
+            if (options_.events)
+                options_.events(event);
+        };
+        Result<RunReport> report = execute(prepared.plan, session_.transports(), consent,
+                                           Redactor(prepared.inputs.secrets), sink, stop_, limits);
+        runLogError_ = log ? log->error().value_or(Error()).what : log.error().what;
+        return report;
+    }
+
+    static void redact(Outcome &outcome, const Redactor &redactor)
+    {
+        if (outcome.error)
+            outcome.error = redacted(*outcome.error, redactor);
+        for (QString &line : outcome.details)
+            line = redactor.redact(line);
+    }
+
+    void record(Outcome &outcome, const QString &title, const QDateTime &began) const
+    {
+        outcome.event = askedHere(began, title, outcome.error ? outcome.error->what : outcome.summary);
+        outcome.event->isRestore = info_.isRestore;
+        if (const Result<> written = ClusterJournal::of(session_.project().id).append(*outcome.event); !written)
+            session_.notify(written.error().what);
+    }
+
+    Workflow &workflow_;
+    ClusterSession &session_;
+    const RunOptions &options_;
+    const std::stop_token stop_;
+    const WorkflowInfo info_;
+    QString runLog_;
+    QString runLogError_;
+};
+
+} // namespace
+
+Prepared planWorkflow(const Workflow &workflow, Snapshot snapshot)
+{
+    Plan plan = workflow.plan(snapshot);
+    OperationForecast forecast = workflow.forecast(snapshot, plan);
+    return {std::move(snapshot), std::move(plan), std::move(forecast)};
+}
+
+Result<Prepared> prepareWorkflow(Workflow &workflow, ClusterSession &session, const PrepareOptions &options,
+                                 const std::stop_token &stop)
+{
+    if (const Result<> locked = options.lock ? lockFor(workflow.info(session.project()), session, stop) : Result<>();
+        !locked)
+        return fail(locked.error());
+    Result<PlanInputs> inputs = options.inputs ? options.inputs() : PlanInputs();
+    if (!inputs)
+        return fail(inputs.error());
+    Result<Snapshot> snapshot = takeSnapshot(workflow, session, std::move(*inputs), stop);
+    if (!snapshot)
+        return fail(snapshot.error());
+    if (const Result<> decided = workflow.decide(*snapshot, session, stop); !decided)
+        return fail(decided.error());
+    return planWorkflow(workflow, std::move(*snapshot));
+}
+
+Outcome runWorkflow(Workflow &workflow, const Prepared &reviewed, const Consent &consent, ClusterSession &session,
+                    const RunOptions &options, const std::stop_token &stop)
+{
+    Outcome outcome = WorkflowRun(workflow, session, options, stop).run(reviewed, consent);
+    session.unlock();
+    return outcome;
+}
+
+} // namespace howdah

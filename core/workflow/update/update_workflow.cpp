@@ -1,0 +1,104 @@
+#include "core/workflow/update/update_workflow.h"
+
+#include "core/base/pause.h"
+#include "core/plan/context.h"
+#include "core/workflow/update/update.h"
+#include "core/workflow/workflow_text.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Something that ends by itself and has not taken too long yet; "" = nothing.
+QString stillRunning(const ClusterFacts &facts, std::chrono::steady_clock::duration waited)
+{
+    for (const HostFacts &host : facts) {
+        if (host.packageManagerBusy && waited < 15min)
+            return WorkflowText::tr("waiting for %1 on %2 to finish").arg(host.packageManagerHolder, host.host);
+        if (host.patroni && !saysRunning(host) && waited < 1min)
+            return WorkflowText::tr("waiting for PostgreSQL on %1 to start").arg(host.host);
+    }
+    return {};
+}
+
+Result<> refreshPackageLists(ClusterSession &session, const std::stop_token &stop)
+{
+    const Result<Survey> found = requireAllHosts(session.project(), session.survey({.timeSync = false}, stop));
+    if (!found)
+        return fail(found.error());
+    const Result<RunReport> refreshed =
+        execute(planRefresh(session.project(), found->facts, {}), found->transports, Consent(), Redactor(), {}, stop);
+    if (!refreshed)
+        return fail(refreshed.error());
+    if (refreshed->errors.empty())
+        return {};
+    const Error &first = refreshed->errors.front();
+    return fail(ErrorKind::Blocked, first.what, first.hint, first.evidence);
+}
+
+} // namespace
+
+WorkflowInfo UpdateWorkflow::info(const Project &project) const
+{
+    return {QStringLiteral("update"), QStringLiteral("updates cluster %1").arg(project.cluster),
+            WorkflowInfo::Locks::AllHosts, true};
+}
+
+SurveyOptions UpdateWorkflow::surveyOptions() const
+{
+    return {.candidates = true};
+}
+
+Result<Survey> UpdateWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
+{
+    if (!session.project().packages.folder.isEmpty())
+        return fail(
+            ErrorKind::Blocked,
+            WorkflowText::tr("An update needs package repositories, but this project's packages come from a folder"),
+            WorkflowText::tr("Install the newer packages on the hosts, then run howdahctl restart --role any."));
+    if (const Result<> refreshed = refreshPackageLists(session, stop); !refreshed)
+        return fail(refreshed.error());
+    const auto began = std::chrono::steady_clock::now();
+    for (QString shown;;) {
+        Result<Survey> found = requireAllHosts(session.project(), session.surveyWhenStable(surveyOptions(), stop));
+        if (!found)
+            return found;
+        const QString busy = stillRunning(found->facts, std::chrono::steady_clock::now() - began);
+        if (busy.isEmpty()) {
+            // For the logical replication slots that the switchover would leave behind.
+            for (const HostFacts &polled : session.poll(stop))
+                found->facts[polled.host].live = polled.live;
+            return found;
+        }
+        if (std::exchange(shown, busy) != busy)
+            session.notify(busy);
+        (void)pauseFor(3s, stop);
+    }
+}
+
+Plan UpdateWorkflow::plan(const Snapshot &snapshot) const
+{
+    return planUpdate(snapshot.project, snapshot.facts, snapshot.inputs, system_);
+}
+
+Result<> UpdateWorkflow::confirm(const Prepared &reviewed, const Prepared &current) const
+{
+    const std::vector<PackageUpdate> seen = packageUpdates(reviewed.project, reviewed.facts);
+    for (const PackageUpdate &update : packageUpdates(current.project, current.facts)) {
+        const auto isIt = [&](const PackageUpdate &one) {
+            return one.package == update.package && one.to == update.to;
+        };
+        if (std::ranges::none_of(seen, isIt))
+            return fail(ErrorKind::Blocked,
+                        WorkflowText::tr("%1 %2 has come out since the update was reviewed; nothing was changed")
+                            .arg(update.package, update.to),
+                        WorkflowText::tr("Review the new plan, then try again."));
+    }
+    return scheduled_ ? Result<>() : Workflow::confirm(reviewed, current);
+}
+
+} // namespace howdah

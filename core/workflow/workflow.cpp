@@ -1,0 +1,75 @@
+#include "core/workflow/workflow.h"
+
+#include "core/workflow/workflow_text.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+Result<> Workflow::decide(Snapshot &, ClusterSession &, const std::stop_token &)
+{
+    return {};
+}
+
+OperationForecast Workflow::forecast(const Snapshot &snapshot, const Plan &plan) const
+{
+    return {.title = plan.steps.empty() ? QString() : plan.steps.back().title,
+            .effects = {},
+            .peril = {snapshot.project.cluster, plan.losses()}};
+}
+
+Result<> Workflow::confirm(const Prepared &reviewed, const Prepared &current) const
+{
+    const auto isSame = [](const Step &a, const Step &b) {
+        return a.id == b.id && a.needs == b.needs && commandsOf(a) == commandsOf(b);
+    };
+    return std::ranges::equal(reviewed.plan.steps, current.plan.steps, isSame) ? Result<>() : fail(planIsStale());
+}
+
+Result<> Workflow::beforeRun(const Prepared &)
+{
+    return {};
+}
+
+std::optional<Error> failureOf(const RunReport &report)
+{
+    if (report.outcome == RunOutcome::Succeeded)
+        return std::nullopt;
+    if (!report.errors.empty())
+        return report.errors.front();
+    return Error{ErrorKind::Cancelled,
+                 WorkflowText::tr("cancelled; whatever was already requested continues in the cluster"),
+                 {},
+                 {}};
+}
+
+Step &appendStep(Plan &plan, const QString &host, const QString &name, const QString &title)
+{
+    Step step;
+    step.id = host + QLatin1Char('/') + name;
+    for (int number = 2; plan.find(step.id) != nullptr; ++number)
+        step.id = QStringLiteral("%1/%2-%3").arg(host, name).arg(number);
+    step.host = host;
+    step.title = title;
+    if (!plan.steps.empty())
+        step.needs << plan.steps.back().id;
+    return plan.steps.emplace_back(std::move(step));
+}
+
+std::vector<Command> commandsOf(const Step &step)
+{
+    std::vector<Command> commands;
+    for (const Change &change : step.changes)
+        commands.insert(commands.end(), change.commands.begin(), change.commands.end());
+    return commands;
+}
+
+Error planIsStale()
+{
+    return {ErrorKind::Blocked,
+            WorkflowText::tr("The hosts have changed since the plan was made; nothing was run"),
+            WorkflowText::tr("Review the new plan, then try again."),
+            {}};
+}
+
+} // namespace howdah

@@ -1,0 +1,89 @@
+#pragma once
+
+#include "core/cluster/journal/cluster_journal.h"
+#include "core/cluster/operation/operation.h"
+#include "core/plan/planner.h"
+#include "core/workflow/cluster_session.h"
+
+namespace howdah {
+
+/// Everything that a plan is made from.
+struct Snapshot {
+    Project project;
+    PlanInputs inputs;
+    ClusterFacts facts;
+    QMap<QString, Error> failures; ///< hosts that did not answer
+    QDateTime when;                ///< UTC
+};
+
+/// A plan that is ready for review.
+struct Prepared : Snapshot {
+    Plan plan;
+    OperationForecast forecast; ///< its title, its effects, and the name to type if it loses data
+};
+
+/// How a workflow ended.
+struct Outcome {
+    /// Absent: success. Blocked: refused, and nothing was changed. NotConverged: the steps ran, but the result could not be confirmed.
+    std::optional<Error> error{};
+    QString summary{};     ///< one line: "backed up: 20261123-101500F"
+    QStringList details{}; ///< further lines
+
+    // Filled in by the runner.
+    std::optional<RunReport> run{};      ///< absent if no step ran
+    QString runLog{};                    ///< path of the file
+    QString runLogError{};               ///< why that file is missing or incomplete
+    std::optional<JournalEntry> event{}; ///< what was added to the cluster's event history
+    std::chrono::milliseconds took{0};
+
+    [[nodiscard]] double seconds() const { return std::chrono::duration<double>(took).count(); }
+};
+
+struct WorkflowInfo {
+    enum class Locks { AllHosts, ReachableHosts, None };
+
+    QString name; ///< in the file name of the run log: "restore"
+    QString task; ///< what another Howdah is told while the hosts are locked, in English: "restores cluster prod"
+    Locks locks = Locks::ReachableHosts;
+    /// Listed in the audit report, and used for time estimates, by its run log. Other workflows add to the event history instead.
+    bool isDeployment = false;
+    bool isRestore = false; ///< counts as a test of a backup
+};
+
+/// One kind of change to a cluster. The runner (runner.h) calls these functions in the order below. An object serves one run, and keeps
+/// whatever result is specific to its kind.
+class Workflow {
+public:
+    Workflow() = default;
+    Workflow(const Workflow &) = delete;
+    Workflow &operator=(const Workflow &) = delete;
+    virtual ~Workflow() = default;
+
+    [[nodiscard]] virtual WorkflowInfo info(const Project &project) const = 0;
+    /// Gathers the facts that plan() needs.
+    [[nodiscard]] virtual Result<Survey> survey(ClusterSession &session, const std::stop_token &stop) const = 0;
+    /// Once, before the first plan: makes the choices that a second plan must not make differently, such as new passwords.
+    [[nodiscard]] virtual Result<> decide(Snapshot &snapshot, ClusterSession &session, const std::stop_token &stop);
+    /// Pure. A refusal is an entry of Plan::blocked.
+    [[nodiscard]] virtual Plan plan(const Snapshot &snapshot) const = 0;
+    /// Pure. By default the cluster's name confirms the losses of the plan.
+    [[nodiscard]] virtual OperationForecast forecast(const Snapshot &snapshot, const Plan &plan) const;
+    /// May the current plan run in place of the one that was reviewed? By default only if it has the same commands. Pure. Error: Blocked.
+    [[nodiscard]] virtual Result<> confirm(const Prepared &reviewed, const Prepared &current) const;
+    /// Saves what must exist on this computer before any host is changed.
+    [[nodiscard]] virtual Result<> beforeRun(const Prepared &prepared);
+    /// Checks the result against the cluster. Also called after a run that failed, to explain it, and for an empty plan.
+    [[nodiscard]] virtual Outcome verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
+                                         const std::stop_token &stop) = 0;
+};
+
+/// The first error of a run, or that it was cancelled. Absent if it succeeded.
+[[nodiscard]] std::optional<Error> failureOf(const RunReport &report);
+/// Appends a step that starts after the plan's last step. A repeated id gets a number.
+Step &appendStep(Plan &plan, const QString &host, const QString &name, const QString &title);
+/// All commands of a step, in order.
+[[nodiscard]] std::vector<Command> commandsOf(const Step &step);
+/// The refusal for a plan that is out of date.
+[[nodiscard]] Error planIsStale();
+
+} // namespace howdah
