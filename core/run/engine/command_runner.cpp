@@ -46,6 +46,8 @@ Result<CommandOutput> runDirect(const Command &command, Transport &transport, co
         }
         if (const Result<> regained = regain(transport, run, stop, losses); !regained)
             return fail(regained.error());
+        if (run.repeating)
+            run.repeating();
     }
 }
 

@@ -11,6 +11,7 @@ struct CommandRun {
     OutputSink output;                         ///< the command's own output, as it arrives
     std::function<void(const QString &)> note; ///< "connection lost, reconnecting (2)"
     ExecutorOptions options;
+    std::function<void()> repeating{}; ///< the command starts again, so its output so far does not count
 };
 
 /// Carries out one command in the mode that it asks for and returns its exit status. A lost connection is made anew and the command

@@ -17,7 +17,7 @@ RunBoard::RunBoard(const Plan &plan, Scheduler scheduler, EventStream &events, s
 
 void RunBoard::requestStop()
 {
-    const std::lock_guard lock(mutex_);
+    const std::lock_guard lock(stopMutex_);
     isStopWanted_ = true;
     if (!defersStop_)
         stop_.request_stop();
@@ -39,20 +39,32 @@ std::optional<std::size_t> RunBoard::take(const QString &host)
         return std::nullopt;
     }
     const Step &step = plan_.steps[*index];
-    if (step.uninterruptible && !std::exchange(defersStop_, true))
+    if (step.uninterruptible && !defersStop_) {
+        if (!deferStop())
+            return std::nullopt;
         events_.emitEvent(HostNote{host, RunText::tr("The next steps cannot be cancelled.")});
+    }
     scheduler_.start(*index);
     report_.startedSteps << step.id;
     return index;
+}
+
+bool RunBoard::deferStop()
+{
+    const std::lock_guard lock(stopMutex_);
+    defersStop_ = !isStopWanted_;
+    return defersStop_;
 }
 
 void RunBoard::settle(std::size_t step, const StepResult &ended, std::chrono::milliseconds time)
 {
     const Step &done = plan_.steps[step];
     const Result<> &result = ended.result;
+    // An uninterruptible step ends so only if the user declined a question. It has failed, and must be undone.
+    const bool isCancelled = !result && result.error().kind == ErrorKind::Cancelled && !done.uninterruptible;
     if (result)
         events_.emitEvent(StepFinished{done.id, done.host, time.count()});
-    else if (result.error().kind == ErrorKind::Cancelled)
+    else if (isCancelled)
         events_.emitEvent(StepCancelled{done.id, done.host, time.count()});
     else
         events_.emitEvent(StepFailed{done.id, done.host, result.error(), time.count()});
@@ -64,7 +76,7 @@ void RunBoard::settle(std::size_t step, const StepResult &ended, std::chrono::mi
             scheduler_.finished(step);
             ++report_.finished;
             report_.finishedSteps << done.id;
-        } else if (result.error().kind == ErrorKind::Cancelled) {
+        } else if (isCancelled) {
             // A question that the user declined may cancel one step alone; what needs it must not wait for ever.
             const std::vector<Scheduler::Skip> skips = scheduler_.failed(step);
             ++report_.cancelled;
@@ -87,6 +99,7 @@ void RunBoard::leave(const Step &step)
 {
     if (!step.uninterruptible || --uninterruptibleLeft_ > 0)
         return;
+    const std::lock_guard lock(stopMutex_);
     defersStop_ = false;
     if (isStopWanted_)
         stop_.request_stop();

@@ -31,6 +31,8 @@ public:
 
 private:
     void announceSkips(const std::vector<Scheduler::Skip> &skips);
+    /// False: too late, the run has been stopped.
+    [[nodiscard]] bool deferStop();
     void leave(const Step &step);
 
     const Plan &plan_;
@@ -42,7 +44,9 @@ private:
     RunReport report_;
     std::stop_source stop_;
     std::ptrdiff_t uninterruptibleLeft_;
-    bool defersStop_ = false;
+    /// Not `mutex_`, which is held while events are sent: an event's receiver may request the stop.
+    std::mutex stopMutex_;
+    bool defersStop_ = false; ///< written under both mutexes
     bool isStopWanted_ = false;
 };
 

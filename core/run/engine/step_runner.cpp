@@ -47,7 +47,9 @@ public:
                    events_.emitEvent(HostNote{run_.host, events_.redacted(text)});
                },
                options}
-    {}
+    {
+        run_.repeating = [this] { collected_ = {}; };
+    }
 
     StepResult runAll()
     {
@@ -88,13 +90,13 @@ private:
             const Result<WaitState> state = change.until ? await(*change.until, *began) : WaitState{Kind::Met};
             if (!state || state->kind != Kind::Repeat)
                 return state ? Result<>() : fail(state.error());
-            (void)pauseFor(run_.options.pollInterval * pollsBeforeRepeat, stop_);
         }
     }
 
     Result<WaitState> await(const Wait &wait, Timer::time_point began)
     {
         log_.note(RunText::tr("Wait until %1").arg(wait.description));
+        int repeats = 0; // polls in a row: a request may take effect after its answer, and must not be sent again then
         for (Timer::time_point deadline = began + wait.limit;;) {
             const Timer::time_point asked = Timer::now();
             const ClusterFacts facts = pollCluster();
@@ -106,13 +108,15 @@ private:
             waits_.report(state.progress);
             if (state.kind == Kind::Failed)
                 return fail(events_.redacted(state.error));
+            repeats = state.kind == Kind::Repeat ? repeats + 1 : 0;
+            const bool isPending = state.kind == Kind::Pending || state.kind == Kind::Repeat;
             if (state.kind == Kind::Progressing)
                 deadline = Timer::now() + wait.limit;
-            else if (expired && (state.kind == Kind::Pending || state.kind == Kind::Repeat))
+            else if (expired && isPending)
                 return fail(ErrorKind::Timeout,
                             RunText::tr("%1 on %2: timed out after %3 s while waiting until %4")
                                 .arg(step_.title, step_.host, QString::number(elapsed.count()), wait.description));
-            else if (state.kind != Kind::Pending)
+            else if (!isPending || repeats == pollsBeforeRepeat)
                 return state;
             if (!pauseFor(restAfter(asked, run_.options.pollInterval), stop_))
                 return fail(cancelled());
