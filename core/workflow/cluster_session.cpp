@@ -67,7 +67,9 @@ Result<Survey> ClusterSession::gather(const std::function<Survey(const Project &
     if (stop.stop_requested())
         return fail(cancelledBeforeRun());
     for (const Host &host : project_.hosts) {
-        if (asked.findHost(host.name) == nullptr)
+        if (found.facts.contains(host.name))
+            failures_.remove(host.name);
+        else if (asked.findHost(host.name) == nullptr)
             found.failures.insert(host.name, failures_.value(host.name).error);
     }
     return found;
@@ -110,6 +112,9 @@ Result<> ClusterSession::lock(const QString &task, bool allHosts, const std::sto
 {
     if (lock_)
         return {};
+    // A connection to a host that has died since would make the lock fail, and with it a failover.
+    for (auto failure = failures_.keyBegin(); failure != failures_.keyEnd(); ++failure)
+        transports_.remove(*failure);
     const Project missing =
         projectWith([this](const QString &host) { return !transports_.contains(host) && !failedRecently(host); });
     Survey reached = connectHosts(missing, options_.connect, options_.knownHostsFile, stop);
@@ -119,7 +124,9 @@ Result<> ClusterSession::lock(const QString &task, bool allHosts, const std::sto
     for (const Host &host : project_.hosts) {
         if (reached.failures.contains(host.name))
             failures_.insert(host.name, {reached.failures.value(host.name), Clock::now()});
-        else if (!transports_.contains(host.name))
+        else if (transports_.contains(host.name))
+            failures_.remove(host.name);
+        else
             reached.failures.insert(host.name, failures_.value(host.name).error);
     }
     if (const Result<Survey> all = requireAllHosts(project_, reached); allHosts && !all)

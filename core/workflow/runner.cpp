@@ -22,7 +22,7 @@ Result<Snapshot> takeSnapshot(const Workflow &workflow, ClusterSession &session,
 {
     Result<Survey> found = workflow.survey(session, stop);
     if (!found)
-        return fail(found.error());
+        return fail(redacted(found.error(), Redactor(inputs.secrets)));
     return Snapshot{session.project(), std::move(inputs), std::move(found->facts), std::move(found->failures),
                     QDateTime::currentDateTimeUtc()};
 }
@@ -39,23 +39,24 @@ public:
 
     Outcome run(const Prepared &reviewed, const Consent &consent)
     {
+        const Redactor redactor(reviewed.inputs.secrets);
         if (!reviewed.plan.blocked.empty())
-            return {reviewed.plan.blocked.front()};
+            return masked({reviewed.plan.blocked.front()}, redactor);
         const Result<Prepared> current = reviewed.plan.isEmpty() ? reviewed : currentPlan(reviewed);
         if (!current)
-            return {current.error()};
+            return masked({current.error()}, redactor);
         if (current->plan.isEmpty())
-            return workflow_.verify(*current, {}, session_, stop_);
+            return masked(workflow_.verify(*current, {}, session_, stop_), redactor);
 
         const QDateTime began = QDateTime::currentDateTimeUtc();
         const Result<RunReport> report = executeLogged(*current, consent, began);
-        Outcome outcome = report ? workflow_.verify(*current, *report, session_, stop_) : Outcome{report.error()};
+        Outcome outcome =
+            masked(report ? workflow_.verify(*current, *report, session_, stop_) : Outcome{report.error()}, redactor);
         if (report)
             outcome.run = *report;
         outcome.took = std::chrono::milliseconds(began.msecsTo(QDateTime::currentDateTimeUtc()));
         outcome.runLog = runLog_;
         outcome.runLogError = runLogError_;
-        redact(outcome, Redactor(current->inputs.secrets));
         if (!info_.isDeployment)
             record(outcome, current->forecast.title, began);
         return outcome;
@@ -69,9 +70,10 @@ private:
             session_.disconnect();
             session_.notify(WorkflowText::tr("waiting until %1; Howdah must keep running until then")
                                 .arg(momentText(options_.window.from)));
-            if (const Result<> due = options_.window.await(stop_); !due)
-                return fail(due.error());
         }
+        // Also refuses a window that has passed during the review.
+        if (const Result<> due = options_.window.await(stop_); !due)
+            return fail(due.error());
         if (const Result<> locked = lockFor(info_, session_, stop_); !locked)
             return fail(locked.error());
         // A negative age means that the clock was set back.
@@ -122,12 +124,13 @@ private:
         return report;
     }
 
-    static void redact(Outcome &outcome, const Redactor &redactor)
+    static Outcome masked(Outcome outcome, const Redactor &redactor)
     {
         if (outcome.error)
             outcome.error = redacted(*outcome.error, redactor);
         for (QString &line : outcome.details)
             line = redactor.redact(line);
+        return outcome;
     }
 
     void record(Outcome &outcome, const QString &title, const QDateTime &began) const

@@ -63,8 +63,14 @@ Plan BackupWorkflow::plan(const Snapshot &snapshot) const
 Outcome BackupWorkflow::verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
                                const std::stop_token &stop)
 {
-    if (const std::optional<Error> failure = failureOf(report))
+    if (std::optional<Error> failure = failureOf(report)) {
+        // After a lost connection the backup continues, and may succeed.
+        if (failure->kind == ErrorKind::RemoteExit)
+            failure->what =
+                WorkflowText::tr("the %1 backup of %2 to %3 failed: %4")
+                    .arg(type_, prepared.project.cluster, repositoryName(prepared.project.backup), failure->what);
         return {failure};
+    }
     const Result<Survey> found = survey(session, stop);
     if (!found)
         return {found.error()};

@@ -2,6 +2,7 @@
 
 #include "core/cluster/ask_server.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/plan/context.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {
@@ -146,14 +147,17 @@ Change switchoverIfLeader(const Project &project, const QString &member, const S
         WorkflowText::tr("another member is the leader"), 120s, [=](const WaitInput &input) {
             const ClusterStatus now = clusterStatus(project, input.facts);
             const OperationAnswer answer = answerOf(Switchover{}, input.output);
-            if (isSettled(Switchover{}, context.before, now))
+            // The member may need longer to rejoin, so the caller waits for that.
+            if (!now.leader.isEmpty() && now.leader != member)
                 return WaitState{Kind::Met, leaderNews(context.before, now)};
             if (input.expired)
                 return WaitState::failed(
                     {ErrorKind::NotConverged, WorkflowText::tr("The switchover from %1 did not complete").arg(member),
                      WorkflowText::tr("Check the replicas' lag and nofailover tags with howdahctl status."),
                      answer.text});
-            const bool isRefused = now.leader == member && answer.answered != Answered::Done;
+            // While it shuts down it still holds the leader lock, and Patroni may answer that the result is unknown.
+            const bool isRefused =
+                now.leader == member && saysRunning(input.facts.value(member)) && answer.answered != Answered::Done;
             return isRefused ? WaitState{Kind::Repeat, answer.text}
                              : WaitState{Kind::Pending, leaderNews(context.before, now)};
         }};

@@ -103,9 +103,13 @@ WorkflowInfo OperationWorkflow::info(const Project &project) const
 
 Result<Survey> OperationWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
 {
-    // Only a reinitialization needs the size of the last backup, and the repository can be slow.
-    const Look look = std::holds_alternative<Reinitialize>(operation_) ? Look::Repository : Look::Services;
-    const auto request = [&](const Project &, const Host &host) { return watchRequest(session.project(), host, look); };
+    const auto request = [&](const Project &, const Host &host) {
+        FactRequest all = watchRequest(session.project(), host, Look::Repository);
+        // Only a reinitialization needs the size of the last backup, and the repository can be slow.
+        if (!std::holds_alternative<Reinitialize>(operation_))
+            all.stanza.clear();
+        return all;
+    };
     return requireAnyHost(session.project(), session.survey({.request = request}, stop));
 }
 
@@ -162,19 +166,29 @@ Outcome OperationWorkflow::verify(const Prepared &prepared, const RunReport &rep
 {
     result_.reset();
     Outcome outcome{failureOf(report), WorkflowText::tr("done")};
-    if (report.outcome == RunOutcome::Cancelled || report.startedSteps.isEmpty())
+    const std::vector<Operation> turns = turnsOf(operation_, clusterStatus(prepared.project, prepared.facts));
+    if (report.startedSteps.isEmpty() || turns.empty())
+        return outcome;
+    const OperationAnswer answer = answerOf(turns.front(), report.outputs.value(report.startedSteps.last()));
+    if (outcome.error && report.outcome == RunOutcome::Cancelled) {
+        // A reinitialization goes on, and its answer names the directory with the old data.
+        if (answer.answered == Answered::Done && report.startedSteps.last() == prepared.plan.steps.back().id)
+            outcome.error->evidence = answer.text;
+        return outcome;
+    }
+    // leaderGuard() has refused the step before its request.
+    if (outcome.error && outcome.error->kind == ErrorKind::Blocked && answer.answered != Answered::Refused)
         return outcome;
     const ClusterStatus after = clusterStatus(prepared.project, session.poll(stop));
     QStringList open;
-    for (const Operation &turn : turnsOf(operation_, clusterStatus(prepared.project, prepared.facts)))
+    for (const Operation &turn : turns)
         open << (outcome.error ? QString() : leftOpen(turn, after));
     for (const Error &warning : report.warnings)
         open << warning.what;
     open.removeAll(QString());
 
     OperationResult &result = result_.emplace();
-    result.answer = answerOf(operation_, report.outputs.value(report.startedSteps.last()));
-    result.answer.text = Redactor(prepared.inputs.secrets).redact(result.answer.text);
+    result.answer = {answer.answered, Redactor(prepared.inputs.secrets).redact(answer.text)};
     result.settled = !outcome.error;
     result.open = open.join(QStringLiteral("; "));
     result.leader = after.leader;

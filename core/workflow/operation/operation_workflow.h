@@ -27,7 +27,7 @@ public:
 
     /// Still sends the request, but does not wait for its result, so that the hosts are unlocked. From any thread.
     void stopWaiting() { abandon_.request_stop(); }
-    /// Absent if no request was sent.
+    /// Absent if the run was cancelled, or was refused before a request.
     [[nodiscard]] const std::optional<OperationResult> &result() const { return result_; }
 
 private:

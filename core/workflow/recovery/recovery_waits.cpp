@@ -27,6 +27,12 @@ WaitState pendingOr(const WaitInput &input, const QString &what, const QString &
     return input.expired ? WaitState::failed({ErrorKind::NotConverged, what, hint, evidence}) : WaitState{};
 }
 
+WaitState awaitAnyEtcdMember(const WaitInput &input)
+{
+    return pendingOr(input, WorkflowText::tr("no etcd member is healthy"),
+                     WorkflowText::tr("See howdahctl logs PROJECT HOST --of etcd."));
+}
+
 QStringList healthyEtcdHosts(const Project &project, const ClusterFacts &facts)
 {
     QStringList hosts;
@@ -96,17 +102,18 @@ Wait onHealthyEtcdMember(const Project &project, const QString &except)
                 healthy.removeAll(except);
                 if (!healthy.isEmpty())
                     return WaitState{WaitKind::Met, {}, healthy.first()};
-                return pendingOr(input, WorkflowText::tr("no etcd member is healthy"),
-                                 WorkflowText::tr("See howdahctl logs PROJECT HOST --of etcd."));
+                return awaitAnyEtcdMember(input);
             }};
 }
 
 Wait skipIfEtcdIsHealthy(const Project &project, const QString &host)
 {
-    return {WorkflowText::tr("etcd on %1 has been checked; skip this step if it is healthy").arg(host), 0s,
+    return {WorkflowText::tr("an etcd member is healthy; skip this step if %1 is one").arg(host), 30s,
             [=](const WaitInput &input) {
-                return WaitState{healthyEtcdHosts(project, input.facts).contains(host) ? WaitKind::SkipStep
-                                                                                       : WaitKind::Met};
+                const QStringList healthy = healthyEtcdHosts(project, input.facts);
+                if (healthy.isEmpty())
+                    return awaitAnyEtcdMember(input);
+                return WaitState{healthy.contains(host) ? WaitKind::SkipStep : WaitKind::Met};
             }};
 }
 

@@ -8,7 +8,7 @@ namespace howdah {
 [[nodiscard]] Wait waitForEtcdQuorum(const Project &project);
 /// Runs the commands of its change on a healthy etcd member, but not on `except`.
 [[nodiscard]] Wait onHealthyEtcdMember(const Project &project, const QString &except = {});
-/// Another recovery may have added the host's etcd member since the plan was made.
+/// Another recovery may have added the host's etcd member since the plan was made. That is known only while etcd has a quorum.
 [[nodiscard]] Wait skipIfEtcdIsHealthy(const Project &project, const QString &host);
 /// `unreadable`: members whose data could not be read, and may be newer than that of `member`.
 [[nodiscard]] Wait waitForLeader(const Project &project, const QString &member, const QStringList &unreadable);

@@ -93,7 +93,7 @@ CASES = [
     Case("S3: name not known", state.nameless, CHECK, FAILED, ("does not know the name", "DNS|endpoint")),
     Case("S3: wrong port", state.s3(port=444), CHECK, FAILED, ("refuses the connection|444",)),
     Case("S3: no answer", lambda scene: scene.cut("s3"), CHECK, FAILED, ("no answer", "allow TCP")),
-    Case("S3: gone before a backup", state.deployed_without_bucket, ("backup", "--type", "full"), FAILED, ("asking bucket howdah", "no backup was begun: bucket howdah at s3.howdah.test:443 does not answer"), changes=True, afterwards=state.backs_up_again),
+    Case("S3: gone before a backup", state.deployed_without_bucket, ("backup", "--type", "full"), FAILED, ("Check access to bucket howdah", "to bucket howdah at s3.howdah.test:443 failed: .*does not answer, so no backup was started"), changes=True, afterwards=state.backs_up_again),
     Case("S3: gone in the middle of a backup", state.cut_in_mid_backup, ("backup", "--type", "full"), FAILED, ("full backup of demo to bucket howdah at s3.howdah.test:443 failed", "Hint"), changes=True, afterwards=state.backs_up_again),
     Case("S3: away for 45 s in the middle of a backup", lambda scene: state.cut_in_mid_backup(scene, 45), ("backup", "--type", "full"), DONE, changes=True, afterwards=state.outlived_the_cut),
     # --- what a power cut leaves ---------------------------------------------------------------------------------------------

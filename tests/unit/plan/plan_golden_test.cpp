@@ -65,7 +65,7 @@ TEST_P(WholePlan, shows_no_secret)
 {
     const QLatin1String marker(test::secretMarker);
     for (const Step &step : plan().steps) {
-        std::vector<Command> commands;
+        std::vector<Command> commands = step.undo;
         if (step.diagnose)
             commands.push_back(*step.diagnose);
         for (const Change &change : step.changes) {
@@ -76,6 +76,7 @@ TEST_P(WholePlan, shows_no_secret)
         }
         for (const Command &command : commands) {
             EXPECT_FALSE(command.display().contains(marker)) << command.display().toStdString();
+            EXPECT_FALSE(command.fullText().contains(marker)) << command.fullText().toStdString();
             EXPECT_FALSE(command.argv().join(' ').contains(marker)) << command.shellWords().toStdString();
         }
     }

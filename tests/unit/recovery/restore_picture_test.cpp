@@ -1,7 +1,6 @@
 #include "core/recovery/restore_picture.h"
 
-#include "core/workflow/recovery/recovery_plan.h"
-#include "tests/unit/plan/plan_text.h"
+#include "tests/unit/recovery/restorable_cluster.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -11,46 +10,8 @@ namespace {
 
 using testing::HasSubstr;
 
-const QDateTime now = QDateTime::fromString(QStringLiteral("2026-11-22T12:00:00Z"), Qt::ISODate);
-constexpr qint64 gib = qint64{1} << 30;
-
-/// Three members, pg1 leads, pg3 has most room; a full backup of 10 GiB that ended ten hours ago.
-class RestorePicture : public testing::Test {
+class RestorePicture : public testing::Test, protected RestorableCluster {
 protected:
-    RestorePicture()
-    {
-        project_.cluster = "demo";
-        project_.backup.type = RepositoryType::Posix;
-        order_.to = now.addSecs(-3600);
-        QJsonArray members;
-        for (const char *name : {"pg1", "pg2", "pg3"}) {
-            Host host;
-            host.name = name;
-            host.address = name;
-            host.roles = {Role::Postgres, Role::Etcd};
-            project_.hosts.push_back(host);
-            const bool leads = host.name == "pg1";
-            members.append(QJsonObject{{"name", name},
-                                       {"role", leads ? "leader" : "replica"},
-                                       {"state", leads ? "running" : "streaming"},
-                                       {"timeline", 2}});
-        }
-        const QJsonObject backup{{"label", "20261122-020000F"},
-                                 {"type", "full"},
-                                 {"timestamp", QJsonObject{{"stop", now.toSecsSinceEpoch() - 10 * 3600}}},
-                                 {"info", QJsonObject{{"size", 10 * gib}}}};
-        for (const Host &host : project_.hosts) {
-            HostFacts &found = facts_[host.name];
-            found.host = host.name;
-            found.patroniCluster = QJsonObject{{"members", members}};
-            found.patroni = QJsonObject{{"state", "running"}, {"role", host.name == "pg1" ? "primary" : "replica"}};
-            found.control.insert("/data1/data_demo", ControlData{"7711", "in production", 17, "2", {}, {}});
-            found.mounts = {{"/dev/vdb", "/data1", "xfs", "rw", 100 * gib, (host.name == "pg3" ? 70 : 60) * gib}};
-            found.backupInfo = QJsonArray{QJsonObject{{"name", "demo"}, {"backup", QJsonArray{backup}}}};
-        }
-    }
-
-    RecoveryPicture picture() { return restorePicture(project_, facts_, order_, now); }
     std::string refused()
     {
         const RecoveryPicture found = picture();
@@ -60,19 +21,10 @@ protected:
     }
     void setList(const char *key, const QJsonValue &value)
     {
-        for (HostFacts &host : facts_)
+        for (HostFacts &host : facts)
             host.patroniCluster->insert(key, value);
     }
-
-    Project project_;
-    ClusterFacts facts_;
-    RestoreOrder order_;
 };
-
-TEST_F(RestorePicture, MatchesTheGoldenPlan)
-{
-    expectGoldenWithScripts("restore", planRecovery(project_, picture(), "20261122-120000"));
-}
 
 QStringList stepsOf(const RecoveryPicture &picture)
 {
@@ -108,15 +60,15 @@ TEST_F(RestorePicture, TheClustersNameAgreesToWhatIsLost)
 TEST_F(RestorePicture, FollowsTheTimelineOfTheLeader)
 {
     EXPECT_EQ(picture().restore.leaderTimeline, 2);
-    facts_["pg1"].patroni->insert("timeline", 3);
+    facts["pg1"].patroni->insert("timeline", 3);
     EXPECT_EQ(picture().restore.leaderTimeline, 3);
 }
 
 TEST_F(RestorePicture, ACopyAloneLosesNothing)
 {
-    order_.onlyCopy = true;
+    order.onlyCopy = true;
     setList("pause", true);
-    facts_.remove("pg2");
+    facts.remove("pg2");
     const RecoveryPicture found = picture();
     EXPECT_EQ(stepsOf(found), (QStringList{"archive-wal pg1", "restore-copy pg3"}));
     EXPECT_TRUE(found.forecast.peril.isNone());
@@ -124,22 +76,22 @@ TEST_F(RestorePicture, ACopyAloneLosesNothing)
 
 TEST_F(RestorePicture, TheLeaderCanMakeTheCopy)
 {
-    order_.on = "pg1";
+    order.on = "pg1";
     EXPECT_EQ(stepsOf(picture()).mid(1, 4),
               (QStringList{"restore-copy pg1", "stop-patroni pg2", "stop-patroni pg3", "archive-wal pg1"}));
 }
 
 TEST_F(RestorePicture, AMomentWithoutABackupIsRefused)
 {
-    order_.to = now.addSecs(-11 * 3600);
+    order.to = now.addSecs(-11 * 3600);
     EXPECT_THAT(refused(), HasSubstr("the oldest backup ended at 2026-11-22 02:00:00 UTC"));
-    order_.to = now.addSecs(1);
+    order.to = now.addSecs(1);
     EXPECT_THAT(refused(), HasSubstr("is yet to come"));
-    order_.to = now.addSecs(-3600);
-    for (HostFacts &host : facts_)
+    order.to = now.addSecs(-3600);
+    for (HostFacts &host : facts)
         host.backupInfo = QJsonArray();
     EXPECT_THAT(refused(), HasSubstr("no backup was found"));
-    project_.backup.type = RepositoryType::None;
+    project.backup.type = RepositoryType::None;
     EXPECT_THAT(refused(), HasSubstr("has no backup repository"));
 }
 
@@ -149,17 +101,17 @@ TEST_F(RestorePicture, WhatAnEarlierRestoreLeftBehindWantsItsTimeline)
     for (const char *zone : {"before 2026-11-22 09:30:00.250414+00", "before 2026-11-22 10:30:00+01",
                              "before 2026-11-22 15:00:00.25+05:30"}) {
         SCOPED_TRACE(zone);
-        order_ = {};
-        facts_["pg1"].patroniHistory =
+        order = {};
+        facts["pg1"].patroniHistory =
             QJsonArray{QJsonArray{2, 83886080, zone},
                        QJsonArray{3, 83886500, "no recovery target specified", "2026-11-22T11:00:05.1+00:00", "pg1"}};
-        order_.to = now.addSecs(-2 * 3600);
+        order.to = now.addSecs(-2 * 3600);
         EXPECT_THAT(refused(), HasSubstr("--timeline 2"));
-        order_.timeline = 2;
+        order.timeline = 2;
         EXPECT_FALSE(picture().forecast.refused);
-        order_.timeline = 0;
+        order.timeline = 0;
         for (const int seconds : {-3 * 3600, -600}) { // before the branch, and behind it
-            order_.to = now.addSecs(seconds);
+            order.to = now.addSecs(seconds);
             EXPECT_FALSE(picture().forecast.refused) << seconds;
             EXPECT_THAT(picture().found.last().toStdString(), HasSubstr("20261122-020000F"));
         }
@@ -168,7 +120,7 @@ TEST_F(RestorePicture, WhatAnEarlierRestoreLeftBehindWantsItsTimeline)
 
 TEST_F(RestorePicture, WhoMayNotLeadMakesNoMoreThanACopy)
 {
-    for (HostFacts &host : facts_) {
+    for (HostFacts &host : facts) {
         QJsonArray members = host.patroniCluster->value("members").toArray();
         QJsonObject third = members[2].toObject();
         third.insert("tags", QJsonObject{{"nofailover", true}});
@@ -176,24 +128,24 @@ TEST_F(RestorePicture, WhoMayNotLeadMakesNoMoreThanACopy)
         host.patroniCluster->insert("members", members);
     }
     EXPECT_EQ(picture().restore.on, "pg2");
-    order_.on = "pg3";
+    order.on = "pg3";
     EXPECT_THAT(refused(), HasSubstr("nofailover"));
-    order_.onlyCopy = true;
+    order.onlyCopy = true;
     EXPECT_FALSE(picture().forecast.refused);
 }
 
 // It would come back with data that were left behind.
 TEST_F(RestorePicture, EveryMemberHasToBeThere)
 {
-    facts_.remove("pg2");
+    facts.remove("pg2");
     EXPECT_THAT(refused(), HasSubstr("the data of pg2 cannot be seen"));
 }
 
 TEST_F(RestorePicture, WhatMembersHaveIsKeptSoThereHasToBeRoom)
 {
-    facts_["pg2"].mounts.front().available = 5 * gib;
+    facts["pg2"].mounts.front().available = 5 * gib;
     EXPECT_THAT(refused(), HasSubstr("pg2 has 5.0 GiB"));
-    order_.onlyCopy = true;
+    order.onlyCopy = true;
     EXPECT_FALSE(picture().forecast.refused) << "pg3 has room";
 }
 
@@ -202,9 +154,9 @@ TEST_F(RestorePicture, APauseAStrangerAndACrashAreRefused)
     setList("pause", true);
     EXPECT_THAT(refused(), HasSubstr("paused"));
     setList("pause", false);
-    order_.on = "pg9";
+    order.on = "pg9";
     EXPECT_THAT(refused(), HasSubstr("pg9 is no member"));
-    order_.on.clear();
+    order.on.clear();
     setList("members", QJsonArray());
     EXPECT_THAT(refused(), HasSubstr("has no leader"));
 }

@@ -1,6 +1,7 @@
 #include "core/plan/plan_builder.h"
 #include "core/workflow/update/update.h"
 #include "core/workflow/update/update_commands.h"
+#include "core/workflow/workflow.h"
 #include "tests/support/local_script.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
@@ -230,6 +231,38 @@ TEST_F(Update, begins_with_a_cluster_that_can_spare_a_host)
             host.patroniConfig->insert("pause", true);
     }
     EXPECT_THAT(refusal(), HasSubstr("prod is paused"));
+}
+
+TEST_F(Update, names_the_logical_slots_that_its_switchover_leaves_behind)
+{
+    offers("postgresql-17", "17.10-1");
+    simulation_.project.postgres.logicalSlots.emplace_back().name = "follows";
+    simulation_.facts["pg1"].live = LivePostgres();
+    const auto notes = [&](const QStringList &names) {
+        simulation_.facts["pg1"].live->logicalSlots = names;
+        QStringList found;
+        for (const Note &note : notesOf(plan()))
+            found << note.what;
+        return found.filter("logical replication slots");
+    };
+    EXPECT_EQ(notes({"follows"}), QStringList());
+    EXPECT_EQ(notes({"follows", "debezium"}),
+              QStringList{"leaves these logical replication slots behind on pg1: debezium"});
+}
+
+TEST_F(Update, switches_over_with_the_rest_password_that_the_member_has)
+{
+    offers("postgresql-17", "17.10-1");
+    simulation_.inputs.secrets.clear();
+    const QByteArray credentials = (QByteArray("patroni:") + secretMarker + "patroni/rest").toBase64();
+    int requests = 0;
+    for (const Step &step : plan().steps) {
+        for (const Command &command : commandsOf(step)) {
+            EXPECT_FALSE(command.fullText().contains(secretMarker) || command.fullText().contains(credentials));
+            requests += static_cast<int>(command.input().contains("Authorization: Basic " + credentials));
+        }
+    }
+    EXPECT_EQ(requests, 3);
 }
 
 TEST_F(Update, leaps_over_no_version_that_its_makers_want)
