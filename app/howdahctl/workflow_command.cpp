@@ -33,24 +33,25 @@ Result<PlanInputs> inputsFor(const Session &session, WorkflowCommand::Secrets ne
     if (need == WorkflowCommand::Secrets::Complete)
         return session.planInputs();
     const Result<Secrets> stored = session.knownSecrets();
-    if (!stored && need == WorkflowCommand::Secrets::Read)
+    if (!stored)
         return fail(stored.error());
-    return PlanInputs{stored.value_or(Secrets()), {}, {}};
+    return PlanInputs{*stored, {}, {}};
 }
 
 } // namespace
 
-int runCommand(const Session &session, Workflow &workflow, const WorkflowCommand &command)
+int runWorkflowCommand(const Session &session, Workflow &workflow, const WorkflowCommand &command)
 {
     const CommonOptions &common = session.common();
     // Any question for a secret comes before the hosts are locked.
     const Result<PlanInputs> inputs = inputsFor(session, command.secrets);
-    if (!inputs)
+    const bool isComplete = command.secrets == WorkflowCommand::Secrets::Complete;
+    if (!inputs && isComplete)
         return report(inputs.error());
     const WorkflowInfo info = workflow.info(session.project());
     const bool isAgreed = common.assumeYes || !common.confirm.isEmpty();
     const PrepareOptions preparing{
-        .inputs = [&] { return command.secrets == WorkflowCommand::Secrets::Complete ? session.planInputs() : inputs; },
+        .inputs = [&] { return isComplete ? session.planInputs() : inputs.value_or(PlanInputs()); },
         .lock =
             (info.isDeployment || isAgreed) && !common.dryRun && !common.onlyCheck && !command.window.from.isValid()};
     ClusterSession cluster = session.cluster();
@@ -61,6 +62,9 @@ int runCommand(const Session &session, Workflow &workflow, const WorkflowCommand
         return showDryRun(common, prepared->plan);
     if (const std::optional<int> code = command.preview(*prepared))
         return *code;
+    // Only now: an unreachable cluster and a refused operation have exit codes of their own.
+    if (!inputs && command.secrets == WorkflowCommand::Secrets::Read)
+        return report(inputs.error());
 
     std::optional<Consent> consent = Consent();
     if (command.asks && !prepared->plan.isEmpty())

@@ -27,7 +27,7 @@ struct WorkflowCommand {
 };
 
 /// Plans, shows the preview, asks for consent, and runs with progress on stderr. Returns the exit code.
-int runCommand(const Session &session, Workflow &workflow, const WorkflowCommand &command);
+int runWorkflowCommand(const Session &session, Workflow &workflow, const WorkflowCommand &command);
 
 /// The title and the effects of an operation.
 void tellForecast(const Prepared &prepared);

@@ -91,7 +91,7 @@ int AdoptCommands::giveBack() const
         return code ? *code : printSummary(prepared, outcome);
     };
     GiveBackWorkflow workflow;
-    return runCommand(*session, workflow, {preview, conclude});
+    return runWorkflowCommand(*session, workflow, {preview, conclude});
 }
 
 } // namespace howdah::ctl

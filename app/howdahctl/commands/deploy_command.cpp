@@ -94,10 +94,11 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options)
             print(workflow.nextStep());
         return code;
     };
-    return runCommand(*session, workflow,
-                      {.preview = [&](const Prepared &prepared) { return previewDeployment(common, prepared.plan); },
-                       .conclude = conclude,
-                       .secrets = WorkflowCommand::Secrets::Complete});
+    return runWorkflowCommand(
+        *session, workflow,
+        {.preview = [&](const Prepared &prepared) { return previewDeployment(common, prepared.plan); },
+         .conclude = conclude,
+         .secrets = WorkflowCommand::Secrets::Complete});
 }
 
 int runUpdate(const CommonOptions &common, const UpdateOptions &options)
@@ -113,11 +114,12 @@ int runUpdate(const CommonOptions &common, const UpdateOptions &options)
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
         return concludeDeployment(prepared, outcome, workflow.result(), QStringLiteral("update"));
     };
-    return runCommand(*session, workflow,
-                      {.preview = [&](const Prepared &prepared) { return previewUpdate(common, prepared.plan); },
-                       .conclude = conclude,
-                       .secrets = WorkflowCommand::Secrets::Complete,
-                       .window = *window});
+    return runWorkflowCommand(
+        *session, workflow,
+        {.preview = [&](const Prepared &prepared) { return previewUpdate(common, prepared.plan); },
+         .conclude = conclude,
+         .secrets = WorkflowCommand::Secrets::Complete,
+         .window = *window});
 }
 
 } // namespace howdah::ctl

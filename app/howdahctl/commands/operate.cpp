@@ -98,8 +98,9 @@ int operate(const CommonOptions &common, const Operation &operation)
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
         return concludeOperation(common, prepared.forecast.title, outcome, workflow.result());
     };
-    return runCommand(*session, workflow,
-                      {.preview = previewOperation, .conclude = conclude, .secrets = WorkflowCommand::Secrets::Read});
+    return runWorkflowCommand(
+        *session, workflow,
+        {.preview = previewOperation, .conclude = conclude, .secrets = WorkflowCommand::Secrets::Read});
 }
 
 int showConfig(const CommonOptions &common)
@@ -142,7 +143,8 @@ int makeBackup(const CommonOptions &common, const QString &type)
     if (!session)
         return report(session.error());
     BackupWorkflow workflow(type);
-    return runCommand(*session, workflow, {.preview = previewOperation, .conclude = printSummary, .asks = false});
+    return runWorkflowCommand(*session, workflow,
+                              {.preview = previewOperation, .conclude = printSummary, .asks = false});
 }
 
 int showLogs(const CommonOptions &common, const QString &host, const QString &source, int lines, bool follow)

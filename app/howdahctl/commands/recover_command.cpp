@@ -88,8 +88,10 @@ int runRecovery(const CommonOptions &common, const std::optional<RestoreOrder> &
     };
     const auto conclude = [&](const Prepared &, const Outcome &outcome) {
         const std::optional<RecoveryResult> &result = workflow.result();
-        json.insert(QStringLiteral("outcome"),
-                    result ? QJsonValue(resultJson(*result, outcome.seconds())) : QJsonValue());
+        // Neither: the cluster has come back by itself since the review.
+        if (result || outcome.error)
+            json.insert(QStringLiteral("outcome"),
+                        result ? QJsonValue(resultJson(*result, outcome.seconds())) : QJsonValue());
         if (!common.json && result)
             printResult(*result, outcome);
         else if (!common.json && !outcome.error)
@@ -99,7 +101,7 @@ int runRecovery(const CommonOptions &common, const std::optional<RestoreOrder> &
                                 "again when the missing hosts are back"));
         return finish(outcome.error ? report(*outcome.error) : Success);
     };
-    return runCommand(*session, workflow, {preview, conclude, [&] { return finish(Pending); }});
+    return runWorkflowCommand(*session, workflow, {preview, conclude, [&] { return finish(Pending); }});
 }
 
 } // namespace

@@ -186,6 +186,30 @@ TEST_F(PlanCommand, prints_the_same_steps_as_json)
     EXPECT_GT(steps.size(), 15) << ended.out.toStdString();
 }
 
+TEST_F(PlanCommand, prints_full_scripts_with_secrets_masked)
+{
+    const QByteArray text = plan({"--diff"}).out;
+    const QByteArray json = plan({"-o", "json"}).out;
+    int labelled = 0;
+    for (const QJsonValue step : QJsonDocument::fromJson(json)["steps"].toArray()) {
+        for (const QJsonValue change : step["changes"].toArray()) {
+            const QJsonArray scripts = change["scripts"].toArray();
+            EXPECT_EQ(scripts.size(), change["commands"].toArray().size());
+            for (const QJsonValue script : scripts) {
+                const bool hasLabel = !change["commands"].toArray().contains(script);
+                labelled += static_cast<int>(hasLabel && script.toString().count('\n') > 5);
+                const QByteArray lastLine = script.toString().trimmed().section('\n', -1).toUtf8();
+                EXPECT_TRUE(text.contains(lastLine)) << lastLine.toStdString();
+            }
+        }
+    }
+    EXPECT_GT(labelled, 10);
+    EXPECT_TRUE(text.contains("<<< •••••"));
+    const Secrets secrets = FileSecretStore(sshd.path("secrets")).load({}).value();
+    for (const char *name : {"postgres/superuser", "patroni/rest", "backup/s3-key-secret", "backup/cipher-pass"})
+        EXPECT_FALSE((text + json).contains(secrets.value(name).reveal())) << name;
+}
+
 TEST_F(PlanCommand, asks_for_the_passphrase_of_sealed_secrets)
 {
     sealSecrets();

@@ -1,6 +1,7 @@
 // What scripts read with -o json, of commands that say more than core does. The program asks a sshd of the test's own, behind which every command
 // is answered by a script: nothing is done on this machine, and nothing leaves it.
 
+#include "tests/support/local_script.h"
 #include "tests/support/loopback_sshd.h"
 #include "tests/support/promised_fields.h"
 #include "tests/support/source_path.h"
@@ -84,17 +85,26 @@ protected:
         write(sshd_.path("asked.howdah"), text + more);
     }
 
+    [[nodiscard]] Ended run(const QStringList &arguments) const
+    {
+        const QStringList common{"asked.howdah", "--no-input",    "--secrets",
+                                 "secrets",      "--known-hosts", sshd_.knownHostsFile()};
+        return runHowdahctl(sshd_.path({}), arguments.mid(0, 1) + common + arguments.mid(1));
+    }
+
     /// What the command prints, with this exit code.
     QJsonValue ask(int code, const QStringList &arguments) const
     {
-        const QStringList common{"asked.howdah", "-o",      "json",          "--no-input",
-                                 "--secrets",    "secrets", "--known-hosts", sshd_.knownHostsFile()};
-        const Ended ended = runHowdahctl(sshd_.path({}), arguments.mid(0, 1) + common + arguments.mid(1));
+        const Ended ended = run(arguments + QStringList{"-o", "json"});
         EXPECT_EQ(ended.code, code) << arguments.join(' ').toStdString() << '\n' << ended.said;
         const QJsonDocument document = QJsonDocument::fromJson(ended.out);
         EXPECT_FALSE(document.isNull()) << ended.out.toStdString();
         return document.isArray() ? QJsonValue(document.array()) : QJsonValue(document.object());
     }
+
+    [[nodiscard]] QByteArray content(const QString &name) const { return contentOf(sshd_.path(name)); }
+    [[nodiscard]] bool exists(const QString &name) const { return QFile::exists(sshd_.path(name)); }
+    void storeSecrets(const QByteArray &json) const { write(sshd_.path("secrets"), json); }
 
 private:
     LoopbackSshd sshd_{{"ListenAddress 127.0.0.2", "ListenAddress 127.0.0.3"}};
@@ -112,7 +122,12 @@ TEST_F(PromisedOutput, OfPlan)
     answer("127.0.0.1", QByteArray(fresh).replace("Names=etcd.service\nLoadState=loaded\nActiveState=inactive",
                                                   "Names=etcd.service\nLoadState=loaded\nActiveState=active"));
     const QJsonValue blocked = ask(4, {"plan"});
-    expectPromised("plan.txt", {steps, blocked});
+    // Only a restore has undo commands.
+    const QByteArray backup = R"("backup":[{"label":"F","type":"full","timestamp":{"stop":1}}])";
+    answer("127.0.0.1", recorded("hosts/debian13-leader").replace(R"("backup":[])", backup));
+    project("main", 1, "backup: {type: posix}\n");
+    const QJsonValue restore = ask(6, {"restore", "--to", "2020-01-01T00:00:00Z", "--dry-run"});
+    expectPromised("plan.txt", {steps, blocked, restore});
 }
 
 TEST_F(PromisedOutput, OfCheck)
@@ -135,6 +150,43 @@ TEST_F(PromisedOutput, OfStatusAndOperations)
     const QJsonValue status = ask(0, {"status"});
     EXPECT_TRUE(status["members"].isArray() && status["alerts"].isArray()) << "more of them: status.txt, alerts.txt";
     expectPromised("operation.txt", {ask(0, {"reload", "pg1", "--yes"})});
+}
+
+TEST_F(PromisedOutput, OfADryRun)
+{
+    answer("127.0.0.1", recorded("hosts/debian13-leader"));
+    project("demo", 1);
+    storeSecrets(R"({"patroni/rest": "fake-rest-password"})");
+    const Ended ended = run({"reload", "pg1", "--yes", "--dry-run"});
+    EXPECT_EQ(ended.code, 6) << ended.said;
+    for (const char *part : {"$ POST /reload", "| set -- ", "| <<< •••••", "wait until the cluster shows the result"})
+        EXPECT_TRUE(ended.out.contains(part)) << part << '\n' << ended.out.toStdString();
+    EXPECT_EQ(ask(6, {"reload", "pg1", "--dry-run"})["steps"][0]["changes"][0]["wait_after"],
+              "the cluster shows the result");
+    EXPECT_EQ(ask(4, {"reload", "pg9", "--dry-run"})["blocked"].toArray().size(), 1);
+    EXPECT_EQ(run({"recover", "--dry-run"}).code, 0);
+    EXPECT_FALSE(exists("data/howdah/runs")) << "no host was locked, and nothing ran";
+}
+
+TEST_F(PromisedOutput, OfADryRunOfARotationStoresNoNewPassword)
+{
+    answer("127.0.0.1", recorded("hosts/debian12-fresh"));
+    project("shop", 1);
+    EXPECT_EQ(run({"deploy", "--dry-run"}).code, 6);
+    const QByteArray before = content("secrets");
+    EXPECT_EQ(run({"rotate", "--yes", "--dry-run"}).code, 6);
+    EXPECT_EQ(content("secrets"), before);
+}
+
+TEST_F(PromisedOutput, OfTheRunLogOfAnOperation)
+{
+    answer("127.0.0.1", recorded("hosts/debian13-leader"));
+    project("demo", 1);
+    const auto showsCommand = [](const Ended &ended) { return ended.said.find("| POST /reload") != std::string::npos; };
+    EXPECT_FALSE(showsCommand(run({"reload", "pg1", "--yes"})));
+    EXPECT_TRUE(showsCommand(run({"reload", "pg1", "--yes", "--verbose", "--journal", "reload.jsonl"})));
+    EXPECT_TRUE(content("reload.jsonl").contains(R"("step":"pg1/reload")"));
+    EXPECT_EQ(run({"reload", "pg1", "--yes", "--journal", "missing/reload.jsonl"}).code, 2);
 }
 
 TEST_F(PromisedOutput, OfRecover)
