@@ -88,19 +88,20 @@ TEST(Destruction, ThatResourceSaysWhatItDestroysAndAsksForPermission)
     EXPECT_TRUE(text.contains("allow_wipe"));
 }
 
-// forecast() says what is lost and what is to be typed; steer() refuses what forecast() refuses, and what nobody agreed to.
+// forecast() says what is lost and what is to be typed; OperationWorkflow puts both into its plan.
 TEST(Destruction, PatroniIsAskedToDestroyInOnePlace)
 {
     expectOnlyIn(QStringLiteral(R"re("/(failover|reinitialize|switchover)")re"),
                  {QStringLiteral("core/cluster/operation/operation_call.cpp")});
 }
 
-TEST(Destruction, AnOperationIsCarriedOutBySteerAlone)
+TEST(Destruction, AnOperationBecomesARequestInOnePlace)
 {
-    expectOnlyIn(QStringLiteral(R"(\bsteer\(operation)"), {QStringLiteral("app/howdahctl/commands/operate.cpp"),
-                                                           QStringLiteral("ui/monitor/operations/operation_run.cpp")});
     // Others look at a call, to show it or to name its member.
-    expectOnlyIn(QStringLiteral(R"(= callFor\(operation, before\);)"), {QStringLiteral("core/cluster/steer.cpp")});
+    expectOnlyIn(QStringLiteral(R"(restCommand\(.*\bcall\.request\b)"),
+                 {QStringLiteral("core/workflow/operation/operation_change.cpp")});
+    expectOnlyIn(QStringLiteral(R"(= operationChange\()"),
+                 {QStringLiteral("core/workflow/operation/operation_workflow.cpp")});
 }
 
 // Scratch folders of our own, made by mktemp in the same script; and in patroni_files.cpp a copy that was cut off, once there is a whole one.
@@ -150,7 +151,7 @@ TEST(Destruction, PatronisKeysAreRemovedInOnePlace)
     EXPECT_GT(text.indexOf("remove \"$scope\""), guard);
 }
 
-// recoveryPicture() says what is given up and what is to be typed; recover() refuses what it refuses, and copies or renames etcd's data first.
+// recoveryPicture() says what is given up and what is to be typed; its steps copy or rename etcd's data first.
 TEST(Destruction, EtcdIsMadeAnewInOnePlace)
 {
     expectOnlyIn(QStringLiteral(R"(ETCD_FORCE_NEW_CLUSTER)"), {QStringLiteral("core/recovery/etcd_commands.cpp")});
@@ -158,11 +159,8 @@ TEST(Destruction, EtcdIsMadeAnewInOnePlace)
     expectOnlyIn(QStringLiteral(R"(etcdctl --\S+ member remove)"),
                  {QStringLiteral("core/plan/etcd_member_commands.cpp")});
     expectOnlyIn(QStringLiteral(R"(etcdctl --\S+ del)"), {QStringLiteral("core/recovery/etcd_commands.cpp")});
-    expectOnlyIn(QStringLiteral(R"((forceEtcd|joinEtcd|forgetPosition)\(input_)"),
-                 {QStringLiteral("core/recovery/recover.cpp")});
-    expectOnlyIn(QStringLiteral(R"(\brecover\(\s*(\{|input\b))"),
-                 {QStringLiteral("app/howdahctl/commands/recovery_run.cpp"),
-                  QStringLiteral("ui/monitor/operations/operation_run.cpp")});
+    expectOnlyIn(QStringLiteral(R"((forceEtcd|joinEtcd|forgetPosition)\((?!const |context\b))"),
+                 {QStringLiteral("core/workflow/recovery/recovery_plan.cpp")});
 }
 
 namespace {
@@ -187,36 +185,24 @@ TEST(Destruction, DataGiveWayToARestoreInOnePlace)
     expectOnlyIn(QStringLiteral(R"(--type=time\b)"),
                  {QStringLiteral("core/recovery/restore_commands.cpp"),
                   QStringLiteral("core/plan/recipes/pgbackrest/verified_restore.py")});
-    expectOnlyIn(QStringLiteral(R"((putDataAside|takeCopy|endRecovery)\((step|input_))"),
-                 {QStringLiteral("core/recovery/recover.cpp")});
+    expectOnlyIn(QStringLiteral(R"((putDataAside|takeCopy|endRecovery)\((?!const ))"),
+                 {QStringLiteral("core/workflow/recovery/recovery_plan.cpp")});
 }
 
-// The three places that carry out what destroys: each asks the guard before it does anything.
-TEST(Destruction, WhoeverDestroysAsksTheGuardFirst)
+TEST(Destruction, TheExecutorAsksTheGuardBeforeAnyStep)
 {
-    struct Place {
-        QString path;
-        const char *head;
-        const char *guard;
-        const char *act;
-    };
-    for (const Place &place : {Place{QStringLiteral("core/run/engine/executor.cpp"), "Result<RunReport> execute(",
-                                     "consent.covers(plan.losses())", "HostWorker>("},
-                               Place{QStringLiteral("core/cluster/steer.cpp"), "Result<SteerOutcome> steer(",
-                                     "consent.covers(seen.peril.losses)", "carryOut("},
-                               Place{QStringLiteral("core/recovery/recover.cpp"), "Result<RecoverOutcome> recover(",
-                                     "consent.covers(forecast.peril.losses)", ".run()"}}) {
-        const qsizetype guard = placeIn(place.path, place.head, place.guard);
-        EXPECT_GT(guard, 0) << place.path.toStdString();
-        EXPECT_GT(placeIn(place.path, place.head, place.act), guard) << place.path.toStdString();
-    }
+    const QString path = QStringLiteral("core/run/engine/executor.cpp");
+    const qsizetype guard = placeIn(path, "Result<RunReport> execute(", "consent.covers(plan.losses())");
+    EXPECT_GT(guard, 0);
+    for (const char *act : {"workOn(", "undoSteps("})
+        EXPECT_GT(placeIn(path, "Result<RunReport> execute(", act), guard) << act;
 }
 
-// Nobody else runs a step, and nobody agrees for a person: a consent comes from what was typed.
+// Only the executor runs a step. A consent comes only from what a person has typed.
 TEST(Destruction, ThereIsNoWayPastTheGuard)
 {
-    expectOnlyIn(QStringLiteral(R"(\bHostWorker>\()"), {QStringLiteral("core/run/engine/executor.cpp")});
-    expectOnlyIn(QStringLiteral(R"(\brunStep\(step)"), {QStringLiteral("core/run/engine/executor.cpp")});
+    expectOnlyIn(QStringLiteral(R"(\brunStep\((?!const ))"), {QStringLiteral("core/run/engine/executor.cpp")});
+    expectOnlyIn(QStringLiteral(R"(\brunCommand\((?!const ))"), {QStringLiteral("core/run/engine/step_runner.cpp")});
     expectOnlyIn(QStringLiteral(R"(Consent::typed\()"),
                  {QStringLiteral("core/base/guard.cpp"), QStringLiteral("app/howdahctl/terminal/agreement.cpp"),
                   QStringLiteral("ui/monitor/operations/operation_dialog.cpp"),

@@ -320,6 +320,21 @@ TEST(Layering, what_is_pure_has_no_tools_for_anything_else)
     }
 }
 
+// They collect input and show events. Everything in between belongs to runWorkflow().
+TEST(Layering, the_programs_neither_lock_hosts_nor_execute_plans)
+{
+    static const QRegularExpression comment(QStringLiteral(R"(//.*)"));
+    // The lock() of a mutex or a weak pointer takes no argument.
+    static const QRegularExpression forbidden(QStringLiteral(
+        R"(\bRunLock\b|(\.|->)lock\(\s*[^\s)]|\b(execute|runStep|runCommand|runDirect)\(|(\.|->)(verify|beforeRun)\()"));
+    for (const char *folder : {"app", "ui"}) {
+        for (const QString &path : sourcesBelow(QLatin1String(folder))) {
+            const QRegularExpressionMatch found = forbidden.match(contentOf(path).remove(comment));
+            EXPECT_FALSE(found.hasMatch()) << path.toStdString() << ": " << found.captured().toStdString();
+        }
+    }
+}
+
 TEST(Layering, who_may_reveal_a_secret_is_known)
 {
     // A new name here is a decision: the value leaves the type that protects it.
