@@ -209,7 +209,7 @@ TEST(Destruction, ThereIsNoWayPastTheGuard)
                   QStringLiteral("ui/monitor/backups/recovery_dialog.cpp"),
                   QStringLiteral("ui/wizard/review/review_page.cpp")});
     expectOnlyIn(QStringLiteral(R"(\bagreed_ =)"),
-                 {QStringLiteral("core/base/guard.cpp"), QStringLiteral("ui/window/deploy_flow.cpp")});
+                 {QStringLiteral("core/base/guard.cpp"), QStringLiteral("ui/window/flows/deploy_flow.cpp")});
 }
 
 } // namespace howdah::test::destruction_test

@@ -1,4 +1,4 @@
-#include "ui/window/deploy_flow.h"
+#include "ui/window/flows/deploy_flow.h"
 
 #include "ui/wizard/review/update_dialog.h"
 

@@ -1,4 +1,4 @@
-#include "ui/window/start_flow.h"
+#include "ui/window/flows/start_flow.h"
 
 #include "core/cluster/journal/served_mark.h"
 #include "ui/start/connect_dialog.h"

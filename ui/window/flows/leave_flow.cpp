@@ -1,4 +1,4 @@
-#include "ui/window/leave_flow.h"
+#include "ui/window/flows/leave_flow.h"
 
 #include "core/base/moment.h"
 #include "ui/document/workspace.h"
