@@ -31,9 +31,6 @@ struct PlanInputs {
 /// the same values give the same plan to the byte. Needs facts of every host of the project.
 [[nodiscard]] Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs);
 
-/// plan(), or another of its shape.
-using Planner = std::function<Plan(const Project &, const ClusterFacts &, const PlanInputs &)>;
-
 /// PostgreSQL's parameters as the next deployment sets them for all members: the project's own, and what follows from the hosts' size. Empty:
 /// not every database host is in `facts`. Pure.
 [[nodiscard]] QMap<QString, QString> deployedParameters(const Project &project, const ClusterFacts &facts);

@@ -48,6 +48,7 @@ struct WorkflowInfo {
     /// Listed in the audit report, and used for time estimates, by its run log. Other workflows add to the event history instead.
     bool isDeployment = false;
     bool isRestore = false; ///< counts as a test of a backup
+    QString title{};        ///< heading of the Deploy page, translated: "Update"; "" = a plain deployment
 };
 
 /// One kind of change to a cluster. The runner (runner.h) calls these functions in the order below. An object serves one run, and keeps

@@ -1,7 +1,9 @@
 #include "ui/document/comparison.h"
 
 #include "core/tls/cluster_certificates.h"
+#include "core/workflow/deploy/deploy_workflow.h"
 #include "core/workflow/deploy/disks_to_wipe.h"
+#include "core/workflow/runner.h"
 #include "ui/document/hand_over.h"
 
 namespace howdah::ui {
@@ -12,15 +14,17 @@ Comparison::Comparison(HostKnowledge &knowledge, TransportFactory factory, QStri
     connect(&work_, &Background::runningChanged, this, &Comparison::runningChanged);
 }
 
-void Comparison::start(const Project &project, const Secrets &secrets)
+void Comparison::start(const Project &project, const Secrets &secrets, std::shared_ptr<SecretStore> store)
 {
+    const auto workflow = std::make_shared<DeployWorkflow>(std::move(store));
     const auto answered = [this](const QString &host, const Result<HostFacts> &facts) {
         handOver(this, [this, host, facts] { knowledge_.setAnswer(host, facts); });
     };
     work_.start(
-        [this, project, secrets, answered](const std::stop_token &stop) {
+        [this, project, secrets, workflow, answered](const std::stop_token &stop) {
             auto made = std::make_shared<ComparedPlan>();
             made->project = project;
+            made->workflow = workflow;
             Secrets complete = secrets;
             if (const Result<bool> certified = completeCertificates(project, complete, QDateTime::currentDateTimeUtc());
                 !certified) {
@@ -40,7 +44,7 @@ void Comparison::start(const Project &project, const Secrets &secrets)
             made->failures = std::move(found.failures);
             made->when = QDateTime::currentDateTimeUtc();
             if (made->failures.isEmpty())
-                made->plan = plan(project, made->facts, made->inputs);
+                static_cast<Prepared &>(*made) = planWorkflow(*workflow, static_cast<const Snapshot &>(*made));
             return made;
         },
         [this](const std::shared_ptr<ComparedPlan> &made) {

@@ -1,43 +1,31 @@
 #pragma once
 
-#include "core/plan/planner.h"
-#include "core/run/survey/survey.h"
 #include "core/workflow/maintenance_window.h"
+#include "core/workflow/workflow.h"
 #include "ui/document/background.h"
 #include "ui/document/host_knowledge.h"
 
-#include <QDateTime>
-
 namespace howdah::ui {
 
-/// What somebody wants of an update.
-struct UpdateWish {
-    bool system = false; ///< every package, not the cluster's alone
+/// A plan for the Deploy page, with the workflow that made it. If a host did not answer, the plan is empty and nothing may run.
+struct ComparedPlan : Prepared {
+    std::shared_ptr<Workflow> workflow{};
+    Transports transports{};      ///< still open
+    std::optional<Error> error{}; ///< why there is no plan
     MaintenanceWindow window{};
-};
 
-/// The project compared with its hosts at one moment: what a deployment would do.
-struct ComparedPlan {
-    Plan plan;
-    Project project; ///< of what
-    PlanInputs inputs;
-    ClusterFacts facts;
-    Transports transports;              ///< still open
-    QMap<QString, Error> failures;      ///< hosts that did not answer: then the plan is empty, and nothing may run
-    std::optional<Error> error;         ///< a file that the project names could not be read
-    QDateTime when;                     ///< UTC
-    std::optional<UpdateWish> update{}; ///< the plan is that of an update instead
     [[nodiscard]] bool isComplete() const { return failures.isEmpty() && !error; }
 };
 
-/// Makes ComparedPlans in the background.
+/// Plans a deployment in the background. It gathers the facts itself, to report each host as it answers and to keep the facts of the others
+/// if one does not.
 class Comparison final : public QObject {
     Q_OBJECT
 
 public:
     Comparison(HostKnowledge &knowledge, TransportFactory factory, QString knownHostsFile, QObject *parent = nullptr);
 
-    void start(const Project &project, const Secrets &secrets);
+    void start(const Project &project, const Secrets &secrets, std::shared_ptr<SecretStore> store);
     void requestStop() { work_.requestStop(); }
     [[nodiscard]] bool isRunning() const { return work_.isRunning(); }
     /// The last one; null before the first.

@@ -1,52 +1,11 @@
 #include "ui/document/deployment.h"
 
-#include "core/cluster/status/await_healthy.h"
-#include "core/run/engine/executor.h"
-#include "core/run/journal/journal.h"
-#include "core/run/journal/journal_folder.h"
-#include "core/run/lock/run_lock.h"
-#include "core/run/survey/settled_survey.h"
-#include "core/workflow/deploy/after_run.h"
-#include "core/workflow/deploy/confirm_plan.h"
-#include "core/workflow/update/update.h"
+#include "core/workflow/deploy/deploy_workflow.h"
+#include "core/workflow/runner.h"
 
 #include <utility>
 
 namespace howdah::ui {
-
-namespace {
-
-Planner plannerOf(const ComparedPlan &compared)
-{
-    return compared.update ? updatePlanner(compared.update->system) : Planner(plan);
-}
-
-ExecutorOptions limitsOf(const ComparedPlan &compared)
-{
-    ExecutorOptions limits;
-    if (compared.update)
-        limits.mayBegin = [window = compared.update->window] {
-            return !window.isOver(QDateTime::currentDateTimeUtc());
-        };
-    return limits;
-}
-
-/// Until the hosts were locked, anybody could change them. A run that goes on compares at that very moment, and the members that it finds
-/// may still be starting.
-Result<> confirmHere(const ComparedPlan &compared, const RunLock &lock, const TransportFactory &connect,
-                     const QString &knownHostsFile, const std::stop_token &stop)
-{
-    const auto look = [&]() -> Result<Survey> {
-        Survey now = settledSurvey(compared.project, lock.guarding(connect), lock.transports(),
-                                   {compared.update.has_value(), knownHostsFile}, {}, stop);
-        if (!now.failures.isEmpty())
-            return fail(now.failures.first());
-        return now;
-    };
-    return confirmPlan(compared.plan, compared.when, compared.project, compared.inputs, look, plannerOf(compared));
-}
-
-} // namespace
 
 bool DeploymentEnd::isProven() const
 {
@@ -62,23 +21,25 @@ Deployment::Deployment(TransportFactory factory, QString knownHostsFile, QObject
 
 Deployment::~Deployment() = default;
 
+WorkflowInfo Deployment::info() const
+{
+    return compared_ && compared_->workflow ? compared_->workflow->info(compared_->project) : WorkflowInfo();
+}
+
 void Deployment::start(std::shared_ptr<const ComparedPlan> compared, const Consent &consent)
 {
     compared_ = std::move(compared);
     summary_ = {};
     end_.reset();
-    waiting_.clear();
     drainTimer_.start();
-    work_.start(
-        [this, plan = compared_, consent,
-         journal = newJournalPath(journalFolder(), compared_->project.cluster, QDateTime::currentDateTimeUtc())](
-            const std::stop_token &stop) { return carryOut(*plan, consent, journal, stop); },
-        [this](DeploymentEnd end) {
-            drainTimer_.stop();
-            drain();
-            end_ = std::move(end);
-            Q_EMIT finished();
-        });
+    work_.start([this, plan = compared_, consent](const std::stop_token &stop) { return run(*plan, consent, stop); },
+                [this](DeploymentEnd end) {
+                    drainTimer_.stop();
+                    drain();
+                    notice_.clear();
+                    end_ = std::move(end);
+                    Q_EMIT finished();
+                });
     Q_EMIT started();
 }
 
@@ -113,97 +74,57 @@ void Deployment::requestStop()
 
 void Deployment::drain()
 {
-    std::vector<RunEvent> batch;
+    Pending batch;
     {
         const std::scoped_lock lock(mutex_);
-        batch.swap(waiting_);
+        batch = std::exchange(pending_, {});
     }
-    if (batch.empty())
+    if (batch.notice) {
+        notice_ = *batch.notice;
+        Q_EMIT noticeChanged();
+    }
+    if (batch.plan && compared_->window.from.isValid()) {
+        auto due = std::make_shared<ComparedPlan>(*compared_);
+        due->plan = std::move(*batch.plan);
+        due->window.from = {};
+        compared_ = std::move(due);
+        Q_EMIT started();
+    }
+    if (batch.events.empty())
         return;
-    for (const RunEvent &event : batch)
+    for (const RunEvent &event : batch.events)
         summary_.apply(event);
-    Q_EMIT events(batch);
+    Q_EMIT events(batch.events);
 }
 
-DeploymentEnd Deployment::carryOut(const ComparedPlan &compared, const Consent &consent, const QString &journalPath,
-                                   const std::stop_token &stop)
+DeploymentEnd Deployment::run(const ComparedPlan &compared, const Consent &consent, const std::stop_token &stop)
 {
-    DeploymentEnd end;
-    end.ofUpdate = compared.update.has_value();
-    if (!compared.plan.isEmpty()) {
-        Result<JournalWriter> journal = JournalWriter::open(journalPath);
-        if (!journal) {
-            end.error = journal.error();
-            return end;
-        }
-        end.journal = journalPath;
-        std::vector<HostNote> notes;
-        const QString task =
-            compared.update ? QStringLiteral("updates cluster %1") : QStringLiteral("deploys cluster %1");
-        const Result<RunLock> lock = RunLock::take(compared.transports, task.arg(compared.project.cluster), stop,
-                                                   [&](const QString &host, const QString &text) {
-                                                       notes.push_back({host, text});
-                                                   });
-        if (!lock) {
-            end.error = lock.error();
-            return end;
-        }
-        if (const Result<> confirmed = confirmHere(compared, *lock, connect_, knownHostsFile_, stop); !confirmed) {
-            end.error = confirmed.error();
-            return end;
-        }
-        const auto hand = [&](const RunEvent &event) {
-            journal->write(event);
-            const std::scoped_lock guard(mutex_);
-            waiting_.push_back(event);
-        };
-        Result<RunReport> done = execute(
-            compared.plan, lock->transports(), consent, Redactor(compared.inputs.secrets),
-            [&](const RunEvent &event) {
-                hand(event);
-                for (const HostNote &note : std::exchange(notes, {}))
-                    hand({event.time, note});
-            },
-            stop, limitsOf(compared));
-        if (!done) {
-            end.error = done.error();
-            return end;
-        }
-        end.run = *done;
-        if (journal->error())
-            end.journalEnded = journal->error()->what;
-        if (done->outcome != RunOutcome::Succeeded)
-            return end;
-    }
-
-    const auto look = [&]() -> Result<Survey> {
-        Survey now = survey(compared.project, connect_, compared.transports,
-                            {compared.update.has_value(), knownHostsFile_}, {}, stop);
-        if (!now.failures.isEmpty())
-            return fail(now.failures.first());
-        return now;
-    };
-    const Result<AfterRun> afterwards =
-        lookAfterRun(compared.project, compared.inputs, look, stop, plannerOf(compared));
-    if (!afterwards) {
-        end.error = afterwards.error();
-        return end;
-    }
-    const Survey &after = afterwards->found;
-    end.left = afterwards->left;
-    end.settings = afterwards->settings;
-    end.status =
-        awaitHealthy(compared.project, after.facts, liveLook(compared.project, connect_, after, knownHostsFile_), stop);
-    const Host *leader = compared.project.findHost(end.status->leader);
-    if (leader == nullptr)
-        return end;
-    for (const Host *balancer : compared.project.withRole(Role::Haproxy)) {
-        Result<Proof> proof = proveService(compared.project, *balancer, *after.transports[leader->name], stop);
-        if (proof)
-            end.proofs.push_back(*proof);
+    std::vector<HostNote> notes; // for the hosts' logs, which begin with the first event
+    const auto notify = [&](const QString &host, const QString &text) {
+        const std::scoped_lock lock(mutex_);
+        if (host.isEmpty())
+            pending_.notice = text;
         else
-            end.error = proof.error();
-    }
+            notes.push_back({host, text});
+    };
+    const auto starting = [this](const Plan &plan) {
+        const std::scoped_lock lock(mutex_);
+        pending_.notice = QString();
+        pending_.plan = plan;
+    };
+    const auto collect = [&](const RunEvent &event) {
+        const std::scoped_lock lock(mutex_);
+        pending_.events.push_back(event);
+        for (const HostNote &note : std::exchange(notes, {}))
+            pending_.events.push_back({event.time, note});
+    };
+    ClusterSession session(compared.project, {connect_, knownHostsFile_, notify}, compared.transports);
+    const RunOptions options{.events = collect, .starting = starting, .window = compared.window};
+    DeploymentEnd end{runWorkflow(*compared.workflow, compared, consent, session, options, stop), {}, {}};
+    if (const auto *converging = dynamic_cast<const ConvergingWorkflow *>(compared.workflow.get()))
+        static_cast<DeploymentResult &>(end) = converging->result();
+    if (const auto *deploy = dynamic_cast<const DeployWorkflow *>(compared.workflow.get()); deploy && end.status)
+        end.nextStep = deploy->nextStep();
     return end;
 }
 

@@ -1,10 +1,8 @@
 #pragma once
 
-#include "core/cluster/proof.h"
-#include "core/cluster/status/cluster_status.h"
-#include "core/facts/postgres/unmet_settings.h"
 #include "core/run/event.h"
 #include "core/run/report.h"
+#include "core/workflow/deploy/converging_workflow.h"
 #include "ui/document/comparison.h"
 
 #include <QTimer>
@@ -13,22 +11,17 @@
 
 namespace howdah::ui {
 
-/// How a deployment ended.
-struct DeploymentEnd {
-    std::optional<RunReport> run; ///< absent when nothing ran
-    std::optional<Plan> left;     ///< planned again afterwards: empty is the proof
-    std::optional<ClusterStatus> status;
-    std::optional<SettingsSeen> settings; ///< what PostgreSQL itself goes by
-    std::vector<Proof> proofs;            ///< one a load balancer
-    std::optional<Error> error;           ///< what went wrong besides failed steps
-    QString journal;                      ///< file
-    QString journalEnded;                 ///< why it lacks the end of the run; "" = it is whole
-    bool ofUpdate = false;
+/// How a run of the Deploy page ended. The DeploymentResult is empty unless the workflow is a ConvergingWorkflow.
+struct DeploymentEnd : Outcome, DeploymentResult {
+    QString nextStep; ///< what the user must do now; "" = nothing
+
+    /// A new plan is empty, and the cluster is healthy.
     [[nodiscard]] bool isProven() const;
+    /// The workflow reports success, whatever it verified.
+    [[nodiscard]] bool hasSucceeded() const { return !error && !summary.isEmpty(); }
 };
 
-/// Carries out a ComparedPlan in the background, plans again, and proves the service. Events are collected by the workers and handed over
-/// in batches, 25 times a second, whatever their number.
+/// Runs the workflow of a ComparedPlan in the background. Its events arrive in batches, 25 times a second, whatever their number.
 class Deployment final : public QObject {
     Q_OBJECT
 
@@ -36,7 +29,7 @@ public:
     Deployment(TransportFactory factory, QString knownHostsFile, QObject *parent = nullptr);
     ~Deployment() override;
 
-    /// Not while one is running. An empty plan proves the service alone.
+    /// Not while one is running. `compared` must have a workflow. An empty plan is only verified.
     void start(std::shared_ptr<const ComparedPlan> compared, const Consent &consent);
     /// Shows a run as start() does, without carrying anything out: one of the past, from its journal. Without an end it is unfinished.
     void replay(std::shared_ptr<const ComparedPlan> compared, const std::vector<RunEvent> &events,
@@ -46,35 +39,47 @@ public:
     /// Steps under way are ended cleanly.
     void requestStop();
     [[nodiscard]] bool isRunning() const { return work_.isRunning(); }
+    /// Running, but scheduled for later: no step has started yet.
+    [[nodiscard]] bool isScheduled() const { return isRunning() && compared_->window.from.isValid(); }
 
-    [[nodiscard]] std::shared_ptr<const ComparedPlan> compared() const
-    {
-        return compared_;
-    } ///< of this or the last run; null: none yet
-    [[nodiscard]] bool isUpdate() const { return compared_ && compared_->update; }
+    /// Of this or the last run; null: none yet.
+    [[nodiscard]] std::shared_ptr<const ComparedPlan> compared() const { return compared_; }
+    /// What the workflow of compared() says about itself.
+    [[nodiscard]] WorkflowInfo info() const;
     [[nodiscard]] const RunSummary &summary() const { return summary_; }
+    /// What the run is waiting for before its first step; "" = nothing.
+    [[nodiscard]] const QString &notice() const { return notice_; }
     [[nodiscard]] const std::optional<DeploymentEnd> &end() const { return end_; }
 
 Q_SIGNALS:
+    /// A scheduled run emits it again when it is due, because compared() then has the current plan.
     void started();
     /// In the order in which they happened; at most 25 signals a second.
     void events(const std::vector<howdah::RunEvent> &events);
+    void noticeChanged();
     void finished();
     void cleared();
 
 private:
+    /// What the worker has reported since the last drain().
+    struct Pending {
+        std::optional<QString> notice;
+        std::optional<Plan> plan;
+        std::vector<RunEvent> events;
+    };
+
     void drain();
-    [[nodiscard]] DeploymentEnd carryOut(const ComparedPlan &compared, const Consent &consent, const QString &journal,
-                                         const std::stop_token &stop);
+    [[nodiscard]] DeploymentEnd run(const ComparedPlan &compared, const Consent &consent, const std::stop_token &stop);
 
     TransportFactory connect_;
     QString knownHostsFile_;
     std::shared_ptr<const ComparedPlan> compared_;
     RunSummary summary_;
+    QString notice_;
     std::optional<DeploymentEnd> end_;
     QTimer drainTimer_;
     std::mutex mutex_;
-    std::vector<RunEvent> waiting_;
+    Pending pending_;
     Background work_; // last: its thread ends first
 };
 

@@ -1,12 +1,10 @@
 #include "ui/document/workspace.h"
 
 #include "core/project/required_secrets.h"
-#include "core/project/tls_names.h"
 #include "core/remote/ssh/ssh_transport.h"
 #include "core/secrets/chosen_secret_store.h"
 #include "core/secrets/file_secret_store.h"
-#include "core/secrets/generate.h"
-#include "core/tls/cluster_certificates.h"
+#include "core/workflow/deploy/secret_changes.h"
 
 #include <QDateTime>
 
@@ -67,9 +65,7 @@ Workspace::Workspace(Access access, QObject *parent)
     connect(&deployment, &Deployment::finished, this, [this] {
         if (!monitor.isWatching())
             seenFault_.reset();
-        const std::optional<DeploymentEnd> &end = deployment.end();
-        if (end && !end->ofUpdate && end->left && end->left->isEmpty() && deployment.compared())
-            vault.finishRotation(deployment.compared()->inputs.secrets);
+        vault.open(document.project().id); // the workflow may have changed the store
     });
     connect(&operations, &Operations::ended, this, changed);
     connect(&document, &ProjectDocument::changed, &knowledge, [this, doors = doorsOf(document.project())]() mutable {
@@ -130,15 +126,11 @@ void Workspace::reset(const Project &project, const QString &path, bool modified
 
 Secrets Workspace::completedSecrets()
 {
-    Secrets made;
-    for (const RequiredSecret &required : requiredSecrets(document.project())) {
-        if (required.generated && !vault.has(required.name))
-            made.insert(required.name, generatePassword());
-    }
     Secrets all = vault.secrets();
-    all.insert(made);
+    all.removeIf([](const auto &secret) { return secret.value().isEmpty(); });
     // What fails here, with the DBA's own CA, fails again in the comparison, which says so.
-    static_cast<void>(completeCertificates(document.project(), all, QDateTime::currentDateTimeUtc()));
+    static_cast<void>(generateMissingSecrets(document.project(), all));
+    Secrets made;
     Secrets renewed; // certificates near their end: these take the place of the old ones
     const Secrets changed = changedBetween(vault.secrets(), all);
     for (auto it = changed.cbegin(); it != changed.cend(); ++it)
@@ -153,25 +145,8 @@ Secrets Workspace::completedSecrets()
 
 void Workspace::compare()
 {
-    comparison.start(document.project(), completedSecrets());
+    comparison.start(document.project(), completedSecrets(), vault.store());
     vault.open(document.project().id);
-}
-
-bool Workspace::knowsAuthority() const
-{
-    return !document.project().security.caFile.isEmpty() || vault.has(QLatin1String(secret_name::authorityKey));
-}
-
-Result<> Workspace::renewCertificates()
-{
-    Secrets all = vault.secrets();
-    const Result<bool> made = completeCertificates(document.project(), all, QDateTime::currentDateTimeUtc(),
-                                                   certifiedHosts(document.project()));
-    if (!made)
-        return fail(made.error());
-    vault.set(changedBetween(vault.secrets(), all)); // and nothing else: what another program stored since stays
-    comparison.clear();
-    return {};
 }
 
 QStringList Workspace::missingSecrets() const

@@ -59,11 +59,6 @@ public:
     /// Compares the project with its hosts. Beside that the store is read again: where another program changed the secrets meanwhile, the
     /// vault no longer agrees with what was compared.
     void compare();
-    /// Is there a CA to sign certificates with? Without one another program may have made it since the secrets were read.
-    [[nodiscard]] bool knowsAuthority() const;
-    /// Makes new certificates for all hosts. They are on the hosts after the next deployment, which is compared anew.
-    /// Errors: as completeCertificates(). Not while work is under way, and only with a known CA: a second one would lock the cluster out.
-    [[nodiscard]] Result<> renewCertificates();
     /// Labels of secrets that only the DBA knows and that are missing: without them nothing can be planned.
     [[nodiscard]] QStringList missingSecrets() const;
     /// Has a deployment or an operation of this window ended since? What was seen of the hosts before is old.

@@ -68,8 +68,6 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
         tr("After a loss of power, or of etcd’s quorum: what every host has left, and what brings it back"));
     drift->setProperty("changesHosts", false);
     drift->setToolTip(tr("Where the cluster is not as the project says"));
-    renew = make(QStringLiteral("view-refresh"), tr("Re&new certificates…"), [this] { renewCertificates(); });
-    connect(&workspace_.vault, &SecretVault::statusChanged, this, &MonitorActions::update);
     terminal = make(QStringLiteral("dialog-scripts"), tr("SSH &terminal"), [this] { openShell(sshCommand); });
     terminal->setProperty("changesHosts", false);
     psql = make(QStringLiteral("dialog-scripts"), tr("Open ps&ql"), [this] { openShell(psqlCommand); });
@@ -229,13 +227,6 @@ void MonitorActions::updateCluster()
     for (QAction *action : {recover, charts, allLogs, report})
         action->setEnabled(watching_);
     drift->setEnabled(dynamicConfigOf(workspace_.monitor).has_value());
-    const QString stays = whyNoRenewal();
-    renew->setEnabled(stays.isEmpty());
-    renew->setToolTip(
-        !stays.isEmpty()
-            ? stays
-            : tr("New keys and certificates for all hosts; the old ones open nothing any more. Review shows "
-                 "what changes"));
 }
 
 void MonitorActions::updateMember()
@@ -292,28 +283,6 @@ void MonitorActions::updateBackups()
     if (back.refused && status.leader.isEmpty() && project.backup.type != RepositoryType::None)
         back.refused->what = tr("There is no leader: recover the cluster first");
     judge(restore, back);
-}
-
-QString MonitorActions::whyNoRenewal() const
-{
-    return readOnly_                                                ? tr("Read-only is on")
-           : !workspace_.document.project().security.tls            ? tr("The cluster runs without TLS")
-           : workspace_.vault.status() != SecretVault::Status::Open ? tr("The secrets are not open")
-           : !workspace_.knowsAuthority()
-               ? tr("The cluster’s CA is not known yet: compare with the hosts in Review first")
-           : workspace_.isBusy() ? tr("Something else is under way")
-                                 : QString();
-}
-
-void MonitorActions::renewCertificates()
-{
-    // Work may have begun since the action was offered.
-    if (const QString why = whyNoRenewal(); !why.isEmpty())
-        Q_EMIT told(why);
-    else if (const Result<> renewed = workspace_.renewCertificates(); !renewed)
-        Q_EMIT told(renewed.error().what);
-    else
-        Q_EMIT reviewRequested();
 }
 
 void MonitorActions::failOverTo(const QString &candidate)

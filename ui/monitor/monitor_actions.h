@@ -43,7 +43,6 @@ public:
     QAction *allLogs;
     QAction *report;   ///< for audits
     QAction *clients;  ///< how they connect; changes nothing
-    QAction *renew;    ///< certificates
     QAction *terminal; ///< changes nothing by itself
     QAction *psql;     ///< likewise
 
@@ -82,8 +81,6 @@ private:
     void open(QDialog *dialog);
     void ask(const Operation &operation);
     void pauseFailover();
-    [[nodiscard]] QString whyNoRenewal() const; ///< "" = the certificates can be renewed
-    void renewCertificates();
     void openShell(QStringList (*commandFor)(const Project &, const Host &, const QString &knownHostsFile));
 
     Workspace &workspace_;

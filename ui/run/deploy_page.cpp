@@ -2,6 +2,7 @@
 
 #include "core/base/moment.h"
 #include "ui/document/connection_dialog.h"
+#include "ui/document/sentence.h"
 #include "ui/run/lane_text.h"
 #include "ui/run/lane_view.h"
 #include "ui/run/log_area.h"
@@ -75,6 +76,7 @@ DeployPage::DeployPage(Workspace &workspace, QWidget *parent)
     Deployment &deployment = workspace_.deployment;
     connect(&deployment, &Deployment::started, this, &DeployPage::begin);
     connect(&deployment, &Deployment::events, this, &DeployPage::take);
+    connect(&deployment, &Deployment::noticeChanged, this, &DeployPage::refreshHead);
     connect(&deployment, &Deployment::finished, this, &DeployPage::finish);
     connect(&deployment, &Deployment::cleared, this, [this] {
         begun_ = false;
@@ -153,7 +155,8 @@ void DeployPage::refresh()
     for (QWidget *widget : std::initializer_list<QWidget *>{bar_, lanes_, logs_})
         widget->setVisible(begun_);
     nothing_->setVisible(!begun_);
-    setTitle(workspace_.deployment.isUpdate() ? tr("Update") : tr("Deploy"));
+    const QString title = workspace_.deployment.info().title;
+    setTitle(title.isEmpty() ? tr("Deploy") : title);
     refreshFailures();
     refreshResult();
     refreshHead();
@@ -182,8 +185,10 @@ QString DeployPage::countsText() const
         return text;
     if (stopping_)
         return text + QStringLiteral(". ") + tr("Stopping: steps under way are ended cleanly");
+    if (const QString &notice = workspace_.deployment.notice(); !notice.isEmpty())
+        return text + QStringLiteral(". ") + sentence(workspace_.document.project(), notice);
     if (planned == 0 || timeline_.outcome() == RunOutcome::Succeeded)
-        return text + QStringLiteral(". ") + tr("Comparing again and proving the service…");
+        return text + QStringLiteral(". ") + tr("Verifying the result…");
     if (failed > 0)
         return text + QStringLiteral(". ") + tr("The other hosts go on");
     return text;
@@ -259,6 +264,8 @@ void DeployPage::refreshResult()
                            || (end->error && end->error->kind == ErrorKind::Cancelled);
     if (end->isProven())
         showDone(*end);
+    else if (end->hasSucceeded())
+        showSummary(*end);
     else if (cancelled)
         showStopped(whatIsLeft());
     else if (end->run && end->run->outcome == RunOutcome::Failed)
@@ -270,9 +277,8 @@ void DeployPage::refreshResult()
 void DeployPage::showStopped(const QString &detail)
 {
     const std::optional<RunReport> &run = workspace_.deployment.end()->run;
-    const QString headline = run && run->outOfTime              ? tr("The time is over, and no host is half done")
-                             : workspace_.deployment.isUpdate() ? tr("You stopped the update")
-                                                                : tr("You stopped the deployment");
+    const QString headline =
+        run && run->outOfTime ? tr("The time is over, and no host is half done") : tr("You stopped the run");
     result_->setResult(Tone::Warn, headline, detail, {});
     result_->clearButtons();
     QPushButton *resume = result_->addButton(tr("&Resume"));
@@ -287,7 +293,8 @@ void DeployPage::showStopped(const QString &detail)
 void DeployPage::showDone(const DeploymentEnd &end)
 {
     const Project &project = workspace_.deployment.compared()->project;
-    result_->setResult(Tone::Ok, tr("%1 runs, and it was proved").arg(project.cluster), {}, proofLines(project, end));
+    result_->setResult(Tone::Ok, tr("%1 runs, and it was proved").arg(project.cluster), end.nextStep,
+                       proofLines(project, end));
     result_->clearButtons();
     QPushButton *monitor = result_->addButton(tr("&Open Monitor"));
     monitor->setDefault(true);
@@ -298,17 +305,26 @@ void DeployPage::showDone(const DeploymentEnd &end)
     result_->setVisible(true);
 }
 
+void DeployPage::showSummary(const DeploymentEnd &end)
+{
+    result_->setResult(Tone::Ok, end.summary, end.details.join(QLatin1Char('\n')), {});
+    result_->clearButtons();
+    result_->setVisible(true);
+}
+
 void DeployPage::showUnproven(const DeploymentEnd &end)
 {
     const Project &project = workspace_.deployment.compared()->project;
-    const std::vector<ProofLine> lines = proofLines(project, end);
+    const std::vector<ProofLine> lines = end.left ? proofLines(project, end) : std::vector<ProofLine>();
     if (!end.run && !end.left) {
         result_->setVisible(false);
         return;
     }
+    QStringList detail{end.error ? sentence(project, end.error->what) : QString(),
+                       end.error ? sentence(project, end.error->hint) : QString(), end.nextStep};
+    detail.removeAll(QString());
     result_->setResult(Tone::Warn, tr("Every step ended well, but the proof is not complete"),
-                       tr("Howdah compares what the hosts are with the design afterwards; this is what it found."),
-                       lines);
+                       detail.join(QLatin1Char('\n')), lines);
     result_->clearButtons();
     QPushButton *resume = result_->addButton(tr("&Prove again"));
     resume->setDefault(true);
@@ -342,7 +358,7 @@ QString DeployPage::whatIsLeft() const
 
 void DeployPage::askToStop()
 {
-    stopQuestion_->setHeadline(workspace_.deployment.isUpdate() ? tr("Stop the update?") : tr("Stop the deployment?"));
+    stopQuestion_->setHeadline(tr("Stop this run?"));
     stopQuestion_->setDetail(whatIsLeft() + QLatin1Char('\n') + tr("What is done stays; nothing is undone."));
     stopQuestion_->clearButtons();
     QPushButton *keep = stopQuestion_->addButton(tr("Keep r&unning"));
@@ -371,7 +387,8 @@ void DeployPage::saveEvidence()
     const std::shared_ptr<const ComparedPlan> compared = workspace_.deployment.compared();
     if (!compared || !workspace_.deployment.end())
         return;
-    const QString text = evidenceText(compared->project, *workspace_.deployment.end(), workspace_.deployment.summary());
+    const QString text = evidenceText(compared->project, *workspace_.deployment.end(), workspace_.deployment.summary(),
+                                      workspace_.deployment.info().title);
     askWhereToSave(this, tr("Save the evidence"), QStringLiteral("%1-evidence.txt").arg(compared->project.cluster),
                    tr("Text (*.txt)"), [this, text](const QString &path) {
                        const QString problem = writeText(path, text);

@@ -50,6 +50,7 @@ private:
     void refreshResult();
     void showStopped(const QString &detail);
     void showDone(const DeploymentEnd &end);
+    void showSummary(const DeploymentEnd &end);
     void showUnproven(const DeploymentEnd &end);
     void askToStop();
     [[nodiscard]] QString countsText() const;

@@ -87,12 +87,10 @@ void addPlan(std::vector<ProofLine> &lines, const Project &project, const Deploy
     }
     if (end.left->isEmpty()) {
         const bool isUnmet = end.settings && !end.settings->unmet.empty();
-        lines.push_back(
-            {State::Ok,
-             isUnmet ? Words::tr("Planned again: Deploy has done its part")
-                     : Words::tr("Planned again: nothing is left to do"),
-             (end.ofUpdate ? Words::tr("%1 hosts run their newest packages") : Words::tr("%1 hosts match the design"))
-                 .arg(project.hosts.size())});
+        lines.push_back({State::Ok,
+                         isUnmet ? Words::tr("Planned again: Deploy has done its part")
+                                 : Words::tr("Planned again: nothing is left to do"),
+                         Words::tr("%1 hosts were checked").arg(project.hosts.size())});
         return;
     }
     QStringList left;
@@ -134,19 +132,20 @@ std::vector<ProofLine> proofLines(const Project &project, const DeploymentEnd &e
     addPlan(lines, project, end);
     if (end.settings)
         addSettings(lines, *end.settings);
-    if (!end.journalEnded.isEmpty())
-        lines.push_back({State::Warning, Words::tr("The run is not kept whole"), end.journalEnded});
+    if (!end.runLogError.isEmpty())
+        lines.push_back({State::Warning, Words::tr("The run is not kept whole"), end.runLogError});
     return lines;
 }
 
-QString evidenceText(const Project &project, const DeploymentEnd &end, const RunSummary &summary)
+QString evidenceText(const Project &project, const DeploymentEnd &end, const RunSummary &summary, const QString &title)
 {
     QStringList lines;
-    lines << (end.ofUpdate ? Words::tr("Update of %1") : Words::tr("Deployment of %1")).arg(project.cluster);
+    lines << (title.isEmpty() ? Words::tr("Deployment of %1").arg(project.cluster)
+                              : QStringLiteral("%1: %2").arg(title, project.cluster));
     if (summary.started != 0)
         lines << Words::tr("Started %1, took %2").arg(timeText(summary.started), durationText(summary.milliseconds));
-    if (!end.journal.isEmpty())
-        lines << Words::tr("Journal: %1").arg(end.journal);
+    if (!end.runLog.isEmpty())
+        lines << Words::tr("Journal: %1").arg(end.runLog);
     lines << QString();
     for (const ProofLine &line : proofLines(project, end)) {
         lines << QStringLiteral("[%1] %2").arg(word(line.state), line.text);

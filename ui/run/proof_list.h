@@ -18,7 +18,8 @@ struct ProofLine {
 /// planning again finds nothing to do.
 [[nodiscard]] std::vector<ProofLine> proofLines(const Project &project, const DeploymentEnd &end);
 
-/// The same with the run's steps, as a text to keep.
-[[nodiscard]] QString evidenceText(const Project &project, const DeploymentEnd &end, const RunSummary &summary);
+/// The same with the run's steps, as a text to keep. `title` is WorkflowInfo::title.
+[[nodiscard]] QString evidenceText(const Project &project, const DeploymentEnd &end, const RunSummary &summary,
+                                   const QString &title = {});
 
 } // namespace howdah::ui

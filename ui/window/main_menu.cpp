@@ -20,7 +20,7 @@ MainMenu::MainMenu(QMenuBar &bar, Workspace &workspace, MonitorActions &actions,
     fillFile(*bar_.addMenu(tr("&File")));
     fillEdit(*bar_.addMenu(tr("&Edit")), workspace);
     fillView(*bar_.addMenu(tr("&View")));
-    fillOperations(actions);
+    fillOperations(workspace, actions);
     openHelp_ = fillHelpMenu(*bar_.addMenu(tr("&Help")), window,
                              [this] { return helpPage_ ? helpPage_() : QStringLiteral("index"); });
 }
@@ -142,16 +142,40 @@ QMenu *MainMenu::addProjectMenu(const QString &title)
     return menu;
 }
 
-void MainMenu::fillOperations(MonitorActions &actions)
+void MainMenu::fillMaintenance(QMenu &menu, const ProjectDocument &document)
+{
+    const auto offer = [&](const char *picture, const QString &text, Maintenance task) {
+        QAction *action = add(menu, picture, text);
+        connect(action, &QAction::triggered, this, [this, task] { Q_EMIT maintenanceChosen(task); });
+        return action;
+    };
+    offer("view-refresh", tr("Update pac&kages…"), Maintenance::Update);
+    offer("lock", tr("Rotate pass&words…"), Maintenance::RotatePasswords);
+    QAction *renew = offer("view-refresh", tr("Re&new certificates…"), Maintenance::RenewCertificates);
+    QAction *authority = offer("fingerprint", tr("Rotate the C&A…"), Maintenance::RotateAuthority);
+    QAction *giveBack = offer("edit-undo", tr("&Give back adopted servers…"), Maintenance::GiveBack);
+    const auto follow = [&document, renew, authority, giveBack] {
+        const Project &project = document.project();
+        for (QAction *action : {renew, authority}) {
+            action->setEnabled(project.security.tls);
+            action->setToolTip(project.security.tls ? QString() : tr("The cluster runs without TLS"));
+        }
+        giveBack->setVisible(
+            std::ranges::any_of(project.hosts, [](const Host &host) { return !host.adopt.isEmpty(); }));
+    };
+    connect(&document, &ProjectDocument::changed, this, follow);
+    follow();
+}
+
+void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
 {
     QMenu *cluster = addProjectMenu(tr("&Cluster"));
     cluster->addActions({actions.switchover, actions.cancelSwitchover, actions.failover});
     cluster->addSeparator();
     cluster->addActions({actions.pause, actions.configure, actions.drift});
+    cluster->addAction(actions.recover);
     cluster->addSeparator();
-    QAction *update = add(*cluster, "view-refresh", tr("Update pac&kages…"));
-    connect(update, &QAction::triggered, this, &MainMenu::updateWanted);
-    cluster->addActions({actions.recover, actions.renew});
+    fillMaintenance(*cluster, workspace.document);
     cluster->addSeparator();
     cluster->addActions({actions.clients, actions.charts, actions.allLogs, actions.report});
     connect(cluster, &QMenu::aboutToShow, &actions, &MonitorActions::update); // work may have begun or ended since

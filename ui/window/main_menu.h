@@ -1,6 +1,7 @@
 #pragma once
 
 #include "ui/widgets/panes.h"
+#include "ui/window/flows/deploy_flow.h"
 #include "ui/wizard/step.h"
 
 #include <QKeySequence>
@@ -53,7 +54,7 @@ Q_SIGNALS:
     void stepChosen(howdah::ui::Step step);
     void monitorChosen();
     void backupsChosen(); ///< the mode, not the step
-    void updateWanted();
+    void maintenanceChosen(howdah::ui::Maintenance task);
     void locatorWanted();
     void paneWanted(howdah::ui::PaneOrder order);
     void settingsWanted();
@@ -62,7 +63,8 @@ private:
     void fillFile(QMenu &menu);
     void fillEdit(QMenu &menu, Workspace &workspace);
     void fillView(QMenu &menu);
-    void fillOperations(MonitorActions &actions);
+    void fillOperations(Workspace &workspace, MonitorActions &actions);
+    void fillMaintenance(QMenu &menu, const ProjectDocument &document);
     QMenu *addProjectMenu(const QString &title);
     QAction *add(QMenu &menu, const char *picture, const QString &text, const QKeySequence &shortcut = {});
 

@@ -6,15 +6,12 @@
 #include "ui/monitor/backups/backup_view.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
-#include "ui/run/deploy_page.h"
 #include "ui/start/start_page.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/panes.h"
 #include "ui/widgets/screen_room.h"
-#include "ui/widgets/text.h"
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/leave_flow.h"
-#include "ui/window/flows/start_flow.h"
 #include "ui/window/locator.h"
 #include "ui/window/main_menu.h"
 #include "ui/window/mode_bar.h"
@@ -22,25 +19,15 @@
 #include "ui/window/notifier.h"
 #include "ui/window/production_mark.h"
 #include "ui/window/project_files.h"
-#include "ui/window/project_targets.h"
 #include "ui/window/read_only_memory.h"
 #include "ui/window/recent_keeper.h"
-#include "ui/window/settings_dialog.h"
 #include "ui/window/status_line.h"
 #include "ui/window/window_words.h"
-#include "ui/wizard/backups/backups_page.h"
-#include "ui/wizard/disks/disks_page.h"
-#include "ui/wizard/hosts/hosts_page.h"
-#include "ui/wizard/network/network_page.h"
-#include "ui/wizard/postgres/postgres_page.h"
-#include "ui/wizard/review/review_page.h"
 #include "ui/wizard/setup_view.h"
 
 #include <QCloseEvent>
-#include <QFileInfo>
 #include <QMenuBar>
 #include <QSettings>
-#include <QShortcut>
 #include <QStackedWidget>
 #include <QStatusBar>
 #include <QVBoxLayout>
@@ -49,9 +36,6 @@ namespace howdah::ui {
 
 namespace {
 
-constexpr int setUpMode = 0;
-constexpr int monitorMode = 1;
-constexpr int backupsMode = 2;
 constexpr auto geometryKey = "window/geometry";
 
 } // namespace
@@ -145,166 +129,6 @@ void MainWindow::goTo(Step step)
     setup_->goTo(step);
 }
 
-void MainWindow::connectMenu()
-{
-    connect(menu_->file().create, &QAction::triggered, this, [this] {
-        if (hasProject())
-            Q_EMIT newProjectWanted();
-        else
-            files_->begin(newProject(), false);
-    });
-    connect(menu_->file().open, &QAction::triggered, files_, &ProjectFiles::chooseFile);
-    connect(files_, &ProjectFiles::fileChosen, this, &MainWindow::openProject);
-    connect(menu_->file().save, &QAction::triggered, this, [this] { files_->save(); });
-    connect(menu_->file().saveAs, &QAction::triggered, this, [this] { files_->saveAs(); });
-    connect(menu_->file().closeProject, &QAction::triggered, this, &MainWindow::closeProject);
-    connect(menu_->file().quit, &QAction::triggered, this, &QWidget::close);
-    connect(menu_, &MainMenu::projectChosen, this, &MainWindow::openProject);
-    connect(menu_, &MainMenu::locatorWanted, this, [this] { locator_->setFocus(Qt::ShortcutFocusReason); });
-    connect(menu_, &MainMenu::setUpChosen, this, [this] { modeBar_->setMode(setUpMode); });
-    connect(menu_, &MainMenu::clustersChosen, this, &MainWindow::clustersWanted);
-    connect(menu_, &MainMenu::stepChosen, this, &MainWindow::goTo);
-    connect(menu_, &MainMenu::monitorChosen, this, &MainWindow::showMonitor);
-    connect(menu_, &MainMenu::backupsChosen, this, [this] { modeBar_->setMode(backupsMode); });
-    connect(menu_, &MainMenu::paneWanted, this, [this](PaneOrder order) { goToPane(this, order); });
-    connect(menu_, &MainMenu::told, this, [this](const QString &text) { status_->say(State::Ok, text); });
-    menu_->setHelpPage([this] { return helpPage(); });
-    connect(menu_, &MainMenu::settingsWanted, this, [this] {
-        auto *dialog = new SettingsDialog(this);
-        connect(dialog, &SettingsDialog::changed, this, &MainWindow::preferencesChanged);
-        dialog->open();
-    });
-}
-
-void MainWindow::makeStart()
-{
-    start_ = new StartPage(recent_);
-    stack_->addWidget(start_);
-    connectStart();
-}
-
-void MainWindow::connectStart()
-{
-    connect(start_, &StartPage::newRequested, menu_->file().create, &QAction::trigger);
-    connect(start_, &StartPage::openFileRequested, menu_->file().open, &QAction::trigger);
-    connect(start_, &StartPage::openRequested, this, &MainWindow::openProject);
-    connect(start_, &StartPage::openReadOnlyRequested, this, [this](const QString &path) { files_->open(path, true); });
-    auto *flow = new StartFlow(*workspace_, recent_, *files_, *start_, this);
-    connect(flow, &StartFlow::labReady, this, &MainWindow::labReady);
-    connect(flow, &StartFlow::clusterConnected, this, &MainWindow::showMonitor);
-    connect(menu_->file().import, &QAction::triggered, this, [this, flow] {
-        if (hasProject())
-            Q_EMIT newProjectWanted(true);
-        else
-            flow->openImport({});
-    });
-    connect(&recent_, &RecentProjects::changed, this, &MainWindow::markProduction);
-    connect(&recent_, &RecentProjects::changed, menu_, [this] { menu_->setRecent(recent_); });
-    menu_->setRecent(recent_);
-}
-
-void MainWindow::makeSetup()
-{
-    setup_ = new SetupView(*workspace_);
-    stack_->addWidget(setup_);
-    auto *hosts = new HostsPage(*workspace_);
-    setup_->setPage(Step::Hosts, hosts);
-    setup_->setPage(Step::Disks, new DisksPage(*workspace_));
-    setup_->setPage(Step::Postgres, new PostgresPage(*workspace_));
-    setup_->setPage(Step::Backups, new BackupsPage(*workspace_));
-    setup_->setPage(Step::Network, new NetworkPage(*workspace_));
-    auto *review = new ReviewPage(*workspace_);
-    setup_->setPage(Step::Review, review);
-    setup_->setFooterButton(Step::Review, review->deployButton());
-    auto *deploy = new DeployPage(*workspace_);
-    setup_->setPage(Step::Deploy, deploy);
-    stack_->addWidget(monitor_);
-    backups_ = new BackupView(*workspace_);
-    stack_->addWidget(backups_);
-    connect(backups_, &BackupView::backupRequested, monitor_->actions().backUp, &QAction::trigger);
-    connect(backups_, &BackupView::restoreRequested, &monitor_->actions(), &MonitorActions::restoreTo);
-    connect(backups_, &BackupView::settingsRequested, this, [this] { goTo(Step::Backups); });
-    connect(&monitor_->actions(), &MonitorActions::reviewRequested, this, [this] {
-        goTo(Step::Review);
-        if (!workspace_->isBusy())
-            workspace_->comparison.clear(); // whoever comes from the running cluster wants to see it as it is
-        maybeCompare();
-    });
-    connect(monitor_, &MonitorPage::alertRaised, this,
-            [this](const Alert &alert) { notifier_->tell(workspace_->document.title(), alert.what, true); });
-    connect(&monitor_->actions(), &MonitorActions::told, this, [this](const QString &text) {
-        status_->say(State::Ok, text);
-        notifier_->tell(workspace_->document.title(), text, false);
-    });
-    connect(monitor_, &MonitorPage::stateChanged, this, [this](State state, const QString &text) {
-        modeBar_->setProject(workspace_->document.title(), state, text);
-        status_->say(state, QStringLiteral("%1: %2").arg(workspace_->document.title(), text));
-    });
-    connect(hosts, &HostsPage::importRequested, menu_->file().import, &QAction::trigger);
-    connect(review, &ReviewPage::deployRequested, this, [this](const auto &compared, const Consent &consent) {
-        saveBeforeDeploy([this, compared, consent] { flow_->deploy(compared, consent); });
-    });
-    connect(menu_, &MainMenu::updateWanted, flow_, &DeployFlow::update);
-    connect(deploy, &DeployPage::resumeRequested, this, [this] { saveBeforeDeploy([this] { flow_->resume(); }); });
-    connect(deploy, &DeployPage::monitorRequested, this, &MainWindow::showMonitor);
-    connect(review, &ReviewPage::runRequested, this, [this] { goTo(Step::Deploy); });
-    connect(deploy, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
-    connect(flow_, &DeployFlow::started, this, [this] {
-        monitor_->stop();
-        goTo(Step::Deploy);
-        showDeployed();
-    });
-    connect(flow_, &DeployFlow::refused, notices_, &NoticeArea::showError);
-    connect(flow_, &DeployFlow::reviewNeeded, this, [this] { goTo(Step::Review); });
-}
-
-/// The file must describe what is on the hosts: Monitor and every later deployment rely on it.
-void MainWindow::saveBeforeDeploy(const std::function<void()> &deploy)
-{
-    if (flow_->isReadOnly())
-        deploy(); // reports the refusal
-    else
-        files_->ensureSaved(deploy);
-}
-
-void MainWindow::connectWork()
-{
-    connect(files_, &ProjectFiles::opened, this, &MainWindow::showProject);
-    connect(files_, &ProjectFiles::saved, this, [this] {
-        status_->say(State::Ok, tr("Saved %1").arg(workspace_->document.path()));
-        updateTitles();
-    });
-    connect(&workspace_->document, &ProjectDocument::changed, this, &MainWindow::updateTitles);
-    connect(&workspace_->document, &ProjectDocument::pathChanged, this, &MainWindow::updateTitles);
-    connect(&workspace_->document, &ProjectDocument::modifiedChanged, this, &MainWindow::updateTitles);
-    connect(&workspace_->vault, &SecretVault::statusChanged, this, &MainWindow::updateTitles);
-    connect(&workspace_->vault, &SecretVault::statusChanged, this, &MainWindow::maybeCompare);
-    connect(setup_, &SetupView::stepChanged, this, &MainWindow::maybeCompare);
-    connect(setup_, &SetupView::stepChanged, this, &MainWindow::placeQuestions);
-    connect(&workspace_->operations, &Operations::changed, this,
-            [this] { status_->setWork(workLine(workspace_->operations.titles())); });
-    connect(&workspace_->check, &HostCheck::finished, this, [this](int answered, int hosts, qint64 milliseconds) {
-        status_->say(
-            answered == hosts ? State::Ok : State::Warning,
-            tr("Check finished: %1 of %2 hosts in %3").arg(answered).arg(hosts).arg(durationText(milliseconds)));
-    });
-    connect(&workspace_->comparison, &Comparison::changed, this, [this] {
-        if (const auto compared = workspace_->comparison.latest())
-            status_->say(compared->isComplete() ? State::Ok : State::Problem,
-                         tr("Compared with %n host(s)", nullptr, static_cast<int>(compared->facts.size())));
-    });
-    connect(&workspace_->deployment, &Deployment::finished, this, [this] {
-        const StepStatus status = statusOf(Step::Deploy, *workspace_);
-        const QString text = QStringLiteral("%1: %2").arg(workspace_->document.title(), status.line);
-        const bool isMonitored = workspace_->monitor.isWatching();
-        status_->say(status.state, status.state != State::Ok || isMonitored ? text : tr("%1; not monitored").arg(text));
-        updateTitles();
-        notifier_->tell(tr("Deployment"), text, status.state == State::Problem);
-    });
-    connect(&workspace_->deployment, &Deployment::started, this, &MainWindow::updateTitles);
-    connect(&workspace_->deployment, &Deployment::events, this, &MainWindow::showDeployed);
-}
-
 void MainWindow::showMonitor()
 {
     modeBar_->setMode(monitorMode);
@@ -320,7 +144,7 @@ void MainWindow::showMode(int mode)
         stack_->setCurrentWidget(mode == monitorMode ? static_cast<QWidget *>(monitor_) : backups_);
     } else {
         // A running cluster stays monitored. A deployment restarts services on purpose, and reports its own progress.
-        if (!workspace_->hasServed() || workspace_->deployment.isRunning())
+        if (!workspace_->hasServed() || (workspace_->deployment.isRunning() && !workspace_->deployment.isScheduled()))
             monitor_->stop();
         stack_->setCurrentWidget(setup_);
         updateTitles();
@@ -374,91 +198,12 @@ void MainWindow::showProject()
         showMonitor();
 }
 
-void MainWindow::maybeCompare()
-{
-    // Whoever comes to Review for the first time wants to see what is there; later it is asked for.
-    const bool ready = hasProject() && setup_->step() == Step::Review
-                       && workspace_->vault.status() == SecretVault::Status::Open
-                       && !workspace_->document.project().hosts.empty() && !workspace_->document.hasProblems()
-                       && workspace_->missingSecrets().isEmpty();
-    const std::shared_ptr<const ComparedPlan> latest = workspace_->comparison.latest();
-    const bool isOld = !latest || workspace_->hasChangedHostsSince(latest->when);
-    if (ready && isOld && !workspace_->isBusy())
-        workspace_->compare();
-}
-
 void MainWindow::closeProject()
 {
     leave_->leaveProject([this] {
         files_->end();
         showStart();
     });
-}
-
-void MainWindow::showDeployed()
-{
-    if (!hasProject() || stack_->currentWidget() != setup_ || workspace_->monitor.isWatching())
-        return;
-    const StepStatus deployed = statusOf(Step::Deploy, *workspace_);
-    modeBar_->setProject(workspace_->document.title(), deployed.state,
-                         deployed.state == State::Ok ? tr("%1; not monitored").arg(deployed.line) : deployed.line);
-}
-
-void MainWindow::markProduction()
-{
-    const RecentProject *entry = hasProject() ? recent_.find(workspace_->document.path()) : nullptr;
-    const bool isProduction = entry != nullptr && entry->isProduction;
-    modeBar_->setProduction(isProduction);
-    production_->setOn(isProduction);
-}
-
-void MainWindow::updateTitles()
-{
-    if (!hasProject())
-        return;
-    const ProjectDocument &document = workspace_->document;
-    setWindowTitle(QStringLiteral("%1[*] — Howdah").arg(document.title()));
-    setWindowModified(document.isModified());
-    markProduction();
-    showDeployed();
-
-    const bool named = !document.path().isEmpty();
-    setup_->setFileLines(named ? QFileInfo(document.path()).fileName() : tr("not a file yet"),
-                         document.isModified() ? tr("changed, not saved")
-                         : named               ? tr("saved, no changes")
-                                               : tr("nothing to save yet"),
-                         secretsLine(workspace_->vault.storeName()), secretsNote(workspace_->vault));
-}
-
-QString MainWindow::helpPage() const
-{
-    if (!hasProject())
-        return QStringLiteral("index");
-    if (stack_->currentWidget() != setup_)
-        return stack_->currentWidget() == monitor_ ? QStringLiteral("monitor") : QStringLiteral("backups");
-    switch (setup_->step()) {
-    case Step::Hosts: return QStringLiteral("hosts");
-    case Step::Disks: return QStringLiteral("disks");
-    case Step::Postgres: return QStringLiteral("postgresql");
-    case Step::Backups: return QStringLiteral("backups");
-    case Step::Network: return QStringLiteral("network");
-    case Step::Review:
-    case Step::Deploy: break;
-    }
-    return workspace_->deployment.isUpdate() ? QStringLiteral("updates") : QStringLiteral("deploy");
-}
-
-std::vector<Target> MainWindow::targets()
-{
-    std::vector<Target> found = menu_->targets();
-    for (const RecentProject &project : recent_.all())
-        found.push_back({project.name, tr("project"), [this, path = project.path] { openProject(path); }});
-    if (hasProject()) {
-        const auto go = [this](Step step) { goTo(step); };
-        for (Target &target : projectTargets(workspace_->document.project(), *setup_, go))
-            found.push_back(std::move(target));
-    }
-    return found;
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)

@@ -60,6 +60,10 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
+    static constexpr int setUpMode = 0;
+    static constexpr int monitorMode = 1;
+    static constexpr int backupsMode = 2;
+
     void connectMenu();
     void makeStart();
     void connectStart();

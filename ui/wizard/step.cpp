@@ -188,6 +188,8 @@ StepStatus unlessSeenOtherwise(const QString &well, const Workspace &workspace)
 
 StepStatus deployStatus(const Workspace &workspace)
 {
+    if (workspace.deployment.isScheduled())
+        return {State::Waiting, Text::tr("scheduled")};
     if (workspace.deployment.isRunning()) {
         const RunSummary &run = workspace.deployment.summary();
         const auto planned = static_cast<int>(workspace.deployment.compared()->plan.steps.size());
@@ -203,6 +205,8 @@ StepStatus deployStatus(const Workspace &workspace)
         return {State::Problem, Text::tr("%n step(s) failed", nullptr, end->run->failed)};
     if (end->isProven())
         return unlessSeenOtherwise(Text::tr("healthy, proven"), workspace);
+    if (end->hasSucceeded())
+        return {State::Ok, Text::tr("completed")};
     return {State::Problem, Text::tr("not proven")};
 }
 

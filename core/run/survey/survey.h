@@ -39,10 +39,4 @@ struct SurveyOptions {
 [[nodiscard]] Survey survey(const Project &project, const TransportFactory &connect, const Transports &known,
                             const SurveyOptions &options, const SurveyAnswer &answered, std::stop_token stop);
 
-/// What the services of the same hosts do at each call: less than a survey, and faster. Over the survey's connections; a host that is lost
-/// is connected to anew. The project must outlive it.
-using LiveLook = std::function<ClusterFacts(const std::stop_token &stop)>;
-[[nodiscard]] LiveLook liveLook(const Project &project, TransportFactory connect, const Survey &found,
-                                QString knownHostsFile);
-
 } // namespace howdah

@@ -1,13 +1,22 @@
 #include "core/workflow/deploy/deploy_workflow.h"
 
 #include "core/workflow/deploy/disks_to_wipe.h"
+#include "core/workflow/workflow_text.h"
 
 namespace howdah {
 
 WorkflowInfo DeployWorkflow::info(const Project &project) const
 {
-    return {QStringLiteral("deploy"), QStringLiteral("deploys cluster %1").arg(project.cluster),
-            WorkflowInfo::Locks::AllHosts, true};
+    const QString title = changes_.rotateAuthority     ? WorkflowText::tr("CA rotation")
+                          : changes_.renewCertificates ? WorkflowText::tr("Certificate renewal")
+                          : changes_.rotate.isEmpty()  ? QString()
+                                                       : WorkflowText::tr("Password rotation");
+    return {QStringLiteral("deploy"),
+            QStringLiteral("deploys cluster %1").arg(project.cluster),
+            WorkflowInfo::Locks::AllHosts,
+            true,
+            false,
+            title};
 }
 
 SurveyOptions DeployWorkflow::surveyOptions() const

@@ -96,6 +96,10 @@ Result<bool> generateMissingSecrets(const Project &project, Secrets &secrets)
 
 Result<QString> applySecretChanges(const SecretChanges &changes, Snapshot &snapshot, const ClusterSession &session)
 {
+    if (changes.onlyIfDeployed && !isDeployed(snapshot))
+        return fail(ErrorKind::Blocked,
+                    WorkflowText::tr("secrets cannot be replaced while the hosts differ from the project"),
+                    WorkflowText::tr("Deploy the project first. That also completes an interrupted rotation."));
     resumeRotation(changes.rotate, snapshot, session);
     Secrets &secrets = snapshot.inputs.secrets;
     for (const RequiredSecret &required : requiredSecrets(snapshot.project)) {

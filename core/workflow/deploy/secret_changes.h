@@ -17,6 +17,7 @@ struct SecretChanges {
     std::function<Result<Secret>(const RequiredSecret &)> ask{};
     std::optional<QStringList> renewCertificates{}; ///< of these hosts; an empty list = of all
     bool rotateAuthority = false;                   ///< the next of the three steps that replace the cluster's CA
+    bool onlyIfDeployed = false; ///< refuse if the run would also deploy other changes of the project
 };
 
 /// Puts the new secrets into the snapshot's inputs; stores nothing. Returns what the user must do after the deployment, or "".

@@ -7,8 +7,12 @@ namespace howdah {
 
 WorkflowInfo GiveBackWorkflow::info(const Project &project) const
 {
-    return {QStringLiteral("give-back"), QStringLiteral("gives back cluster %1").arg(project.cluster),
-            WorkflowInfo::Locks::AllHosts, true};
+    return {QStringLiteral("give-back"),
+            QStringLiteral("gives back cluster %1").arg(project.cluster),
+            WorkflowInfo::Locks::AllHosts,
+            true,
+            false,
+            WorkflowText::tr("Give back")};
 }
 
 Result<Survey> GiveBackWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const

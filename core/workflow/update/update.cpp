@@ -94,13 +94,6 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
     return builder.finish(redactor);
 }
 
-Planner updatePlanner(bool system)
-{
-    return [system](const Project &project, const ClusterFacts &facts, const PlanInputs &inputs) {
-        return planUpdate(project, facts, inputs, system);
-    };
-}
-
 std::vector<PackageUpdate> packageUpdates(const Project &project, const ClusterFacts &facts)
 {
     PlanBuilder refusals;

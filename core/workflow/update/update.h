@@ -12,9 +12,6 @@ namespace howdah {
 /// packages, and a reboot where the host wants one and the project allows it. Pure; needs facts with candidates.
 [[nodiscard]] Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs, bool system);
 
-/// planUpdate(), for whoever plans again.
-[[nodiscard]] Planner updatePlanner(bool system);
-
 struct PackageUpdate {
     QString package;
     QString from; ///< "" = its installation was cut off

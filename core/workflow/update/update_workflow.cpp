@@ -44,8 +44,12 @@ Result<> refreshPackageLists(ClusterSession &session, const std::stop_token &sto
 
 WorkflowInfo UpdateWorkflow::info(const Project &project) const
 {
-    return {QStringLiteral("update"), QStringLiteral("updates cluster %1").arg(project.cluster),
-            WorkflowInfo::Locks::AllHosts, true};
+    return {QStringLiteral("update"),
+            QStringLiteral("updates cluster %1").arg(project.cluster),
+            WorkflowInfo::Locks::AllHosts,
+            true,
+            false,
+            WorkflowText::tr("Update")};
 }
 
 SurveyOptions UpdateWorkflow::surveyOptions() const

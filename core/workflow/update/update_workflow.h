@@ -17,6 +17,8 @@ public:
     [[nodiscard]] Plan plan(const Snapshot &snapshot) const override;
     [[nodiscard]] Result<> confirm(const Prepared &reviewed, const Prepared &current) const override;
 
+    [[nodiscard]] bool includesSystem() const { return system_; }
+
 private:
     [[nodiscard]] SurveyOptions surveyOptions() const override;
 

@@ -1,6 +1,7 @@
 #include "ui/document/secrets/secret_vault.h"
 
 #include "core/plan/rotation.h"
+#include "core/project/tls_names.h"
 #include "ui/widgets/secret_clipboard.h"
 
 #include <utility>
@@ -9,20 +10,24 @@ namespace howdah::ui {
 
 namespace {
 
+/// Exists only while a password or the CA is being rotated.
+bool isTemporarySecret(const QString &name)
+{
+    return isReplacedValue(name) || name == QLatin1String(secret_name::nextAuthorityKey);
+}
+
 /// The store may have been written to since it was read, by howdahctl or another window: what it has and nobody entered here stays. What it
-/// lacks is filled up from memory, should it have been emptied. The old value of a rotation that another program has finished stays removed.
-Result<Secrets> storeBeside(SecretStore &store, const QString &projectId, const Secrets &entered, const Secrets &known,
-                            const Secrets &deployed)
+/// lacks is filled up from memory, should it have been emptied. What a rotation has removed stays removed.
+Result<Secrets> storeBeside(SecretStore &store, const QString &projectId, const Secrets &entered, const Secrets &known)
 {
     Result<Secrets> all = store.load(projectId);
     if (!all)
         return all;
     const bool wasEmptied = all->isEmpty();
     for (auto it = known.cbegin(); it != known.cend(); ++it) {
-        if (all->value(it.key()).isEmpty() && (wasEmptied || !isReplacedValue(it.key())))
+        if (all->value(it.key()).isEmpty() && (wasEmptied || !isTemporarySecret(it.key())))
             all->insert(it.key(), it.value());
     }
-    forgetReplacedSecrets(*all, deployed);
     all->insert(entered);
     if (const Result<> done = store.store(projectId, *all); !done)
         return fail(done.error());
@@ -72,7 +77,6 @@ void SecretVault::forget()
 {
     secrets_.clear();
     entered_.clear();
-    deployed_.clear();
     dirty_ = false;
     loaded_ = false;
     goneWithout_ = false;
@@ -108,22 +112,12 @@ void SecretVault::complete(const Secrets &generated)
     write();
 }
 
-void SecretVault::finishRotation(const Secrets &deployed)
-{
-    if (!forgetReplacedSecrets(secrets_, deployed))
-        return;
-    deployed_ = deployed;
-    dirty_ = true;
-    Q_EMIT changed();
-    write();
-}
-
 void SecretVault::take(const Secrets &stored)
 {
     loaded_ = true;
     if (!stored.isEmpty())
         secrets_.removeIf(
-            [&](const auto &secret) { return isReplacedValue(secret.key()) && !stored.contains(secret.key()); });
+            [&](const auto &secret) { return isTemporarySecret(secret.key()) && !stored.contains(secret.key()); });
     for (auto it = stored.cbegin(); it != stored.cend(); ++it) {
         if (!it->isEmpty() && !entered_.contains(it.key()))
             secrets_.insert(it.key(), it.value());
@@ -208,8 +202,8 @@ void SecretVault::write()
     setStatus(Status::Busy);
     dirty_ = false;
     const Secrets entered = std::exchange(entered_, {});
-    work_.start([store = store_, id = projectId_, entered, known = secrets_, deployed = deployed_](
-                    const std::stop_token &) { return storeBeside(*store, id, entered, known, deployed); },
+    work_.start([store = store_, id = projectId_, entered,
+                 known = secrets_](const std::stop_token &) { return storeBeside(*store, id, entered, known); },
                 [this, store = store_, id = projectId_, entered](const Result<Secrets> &stored) {
                     if (!opened_)
                         return;

@@ -25,6 +25,8 @@ public:
     /// Where the secrets are kept; closes the vault.
     void setStore(std::shared_ptr<SecretStore> store);
     [[nodiscard]] QString storeName() const;
+    /// For a workflow that saves secrets itself. Call open() after it has run.
+    [[nodiscard]] std::shared_ptr<SecretStore> store() const { return store_; }
 
     /// Reads the project's secrets, again if they are known: a failure changes nothing then. What was set in memory meanwhile wins.
     void open(const QString &projectId);
@@ -48,8 +50,6 @@ public:
     void set(const Secrets &several);
     /// As set(), for what was generated: where the store has others by now, another program made them, and they are the cluster's.
     void complete(const Secrets &generated);
-    /// After a deployment that put `deployed` in effect on every host: removes the old values that an interrupted rotation left in the store.
-    void finishRotation(const Secrets &deployed);
     /// Tries the last failed reading or writing again.
     void retry();
 
@@ -77,7 +77,6 @@ private:
     QString projectId_;
     Secrets secrets_;
     Secrets entered_;    ///< by a person, and not stored yet
-    Secrets deployed_;   ///< as given to finishRotation()
     bool dirty_ = false; ///< the store may lack something
     bool loaded_ = false;
     bool goneWithout_ = false;

@@ -1,20 +1,50 @@
 #include "ui/window/flows/deploy_flow.h"
 
-#include "ui/wizard/review/update_dialog.h"
+#include "ui/wizard/review/dialogs/give_back_dialog.h"
+#include "ui/wizard/review/dialogs/secrets_dialogs.h"
+#include "ui/wizard/review/dialogs/update_dialog.h"
 
 #include <utility>
 
 namespace howdah::ui {
 
+namespace {
+
+DeploymentDialog *dialogFor(Maintenance task, Workspace &workspace, QWidget *window)
+{
+    switch (task) {
+    case Maintenance::Update: return new UpdateDialog(workspace, window);
+    case Maintenance::RotatePasswords: return new PasswordsDialog(workspace, window);
+    case Maintenance::RenewCertificates: return new CertificatesDialog(workspace, window);
+    case Maintenance::RotateAuthority: return new AuthorityDialog(workspace, window);
+    case Maintenance::GiveBack: break;
+    }
+    return new GiveBackDialog(workspace, window);
+}
+
+} // namespace
+
 DeployFlow::DeployFlow(Workspace &workspace, QWidget *window) : QObject(window), workspace_(workspace), window_(window)
 {
     connect(&workspace.comparison, &Comparison::changed, this, &DeployFlow::take);
     connect(&workspace.vault, &SecretVault::statusChanged, this, &DeployFlow::goOn);
+    connect(&workspace.deployment, &Deployment::cleared, this, [this] { task_.reset(); });
+    connect(&workspace.deployment, &Deployment::started, this, [this] {
+        if (workspace_.deployment.isRunning()) // not for a replay
+            Q_EMIT started();
+    });
 }
 
 DeployFlow::~DeployFlow()
 {
-    delete updateDialog_; // before the workspace, which the window outlives
+    delete dialog_; // before the workspace, which the window outlives
+}
+
+void DeployFlow::setReadOnly(bool readOnly)
+{
+    readOnly_ = readOnly;
+    if (readOnly && workspace_.deployment.isScheduled())
+        workspace_.deployment.requestStop();
 }
 
 bool DeployFlow::isRefused()
@@ -29,40 +59,48 @@ bool DeployFlow::isRefused()
 
 void DeployFlow::deploy(std::shared_ptr<const ComparedPlan> compared, const Consent &consent)
 {
+    start(std::move(compared), consent, std::nullopt);
+}
+
+void DeployFlow::start(std::shared_ptr<const ComparedPlan> compared, const Consent &consent,
+                       std::optional<Maintenance> task)
+{
     if (workspace_.deployment.isRunning() || !compared || !compared->isComplete() || !compared->plan.blocked.empty())
         return;
     if (isRefused())
         return;
     agreed_ = consent;
+    task_ = task;
     workspace_.deployment.start(std::move(compared), consent);
-    Q_EMIT started();
 }
 
-void DeployFlow::update()
+void DeployFlow::open(Maintenance task)
 {
     if (workspace_.deployment.isRunning()) {
         Q_EMIT started(); // leads to what runs
         return;
     }
-    if (updateDialog_ || isRefused())
+    if (dialog_ || isRefused())
         return;
-    auto *dialog = new UpdateDialog(workspace_, window_);
-    updateDialog_ = dialog;
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &UpdateDialog::due, this,
-            [this](std::shared_ptr<const ComparedPlan> compared) { deploy(std::move(compared), {}); });
-    dialog->open();
-    dialog->ask();
+    dialog_ = dialogFor(task, workspace_, window_);
+    dialog_->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog_, &DeploymentDialog::agreed, this,
+            [this, task](std::shared_ptr<const ComparedPlan> plan) { start(std::move(plan), {}, task); });
+    dialog_->open();
+    if (task != Maintenance::RotatePasswords) // there the user chooses the secrets first
+        dialog_->preview(dialog_->makeWorkflow());
 }
 
 void DeployFlow::resume()
 {
-    if (workspace_.deployment.isUpdate()) {
-        update();
-        return;
-    }
     if (workspace_.deployment.isRunning() || workspace_.comparison.isRunning() || found_)
         return;
+    // New secrets are stored before the first step. From then on a deployment completes their rotation; before that it would do nothing.
+    const std::optional<DeploymentEnd> &end = workspace_.deployment.end();
+    if (task_ && (task_ == Maintenance::Update || task_ == Maintenance::GiveBack || !end || !end->run)) {
+        open(*task_);
+        return;
+    }
     if (isRefused())
         return;
     resuming_ = true;
@@ -87,14 +125,10 @@ void DeployFlow::goOn()
     const bool agreed = agreed_.covers(compared->plan.losses()).has_value();
     const bool stored =
         workspace_.vault.status() == SecretVault::Status::Open && workspace_.vault.agreesWith(compared->inputs.secrets);
-    if (!same || !compared->isComplete() || !compared->plan.blocked.empty() || !agreed || !stored) {
+    if (!same || !compared->isComplete() || !compared->plan.blocked.empty() || !agreed || !stored)
         Q_EMIT reviewNeeded();
-        return;
-    }
-    if (isRefused())
-        return;
-    workspace_.deployment.start(compared, agreed_);
-    Q_EMIT started();
+    else
+        deploy(compared, agreed_);
 }
 
 } // namespace howdah::ui

@@ -2,10 +2,14 @@
 
 #include "ui/document/workspace.h"
 
-#include <QDialog>
 #include <QPointer>
 
 namespace howdah::ui {
+
+class DeploymentDialog;
+
+/// A workflow that starts in a dialog and runs on the Deploy page.
+enum class Maintenance { Update, RotatePasswords, RenewCertificates, RotateAuthority, GiveBack };
 
 /// From "Deploy" to a running deployment, and from a stopped one to its resumption: which is comparing again and carrying out what is left.
 class DeployFlow final : public QObject {
@@ -18,15 +22,16 @@ public:
     /// Errors of what `consent` does not cover come with the deployment's end; nothing has run then.
     void deploy(std::shared_ptr<const ComparedPlan> compared, const Consent &consent);
     /// Compares again; runs what is left of the design that was reviewed, when nothing stands in the way and nothing would be lost that was
-    /// not agreed to before.
+    /// not agreed to before. Maintenance that a deployment cannot complete returns to its dialog.
     void resume();
-    /// Shows what there is to update, above the window, and runs that when it is agreed to and due. An update is resumed this way, too.
-    void update();
-    /// While it is on, all are refused.
-    void setReadOnly(bool readOnly) { readOnly_ = readOnly; }
+    /// Opens the dialog, and runs what the user agrees to.
+    void open(Maintenance task);
+    /// While it is on, all are refused. Turning it on cancels a run that is scheduled for later.
+    void setReadOnly(bool readOnly);
     [[nodiscard]] bool isReadOnly() const { return readOnly_; }
 
 Q_SIGNALS:
+    /// Also when a scheduled run is due.
     void started();
     /// The comparison after a resume showed something that a person has to see first.
     void reviewNeeded();
@@ -34,12 +39,14 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] bool isRefused();
+    void start(std::shared_ptr<const ComparedPlan> compared, const Consent &consent, std::optional<Maintenance> task);
     void take();
     void goOn();
 
     Workspace &workspace_;
     QWidget *window_;
-    QPointer<QDialog> updateDialog_;
+    QPointer<DeploymentDialog> dialog_;
+    std::optional<Maintenance> task_; ///< of this or the last run
     Consent agreed_;
     bool resuming_ = false;                     ///< until the hosts were compared
     std::shared_ptr<const ComparedPlan> found_; ///< by that; waits for the vault, which reads the store beside it

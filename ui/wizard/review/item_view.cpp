@@ -36,6 +36,7 @@ ItemView::ItemView(QWidget *parent)
       note_(mutedLabel()),
       modes_(new QWidget),
       group_(new QButtonGroup(this)),
+      script_(new QToolButton),
       copy_(new QToolButton),
       warning_(textLabel()),
       view_(new DiffView(highlight)),
@@ -55,6 +56,10 @@ ItemView::ItemView(QWidget *parent)
         segments->addWidget(button);
     }
     group_->button(0)->setChecked(true);
+    script_->setCheckable(true);
+    script_->setText(tr("Full script"));
+    script_->setIcon(icon(QStringLiteral("dialog-scripts")));
+    script_->setToolTip(tr("Show exactly what runs on the host, with secrets masked"));
     copy_->setIcon(icon(QStringLiteral("edit-copy")));
     copy_->setAutoRaise(true);
     copy_->setToolTip(tr("Copy as text"));
@@ -65,6 +70,7 @@ ItemView::ItemView(QWidget *parent)
     row->addWidget(name_, 1);
     row->addWidget(note_);
     row->addWidget(modes_);
+    row->addWidget(script_);
     row->addWidget(copy_);
     warning_->setContentsMargins(12, 6, 12, 6);
     nothing_->setAlignment(Qt::AlignCenter);
@@ -83,6 +89,7 @@ ItemView::ItemView(QWidget *parent)
         if (on)
             view_->setMode(static_cast<DiffView::Mode>(mode));
     });
+    connect(script_, &QToolButton::toggled, this, &ItemView::showItem);
     connect(copy_, &QToolButton::clicked, this, &ItemView::copy);
     setItem({});
 }
@@ -107,6 +114,12 @@ void ItemView::setNothing(const QString &text)
 void ItemView::setItem(const std::optional<PlanItem> &item)
 {
     item_ = item;
+    showItem();
+}
+
+void ItemView::showItem()
+{
+    const std::optional<PlanItem> &item = item_;
     const bool any = item.has_value();
     for (QWidget *widget : {head_, static_cast<QWidget *>(view_)})
         widget->setVisible(any);
@@ -115,13 +128,18 @@ void ItemView::setItem(const std::optional<PlanItem> &item)
     update();
     if (!any)
         return;
-    const bool file = item->diff.has_value();
+    const bool hasScript = !item->scripts.isEmpty() && (item->diff || item->scripts != item->commands);
+    const bool script = hasScript && script_->isChecked();
+    const bool file = item->diff.has_value() && !script;
+    script_->setVisible(hasScript);
+    script_->setToolButtonStyle(item->diff ? Qt::ToolButtonIconOnly
+                                           : Qt::ToolButtonTextBesideIcon); // files have more buttons
     modes_->setVisible(file);
     if (!file) {
         name_->setText(QStringLiteral("%1: %2").arg(hostsText(item->hosts), item->title));
         note_->setText(item->step);
         view_->setMode(DiffView::Mode::Changes);
-        view_->setText(item->commands, QString::fromLatin1(commandsName));
+        view_->setText(script ? item->scripts : item->commands, QString::fromLatin1(commandsName));
     } else if (item->diff->before.size() + item->diff->after.size() > tooLarge) {
         name_->setText(QStringLiteral("%1:%2").arg(hostsText(item->hosts), item->diff->name));
         view_->setText(tr("The file is too large to be shown: %1").arg(sizeText(item->diff->after.size())), {});

@@ -14,7 +14,7 @@ namespace howdah::ui {
 class Card;
 class ElidedLabel;
 
-/// One entry of the plan, read in full: a file's changes, or commands as they run.
+/// One entry of the plan, read in full: a file's changes, or commands by their labels. A button shows the full scripts instead.
 class ItemView final : public QWidget {
     Q_OBJECT
 
@@ -32,6 +32,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void showItem();
     void copy() const;
 
     std::optional<PlanItem> item_;
@@ -40,6 +41,7 @@ private:
     QLabel *note_;
     QWidget *modes_;
     QButtonGroup *group_;
+    QToolButton *script_;
     QToolButton *copy_;
     QLabel *warning_;
     DiffView *view_;

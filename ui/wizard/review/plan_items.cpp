@@ -20,12 +20,43 @@ struct Words {
     Q_DECLARE_TR_FUNCTIONS(howdah::ui::PlanItems)
 };
 
+QStringList waitLines(const std::optional<Wait> &wait)
+{
+    return wait ? QStringList{QStringLiteral("# ") + Words::tr("wait until %1").arg(wait->description)} : QStringList();
+}
+
 QString commandsOf(const howdah::Change &change)
 {
-    QStringList lines;
+    QStringList lines = waitLines(change.when);
     for (const Command &command : change.commands)
         lines << command.display().trimmed();
-    return lines.join(QLatin1Char('\n'));
+    return (lines + waitLines(change.until)).join(QLatin1Char('\n'));
+}
+
+QString scriptsOf(const howdah::Change &change)
+{
+    QStringList parts = waitLines(change.when);
+    for (const Command &command : change.commands) {
+        const QString label = command.label().trimmed().replace(QLatin1Char('\n'), QLatin1String("\n# "));
+        parts << (label.isEmpty() ? QString() : QStringLiteral("# %1\n").arg(label)) + command.fullText().trimmed();
+    }
+    return (parts + waitLines(change.until)).join(QLatin1String("\n\n"));
+}
+
+/// The step's changes, then its undo commands as one more.
+std::vector<howdah::Change> changesOf(const howdah::Step &step)
+{
+    std::vector<howdah::Change> changes = step.changes;
+    if (!step.undo.empty())
+        changes.push_back({Words::tr("If the run fails, undo this step"), {}, step.undo, {}, {}});
+    return changes;
+}
+
+/// Does a label hide any of its commands?
+bool hasLabel(const howdah::Change &change)
+{
+    return std::ranges::any_of(change.commands,
+                               [](const Command &command) { return command.display() != command.fullText(); });
 }
 
 bool onlyFiles(const howdah::Change &change)
@@ -43,6 +74,7 @@ void addItems(std::vector<PlanItem> &items, const howdah::Step &step, const howd
         item.change = change.losses.empty() ? ItemChange::Run : ItemChange::Destroy;
         item.title = change.summary;
         item.commands = commandsOf(change);
+        item.scripts = scriptsOf(change);
         item.restarts = change.restarts;
         for (const Loss &loss : change.losses)
             item.destroys << loss.what;
@@ -58,6 +90,7 @@ void addItems(std::vector<PlanItem> &items, const howdah::Step &step, const howd
         item.where = file.path();
         item.diff = DiffText{diff.path, diff.before, diff.after, diff.unified};
         item.commands = files ? commandsOf(change) : QString();
+        item.scripts = scriptsOf(change);
         item.restarts = files ? change.restarts : QStringList();
         items.push_back(item);
     }
@@ -70,6 +103,20 @@ QStringList hostOrder(const Project &project)
     for (const Host &host : project.hosts)
         (host.has(Role::Haproxy) && !host.has(Role::Postgres) ? balancers : members) << host.name;
     return members + balancers;
+}
+
+/// Commands with the same label can differ by host.
+QString scriptsByHost(const PlanItem &item, const std::vector<PlanItem *> &others)
+{
+    if (std::ranges::all_of(others, [&](const PlanItem *other) { return other->scripts == item.scripts; }))
+        return item.scripts;
+    const auto headed = [](const PlanItem &one) {
+        return QStringLiteral("### %1\n%2").arg(one.hosts.value(0), one.scripts);
+    };
+    QStringList all{headed(item)};
+    for (const PlanItem *other : others)
+        all << headed(*other);
+    return all.join(QLatin1String("\n\n"));
 }
 
 /// Takes out of the groups what is the same on several hosts.
@@ -92,6 +139,7 @@ PlanGroup foldSame(std::vector<PlanGroup> &groups)
             }
             if (folded.hosts.size() < sameOn)
                 continue;
+            folded.scripts = scriptsByHost(item, found);
             item.hosts.clear();
             for (PlanItem *other : found)
                 other->hosts.clear();
@@ -120,7 +168,7 @@ std::vector<PlanGroup> planGroups(const Project &project, const Plan &plan)
         for (const howdah::Step &step : plan.steps) {
             if (step.host != host)
                 continue;
-            for (const howdah::Change &change : step.changes)
+            for (const howdah::Change &change : changesOf(step))
                 addItems(group.items, step, change);
         }
         // What destroys is read first.
@@ -182,7 +230,7 @@ QString planText(const Project &project, const Plan &plan, const QDateTime &comp
     };
     for (const howdah::Step &step : plan.steps) {
         lines << QString() << QStringLiteral("%1: %2").arg(step.host, step.title);
-        for (const howdah::Change &change : step.changes) {
+        for (const howdah::Change &change : changesOf(step)) {
             lines << QStringLiteral("  * ") + change.summary;
             for (const Loss &loss : change.losses) {
                 lines << QStringLiteral("    ! ") + Words::tr("lost: %1").arg(loss.what);
@@ -197,8 +245,9 @@ QString planText(const Project &project, const Plan &plan, const QDateTime &comp
                 lines << QStringLiteral("    ") + diff.path;
                 indented(diff.unified, QStringLiteral("      "));
             }
-            for (const Command &command : change.commands)
-                indented(command.display(), QStringLiteral("    $ "));
+            indented(commandsOf(change), QStringLiteral("    $ "));
+            if (hasLabel(change))
+                indented(scriptsOf(change), QStringLiteral("      | "));
         }
     }
     return lines.join(QLatin1Char('\n')) + QLatin1Char('\n');

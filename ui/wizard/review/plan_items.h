@@ -23,11 +23,12 @@ struct PlanItem {
     QString title; ///< "patroni.yml", "Install postgresql-17, …"
     QString where; ///< folder of the file
     std::optional<DiffText> diff;
-    QString commands; ///< as they run, a line each
+    QString commands; ///< their labels, and the waits before and after them
+    QString scripts;  ///< the same with the full text of each command; secrets are masked
     QStringList restarts;
     QStringList destroys;
 
-    [[nodiscard]] bool sameAs(const PlanItem &other) const; ///< but for its hosts
+    [[nodiscard]] bool sameAs(const PlanItem &other) const; ///< but for its hosts and their scripts
 };
 
 struct PlanGroup {

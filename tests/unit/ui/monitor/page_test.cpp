@@ -109,25 +109,6 @@ TEST_F(Monitor, ActionsAreOffWithTheirReason)
         EXPECT_TRUE(action->property("changesHosts").toBool());
 }
 
-TEST_F(Monitor, RenewedCertificatesAreReviewedBeforeTheyAreDeployed)
-{
-    Project project = sampleProject();
-    project.security.tls = true;
-    workspace_->document.reset(project, {}, false);
-    page_.actions().update();
-    EXPECT_FALSE(page_.actions().renew->isEnabled()) << "nothing was deployed yet";
-    const Secrets before = workspace_->completedSecrets();
-    ASSERT_TRUE(waitUntil([this] { return workspace_->vault.status() == ui::SecretVault::Status::Open; }));
-    show();
-    const QSignalSpy review(&page_.actions(), &ui::MonitorActions::reviewRequested);
-    ASSERT_TRUE(page_.actions().renew->isEnabled()) << page_.actions().renew->toolTip().toStdString();
-    page_.actions().renew->trigger();
-    EXPECT_EQ(review.size(), 1);
-    const Secrets after = workspace_->vault.secrets();
-    EXPECT_NE(after["tls/pg1"], before["tls/pg1"]);
-    EXPECT_NE(after["tls/pg1-key"], before["tls/pg1-key"]);
-}
-
 TEST_F(Monitor, ReadOnlyTurnsEverythingOff)
 {
     show();

@@ -3,6 +3,7 @@
 #include "core/facts/gather.h"
 #include "core/run/journal/journal.h"
 #include "core/run/journal/journal_folder.h"
+#include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/support/source_path.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/plan/plan_fixture.h"
@@ -229,6 +230,28 @@ TEST_F(DeployPages, ADoneRunShowsItsProofsAndLeadsToTheMonitor)
     EXPECT_EQ(monitor.count(), 1);
 }
 
+TEST_F(DeployPages, TheResultNamesTheWorkflowAndItsNextStep)
+{
+    SampleRun run(workspace->document.project());
+    run.compared->workflow = std::make_shared<DeployWorkflow>(nullptr, SecretChanges{.rotateAuthority = true});
+    DeploymentEnd end = run.proven();
+    end.nextStep = "Step 1 of 3";
+    workspace->deployment.replay(run.compared, run.events, end);
+    EXPECT_TRUE(says("CA rotation"));
+    EXPECT_TRUE(says("Step 1 of 3"));
+}
+
+TEST_F(DeployPages, AGiveBackEndsWithItsOwnSummary)
+{
+    const SampleRun run(workspace->document.project());
+    DeploymentEnd end;
+    end.run = RunReport{};
+    end.summary = "The original servers are running again.";
+    workspace->deployment.replay(run.compared, run.events, end);
+    EXPECT_TRUE(says("The original servers are running again."));
+    EXPECT_FALSE(says("proof is not complete"));
+}
+
 TEST_F(DeployPages, AnIncompleteProofIsNotGreen)
 {
     SampleRun run(workspace->document.project());
@@ -249,7 +272,7 @@ TEST_F(DeployPages, AStoppedRunCanBeResumed)
     DeploymentEnd end;
     end.run = RunReport{RunOutcome::Cancelled, 5, 0, 0, 1, {}};
     workspace->deployment.replay(run.compared, run.events, end);
-    EXPECT_TRUE(says("You stopped the deployment"));
+    EXPECT_TRUE(says("You stopped the run"));
     const QSignalSpy resume(&page, &DeployPage::resumeRequested);
     button("Resume")->click();
     EXPECT_EQ(resume.count(), 1);
@@ -279,7 +302,7 @@ TEST_F(DeployPages, ARealRunEndsInItsFailure)
     ASSERT_TRUE(compared.plan.blocked.empty()) << describe(compared.plan.blocked.front()).toStdString();
     workspace->deployment.start(run.compared, {});
     ASSERT_TRUE(waitUntil([&] { return workspace->deployment.end().has_value(); }));
-    EXPECT_FALSE(workspace->deployment.end()->error) << describe(*workspace->deployment.end()->error).toStdString();
+    EXPECT_EQ(workspace->deployment.end()->run.value_or(RunReport()).failed, 4);
     EXPECT_EQ(page.failures()->failures().size(), 4U);
     EXPECT_TRUE(says("1 of 4"));
     EXPECT_GT(page.logs()->log("lb1")->view()->buffer().count(LineLevel::Error), 0);
@@ -287,13 +310,13 @@ TEST_F(DeployPages, ARealRunEndsInItsFailure)
 
 TEST_F(DeployPages, HostsThatChangedSinceTheComparisonAreLeftAlone)
 {
-    SampleRun run(workspace->document.project()); // compared with hosts that had nothing
+    SampleRun run(plainProject()); // compared with hosts that had nothing
     for (const Host &host : run.compared->project.hosts)
         run.compared->transports.insert(host.name, std::make_shared<RefusingTransport>());
     workspace->deployment.start(run.compared, {});
     ASSERT_TRUE(waitUntil([&] { return workspace->deployment.end().has_value(); }));
     EXPECT_FALSE(workspace->deployment.end()->run) << "a step was begun";
-    EXPECT_TRUE(says("The hosts have changed since they were compared"));
+    EXPECT_TRUE(says("The hosts have changed since the plan was made"));
 }
 
 TEST_F(DeployPages, AnUnwritableJournalIsAFailureOfNoHost)

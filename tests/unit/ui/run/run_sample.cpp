@@ -1,5 +1,7 @@
 #include "tests/unit/ui/run/run_sample.h"
 
+#include "core/secrets/memory_secret_store.h"
+#include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/unit/plan/plan_fixture.h"
 
 #include <algorithm>
@@ -29,6 +31,7 @@ qint64 duration(const Step &step)
 SampleRun::SampleRun(const Project &project, const Secrets &secrets) : compared(std::make_shared<ui::ComparedPlan>())
 {
     compared->project = project;
+    compared->workflow = std::make_shared<DeployWorkflow>(std::make_shared<MemorySecretStore>());
     compared->facts = bareFacts(project);
     compared->inputs = PlanInputs{secrets.isEmpty() ? markedInputs(project).secrets : secrets, {}, {}};
     compared->plan = plan(project, compared->facts, compared->inputs);
@@ -164,7 +167,7 @@ ui::DeploymentEnd SampleRun::proven() const
     status.backups.push_back({"20260925-142612F", "full", sampleStart / 1000 + 380, 31'457'280, 4'404'019});
     end.status = status;
     end.proofs.push_back({"192.0.2.20:5000", "192.0.2.11", "0/9000148", "192.0.2.20:5001", "192.0.2.12"});
-    end.journal = "/home/dba/.local/share/howdah/runs/prod-20260925-142000.jsonl";
+    end.runLog = "/home/dba/.local/share/howdah/runs/prod-20260925-142000.jsonl";
     return end;
 }
 

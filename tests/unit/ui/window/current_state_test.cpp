@@ -3,6 +3,7 @@
 #include "core/plan/rotation.h"
 #include "core/project/file/project_file.h"
 #include "core/secrets/memory_secret_store.h"
+#include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/support/ui/samples.h"
 #include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_page.h"
@@ -35,6 +36,7 @@ protected:
     {
         auto compared = std::make_shared<ui::ComparedPlan>();
         compared->project = window_.workspace().document.project();
+        compared->workflow = std::make_shared<DeployWorkflow>(window_.workspace().vault.store());
         Q_EMIT window_.findChild<ui::ReviewPage *>()->deployRequested(compared, {});
         EXPECT_NE(window_.workspace().deployment.compared(), nullptr);
     }
@@ -90,33 +92,32 @@ protected:
         workspace_->vault.close();
         workspace_->vault.open(id_);
         settle();
-        compared_->inputs.secrets = workspace_->vault.secrets();
+        snapshot_.project.id = id_;
+        snapshot_.inputs.secrets = workspace_->vault.secrets();
     }
     void settle()
     {
         ASSERT_TRUE(waitUntil([&] { return workspace_->vault.status() == ui::SecretVault::Status::Open; }));
     }
-    void endDeployment(const std::optional<Plan> &left)
+    void endDeployment()
     {
-        ui::DeploymentEnd end;
-        end.left = left;
-        workspace_->deployment.replay(compared_, {}, end);
+        ASSERT_TRUE(finishRotation(snapshot_, *store_));
+        workspace_->deployment.replay(std::make_shared<ui::ComparedPlan>(), {}, ui::DeploymentEnd{});
         settle();
     }
     [[nodiscard]] bool isPending() const { return isBeingReplaced(*store_->load(id_), "postgres/rewind"); }
 
-    const QString id_ = "4711";
     std::shared_ptr<MemorySecretStore> store_ = std::make_shared<MemorySecretStore>();
     std::unique_ptr<ui::Workspace> workspace_ = workspaceFor(sampleProject());
-    std::shared_ptr<ui::ComparedPlan> compared_ = std::make_shared<ui::ComparedPlan>();
+    const QString id_ = workspace_->document.project().id;
+    Snapshot snapshot_;
 };
 
 TEST_F(InterruptedRotation, IsFinishedByASuccessfulDeployment)
 {
-    endDeployment(std::nullopt);
-    EXPECT_TRUE(isPending());
-    endDeployment(Plan());
+    endDeployment();
     EXPECT_FALSE(isPending());
+    EXPECT_FALSE(isBeingReplaced(workspace_->vault.secrets(), "postgres/rewind"));
 }
 
 TEST_F(InterruptedRotation, StaysPendingIfAnotherProgramHasBegunANewOne)
@@ -124,7 +125,7 @@ TEST_F(InterruptedRotation, StaysPendingIfAnotherProgramHasBegunANewOne)
     Secrets secrets = *store_->load(id_);
     secrets.insert("postgres/rewind", Secret(QByteArray("fake-newer")));
     ASSERT_TRUE(store_->store(id_, secrets));
-    endDeployment(Plan());
+    endDeployment();
     EXPECT_TRUE(isPending());
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/cluster/journal/served_mark.h"
 #include "core/project/file/project_file.h"
+#include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/support/ui/asked_questions.h"
 #include "tests/support/ui/samples.h"
 #include "ui/document/files/recent_projects.h"
@@ -405,6 +406,7 @@ TEST_F(MainWindowTest, AProjectIsAFileBeforeItIsDeployed)
     window_.begin(sampleProject());
     auto compared = std::make_shared<ui::ComparedPlan>();
     compared->project = window_.workspace().document.project();
+    compared->workflow = std::make_shared<DeployWorkflow>(window_.workspace().vault.store());
     Q_EMIT window_.findChild<ui::ReviewPage *>()->deployRequested(compared, {});
     auto *dialog = window_.findChild<QFileDialog *>();
     ASSERT_NE(dialog, nullptr);

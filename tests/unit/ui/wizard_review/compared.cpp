@@ -1,5 +1,8 @@
 #include "tests/unit/ui/wizard_review/compared.h"
 
+#include "core/tls/cluster_certificates.h"
+#include "core/workflow/runner.h"
+#include "core/workflow/update/update.h"
 #include "tests/unit/plan/scenarios.h"
 
 namespace howdah::test {
@@ -36,7 +39,32 @@ ui::ComparedPlan offeringPostgres(const char *version)
     hosts.facts = cluster.facts;
     for (const char *member : {"pg1", "pg2", "pg3"})
         hosts.facts[member].candidates = {{"postgresql-17", version}};
+    hosts.plan = planUpdate(hosts.project, hosts.facts, {}, false);
     return hosts;
+}
+
+Simulation deployedWithCertificates()
+{
+    static const Simulation deployed = [] {
+        Project project = fullProject();
+        project.security.tls = true;
+        Simulation cluster(project);
+        Secrets &secrets = cluster.inputs.secrets;
+        secrets.removeIf([](const auto &secret) { return secret.key().startsWith("tls/"); });
+        static_cast<void>(completeCertificates(project, secrets, QDateTime::currentDateTimeUtc()));
+        cluster.run();
+        return cluster;
+    }();
+    return deployed;
+}
+
+ui::ComparedPlan previewOf(const ui::DeploymentDialog &dialog, const Simulation &cluster)
+{
+    const std::shared_ptr<Workflow> workflow = dialog.makeWorkflow();
+    Snapshot snapshot{cluster.project, cluster.inputs, cluster.facts, {}, QDateTime::currentDateTimeUtc()};
+    ClusterSession session(cluster.project, {});
+    const Result<> decided = workflow->decide(snapshot, session, {});
+    return {planWorkflow(*workflow, snapshot), workflow, {}, decided ? std::nullopt : std::optional(decided.error())};
 }
 
 } // namespace howdah::test

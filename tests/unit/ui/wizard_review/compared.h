@@ -1,6 +1,8 @@
 #pragma once
 
+#include "tests/unit/plan/simulation.h"
 #include "ui/document/workspace.h"
+#include "ui/wizard/review/dialogs/deployment_dialog.h"
 
 namespace howdah::test {
 
@@ -11,5 +13,9 @@ namespace howdah::test {
 [[nodiscard]] std::shared_ptr<ui::ComparedPlan> changedCluster(const ui::Workspace &workspace);
 /// The hosts of plainProject(), deployed, whose repositories have that version of PostgreSQL.
 [[nodiscard]] ui::ComparedPlan offeringPostgres(const char *version);
+/// The sample project, deployed with a real CA and real certificates.
+[[nodiscard]] Simulation deployedWithCertificates();
+/// What the dialog's preview would find on that cluster.
+[[nodiscard]] ui::ComparedPlan previewOf(const ui::DeploymentDialog &dialog, const Simulation &cluster);
 
 } // namespace howdah::test

@@ -3,8 +3,10 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"
+#include "tests/unit/ui/wizard_review/dialogs/dialog_fixture.h"
 #include "ui/widgets/data_role.h"
 #include "ui/wizard/review/count_model.h"
+#include "ui/wizard/review/item_view.h"
 
 #include <gtest/gtest.h>
 
@@ -85,6 +87,32 @@ TEST(PlanItems, NoSecretIsInTheExport)
     EXPECT_TRUE(text.contains("pg1: Install packages"));
     EXPECT_TRUE(text.contains("    $ systemctl enable etcd.service"));
     EXPECT_FALSE(text.contains(secretMarker));
+}
+
+TEST(PlanItems, TheFullScriptIsOneClickAway)
+{
+    howdah::Change change;
+    change.summary = "Greet";
+    change.commands = {Command::script("echo hello \"$1\"", {"world"})
+                           .withSecretInput(Secret(QByteArray("fake-input")))
+                           .shownAs("say hello")};
+    change.when = Wait{"pg1 is the leader", {}, {}};
+    change.until = Wait{"pg2 streams", {}, {}};
+    Plan made;
+    howdah::Step &step = appendStep(made, "pg1", "greet", "Greet");
+    step.changes = {change};
+    step.undo = {Command::program({"echo", "goodbye"})};
+    const std::vector<PlanItem> items = planGroups(sampleProject(), made).at(0).items;
+    ItemView view;
+    view.setItem(items.at(0));
+    const auto shows = [&](const char *text) { return view.view()->plainText().contains(text); };
+    EXPECT_TRUE(shows("say hello") && shows("wait until pg1 is the leader") && shows("wait until pg2 streams"));
+    EXPECT_FALSE(shows("echo hello"));
+    buttonOf(view, "Full script")->click();
+    EXPECT_TRUE(shows("echo hello") && shows("set -- world") && shows("wait until pg2 streams"));
+    EXPECT_FALSE(shows("fake-input"));
+    EXPECT_EQ(items.at(1).scripts, "echo goodbye");
+    EXPECT_TRUE(planText(sampleProject(), made, {}).contains("| echo hello"));
 }
 
 TEST(PlanItems, AnEmptyPlanSaysSo)

@@ -2,6 +2,7 @@
 
 #include "core/project/required_secrets.h"
 #include "core/secrets/memory_secret_store.h"
+#include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"
@@ -256,6 +257,7 @@ TEST_F(ReviewPages, ARunThatGoesOnIsSaidAndLedTo)
     // It runs until the event loop hands its end over.
     const auto proof = std::make_shared<ComparedPlan>();
     proof->project = project;
+    proof->workflow = std::make_shared<DeployWorkflow>(workspace->vault.store());
     workspace->deployment.start(proof, {});
     EXPECT_TRUE(shows("The hosts are being changed"));
     EXPECT_FALSE(shows("Nothing has been changed yet"));

@@ -3,8 +3,12 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"
+#include "tests/unit/ui/wizard_review/dialogs/dialog_fixture.h"
+#include "ui/wizard/review/dialogs/give_back_dialog.h"
+#include "ui/wizard/review/dialogs/secrets_dialogs.h"
+#include "ui/wizard/review/dialogs/update_dialog.h"
+#include "ui/wizard/review/item_view.h"
 #include "ui/wizard/review/review_page.h"
-#include "ui/wizard/review/update_dialog.h"
 
 #include <QPushButton>
 #include <QTreeView>
@@ -56,8 +60,21 @@ QWidget *updateDialog(std::shared_ptr<void> &keep)
     const std::shared_ptr<ui::Workspace> workspace = workspaceFor(plainProject());
     keep = workspace;
     auto *dialog = new ui::UpdateDialog(*workspace);
-    dialog->setHosts(offeringPostgres("17.10-1"));
+    dialog->setPlan(offeringPostgres("17.10-1"));
     return dialog;
+}
+
+template <typename Dialog> Scene dialogScene(const QString &name, bool previewed)
+{
+    return {name, [previewed](std::shared_ptr<void> &keep) -> QWidget * {
+                const Simulation cluster = deployedWithCertificates();
+                const std::shared_ptr<ui::Workspace> workspace = workspaceFor(cluster.project);
+                keep = workspace;
+                auto *dialog = new Dialog(*workspace);
+                if (previewed)
+                    dialog->setPlan(previewOf(*dialog, cluster));
+                return dialog;
+            }};
 }
 
 } // namespace
@@ -111,7 +128,19 @@ std::vector<Scene> reviewScenes()
                   workspace.comparison.show(comparedWith(workspace, bareFacts(workspace.document.project())));
                   choose(page, "haproxy.cfg");
               }),
+        scene("review-script", sampleProject,
+              [](ui::Workspace &workspace, ui::ReviewPage &page) {
+                  workspace.comparison.show(comparedWith(workspace, bareFacts(workspace.document.project())));
+                  choose(page, "Format");
+                  for (const ui::ItemView *view : page.findChildren<ui::ItemView *>())
+                      buttonOf(*view, ui::ItemView::tr("Full script"))->click();
+              }),
         {"update", updateDialog},
+        dialogScene<ui::PasswordsDialog>("passwords", false),
+        dialogScene<ui::PasswordsDialog>("passwords-preview", true),
+        dialogScene<ui::CertificatesDialog>("certificates", true),
+        dialogScene<ui::AuthorityDialog>("authority", true),
+        dialogScene<ui::GiveBackDialog>("give-back", true),
     };
 }
 

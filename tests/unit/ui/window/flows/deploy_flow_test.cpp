@@ -1,10 +1,18 @@
 #include "ui/window/flows/deploy_flow.h"
 
+#include "core/secrets/memory_secret_store.h"
+#include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/support/ui/samples.h"
+#include "ui/document/files/recent_projects.h"
+#include "ui/window/locator.h"
+#include "ui/window/main_menu.h"
+#include "ui/window/main_window.h"
+#include "ui/wizard/review/dialogs/secrets_dialogs.h"
 
 #include <gtest/gtest.h>
 
 #include <QSignalSpy>
+#include <QTemporaryDir>
 
 namespace howdah::test {
 namespace {
@@ -16,6 +24,7 @@ std::shared_ptr<ComparedPlan> compared()
 {
     auto plan = std::make_shared<ComparedPlan>();
     plan->project = sampleProject();
+    plan->workflow = std::make_shared<DeployWorkflow>(std::make_shared<MemorySecretStore>());
     return plan;
 }
 
@@ -87,6 +96,59 @@ TEST(DeployFlow, ReadOnlyHoldsThoughItCameWhileTheHostsWereCompared)
     workspace->comparison.show(compared());
     ASSERT_TRUE(waitUntil([&] { return refused.count() == 1; }));
     EXPECT_EQ(started.count(), 0);
+}
+
+// A deployment would find nothing to do, and report success for a rotation that never happened.
+TEST(DeployFlow, ARotationThatNeverStartedResumesInItsDialog)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    QWidget window;
+    DeployFlow flow(*workspace, &window);
+    flow.open(ui::Maintenance::RotatePasswords);
+    const QPointer<ui::PasswordsDialog> dialog = window.findChild<ui::PasswordsDialog *>();
+    ASSERT_TRUE(dialog);
+    Q_EMIT dialog->agreed(compared());
+    delete dialog;
+    ASSERT_TRUE(waitUntil([&] { return workspace->deployment.end().has_value(); })) << "no host answers here";
+    flow.resume();
+    EXPECT_FALSE(workspace->comparison.isRunning());
+    EXPECT_NE(window.findChild<ui::PasswordsDialog *>(), nullptr);
+}
+
+TEST(DeployFlow, ReadOnlyCancelsAScheduledRunAndOpensNoDialog)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    QWidget window;
+    DeployFlow flow(*workspace, &window);
+    const auto later = compared();
+    appendStep(later->plan, "pg1", "update", "Update");
+    later->window.from = QDateTime::currentDateTimeUtc().addDays(1);
+    flow.deploy(later, {});
+    ASSERT_TRUE(workspace->deployment.isScheduled());
+    flow.setReadOnly(true);
+    ASSERT_TRUE(waitUntil([&] { return !workspace->deployment.isRunning(); }));
+    flow.open(ui::Maintenance::GiveBack);
+    EXPECT_EQ(window.findChild<ui::DeploymentDialog *>(), nullptr);
+}
+
+TEST(DeployFlow, TheLocatorOffersTheMaintenanceThatFitsTheProject)
+{
+    const QTemporaryDir folder;
+    ui::RecentProjects recent(folder.filePath("settings.ini"));
+    ui::MainWindow window(noAccess(), recent);
+    const auto offers = [&](const QString &name) {
+        return std::ranges::any_of(window.findChild<ui::MainMenu *>()->targets(),
+                                   [&](const ui::Target &target) { return target.text == name; });
+    };
+    Project project = sampleProject();
+    project.security.tls = false;
+    window.begin(project);
+    EXPECT_TRUE(offers("Rotate passwords…"));
+    EXPECT_FALSE(offers("Rotate the CA…") || offers("Renew certificates…") || offers("Give back adopted servers…"));
+    project.security.tls = true;
+    project.hosts.front().adopt = "/var/lib/postgresql/17/main";
+    window.workspace().document.reset(project, {}, false);
+    EXPECT_TRUE(offers("Rotate the CA…") && offers("Renew certificates…") && offers("Give back adopted servers…"));
 }
 
 TEST(DeployFlow, AnotherProjectKnowsNothingOfTheLastOnesRun)

@@ -1,0 +1,83 @@
+#include "ui/wizard/review/dialogs/update_dialog.h"
+
+#include "tests/support/ui/samples.h"
+#include "tests/unit/plan/scenarios.h"
+#include "tests/unit/ui/wizard_review/compared.h"
+#include "tests/unit/ui/wizard_review/dialogs/dialog_fixture.h"
+
+#include <gmock/gmock.h>
+
+#include <QTreeWidget>
+
+namespace howdah::test::update_dialog_test {
+namespace {
+
+using testing::HasSubstr;
+
+class UpdateDialogTest : public testing::Test {
+protected:
+    UpdateDialogTest()
+    {
+        QObject::connect(&dialog, &ui::UpdateDialog::agreed, [this](const auto &update) { begun = update; });
+        dialog.show();
+    }
+    [[nodiscard]] QAbstractButton *go() const { return buttonOf(dialog, "Update"); }
+
+    std::unique_ptr<ui::Workspace> workspace = workspaceFor(plainProject());
+    ui::UpdateDialog dialog{*workspace};
+    std::shared_ptr<const ui::ComparedPlan> begun;
+};
+
+TEST_F(UpdateDialogTest, NamesVersionsAndOrderBeforeAnythingMoves)
+{
+    dialog.setPlan(offeringPostgres("17.10-1"));
+    EXPECT_THAT(wordsOf(dialog), HasSubstr("One host after another: pg2, pg3, pg1"));
+    EXPECT_EQ(dialog.findChild<QTreeWidget *>()->topLevelItem(0)->text(2), "17.10-1");
+    typeInto(dialog, "No further host after", "dawn");
+    EXPECT_FALSE(go()->isEnabled());
+    typeInto(dialog, "No further host after", "04:00");
+    EXPECT_FALSE(begun);
+    go()->click();
+    ASSERT_TRUE(begun);
+    EXPECT_TRUE(begun->window.until.isValid());
+    EXPECT_EQ(begun->plan.steps.front().id, "pg2/update");
+}
+
+TEST_F(UpdateDialogTest, HostsThatDoNotAnswerAreNotUpToDate)
+{
+    dialog.preview(dialog.makeWorkflow());
+    ASSERT_TRUE(waitUntil([&] { return wordsOf(dialog).find("Querying the hosts") == std::string::npos; }));
+    EXPECT_THAT(wordsOf(dialog), HasSubstr("did not answer"));
+    EXPECT_FALSE(go()->isEnabled());
+}
+
+TEST_F(UpdateDialogTest, AScheduledUpdateWaitsAndCanBeCancelled)
+{
+    dialog.setPlan(offeringPostgres("17.10-1"));
+    typeInto(dialog, "Begin at", "2099-01-01 02:00");
+    go()->click();
+    ASSERT_TRUE(begun);
+    ui::Deployment &deployment = workspace->deployment;
+    deployment.start(begun, {});
+    ASSERT_TRUE(waitUntil([&] { return deployment.notice().contains("2099-01-01 02:00"); }));
+    EXPECT_TRUE(deployment.isScheduled());
+    deployment.requestStop();
+    ASSERT_TRUE(waitUntil([&] { return deployment.end().has_value(); }));
+    EXPECT_FALSE(deployment.end()->run);
+    EXPECT_EQ(deployment.end()->error.value_or(Error()).kind, ErrorKind::Cancelled);
+}
+
+TEST_F(UpdateDialogTest, AScheduledUpdateMayMeetAnotherLeaderButNoOtherVersion)
+{
+    dialog.setPlan(offeringPostgres("17.10-1"));
+    typeInto(dialog, "Begin at", "2099-01-01 02:00");
+    go()->click();
+    ASSERT_TRUE(begun);
+    ui::ComparedPlan reordered = *begun;
+    std::swap(reordered.plan.steps.at(0), reordered.plan.steps.at(1));
+    EXPECT_TRUE(begun->workflow->confirm(*begun, reordered));
+    EXPECT_FALSE(begun->workflow->confirm(*begun, offeringPostgres("17.11-1")));
+}
+
+} // namespace
+} // namespace howdah::test::update_dialog_test

@@ -1,0 +1,87 @@
+// The main window's menus, locator and help.
+
+#include "ui/window/main_window.h"
+
+#include "ui/document/files/recent_projects.h"
+#include "ui/monitor/monitor_page.h"
+#include "ui/widgets/panes.h"
+#include "ui/window/locator.h"
+#include "ui/window/main_menu.h"
+#include "ui/window/mode_bar.h"
+#include "ui/window/project_files.h"
+#include "ui/window/project_targets.h"
+#include "ui/window/settings_dialog.h"
+#include "ui/window/status_line.h"
+#include "ui/wizard/setup_view.h"
+
+#include <QAction>
+#include <QStackedWidget>
+
+namespace howdah::ui {
+
+void MainWindow::connectMenu()
+{
+    connect(menu_->file().create, &QAction::triggered, this, [this] {
+        if (hasProject())
+            Q_EMIT newProjectWanted();
+        else
+            files_->begin(newProject(), false);
+    });
+    connect(menu_->file().open, &QAction::triggered, files_, &ProjectFiles::chooseFile);
+    connect(files_, &ProjectFiles::fileChosen, this, &MainWindow::openProject);
+    connect(menu_->file().save, &QAction::triggered, this, [this] { files_->save(); });
+    connect(menu_->file().saveAs, &QAction::triggered, this, [this] { files_->saveAs(); });
+    connect(menu_->file().closeProject, &QAction::triggered, this, &MainWindow::closeProject);
+    connect(menu_->file().quit, &QAction::triggered, this, &QWidget::close);
+    connect(menu_, &MainMenu::projectChosen, this, &MainWindow::openProject);
+    connect(menu_, &MainMenu::locatorWanted, this, [this] { locator_->setFocus(Qt::ShortcutFocusReason); });
+    connect(menu_, &MainMenu::setUpChosen, this, [this] { modeBar_->setMode(setUpMode); });
+    connect(menu_, &MainMenu::clustersChosen, this, &MainWindow::clustersWanted);
+    connect(menu_, &MainMenu::stepChosen, this, &MainWindow::goTo);
+    connect(menu_, &MainMenu::monitorChosen, this, &MainWindow::showMonitor);
+    connect(menu_, &MainMenu::backupsChosen, this, [this] { modeBar_->setMode(backupsMode); });
+    connect(menu_, &MainMenu::paneWanted, this, [this](PaneOrder order) { goToPane(this, order); });
+    connect(menu_, &MainMenu::told, this, [this](const QString &text) { status_->say(State::Ok, text); });
+    menu_->setHelpPage([this] { return helpPage(); });
+    connect(menu_, &MainMenu::settingsWanted, this, [this] {
+        auto *dialog = new SettingsDialog(this);
+        connect(dialog, &SettingsDialog::changed, this, &MainWindow::preferencesChanged);
+        dialog->open();
+    });
+}
+
+QString MainWindow::helpPage() const
+{
+    if (!hasProject())
+        return QStringLiteral("index");
+    if (stack_->currentWidget() != setup_)
+        return stack_->currentWidget() == monitor_ ? QStringLiteral("monitor") : QStringLiteral("backups");
+    switch (setup_->step()) {
+    case Step::Hosts: return QStringLiteral("hosts");
+    case Step::Disks: return QStringLiteral("disks");
+    case Step::Postgres: return QStringLiteral("postgresql");
+    case Step::Backups: return QStringLiteral("backups");
+    case Step::Network: return QStringLiteral("network");
+    case Step::Review:
+    case Step::Deploy: break;
+    }
+    const QString workflow = workspace_->deployment.info().name;
+    return workflow == QLatin1String("update")      ? QStringLiteral("updates")
+           : workflow == QLatin1String("give-back") ? QStringLiteral("take-over")
+                                                    : QStringLiteral("deploy");
+}
+
+std::vector<Target> MainWindow::targets()
+{
+    std::vector<Target> found = menu_->targets();
+    for (const RecentProject &project : recent_.all())
+        found.push_back({project.name, tr("project"), [this, path = project.path] { openProject(path); }});
+    if (hasProject()) {
+        const auto go = [this](Step step) { goTo(step); };
+        for (Target &target : projectTargets(workspace_->document.project(), *setup_, go))
+            found.push_back(std::move(target));
+    }
+    return found;
+}
+
+} // namespace howdah::ui

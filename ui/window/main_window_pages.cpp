@@ -1,0 +1,137 @@
+// The main window's pages, and where their requests lead.
+
+#include "ui/window/main_window.h"
+
+#include "ui/document/files/recent_projects.h"
+#include "ui/monitor/backups/backup_view.h"
+#include "ui/monitor/monitor_actions.h"
+#include "ui/monitor/monitor_page.h"
+#include "ui/run/deploy_page.h"
+#include "ui/start/start_page.h"
+#include "ui/window/flows/deploy_flow.h"
+#include "ui/window/flows/start_flow.h"
+#include "ui/window/main_menu.h"
+#include "ui/window/mode_bar.h"
+#include "ui/window/notice_area.h"
+#include "ui/window/notifier.h"
+#include "ui/window/project_files.h"
+#include "ui/window/status_line.h"
+#include "ui/wizard/backups/backups_page.h"
+#include "ui/wizard/disks/disks_page.h"
+#include "ui/wizard/hosts/hosts_page.h"
+#include "ui/wizard/network/network_page.h"
+#include "ui/wizard/postgres/postgres_page.h"
+#include "ui/wizard/review/review_page.h"
+#include "ui/wizard/setup_view.h"
+
+#include <QAction>
+#include <QStackedWidget>
+
+namespace howdah::ui {
+
+void MainWindow::makeStart()
+{
+    start_ = new StartPage(recent_);
+    stack_->addWidget(start_);
+    connectStart();
+}
+
+void MainWindow::connectStart()
+{
+    connect(start_, &StartPage::newRequested, menu_->file().create, &QAction::trigger);
+    connect(start_, &StartPage::openFileRequested, menu_->file().open, &QAction::trigger);
+    connect(start_, &StartPage::openRequested, this, &MainWindow::openProject);
+    connect(start_, &StartPage::openReadOnlyRequested, this, [this](const QString &path) { files_->open(path, true); });
+    auto *flow = new StartFlow(*workspace_, recent_, *files_, *start_, this);
+    connect(flow, &StartFlow::labReady, this, &MainWindow::labReady);
+    connect(flow, &StartFlow::clusterConnected, this, &MainWindow::showMonitor);
+    connect(menu_->file().import, &QAction::triggered, this, [this, flow] {
+        if (hasProject())
+            Q_EMIT newProjectWanted(true);
+        else
+            flow->openImport({});
+    });
+    connect(&recent_, &RecentProjects::changed, this, &MainWindow::markProduction);
+    connect(&recent_, &RecentProjects::changed, menu_, [this] { menu_->setRecent(recent_); });
+    menu_->setRecent(recent_);
+}
+
+void MainWindow::makeSetup()
+{
+    setup_ = new SetupView(*workspace_);
+    stack_->addWidget(setup_);
+    auto *hosts = new HostsPage(*workspace_);
+    setup_->setPage(Step::Hosts, hosts);
+    setup_->setPage(Step::Disks, new DisksPage(*workspace_));
+    setup_->setPage(Step::Postgres, new PostgresPage(*workspace_));
+    setup_->setPage(Step::Backups, new BackupsPage(*workspace_));
+    setup_->setPage(Step::Network, new NetworkPage(*workspace_));
+    auto *review = new ReviewPage(*workspace_);
+    setup_->setPage(Step::Review, review);
+    setup_->setFooterButton(Step::Review, review->deployButton());
+    auto *deploy = new DeployPage(*workspace_);
+    setup_->setPage(Step::Deploy, deploy);
+    stack_->addWidget(monitor_);
+    backups_ = new BackupView(*workspace_);
+    stack_->addWidget(backups_);
+    connect(backups_, &BackupView::backupRequested, monitor_->actions().backUp, &QAction::trigger);
+    connect(backups_, &BackupView::restoreRequested, &monitor_->actions(), &MonitorActions::restoreTo);
+    connect(backups_, &BackupView::settingsRequested, this, [this] { goTo(Step::Backups); });
+    connect(&monitor_->actions(), &MonitorActions::reviewRequested, this, [this] {
+        goTo(Step::Review);
+        if (!workspace_->isBusy())
+            workspace_->comparison.clear(); // whoever comes from the running cluster wants to see it as it is
+        maybeCompare();
+    });
+    connect(monitor_, &MonitorPage::alertRaised, this,
+            [this](const Alert &alert) { notifier_->tell(workspace_->document.title(), alert.what, true); });
+    connect(&monitor_->actions(), &MonitorActions::told, this, [this](const QString &text) {
+        status_->say(State::Ok, text);
+        notifier_->tell(workspace_->document.title(), text, false);
+    });
+    connect(monitor_, &MonitorPage::stateChanged, this, [this](State state, const QString &text) {
+        modeBar_->setProject(workspace_->document.title(), state, text);
+        status_->say(state, QStringLiteral("%1: %2").arg(workspace_->document.title(), text));
+    });
+    connect(hosts, &HostsPage::importRequested, menu_->file().import, &QAction::trigger);
+    connect(review, &ReviewPage::deployRequested, this, [this](const auto &compared, const Consent &consent) {
+        saveBeforeDeploy([this, compared, consent] { flow_->deploy(compared, consent); });
+    });
+    connect(menu_, &MainMenu::maintenanceChosen, flow_, &DeployFlow::open);
+    connect(deploy, &DeployPage::resumeRequested, this, [this] { saveBeforeDeploy([this] { flow_->resume(); }); });
+    connect(deploy, &DeployPage::monitorRequested, this, &MainWindow::showMonitor);
+    connect(review, &ReviewPage::runRequested, this, [this] { goTo(Step::Deploy); });
+    connect(deploy, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
+    connect(flow_, &DeployFlow::started, this, [this] {
+        if (!workspace_->deployment.isScheduled())
+            monitor_->stop();
+        goTo(Step::Deploy);
+        showDeployed();
+    });
+    connect(flow_, &DeployFlow::refused, notices_, &NoticeArea::showError);
+    connect(flow_, &DeployFlow::reviewNeeded, this, [this] { goTo(Step::Review); });
+}
+
+/// The file must describe what is on the hosts: Monitor and every later deployment rely on it.
+void MainWindow::saveBeforeDeploy(const std::function<void()> &deploy)
+{
+    if (flow_->isReadOnly())
+        deploy(); // reports the refusal
+    else
+        files_->ensureSaved(deploy);
+}
+
+void MainWindow::maybeCompare()
+{
+    // Whoever comes to Review for the first time wants to see what is there; later it is asked for.
+    const bool ready = hasProject() && setup_->step() == Step::Review
+                       && workspace_->vault.status() == SecretVault::Status::Open
+                       && !workspace_->document.project().hosts.empty() && !workspace_->document.hasProblems()
+                       && workspace_->missingSecrets().isEmpty();
+    const std::shared_ptr<const ComparedPlan> latest = workspace_->comparison.latest();
+    const bool isOld = !latest || workspace_->hasChangedHostsSince(latest->when);
+    if (ready && isOld && !workspace_->isBusy())
+        workspace_->compare();
+}
+
+} // namespace howdah::ui

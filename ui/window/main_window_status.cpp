@@ -1,0 +1,93 @@
+// What the main window reports in its title, mode bar and status bar.
+
+#include "ui/window/main_window.h"
+
+#include "ui/document/files/recent_projects.h"
+#include "ui/widgets/text.h"
+#include "ui/window/mode_bar.h"
+#include "ui/window/notifier.h"
+#include "ui/window/production_mark.h"
+#include "ui/window/project_files.h"
+#include "ui/window/status_line.h"
+#include "ui/window/window_words.h"
+#include "ui/wizard/setup_view.h"
+
+#include <QFileInfo>
+#include <QStackedWidget>
+
+namespace howdah::ui {
+
+void MainWindow::connectWork()
+{
+    connect(files_, &ProjectFiles::opened, this, &MainWindow::showProject);
+    connect(files_, &ProjectFiles::saved, this, [this] {
+        status_->say(State::Ok, tr("Saved %1").arg(workspace_->document.path()));
+        updateTitles();
+    });
+    connect(&workspace_->document, &ProjectDocument::changed, this, &MainWindow::updateTitles);
+    connect(&workspace_->document, &ProjectDocument::pathChanged, this, &MainWindow::updateTitles);
+    connect(&workspace_->document, &ProjectDocument::modifiedChanged, this, &MainWindow::updateTitles);
+    connect(&workspace_->vault, &SecretVault::statusChanged, this, &MainWindow::updateTitles);
+    connect(&workspace_->vault, &SecretVault::statusChanged, this, &MainWindow::maybeCompare);
+    connect(setup_, &SetupView::stepChanged, this, &MainWindow::maybeCompare);
+    connect(setup_, &SetupView::stepChanged, this, &MainWindow::placeQuestions);
+    connect(&workspace_->operations, &Operations::changed, this,
+            [this] { status_->setWork(workLine(workspace_->operations.titles())); });
+    connect(&workspace_->check, &HostCheck::finished, this, [this](int answered, int hosts, qint64 milliseconds) {
+        status_->say(
+            answered == hosts ? State::Ok : State::Warning,
+            tr("Check finished: %1 of %2 hosts in %3").arg(answered).arg(hosts).arg(durationText(milliseconds)));
+    });
+    connect(&workspace_->comparison, &Comparison::changed, this, [this] {
+        if (const auto compared = workspace_->comparison.latest())
+            status_->say(compared->isComplete() ? State::Ok : State::Problem,
+                         tr("Compared with %n host(s)", nullptr, static_cast<int>(compared->facts.size())));
+    });
+    connect(&workspace_->deployment, &Deployment::finished, this, [this] {
+        const StepStatus status = statusOf(Step::Deploy, *workspace_);
+        const QString text = QStringLiteral("%1: %2").arg(workspace_->document.title(), status.line);
+        const bool isMonitored = workspace_->monitor.isWatching();
+        status_->say(status.state, status.state != State::Ok || isMonitored ? text : tr("%1; not monitored").arg(text));
+        updateTitles();
+        notifier_->tell(tr("Deployment"), text, status.state == State::Problem);
+    });
+    connect(&workspace_->deployment, &Deployment::started, this, &MainWindow::updateTitles);
+    connect(&workspace_->deployment, &Deployment::events, this, &MainWindow::showDeployed);
+}
+
+void MainWindow::showDeployed()
+{
+    if (!hasProject() || stack_->currentWidget() != setup_ || workspace_->monitor.isWatching())
+        return;
+    const StepStatus deployed = statusOf(Step::Deploy, *workspace_);
+    modeBar_->setProject(workspace_->document.title(), deployed.state,
+                         deployed.state == State::Ok ? tr("%1; not monitored").arg(deployed.line) : deployed.line);
+}
+
+void MainWindow::markProduction()
+{
+    const RecentProject *entry = hasProject() ? recent_.find(workspace_->document.path()) : nullptr;
+    const bool isProduction = entry != nullptr && entry->isProduction;
+    modeBar_->setProduction(isProduction);
+    production_->setOn(isProduction);
+}
+
+void MainWindow::updateTitles()
+{
+    if (!hasProject())
+        return;
+    const ProjectDocument &document = workspace_->document;
+    setWindowTitle(QStringLiteral("%1[*] — Howdah").arg(document.title()));
+    setWindowModified(document.isModified());
+    markProduction();
+    showDeployed();
+
+    const bool named = !document.path().isEmpty();
+    setup_->setFileLines(named ? QFileInfo(document.path()).fileName() : tr("not a file yet"),
+                         document.isModified() ? tr("changed, not saved")
+                         : named               ? tr("saved, no changes")
+                                               : tr("nothing to save yet"),
+                         secretsLine(workspace_->vault.storeName()), secretsNote(workspace_->vault));
+}
+
+} // namespace howdah::ui

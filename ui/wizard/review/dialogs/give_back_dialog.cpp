@@ -1,0 +1,30 @@
+#include "ui/wizard/review/dialogs/give_back_dialog.h"
+
+#include "core/workflow/give_back/give_back_workflow.h"
+
+namespace howdah::ui {
+
+GiveBackDialog::GiveBackDialog(Workspace &workspace, QWidget *parent)
+    : DeploymentDialog(workspace,
+                       {tr("Give back the adopted servers of %1").arg(workspace.document.project().cluster),
+                        tr("Undoes the adoption: Patroni stops on every member, and the original servers start again "
+                           "with their own settings and the current data."),
+                        tr("&Give back now"), tr("No server is adopted")},
+                       parent)
+{
+    refresh();
+}
+
+std::shared_ptr<Workflow> GiveBackDialog::makeWorkflow() const
+{
+    return std::make_shared<GiveBackWorkflow>();
+}
+
+GiveBackDialog::Summary GiveBackDialog::summary(const ComparedPlan & /*plan*/) const
+{
+    return {tr("All clients will be disconnected"),
+            tr("Afterwards they must connect to the original primary directly. Howdah's load balancers and automatic "
+               "failover no longer work.")};
+}
+
+} // namespace howdah::ui

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "core/plan/plan.h"
+#include "core/project/project.h"
+
+#include <QSplitter>
+
+class QTreeView;
+
+namespace howdah::ui {
+
+class ItemView;
+class PlanModel;
+
+/// Every file and command of a plan, host by host in the order in which the hosts start.
+class StepBrowser final : public QSplitter {
+    Q_OBJECT
+
+public:
+    explicit StepBrowser(QWidget *parent = nullptr);
+
+    void setPlan(const Project &project, const Plan &plan);
+
+private:
+    PlanModel *plan_;
+    QTreeView *steps_;
+    ItemView *item_;
+};
+
+/// The hosts that have a step, in the order in which they start.
+[[nodiscard]] QStringList hostsInTurn(const Plan &plan);
+
+} // namespace howdah::ui
