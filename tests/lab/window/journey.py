@@ -15,8 +15,10 @@ sys.path.insert(0, str(pathlib.Path(__file__).parent))
 import blocking  # noqa: E402
 from person import ITEM, Lost, Person, fail, say  # noqa: E402
 from program import Program  # noqa: E402
+from witness import Witness  # noqa: E402
 
 PASSPHRASE = "an elephant never forgets"
+NEW_PASSWORD = "fakerotatedpassword4711"
 
 
 class Journey:
@@ -184,6 +186,28 @@ class Journey:
         p.await_text("Nothing to do", 60)
         self.tell("compared again: nothing is left to do")
 
+    def rotate(self):
+        p = self.person
+        witness = Witness("journey", ["pg1", "pg2", "pg3"])
+
+        def is_on(host):
+            return NEW_PASSWORD in witness.as_root(host, "cat /etc/patroni_journey.yml")
+
+        p.menu("Cluster", "Rotate passwords…")
+        p.write("New value of postgres/rewind", NEW_PASSWORD)
+        p.press("Preview")
+        p.await_text("New values for postgres/superuser", 60)
+        p.picture(self.work / "rotation.png")
+        if is_on("pg1"):
+            raise Lost("the preview changed pg1")
+        p.press("Rotate now")
+        p.await_text("Deploy, good, healthy, proven", 180)
+        if not all(is_on(host) for host in witness.members):
+            raise Lost("a member does not have the new password")
+        p.select("Review, ")
+        p.await_text("Nothing to do: 4 hosts", 60)
+        self.tell("the passwords were rotated, and the stored ones match the hosts")
+
 
 def main():
     program, work, lab, *secrets = sys.argv[1:]
@@ -191,7 +215,7 @@ def main():
     steps = [journey.name_hosts, journey.check_hosts, journey.choose_disks, journey.describe_postgres, journey.test_bucket, journey.save,
              journey.review, journey.deploy]
     if not secrets:
-        steps += [journey.close, journey.reopen]
+        steps += [journey.close, journey.reopen, journey.rotate]
     try:
         journey.program.start(*(["--secrets", *secrets] if secrets else []))
         for step in steps:
