@@ -34,7 +34,7 @@ foreach(page IN ITEMS hosts disks postgres backups network review)
 endforeach()
 howdah_ui_library(run howdah_ui_document)
 howdah_ui_library(start howdah_ui_document)
-howdah_ui_library(monitor howdah_ui_document)
+howdah_ui_library(monitor howdah_ui_run howdah_ui_wizard_review)
 howdah_ui_library(wizard howdah_ui_document)
 howdah_ui_library(window howdah_ui_wizard howdah_ui_wizard_hosts howdah_ui_wizard_disks howdah_ui_wizard_postgres howdah_ui_wizard_backups
     howdah_ui_wizard_network howdah_ui_wizard_review howdah_ui_run howdah_ui_start howdah_ui_monitor Qt6::DBus)

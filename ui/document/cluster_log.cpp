@@ -48,11 +48,16 @@ void ClusterLog::open(const ClusterJournal &journal)
 
 void ClusterLog::add(const JournalEntry &entry)
 {
+    if (!journal_.file().isEmpty())
+        aside([journal = journal_, entry] { (void)journal.append(entry); });
+    addRecorded(entry);
+}
+
+void ClusterLog::addRecorded(const JournalEntry &entry)
+{
     entries_.push_back(entry);
     if (entries_.size() > keptEntries)
         entries_.erase(entries_.begin());
-    if (!journal_.file().isEmpty())
-        aside([journal = journal_, entry] { (void)journal.append(entry); });
     Q_EMIT changed();
 }
 

@@ -18,6 +18,8 @@ public:
     /// Another cluster: forgets, and reads what its journal has of the last month. An empty journal keeps nothing.
     void open(const ClusterJournal &journal);
     void add(const JournalEntry &entry);
+    /// Adds an entry that is in the file already.
+    void addRecorded(const JournalEntry &entry);
     /// Adds what is different now: who leads, and how each member is.
     void compare(const ClusterStatus &before, const ClusterStatus &now, const QDateTime &when);
     [[nodiscard]] const std::vector<JournalEntry> &entries() const

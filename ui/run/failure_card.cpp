@@ -153,6 +153,12 @@ void FailureCard::setCanResume(bool can)
                             : tr("The other hosts are still at work; what is left can be run after them"));
 }
 
+void FailureCard::hideResume()
+{
+    resume_->setDefault(false);
+    resume_->hide();
+}
+
 QString FailureCard::announcement() const
 {
     if (failures_.empty())

@@ -33,6 +33,7 @@ public:
     [[nodiscard]] const std::vector<Failure> &failures() const { return failures_; }
     /// False while the run still goes on elsewhere: then nothing can be resumed yet.
     void setCanResume(bool can);
+    void hideResume(); ///< for a run that cannot be resumed from here
     /// "Deployment stopped on pg2: …", for an announcement.
     [[nodiscard]] QString announcement() const;
 

@@ -79,7 +79,8 @@ class Board:
         """Presses the button of the dialog that says what is done, waits for the honest end, closes. Returns what the end said."""
         dialog = pyatspi.findAncestor(self.person.find(BUTTON, button), lambda node: node.getRole() == pyatspi.ROLE_DIALOG)
         self.person.press(button)
-        ends = ("Done", "Backed up", "Scheduled", "Not confirmed", "Patroni refused", "The host refused", "Stopped")
+        # A host's log pane says "Done" as soon as that host has finished its own steps.
+        ends = ("Done after", "Done:", "Backed up", "Scheduled", "Not confirmed", "Patroni refused", "The host refused")
         for _ in looks(seconds):
             said = next((plain(node.name) for node in self.person.walk(dialog)
                          if plain(node.name).startswith(ends) and node.getRole() not in BUTTON and showing(node)), None)

@@ -2,6 +2,7 @@
 
 #include "core/base/moment.h"
 #include "core/cluster/ask_server.h"
+#include "core/run/survey/survey.h"
 #include "ui/monitor/activity/query_list.h"
 #include "ui/monitor/activity/session_tree.h"
 #include "ui/monitor/close_behind.h"
@@ -80,6 +81,20 @@ void ActivityWindow::reject()
     closeBehind(work_, *this);
 }
 
+Result<> ActivityWindow::connectToMember(const Access &access, const std::stop_token &stop)
+{
+    if (transport_)
+        return {};
+    const Host *host = project_.findHost(member_);
+    if (host == nullptr)
+        return fail(ErrorKind::Connect, tr("%1 does not answer").arg(member_));
+    Result<std::unique_ptr<Transport>> made = access.connect(addressOf(project_, *host, access.knownHostsFile), stop);
+    if (!made)
+        return fail(made.error());
+    transport_ = std::move(*made);
+    return {};
+}
+
 template <typename Parse, typename Read> void ActivityWindow::ask(const Command &command, Parse parse, Read read)
 {
     if (work_.isRunning()) {
@@ -88,26 +103,25 @@ template <typename Parse, typename Read> void ActivityWindow::ask(const Command 
     }
     using Answer = std::invoke_result_t<Parse, QByteArray>;
     again_.stop();
-    if (!link_)
-        link_ =
-            std::make_shared<ClusterLink>(project_, workspace_.access().connect, workspace_.access().knownHostsFile);
     work_.start(
-        [link = link_, member = member_, command, parse](const std::stop_token &stop) -> Answer {
-            const std::shared_ptr<Transport> transport = link->to(member, stop);
-            if (!transport)
-                return fail(link->why(member).value_or(
-                    Error{ErrorKind::Connect, tr("%1 does not answer").arg(member), {}, {}}));
-            const Result<QByteArray> output = askServer(*transport, member, command, stop);
+        [this, access = workspace_.access(), command, parse](const std::stop_token &stop) -> Answer {
+            if (const Result<> connected = connectToMember(access, stop); !connected)
+                return fail(connected.error());
+            const Result<QByteArray> output = askServer(*transport_, member_, command, stop);
             return output ? parse(*output) : Answer(fail(output.error()));
         },
         [this, read](const Answer &answer) {
-            if (!answer && (answer.error().kind == ErrorKind::Connect || answer.error().kind == ErrorKind::Timeout))
-                link_.reset(); // it would keep its broken connection
+            const bool isLost =
+                !answer && (answer.error().kind == ErrorKind::Connect || answer.error().kind == ErrorKind::Timeout);
+            // A rejected login is not repeated every few seconds. For queries the server reads all their texts.
+            const bool isSlow = (!transport_ && !isLost) || switch_->current() == Queries;
+            if (isLost)
+                transport_.reset();
             read(answer);
             if (!waiting_.isEmpty())
                 waiting_.takeFirst()();
             else if (isVisible())
-                again_.start(switch_->current() == Sessions ? 3s : 30s); // for queries the server reads all their texts
+                again_.start(isSlow ? 30s : 3s);
         });
 }
 

@@ -2,7 +2,7 @@
 
 #include "core/cluster/activity/activity.h"
 #include "core/cluster/activity/top_queries.h"
-#include "core/run/cluster_link.h"
+#include "core/remote/transport.h"
 #include "ui/document/background.h"
 #include "ui/document/workspace.h"
 
@@ -40,6 +40,7 @@ private:
     void updateButtons();
     void askToEnd(SessionEnd how);
     void end(const ServerSession &session, SessionEnd how);
+    [[nodiscard]] Result<> connectToMember(const Access &access, const std::stop_token &stop);
     /// Connects when it has to, runs and parses in the other thread, and reads in this one; after all that was asked before.
     template <typename Parse, typename Read> void ask(const Command &command, Parse parse, Read read);
 
@@ -47,7 +48,7 @@ private:
     const Project project_;
     const QString member_;
     const bool readOnly_;
-    std::shared_ptr<ClusterLink> link_;
+    std::unique_ptr<Transport> transport_; ///< used by the worker while it runs
     ViewSwitch *switch_;
     QLabel *counts_;
     QLabel *status_;

@@ -1,7 +1,11 @@
 #include "ui/monitor/backups/backup_dialog.h"
 
+#include "core/workflow/backup/backup_workflow.h"
+#include "core/workflow/runner.h"
+#include "ui/document/questions/question_stack.h"
 #include "ui/monitor/operations/effect_list.h"
 #include "ui/monitor/operations/operation_progress.h"
+#include "ui/monitor/operations/plan_dialog.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/text.h"
 
@@ -20,6 +24,7 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
       stack_(new QStackedWidget),
       type_(new QComboBox),
       progress_(new OperationProgress(run_)),
+      commands_(PlanDialog::button([this] { return preview(); })),
       cancel_(new QPushButton(tr("Cancel"))),
       action_(new QPushButton(tr("Back &up")))
 {
@@ -56,8 +61,10 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(18, 14, 18, 12);
     layout->setSpacing(12);
+    layout->addWidget(new QuestionStack(workspace.interaction));
     layout->addWidget(stack_, 1);
     auto *footer = new QHBoxLayout;
+    footer->addWidget(commands_);
     footer->addStretch(1);
     footer->addWidget(cancel_);
     footer->addWidget(action_);
@@ -67,11 +74,17 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
     connect(action_, &QPushButton::clicked, this, &BackupDialog::carryOut);
 }
 
+Prepared BackupDialog::preview() const
+{
+    return planWorkflow(BackupWorkflow(type_->currentData().toString()), monitorSnapshot(workspace_));
+}
+
 void BackupDialog::carryOut()
 {
+    commands_->hide();
     action_->hide();
     cancel_->setText(tr("Close"));
-    progress_->setTitle(tr("Backing up %1").arg(workspace_.monitor.project().cluster));
+    progress_->begin(tr("Backing up %1").arg(workspace_.monitor.project().cluster), OperationProgress::Logs::Shown);
     stack_->setCurrentIndex(1);
     run_.backUp(type_->currentData().toString());
 }

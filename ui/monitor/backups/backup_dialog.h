@@ -22,6 +22,7 @@ public:
     void reject() override;
 
 private:
+    [[nodiscard]] Prepared preview() const;
     void carryOut();
 
     Workspace &workspace_;
@@ -29,6 +30,7 @@ private:
     QStackedWidget *stack_;
     QComboBox *type_;
     OperationProgress *progress_;
+    QPushButton *commands_;
     QPushButton *cancel_;
     QPushButton *action_;
 };

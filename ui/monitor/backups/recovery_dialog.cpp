@@ -1,13 +1,14 @@
 #include "ui/monitor/backups/recovery_dialog.h"
 
-#include "core/recovery/recovery_request.h"
-#include "core/run/survey/survey.h"
+#include "core/workflow/recovery/recovery_workflow.h"
+#include "core/workflow/runner.h"
 #include "ui/document/questions/question_stack.h"
 #include "ui/document/sentence.h"
 #include "ui/monitor/backups/found_list.h"
 #include "ui/monitor/close_behind.h"
 #include "ui/monitor/operations/effect_list.h"
 #include "ui/monitor/operations/operation_progress.h"
+#include "ui/monitor/operations/plan_dialog.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/forms/type_to_confirm.h"
 #include "ui/widgets/inline_question.h"
@@ -19,6 +20,8 @@
 #include <QScrollArea>
 #include <QStackedWidget>
 #include <QVBoxLayout>
+
+#include <utility>
 
 namespace howdah::ui {
 
@@ -43,6 +46,7 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
       meaning_(textLabel()),
       confirm_(new TypeToConfirm({}, QString(action).remove(QLatin1Char('&')))),
       progress_(new OperationProgress(run_)),
+      commands_(PlanDialog::button([this] { return prepared_; })),
       again_(new QPushButton(tr("Look &again"))),
       cancel_(new QPushButton(tr("Cancel"))),
       action_(new QPushButton(action))
@@ -79,6 +83,7 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
 
     auto *footer = new QHBoxLayout;
     footer->addWidget(again_);
+    footer->addWidget(commands_);
     footer->addStretch(1);
     footer->addWidget(cancel_);
     footer->addWidget(action_);
@@ -114,32 +119,45 @@ void RecoveryDialog::look()
     setPicture(RecoveryPicture{});
     summary_->setText(tr("Reading what every host has left; nothing is changed…"));
     again_->setEnabled(false);
-    const Project project = workspace_.monitor.project();
+    const auto workflow = std::make_shared<RecoveryWorkflow>();
+    const ClusterSession::Options access{workspace_.access().connect, workspace_.access().knownHostsFile};
     look_.start(
-        [project, connect = workspace_.access().connect,
-         knownHosts = workspace_.access().knownHostsFile](const std::stop_token &stop) {
-            return survey(project, connect, {}, {false, knownHosts, true, recoveryRequest}, {}, stop);
+        [workflow, access, project = workspace_.monitor.project()](const std::stop_token &stop) {
+            ClusterSession session(project, access);
+            return prepareWorkflow(*workflow, session, {}, stop);
         },
-        [this, project](const Survey &found) {
+        [this, workflow](const Result<Prepared> &prepared) {
             again_->setEnabled(true);
-            if (found.facts.isEmpty() && !found.failures.isEmpty())
-                showFailure(found.failures.first().what, found.failures.first().hint);
-            else
-                setPicture(recoveryPicture(project, recoveryLook(project, found.facts, found.failures)));
+            if (!prepared) {
+                showFailure(prepared.error());
+            } else if (prepared->facts.isEmpty() && !prepared->failures.isEmpty()) {
+                showFailure(prepared->failures.first());
+            } else {
+                setPicture(workflow->picture(*prepared));
+                setPlan(workflow, *prepared);
+            }
         });
 }
 
-void RecoveryDialog::showFailure(const QString &what, const QString &hint)
+void RecoveryDialog::setPlan(std::shared_ptr<RecoveryWorkflow> workflow, Prepared prepared)
+{
+    workflow_ = std::move(workflow);
+    prepared_ = std::move(prepared);
+    commands_->show();
+    commands_->setEnabled(!prepared_.plan.steps.empty());
+}
+
+void RecoveryDialog::showFailure(const Error &error)
 {
     summary_->setText(tr("No host could be read."));
-    refused_->setHeadline(what);
-    refused_->setDetail(hint);
+    refused_->setHeadline(error.what);
+    refused_->setDetail(error.hint);
     refused_->show();
 }
 
 void RecoveryDialog::setPicture(const RecoveryPicture &picture)
 {
-    picture_ = picture;
+    setPlan({}, {});
     stack_->setCurrentIndex(0);
     const OperationForecast &forecast = picture.forecast;
     const Project &project = workspace_.monitor.project();
@@ -177,15 +195,16 @@ void RecoveryDialog::setPicture(const RecoveryPicture &picture)
 
 void RecoveryDialog::carryOut()
 {
-    const Result<Consent> consent = Consent::typed(picture_.forecast.peril, confirm_->typed());
-    if (!consent || readOnly_ || picture_.steps.empty() || picture_.forecast.refused || run_.isRunning())
+    const Result<Consent> consent = Consent::typed(prepared_.forecast.peril, confirm_->typed());
+    if (!consent || readOnly_ || prepared_.plan.steps.empty() || run_.isRunning())
         return;
-    progress_->setTitle(picture_.forecast.title);
+    progress_->begin(prepared_.forecast.title, OperationProgress::Logs::Shown);
+    commands_->hide();
     action_->hide();
     again_->hide();
     cancel_->setText(tr("Close"));
     stack_->setCurrentIndex(1);
-    run_.recover(picture_, *consent);
+    run_.recover(workflow_, prepared_, *consent);
 }
 
 void RecoveryDialog::reject()

@@ -28,6 +28,7 @@ public:
 
     /// Reads the hosts in the background, then shows what was found.
     virtual void look();
+    /// Shows the diagnosis. Only a plan that setPlan() has added can be run.
     void setPicture(const RecoveryPicture &picture);
     void reject() override; ///< also while it runs: it goes on, and the monitor tells its end
 
@@ -36,15 +37,18 @@ protected:
     RecoveryDialog(Workspace &workspace, bool readOnly, const QString &action, const QString &title, QWidget *parent);
     /// Above everything that is shown of the picture.
     void addForm(QLayout *form);
+    /// After setPicture(): the plan that was made from that diagnosis, and its workflow.
+    void setPlan(std::shared_ptr<RecoveryWorkflow> workflow, Prepared prepared);
     [[nodiscard]] Workspace &workspace() const { return workspace_; }
 
 private:
-    void showFailure(const QString &what, const QString &hint);
+    void showFailure(const Error &error);
     void carryOut();
 
     Workspace &workspace_;
     const bool readOnly_;
-    RecoveryPicture picture_;
+    std::shared_ptr<RecoveryWorkflow> workflow_;
+    Prepared prepared_;
     OperationRun run_;
     QStackedWidget *stack_;
     QVBoxLayout *page_;
@@ -56,6 +60,7 @@ private:
     QLabel *meaning_;
     TypeToConfirm *confirm_;
     OperationProgress *progress_;
+    QPushButton *commands_;
     QPushButton *again_;
     QPushButton *cancel_;
     QPushButton *action_;

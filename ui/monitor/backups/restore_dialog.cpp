@@ -1,6 +1,7 @@
 #include "ui/monitor/backups/restore_dialog.h"
 
-#include "core/recovery/restore_picture.h"
+#include "core/workflow/recovery/recovery_workflow.h"
+#include "core/workflow/runner.h"
 #include "ui/monitor/moment_field.h"
 #include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
@@ -62,13 +63,16 @@ void RestoreDialog::look()
         return;
     }
     Q_EMIT looked(*to);
+    const Snapshot snapshot = monitorSnapshot(workspace());
     const RestoreOrder order{*to, on_->currentData().toString(), 0, onlyCopy_->isChecked()};
-    const ClusterMonitor &monitor = workspace().monitor;
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    RecoveryPicture picture = restorePicture(monitor.project(), monitor.facts(), order, now);
-    if (!picture.forecast.refused && !monitor.status().backups.empty())
-        picture.summary += QLatin1Char(' ') + momentInWords(*to, now, monitor.status().backups.back());
+    RecoveryPicture picture = RecoveryWorkflow(order).picture(snapshot);
+    const std::vector<BackupStatus> &backups = workspace().monitor.status().backups;
+    if (!picture.forecast.refused && !backups.empty())
+        picture.summary += QLatin1Char(' ') + momentInWords(*to, snapshot.when, backups.back());
     setPicture(picture);
+    // The picture's order names the member, so the run cannot choose another one.
+    const auto workflow = std::make_shared<RecoveryWorkflow>(picture.restore);
+    setPlan(workflow, planWorkflow(*workflow, snapshot));
 }
 
 } // namespace howdah::ui

@@ -17,7 +17,7 @@ namespace howdah::ui {
 
 namespace {
 
-LineLevel levelOf(const QString &text)
+LineLevel severityOf(const QString &text)
 {
     if (text.contains(QLatin1String("WARNING")) || text.contains(QLatin1String("\"warn\"")))
         return LineLevel::Warning;
@@ -209,7 +209,7 @@ void JournalWindow::showLines(std::size_t first)
         if (line.isCut)
             lines.push_back(
                 {0, tr("Earlier lines of this host were not read"), LineLevel::Warning, LineMark::Note, host});
-        lines.push_back({line.when, line.text, levelOf(line.text), LineMark::None, host});
+        lines.push_back({line.when, line.text, severityOf(line.text), LineMark::None, host});
     }
     if (first == 0)
         log_->clear();

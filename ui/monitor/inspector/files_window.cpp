@@ -2,7 +2,7 @@
 
 #include "core/base/moment.h"
 #include "core/facts/gather.h"
-#include "core/run/cluster_link.h"
+#include "core/run/survey/survey.h"
 #include "ui/monitor/close_behind.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/screen_room.h"
@@ -69,11 +69,10 @@ void FilesWindow::read()
         [host = *found, redactor = Redactor(workspace_.vault.secrets()), project = workspace_.monitor.project(),
          connect = workspace_.access().connect, knownHosts = workspace_.access().knownHostsFile](
             const std::stop_token &stop) -> Result<std::vector<HostFile>> {
-            ClusterLink link(project, connect, knownHosts);
-            const std::shared_ptr<Transport> transport = link.to(host.name, stop);
+            const Result<std::unique_ptr<Transport>> transport = connect(addressOf(project, host, knownHosts), stop);
             if (!transport)
-                return fail(link.why(host.name).value_or(Error{ErrorKind::Connect, {}, {}, {}}));
-            const Result<HostFacts> facts = gatherFacts(host.name, hostFilesRequest(project, host), *transport, stop);
+                return fail(transport.error());
+            const Result<HostFacts> facts = gatherFacts(host.name, hostFilesRequest(project, host), **transport, stop);
             if (!facts)
                 return fail(facts.error());
             return hostFiles(*facts, redactor);

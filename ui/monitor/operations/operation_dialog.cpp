@@ -1,8 +1,11 @@
 #include "ui/monitor/operations/operation_dialog.h"
 
+#include "core/workflow/operation/operation_workflow.h"
+#include "core/workflow/runner.h"
 #include "ui/document/questions/question_stack.h"
 #include "ui/monitor/operations/effect_list.h"
 #include "ui/monitor/operations/operation_progress.h"
+#include "ui/monitor/operations/plan_dialog.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/forms/type_to_confirm.h"
 #include "ui/widgets/inline_question.h"
@@ -12,7 +15,6 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QJsonDocument>
 #include <QLayout>
 #include <QPushButton>
 #include <QScrollArea>
@@ -48,10 +50,9 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
       refused_(new InlineQuestion(Tone::Warn)),
       losses_(textLabel()),
       confirm_(new TypeToConfirm({}, actionText)),
-      sent_(codeLabel()),
       progress_(new OperationProgress(run_)),
       note_(mutedLabel()),
-      show_(new QPushButton(tr("S&how what is sent"))),
+      show_(PlanDialog::button([this] { return preview(); })),
       cancel_(new QPushButton(tr("Cancel"))),
       action_(new QPushButton(actionText))
 {
@@ -61,13 +62,10 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
     headline_->setFont(nameFont());
     line_->setForegroundRole(QPalette::PlaceholderText);
     line_->hide();
-    sent_->setWordWrap(true);
-    sent_->hide();
     refused_->hide();
     losses_->hide();
     confirm_->hide();
     confirm_->setProperty("changesHosts", true);
-    show_->setAutoDefault(false);
     note_->setWordWrap(true);
     note_->hide();
     action_->setProperty("changesHosts", true);
@@ -94,7 +92,6 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
     column->addWidget(refused_);
     column->addLayout(below_);
     column->addWidget(losses_);
-    column->addWidget(sent_);
     column->addStretch(1);
     scroll_ = scrolled(content);
     scroll_->setFocusPolicy(Qt::NoFocus);
@@ -135,10 +132,6 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
     connect(cancel_, &QPushButton::clicked, this, &QDialog::reject);
     connect(action_, &QPushButton::clicked, this, &OperationDialog::carryOut);
     connect(confirm_, &TypeToConfirm::confirmed, this, &OperationDialog::carryOut);
-    connect(show_, &QPushButton::clicked, this, [this] {
-        sent_->setVisible(!sent_->isVisibleTo(this));
-        refresh();
-    });
     connect(&workspace.monitor, &ClusterMonitor::changed, this, [this] {
         if (stack_->currentIndex() == 0 && isVisible()) {
             follow();
@@ -268,21 +261,12 @@ void OperationDialog::refresh()
     action_->setAutoDefault(!interrupts);
     (interrupts ? cancel_ : action_)->setDefault(true);
     show_->setEnabled(why.isEmpty() || (!seen.peril.isNone() && !seen.refused));
-    sent_->setVisible(sent_->isVisibleTo(this) && show_->isEnabled());
-    if (sent_->isVisibleTo(this))
-        sent_->setText(sentText());
 }
 
-QString OperationDialog::sentText() const
+Prepared OperationDialog::preview() const
 {
-    const OperationCall call = callFor(operation_, workspace_.monitor.status());
-    const QString body = call.request.body
-                             ? QString::fromUtf8(QJsonDocument(*call.request.body).toJson(QJsonDocument::Compact))
-                             : QString();
-    const QString text = call.command
-                             ? call.command->display()
-                             : QStringLiteral("%1 %2\n%3").arg(call.request.method, call.request.path, body).trimmed();
-    return tr("to %1:\n%2").arg(call.member, text);
+    const OperationWorkflow workflow(decided(operation_, workspace_.monitor.status()));
+    return planWorkflow(workflow, monitorSnapshot(workspace_));
 }
 
 void OperationDialog::carryOut()
@@ -293,13 +277,15 @@ void OperationDialog::carryOut()
         refresh();
         return;
     }
-    progress_->setTitle(seen.title);
+    using Logs = OperationProgress::Logs;
+    progress_->begin(seen.title, std::holds_alternative<RollingRestart>(operation_) ? Logs::Shown : Logs::Folded);
     headline_->hide();
     line_->hide();
     action_->hide();
     show_->hide();
     cancel_->setText(tr("Close"));
     setNote(tr("It goes on when this is closed; Events tells how it ends."));
+    scroll_->setMinimumHeight(0); // a hidden page of the stack would still claim its height
     stack_->setCurrentIndex(1);
     run_.start(operation_, *consent);
 }

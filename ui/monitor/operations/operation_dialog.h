@@ -56,7 +56,7 @@ protected:
 private:
     void growToFit();
     void showPeril(const Peril &peril, const QString &why);
-    [[nodiscard]] QString sentText() const;
+    [[nodiscard]] Prepared preview() const;
 
     Workspace &workspace_;
     Operation operation_;
@@ -75,7 +75,6 @@ private:
     InlineQuestion *refused_;
     QLabel *losses_;
     TypeToConfirm *confirm_;
-    QLabel *sent_;
     OperationProgress *progress_;
     QLabel *note_;
     QPushButton *show_;

@@ -1,6 +1,7 @@
 #include "ui/monitor/operations/operation_progress.h"
 
-#include "ui/monitor/inspector/fact_grid.h"
+#include "ui/monitor/operations/run_logs.h"
+#include "ui/run/log_lines.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/inline_question.h"
 #include "ui/widgets/scrolled.h"
@@ -16,6 +17,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace howdah::ui {
 
@@ -26,9 +28,12 @@ OperationProgress::OperationProgress(OperationRun &run, QWidget *parent)
       title_(textLabel()),
       clock_(mutedLabel()),
       list_(new FactGrid),
-      end_(new InlineQuestion(Tone::Ok))
+      end_(new InlineQuestion(Tone::Ok)),
+      failure_(new FailureCard),
+      logs_(new RunLogs)
 {
     title_->setFont(nameFont());
+    failure_->hideResume(); // the dialog has to plan again, and ask for consent
     auto *head = new QHBoxLayout;
     head->addWidget(icon_);
     head->addWidget(title_, 1);
@@ -39,6 +44,7 @@ OperationProgress::OperationProgress(OperationRun &run, QWidget *parent)
     column->setSpacing(12);
     column->addWidget(list_);
     column->addWidget(end_);
+    column->addWidget(failure_);
     column->addStretch(1);
     scroll_ = scrolled(content);
     auto *layout = new QVBoxLayout(this);
@@ -46,29 +52,43 @@ OperationProgress::OperationProgress(OperationRun &run, QWidget *parent)
     layout->setSpacing(12);
     layout->addLayout(head);
     layout->addWidget(scroll_, 1);
+    layout->addWidget(logs_);
     end_->hide();
     timer_.setInterval(200);
     connect(&timer_, &QTimer::timeout, this, &OperationProgress::tick);
     const QScrollBar *bar = scroll_->verticalScrollBar();
     connect(bar, &QScrollBar::actionTriggered, this,
             [this, bar] { follows_ = bar->sliderPosition() == bar->maximum(); });
-    // Queued: the range changes before the content is laid out anew.
+    // Queued: the range changes before the content is laid out again.
     connect(bar, &QScrollBar::rangeChanged, this, &OperationProgress::showNewest, Qt::QueuedConnection);
-    connect(&run, &OperationRun::noted, this, &OperationProgress::note);
+    connect(logs_, &RunLogs::foldChanged, this, [this, layout] {
+        layout->setStretchFactor(logs_, logs_->isFolded() ? 0 : 2);
+        askForRoom();
+    });
+    connect(failure_, &FailureCard::logRequested, logs_, &RunLogs::showStep);
+    connect(failure_, &FailureCard::saveLogsRequested, logs_, &RunLogs::saveAs);
+    connect(&run, &OperationRun::noted, this, [this](const QString &text) { addRow(text); });
+    connect(&run, &OperationRun::planStarted, logs_, &RunLogs::setPlan);
+    connect(&run, &OperationRun::eventsArrived, this, &OperationProgress::take);
     connect(&run, &OperationRun::endChanged, this, &OperationProgress::showEnd);
 }
 
-void OperationProgress::setTitle(const QString &title)
+void OperationProgress::begin(const QString &title, Logs logs)
 {
     title_->setText(title);
     setAccessibleName(title);
-    notes_.clear();
-    list_->setRows({});
+    rows_.clear();
+    endsWithWait_ = false;
+    failed_.reset();
     end_->hide();
+    failure_->setFailures({});
+    logs_->reset(logs == Logs::Folded);
     follows_ = true;
     icon_->setState(State::Running);
     timer_.start();
     tick();
+    rows_.push_back({durationText(0), tr("Check the current state of the cluster")});
+    list_->setRows(rows_);
 }
 
 void OperationProgress::tick()
@@ -76,44 +96,80 @@ void OperationProgress::tick()
     clock_->setText(durationText(run_.elapsed()));
 }
 
-void OperationProgress::note(qint64 milliseconds, const QString &text)
+void OperationProgress::take(const std::vector<RunEvent> &events)
 {
-    notes_.emplace_back(milliseconds, text);
-    std::vector<FactRow> rows;
-    for (const auto &[when, what] : notes_)
-        rows.push_back({durationText(when), what});
-    list_->setRows(rows);
+    logs_->append(events);
+    const RunTimeline &timeline = logs_->timeline();
+    for (const RunEvent &event : events) {
+        if (const auto *started = std::get_if<StepStarted>(&event.what)) {
+            addRow(started->title);
+        } else if (const auto *log = std::get_if<StepLog>(&event.what)) {
+            if (log->level == LogLevel::Wait)
+                addRow(log->line, true);
+        } else if (const auto *failed = std::get_if<StepFailed>(&event.what)) {
+            failed_ = Failure{failed->host, failed->step, timeline.numberOf(failed->step),
+                              timeline.titleOf(failed->step), failed->error};
+        } else if (std::holds_alternative<HostNote>(event.what)) {
+            if (const auto line = logLine(event, timeline))
+                addRow(line->first + QStringLiteral(": ") + line->second.text);
+        }
+    }
+}
+
+void OperationProgress::addRow(const QString &text, bool isWait)
+{
+    // A wait is reported every ten seconds, for hours in the case of a backup. The logs keep every report.
+    if (std::exchange(endsWithWait_, isWait))
+        rows_.pop_back();
+    rows_.push_back({durationText(run_.elapsed()), text});
+    list_->setRows(rows_);
     askForRoom();
 }
 
 void OperationProgress::askForRoom()
 {
     // A small dialog grows with its first lines, and stays within a laptop's screen.
-    constexpr int most = 360;
+    const int most = logs_->isFolded() ? 360 : 240;
     scroll_->setMinimumHeight(std::clamp(scroll_->widget()->heightForWidth(scroll_->viewport()->width()), 0, most));
 }
 
 void OperationProgress::showNewest()
 {
     QScrollBar *bar = scroll_->verticalScrollBar();
+    const QWidget *result = failure_->isHidden() ? static_cast<QWidget *>(end_) : failure_;
     if (follows_)
-        bar->setValue(end_->isHidden() ? bar->maximum() : end_->y()); // a long end is read from its headline on
+        bar->setValue(result->isHidden() ? bar->maximum() : result->y()); // a long result is read from its headline on
 }
 
 void OperationProgress::showEnd()
 {
-    using Kind = OperationEnd::Kind;
     const OperationEnd end = run_.end().value_or(OperationEnd{});
-    const bool good = end.kind == Kind::Done || end.kind == Kind::Scheduled;
     timer_.stop();
     tick();
-    icon_->setState(good                          ? State::Ok
-                    : end.kind == Kind::Unsure    ? State::Unknown
-                    : end.kind == Kind::Cancelled ? State::Off
-                                                  : State::Problem);
-    end_->setTone(good                                                      ? Tone::Ok
-                  : end.kind == Kind::Unsure || end.kind == Kind::Cancelled ? Tone::Warn
-                                                                            : Tone::Problem);
+    if (end.kind == OperationEnd::Kind::Failed && failed_) {
+        // The workflow has added the state in which the failure leaves the cluster.
+        failed_->error = {failed_->error.kind, end.text, end.hint, end.evidence};
+        failure_->setFailures({*failed_});
+        icon_->setState(State::Problem);
+    } else {
+        showResult(end);
+    }
+    logs_->setRunLog(end.runLog, end.runLogError);
+    follows_ = true;
+    askForRoom();
+}
+
+void OperationProgress::showResult(const OperationEnd &end)
+{
+    using Kind = OperationEnd::Kind;
+    const bool good = end.kind == Kind::Done || end.kind == Kind::Scheduled;
+    icon_->setState(good                            ? State::Ok
+                    : end.kind == Kind::Unconfirmed ? State::Unknown
+                    : end.kind == Kind::Cancelled   ? State::Off
+                                                    : State::Problem);
+    end_->setTone(good                                                           ? Tone::Ok
+                  : end.kind == Kind::Unconfirmed || end.kind == Kind::Cancelled ? Tone::Warn
+                                                                                 : Tone::Problem);
     end_->setHeadline(end.text);
     end_->setDetail(end.hint);
     end_->setEvidence(end.evidence);
@@ -122,8 +178,6 @@ void OperationProgress::showEnd()
         connect(end_->addButton(tr("Copy")), &QPushButton::clicked, this,
                 [text = end.evidence] { QGuiApplication::clipboard()->setText(text); });
     end_->show();
-    follows_ = true;
-    askForRoom();
 }
 
 } // namespace howdah::ui

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "ui/monitor/inspector/fact_grid.h"
 #include "ui/monitor/operations/operation_run.h"
+#include "ui/run/failure_card.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -10,33 +12,42 @@ class QScrollArea;
 
 namespace howdah::ui {
 
-class FactGrid;
 class InlineQuestion;
+class RunLogs;
 class StateIcon;
 
-/// What is seen of an operation on its way, with measured times, and its end.
+/// A run in its dialog: the steps with their start times, the logs of the hosts, and the result or the diagnosis of a failure.
 class OperationProgress final : public QWidget {
     Q_OBJECT
 
 public:
+    enum class Logs { Folded, Shown };
+
     explicit OperationProgress(OperationRun &run, QWidget *parent = nullptr);
 
-    void setTitle(const QString &title);
+    /// Clears the view for a run that is about to start.
+    void begin(const QString &title, Logs logs);
 
 private:
-    void note(qint64 milliseconds, const QString &text);
+    void take(const std::vector<RunEvent> &events);
+    void addRow(const QString &text, bool isWait = false);
     void showEnd();
+    void showResult(const OperationEnd &end);
     void tick();
     void askForRoom();
     void showNewest();
 
     OperationRun &run_;
-    std::vector<std::pair<qint64, QString>> notes_;
+    std::vector<FactRow> rows_;
+    bool endsWithWait_ = false;     ///< the next row replaces the last one
+    std::optional<Failure> failed_; ///< the step that failed last
     StateIcon *icon_;
     QLabel *title_;
     QLabel *clock_;
     FactGrid *list_;
     InlineQuestion *end_;
+    FailureCard *failure_;
+    RunLogs *logs_;
     QScrollArea *scroll_ = nullptr;
     bool follows_ = true; ///< until the reader scrolls back
     QTimer timer_;

@@ -1,10 +1,9 @@
 #include "ui/monitor/operations/operation_run.h"
 
-#include "core/cluster/back_up.h"
-#include "core/project/required_secrets.h"
-#include "core/recovery/recover.h"
-#include "core/run/cluster_link.h"
-#include "core/run/diagnosis/diagnosis.h"
+#include "core/workflow/backup/backup_workflow.h"
+#include "core/workflow/operation/operation_workflow.h"
+#include "core/workflow/recovery/recovery_workflow.h"
+#include "core/workflow/runner.h"
 #include "ui/document/hand_over.h"
 #include "ui/widgets/text.h"
 
@@ -16,45 +15,55 @@ namespace howdah::ui {
 
 namespace {
 
-OperationEnd failure(const Error &error)
+OperationEnd::Kind endKindOf(ErrorKind kind)
 {
-    return {error.kind == ErrorKind::Cancelled ? OperationEnd::Kind::Cancelled : OperationEnd::Kind::Failed, error.what,
-            error.hint, error.evidence};
+    switch (kind) {
+    case ErrorKind::Blocked: return OperationEnd::Kind::Refused;
+    case ErrorKind::NotConverged: return OperationEnd::Kind::Unconfirmed;
+    case ErrorKind::Cancelled: return OperationEnd::Kind::Cancelled;
+    default: return OperationEnd::Kind::Failed;
+    }
 }
 
-OperationEnd endOf(const Operation &operation, const Result<SteerOutcome> &outcome)
+OperationEnd endOf(const Outcome &outcome)
+{
+    const Error error = outcome.error.value_or(Error());
+    QStringList details = QStringList{error.hint} + outcome.details;
+    details.removeAll(QString());
+    return {outcome.error ? endKindOf(error.kind) : OperationEnd::Kind::Done,
+            outcome.error ? error.what : outcome.summary.left(1).toUpper() + outcome.summary.mid(1),
+            details.join(QLatin1Char('\n')),
+            error.evidence,
+            outcome.runLog,
+            outcome.runLogError};
+}
+
+/// The event history has a line for every run, but no room for a next step, or for the commands that open a restored copy.
+bool mustBeRead(const OperationEnd &end, bool stoppedWaiting)
 {
     using Kind = OperationEnd::Kind;
-    if (!outcome)
-        return failure(outcome.error());
-    const QString took = durationText(outcome->took.count());
-    if (outcome->answer.answered == Answered::Refused)
-        return {Kind::Refused,
-                isForHost(operation) ? OperationRun::tr("The host refused: %1").arg(outcome->answer.text)
-                                     : OperationRun::tr("Patroni refused: %1").arg(outcome->answer.text),
-                OperationRun::tr("Nothing was changed."),
-                {}};
-    if (outcome->answer.answered == Answered::Scheduled)
-        return {Kind::Scheduled, OperationRun::tr("Scheduled"), outcome->answer.text, {}};
-    if (outcome->settled)
-        return {Kind::Done, OperationRun::tr("Done after %1").arg(took), outcome->open, {}};
-    return {Kind::Unsure, OperationRun::tr("Not confirmed after %1").arg(took),
-            OperationRun::tr(
-                "Whether it happened is unknown. The monitor keeps asking, and says here when it has come to be."),
-            outcome->answer.text};
-}
-
-/// The monitor's events have a line for every end, but no room for a way out, or for the commands that open a copy.
-bool mustBeRead(const OperationEnd &end)
-{
-    return end.kind == OperationEnd::Kind::Failed || end.kind == OperationEnd::Kind::Refused || !end.evidence.isEmpty();
+    if (end.kind == Kind::Unconfirmed)
+        return !stoppedWaiting;
+    return end.kind == Kind::Failed || end.kind == Kind::Refused || !end.evidence.isEmpty();
 }
 
 } // namespace
 
+Snapshot monitorSnapshot(const Workspace &workspace)
+{
+    const ClusterMonitor &monitor = workspace.monitor;
+    Snapshot snapshot{
+        monitor.project(), {workspace.vault.secrets(), {}, {}}, monitor.facts(), {}, QDateTime::currentDateTimeUtc()};
+    for (const Host &host : monitor.project().hosts) {
+        if (const std::optional<Error> &error = monitor.host(host.name).error)
+            snapshot.failures.insert(host.name, *error);
+    }
+    return snapshot;
+}
+
 OperationRun::OperationRun(Workspace &workspace, QObject *parent) : QObject(parent), workspace_(workspace)
 {
-    connect(&workspace.monitor, &ClusterMonitor::changed, this, &OperationRun::lookAgain);
+    connect(&workspace.monitor, &ClusterMonitor::changed, this, &OperationRun::confirmFromMonitor);
     connect(&workspace.operations, &Operations::stopRequested, this, [this] { work_.requestStop(); });
 }
 
@@ -63,134 +72,95 @@ OperationRun::~OperationRun()
     leaveOperations();
 }
 
-void OperationRun::begin(const QString &title)
-{
-    title_ = title;
-    end_.reset();
-    clock_.start();
-    workspace_.operations.add(title);
-    isListed_ = true;
-}
-
-void OperationRun::leaveOperations()
-{
-    if (isListed_)
-        workspace_.operations.remove(title_);
-    isListed_ = false;
-}
-
-void OperationRun::tell(const QString &text)
-{
-    handOver(this, [this, text, when = clock_.elapsed()] { Q_EMIT noted(when, text); });
-}
-
 void OperationRun::start(const Operation &operation, const Consent &consent)
 {
-    operation_ = operation;
     before_ = workspace_.monitor.status();
-    begin(forecast(operation, workspace_.monitor.project(), before_).title);
-    const Project project = workspace_.monitor.project();
-    const Secret password = workspace_.vault.secrets().value(QLatin1String(secret_name::restApi));
-    work_.start(
-        [this, operation, consent, project, password, redactor = Redactor(workspace_.vault.secrets()), before = before_,
-         connect = workspace_.access().connect,
-         knownHosts = workspace_.access().knownHostsFile](const std::stop_token &stop) {
-            ClusterLink link(project, connect, knownHosts);
-            if (const Result<> locked = link.lock(
-                    QStringLiteral("changes cluster %1 (%2)").arg(project.cluster, operationName(operation)), stop);
-                !locked)
-                return failure(locked.error());
-            const SteerInput input{
-                project,
-                before,
-                consent,
-                password,
-                [&](const QString &member) { return link.to(member, stop); },
-                [&](const std::stop_token &token) { return clusterStatus(project, link.look(token)); },
-                [this](const QString &text) { tell(text); },
-                std::chrono::milliseconds(1000),
-                [this, copies = std::holds_alternative<Reinitialize>(operation)] { return copies && closed_; },
-                redactor};
-            Result<SteerOutcome> outcome = steer(operation, input, stop);
-            if (!outcome && outcome.error().kind == ErrorKind::Connect) {
-                const QString asked = callFor(operation, before).member;
-                if (const std::optional<Error> why = link.why(asked))
-                    return failure(*why);
-            }
-            return endOf(operation, outcome);
-        },
-        [this](const OperationEnd &end) { finish(end); });
+    const auto workflow = std::make_shared<OperationWorkflow>(operation_.emplace(decided(operation, before_)));
+    reinitializing_ = std::holds_alternative<Reinitialize>(operation) ? workflow : nullptr;
+    const auto describe = [workflow](OperationEnd &end, const Outcome &outcome) {
+        using Kind = OperationEnd::Kind;
+        const QString took = durationText(outcome.took.count());
+        if (end.kind == Kind::Unconfirmed) {
+            end.text = tr("Not confirmed after %1").arg(took);
+            end.hint = tr("The operation may still complete. Monitor keeps polling the cluster and reports it here.");
+        } else if (end.kind == Kind::Done && workflow->result()
+                   && workflow->result()->answer.answered == Answered::Scheduled) {
+            end.kind = Kind::Scheduled;
+        } else if (end.kind == Kind::Done) {
+            end.text = tr("Done after %1").arg(took);
+        }
+    };
+    launch(workflow, planWorkflow(*workflow, monitorSnapshot(workspace_)), consent, describe);
 }
 
 void OperationRun::backUp(const QString &type)
 {
-    begin(tr("%1 backup").arg(type));
-    const Project project = workspace_.monitor.project();
-    const QString leader = workspace_.monitor.status().leader;
-    work_.start(
-        [this, project, leader, type, redactor = Redactor(workspace_.vault.secrets()),
-         connect = workspace_.access().connect,
-         knownHosts = workspace_.access().knownHostsFile](const std::stop_token &stop) {
-            ClusterLink link(project, connect, knownHosts);
-            const std::shared_ptr<Transport> transport = link.to(leader, stop);
-            if (!transport)
-                return failure(
-                    link.why(leader).value_or(Error{ErrorKind::Connect, tr("there is no leader to back up"), {}, {}}));
-            tell(tr("%1 backup on %2").arg(type, leader));
-            const Result<> done = howdah::backUp(
-                project, type, *transport, redactor, [this](const QString &text) { tell(text); }, stop);
-            if (!done)
-                return failure(explained(done.error()));
-            return OperationEnd{OperationEnd::Kind::Done, tr("Backed up"), {}, {}};
-        },
-        [this](const OperationEnd &end) { finish(end); });
+    const auto workflow = std::make_shared<BackupWorkflow>(type);
+    Prepared reviewed = planWorkflow(*workflow, monitorSnapshot(workspace_));
+    reviewed.forecast.title = tr("%1 backup").arg(type); // a refused plan has no step to take the title from
+    launch(workflow, reviewed, {}, {});
 }
 
-void OperationRun::recover(const RecoveryPicture &picture, const Consent &consent)
+void OperationRun::recover(const std::shared_ptr<RecoveryWorkflow> &workflow, Prepared reviewed, const Consent &consent)
 {
-    begin(picture.forecast.title);
-    restores_ = picture.verdict == RecoveryVerdict::Restore;
-    const Project project = workspace_.monitor.project();
-    const QString stamp = QDateTime::currentDateTimeUtc().toString(QStringLiteral("yyyyMMdd-HHmmss"));
+    reviewed.inputs.secrets = workspace_.vault.secrets(); // to redact the output
+    launch(workflow, reviewed, consent, [workflow](OperationEnd &end, const Outcome &) {
+        const QStringList commands = workflow->result().value_or(RecoveryResult()).intoCopy;
+        if (commands.isEmpty() || end.kind != OperationEnd::Kind::Done)
+            return;
+        end.evidence = commands.join(QLatin1Char('\n'));
+        end.hint += QLatin1Char('\n')
+                    + tr("Run these commands on that host to start, query and stop the copy. Then you can remove it.");
+    });
+}
+
+void OperationRun::launch(const std::shared_ptr<Workflow> &workflow, const Prepared &reviewed, const Consent &consent,
+                          const Describe &describe)
+{
+    title_ = reviewed.forecast.title;
+    end_.reset();
+    clock_.start();
+    workspace_.operations.add(title_);
+    isListed_ = true;
+
+    const auto notify = [this](const QString &host, const QString &text) {
+        handOver(this,
+                 [this, note = host.isEmpty() ? text : host + QStringLiteral(": ") + text] { Q_EMIT noted(note); });
+    };
+    const ClusterSession::Options access{workspace_.access().connect, workspace_.access().knownHostsFile, notify};
+    const RunOptions options{.events = [this](const RunEvent &event) { queue(event); },
+                             .starting =
+                                 [this, project = reviewed.project](const Plan &plan) {
+                                     handOver(this, [this, project, plan] { Q_EMIT planStarted(project, plan); });
+                                 }};
     work_.start(
-        [this, project, picture, consent, stamp, redactor = Redactor(workspace_.vault.secrets()),
-         connect = workspace_.access().connect,
-         knownHosts = workspace_.access().knownHostsFile](const std::stop_token &stop) {
-            ClusterLink link(project, connect, knownHosts);
-            const QString task = picture.verdict == RecoveryVerdict::Restore ? QStringLiteral("restores cluster %1")
-                                                                             : QStringLiteral("recovers cluster %1");
-            if (const Result<> locked = link.lock(task.arg(project.cluster), stop); !locked)
-                return failure(locked.error());
-            RecoverInput input{project,
-                               picture,
-                               consent,
-                               stamp,
-                               [&](const QString &host, const std::stop_token &token) { return link.to(host, token); },
-                               [&](const std::stop_token &token) { return link.look(token); },
-                               [this](const QString &text) { tell(text); }};
-            input.redactor = redactor;
-            const Result<RecoverOutcome> outcome = howdah::recover(input, stop);
-            if (!outcome)
-                return failure(outcome.error());
-            QStringList more = outcome->open;
-            if (outcome->restored)
-                more << outcome->restored->sentences();
-            for (const QString &kept : outcome->kept)
-                more << tr("kept: %1").arg(kept);
-            if (!outcome->intoCopy.isEmpty())
-                more << tr("These open it on its host, look into it, and close it again; then it can be removed.");
-            const QString text = outcome->intoCopy.isEmpty()
-                                     ? tr("%1 leads on timeline %2").arg(outcome->after.leader).arg(outcome->timeline)
-                                     : tr("the copy is ready beside the cluster");
-            return outcome->open.isEmpty()
-                       ? OperationEnd{OperationEnd::Kind::Done, tr("Done: %1").arg(text), more.join(QLatin1Char('\n')),
-                                      outcome->intoCopy.join(QLatin1Char('\n'))}
-                       : OperationEnd{OperationEnd::Kind::Failed,
-                                      tr("%1, and something is left open").arg(text),
-                                      more.join(QLatin1Char('\n')),
-                                      {}};
+        [workflow, reviewed, consent, access, options](const std::stop_token &stop) {
+            ClusterSession session(reviewed.project, access);
+            return runWorkflow(*workflow, reviewed, consent, session, options, stop);
         },
-        [this](const OperationEnd &end) { finish(end); });
+        [this, describe](const Outcome &outcome) {
+            OperationEnd end = endOf(outcome);
+            if (describe)
+                describe(end, outcome);
+            finish(end, outcome.event);
+        });
+}
+
+/// Events that arrive while the window is busy are delivered together.
+void OperationRun::queue(const RunEvent &event)
+{
+    const std::scoped_lock lock(mutex_);
+    queued_.push_back(event);
+    if (queued_.size() > 1)
+        return;
+    handOver(this, [this] {
+        std::vector<RunEvent> events;
+        {
+            const std::scoped_lock taking(mutex_);
+            events.swap(queued_);
+        }
+        Q_EMIT eventsArrived(events);
+    });
 }
 
 void OperationRun::closeFor(QDialog &dialog)
@@ -199,13 +169,14 @@ void OperationRun::closeFor(QDialog &dialog)
         dialog.QDialog::reject();
         return;
     }
-    closed_ = true;
+    if (reinitializing_)
+        reinitializing_->stopWaiting();
     const bool deletesItself = dialog.testAttribute(Qt::WA_DeleteOnClose);
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.hide();
     const auto ended = [this, &dialog, deletesItself] {
         const bool isWatched = dialog.parentWidget() != nullptr && dialog.parentWidget()->window()->isVisible();
-        if (isWatched && end_ && mustBeRead(*end_)) {
+        if (isWatched && end_ && mustBeRead(*end_, reinitializing_ != nullptr)) {
             dialog.setAttribute(Qt::WA_DeleteOnClose, deletesItself);
             dialog.show();
         } else {
@@ -215,25 +186,32 @@ void OperationRun::closeFor(QDialog &dialog)
     connect(this, &OperationRun::endChanged, &dialog, ended, Qt::SingleShotConnection);
 }
 
-void OperationRun::finish(const OperationEnd &end)
+void OperationRun::finish(const OperationEnd &end, const std::optional<JournalEntry> &recorded)
 {
     end_ = end;
     leaveOperations();
-    const QDateTime now = QDateTime::currentDateTimeUtc();
     workspace_.monitor.lookAgain();
-    JournalEntry entry = askedHere(now.addMSecs(-elapsed()), title_, end.text);
-    entry.isRestore = std::exchange(restores_, false);
-    workspace_.monitor.log().add(entry);
+    // The runner records only what it has started. The dialog may be closed, so a refusal needs an event too.
+    if (recorded)
+        workspace_.monitor.log().addRecorded(*recorded);
+    else
+        workspace_.monitor.log().add(askedHere(QDateTime::currentDateTimeUtc().addMSecs(-elapsed()), title_, end.text));
     Q_EMIT endChanged();
 }
 
-void OperationRun::lookAgain()
+void OperationRun::leaveOperations()
 {
-    if (!end_ || end_->kind != OperationEnd::Kind::Unsure || !leavesTrace(operation_)
-        || !isSettled(operation_, before_, workspace_.monitor.status()))
+    if (std::exchange(isListed_, false))
+        workspace_.operations.remove(title_);
+}
+
+void OperationRun::confirmFromMonitor()
+{
+    if (!end_ || end_->kind != OperationEnd::Kind::Unconfirmed || !operation_ || !leavesTrace(*operation_)
+        || !isSettled(*operation_, before_, workspace_.monitor.status()))
         return;
-    finish(
-        {OperationEnd::Kind::Done, tr("Done: the monitor sees it so after %1").arg(durationText(elapsed())), {}, {}});
+    const QString text = tr("Done: confirmed by Monitor after %1").arg(durationText(elapsed()));
+    finish({OperationEnd::Kind::Done, text, {}, {}, end_->runLog, end_->runLogError}, std::nullopt);
 }
 
 } // namespace howdah::ui

@@ -1,36 +1,46 @@
 #pragma once
 
-#include "core/cluster/steer.h"
-#include "core/recovery/recovery_picture.h"
+#include "core/workflow/workflow.h"
 #include "ui/document/background.h"
 #include "ui/document/workspace.h"
 
 #include <QElapsedTimer>
 
-#include <atomic>
+#include <memory>
+#include <mutex>
 
 class QDialog;
 
+namespace howdah {
+class OperationWorkflow;
+class RecoveryWorkflow;
+} // namespace howdah
+
 namespace howdah::ui {
 
-/// How something that was asked of the cluster ended, as far as that is known.
+/// A workflow's outcome, as a dialog shows it.
 struct OperationEnd {
     enum class Kind {
         Done,
         Scheduled,
-        Refused,   ///< nothing was changed
-        Unsure,    ///< not seen to be so yet: it may still come to be
-        Failed,    ///< it could not be asked, or what ran failed
-        Cancelled, ///< nobody looks any more
+        Refused,
+        Unconfirmed, ///< the steps ran, but the cluster does not show the result yet
+        Failed,
+        Cancelled,
     };
-    Kind kind = Kind::Unsure;
+    Kind kind = Kind::Unconfirmed;
     QString text; ///< one sentence
     QString hint;
     QString evidence;
+    QString runLog{};      ///< path of the file; "" = none
+    QString runLogError{}; ///< why that file is missing or incomplete
 };
 
-/// Asks one thing of the live cluster in the background, over connections of its own, and tells what is seen on the way. An end that is
-/// unsure is followed on in the monitor: endChanged() comes again when it has come to be.
+/// The monitor's latest facts, from which planWorkflow() makes a preview without contacting a host.
+[[nodiscard]] Snapshot monitorSnapshot(const Workspace &workspace);
+
+/// Runs one workflow in the background, over its own connections, and delivers its events in this object's thread. If an operation ends
+/// unconfirmed, endChanged() is emitted again when the monitor sees its result.
 class OperationRun final : public QObject {
     Q_OBJECT
 
@@ -40,37 +50,43 @@ public:
 
     void start(const Operation &operation, const Consent &consent = {});
     void backUp(const QString &type);
-    /// Carries out what the picture says, and refuses it where the consent does not cover what may be lost.
-    void recover(const RecoveryPicture &picture, const Consent &consent);
-    /// Closes the dialog that the run belongs to. The run goes on to its end, which the monitor's events tell; then the dialog is deleted,
-    /// or comes back with what must be read.
-    /// Only a member's copy, which may take a day, is not waited for: others want the hosts meanwhile.
+    /// A recovery or a restore. `reviewed` is the plan of that workflow which the user has seen.
+    void recover(const std::shared_ptr<RecoveryWorkflow> &workflow, Prepared reviewed, const Consent &consent);
+    /// Closes the dialog that the run belongs to. The run continues; afterwards the dialog is deleted, or shown again if its result must be
+    /// read. A reinitialization can take a day, so it stops waiting for the result and unlocks the hosts.
     void closeFor(QDialog &dialog);
     [[nodiscard]] bool isRunning() const { return work_.isRunning(); }
     [[nodiscard]] qint64 elapsed() const { return clock_.isValid() ? clock_.elapsed() : 0; }
     [[nodiscard]] const std::optional<OperationEnd> &end() const { return end_; }
 
 Q_SIGNALS:
-    void noted(qint64 milliseconds, const QString &text);
+    void noted(const QString &text); ///< progress outside the steps of the plan
+    void planStarted(const howdah::Project &project, const howdah::Plan &plan);
+    void eventsArrived(const std::vector<howdah::RunEvent> &events);
     void endChanged();
 
 private:
-    void tell(const QString &text);
-    void begin(const QString &title);
-    void finish(const OperationEnd &end);
+    /// Adds what is specific to one kind of workflow.
+    using Describe = std::function<void(OperationEnd &, const Outcome &)>;
+
+    void launch(const std::shared_ptr<Workflow> &workflow, const Prepared &reviewed, const Consent &consent,
+                const Describe &describe);
+    void queue(const RunEvent &event); ///< in the worker's thread
+    void finish(const OperationEnd &end, const std::optional<JournalEntry> &recorded);
     void leaveOperations();
-    void lookAgain();
+    void confirmFromMonitor();
 
     Workspace &workspace_;
-    Operation operation_;
+    std::optional<Operation> operation_;
+    std::shared_ptr<OperationWorkflow> reinitializing_;
     ClusterStatus before_;
     QString title_;
-    std::atomic<bool> closed_ = false;
     bool isListed_ = false; ///< among the workspace's operations
-    bool restores_ = false;
     QElapsedTimer clock_;
     std::optional<OperationEnd> end_;
-    Background work_; // last: its thread ends first
+    std::mutex mutex_;
+    std::vector<RunEvent> queued_; ///< guarded by mutex_
+    Background work_;              // last: its thread ends first
 };
 
 } // namespace howdah::ui

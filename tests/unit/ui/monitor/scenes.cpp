@@ -1,5 +1,7 @@
 #include "tests/unit/ui/monitor/scenes.h"
 
+#include "core/workflow/recovery/recovery_workflow.h"
+#include "core/workflow/runner.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/recovery/found.h"
 #include "tests/unit/ui/monitor/history_sample.h"
@@ -19,6 +21,7 @@
 #include "ui/monitor/operations/drift_dialog.h"
 #include "ui/monitor/operations/failover_dialog.h"
 #include "ui/monitor/operations/pause_dialog.h"
+#include "ui/monitor/operations/plan_dialog.h"
 #include "ui/monitor/operations/reinitialize_dialog.h"
 #include "ui/monitor/operations/restart_dialog.h"
 #include "ui/monitor/operations/service_dialog.h"
@@ -319,6 +322,12 @@ std::vector<Scene> monitorDialogScenes()
                 made->findChild<QCheckBox *>()->setChecked(false);
                 made->look();
                 return made;
+            }),
+        dialog(
+            "restore-commands", [](LiveSample &sample) { sample.giveRoom(); },
+            [](ui::Workspace &workspace) {
+                const RecoveryWorkflow restore(RestoreOrder{QDateTime::currentDateTimeUtc().addSecs(-600)});
+                return new ui::PlanDialog(planWorkflow(restore, ui::monitorSnapshot(workspace)));
             }),
         dialog("files", plain,
                [](ui::Workspace &workspace) {

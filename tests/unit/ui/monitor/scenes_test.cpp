@@ -1,9 +1,14 @@
 #include "tests/unit/ui/monitor/scenes.h"
 
 #include "tests/support/ui/scene_checks.h"
+#include "tests/unit/ui/monitor/scripted_cluster.h"
+#include "ui/monitor/backups/restore_dialog.h"
+#include "ui/monitor/operations/operation_dialog.h"
 #include "ui/widgets/chip.h"
 
 #include <gtest/gtest.h>
+
+#include <QPushButton>
 
 #include <algorithm>
 
@@ -62,6 +67,53 @@ TEST(MonitorScenes, BackupsAreGreenOnlyWithoutAGap)
 TEST(MonitorScenes, NoDialogClipsAnything)
 {
     EXPECT_EQ(checkScenes(monitorDialogScenes(), dialogSizes).join('\n').toStdString(), "");
+}
+
+/// A dialog whose run has ended. `make` scripts the hosts' answers and creates it.
+Scene afterRun(const QString &name, const std::function<QDialog *(ScriptedCluster &)> &make)
+{
+    return {name, [make](std::shared_ptr<void> &keep) -> QWidget * {
+                const auto cluster = std::make_shared<ScriptedCluster>();
+                keep = cluster;
+                QDialog *dialog = make(*cluster);
+                dialog->show();
+                for (QPushButton *button : dialog->findChildren<QPushButton *>()) {
+                    if (button->property("changesHosts").toBool() && button->isVisible())
+                        button->click();
+                }
+                EXPECT_TRUE(cluster->workspace->isBusy());
+                EXPECT_TRUE(waitUntil([&] { return !cluster->workspace->isBusy(); }));
+                return dialog;
+            }};
+}
+
+TEST(MonitorScenes, NoRunClipsAnything)
+{
+    const std::vector<Scene> scenes{
+        afterRun("reload-done",
+                 [](ScriptedCluster &cluster) {
+                     cluster.host("pg2").expect(
+                         {.contains = "8008", .out = "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled"});
+                     return new ui::OperationDialog(*cluster.workspace, Reload{"pg2"}, "Reload");
+                 }),
+        afterRun("rolling-restart-refused",
+                 [](ScriptedCluster &cluster) {
+                     cluster.host("pg2").expect(
+                         {.contains = "8008", .out = "HTTP/1.0 409 Conflict\r\n\r\nrestart already in progress"});
+                     return new ui::OperationDialog(*cluster.workspace, RollingRestart{RollingRestart::Of::All},
+                                                    "Restart");
+                 }),
+        afterRun("restore-failed", [](ScriptedCluster &cluster) {
+            cluster.host("pg1").expect({.contains = "pg_switch_wal",
+                                        .err = "ERROR: could not write to file \"pg_wal/xlogtemp.4711\": No space "
+                                               "left on device\n",
+                                        .status = 1});
+            auto *dialog = new ui::RestoreDialog(*cluster.workspace, false);
+            dialog->look();
+            return dialog;
+        })};
+    constexpr QSize laptop[] = {{1100, 680}, {780, 430}};
+    EXPECT_EQ(checkScenes(scenes, laptop).join('\n').toStdString(), "");
 }
 
 } // namespace

@@ -1,9 +1,7 @@
 #include "ui/monitor/operations/operation_run.h"
 
-#include "tests/support/fake_transport.h"
-#include "tests/support/ui/samples.h"
 #include "tests/support/ui/scene.h"
-#include "tests/unit/ui/monitor/live_sample.h"
+#include "tests/unit/ui/monitor/scripted_cluster.h"
 #include "ui/monitor/operations/operation_dialog.h"
 #include "ui/monitor/operations/operation_progress.h"
 #include "ui/widgets/screen_room.h"
@@ -16,7 +14,7 @@
 #include <QPointer>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QSignalSpy>
+#include <QThreadPool>
 #include <QVBoxLayout>
 
 namespace howdah::test {
@@ -24,97 +22,113 @@ namespace {
 
 using Kind = ui::OperationEnd::Kind;
 
-/// A cluster whose hosts answer the fact script with nothing, and Patroni's calls as the test wants.
 class Operations : public testing::Test {
 protected:
-    Operations()
-    {
-        for (const Host &host : project_.hosts)
-            hosts_.push_back(std::make_shared<FakeHost>(host.name, FakeHost::Order::Any));
-        ui::Access access;
-        access.connect = fakeTransportFactory(hosts_);
-        workspace_ = std::make_unique<ui::Workspace>(access);
-        furnish(*workspace_, project_);
-        LiveSample sample(project_);
-        workspace_->monitor.replay(project_, sample.samples());
-        for (const auto &host : hosts_) {
-            host->expect({.display = "take the host for this run", .out = "taken\n", .repeats = true});
-            host->expect({.matches = [](const Command &command) { return !command.display().contains("8008"); },
-                          .repeats = true});
-        }
-    }
     ui::OperationEnd run(const Operation &operation)
     {
         ui::OperationRun run(*workspace_);
-        QSignalSpy spy(&run, &ui::OperationRun::noted);
         run.start(operation);
         EXPECT_TRUE(waitUntil([&] { return run.end().has_value(); }));
-        for (const QList<QVariant> &note : spy)
-            notes_ << note.at(1).toString();
         return run.end().value_or(ui::OperationEnd{});
     }
+    [[nodiscard]] static qsizetype operationsIn(const std::vector<JournalEntry> &entries)
+    {
+        return std::ranges::count(entries, JournalEntry::Kind::Asked, &JournalEntry::kind);
+    }
 
-    Project project_ = sampleProject();
-    std::vector<std::shared_ptr<FakeHost>> hosts_;
-    std::unique_ptr<ui::Workspace> workspace_;
-    QStringList notes_;
+    ScriptedCluster cluster_;
+    ui::Workspace *workspace_ = cluster_.workspace.get();
 };
 
-TEST_F(Operations, ADoneReloadSaysSo)
+TEST_F(Operations, ADoneReloadSaysSoAndIsRecordedOnce)
 {
-    hosts_[1]->expect({.contains = "8008", .out = "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled"});
-    EXPECT_EQ(run(Reload{"pg2"}).kind, Kind::Done);
-    EXPECT_TRUE(notes_.join('\n').contains("asking pg2"));
+    const ClusterJournal history = ClusterJournal::of(cluster_.sample.project.id);
+    QFile::remove(history.file());
+    workspace_->monitor.log().open(history);
+    QThreadPool::globalInstance()->waitForDone();
+    cluster_.host("pg2").expect({.contains = "8008", .out = "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled"});
+    const ui::OperationEnd end = run(Reload{"pg2"});
+    EXPECT_EQ(end.kind, Kind::Done);
+    EXPECT_EQ(end.hint, "reload scheduled");
+    QThreadPool::globalInstance()->waitForDone();
+    EXPECT_EQ(operationsIn(workspace_->monitor.log().entries()), 1);
+    EXPECT_EQ(operationsIn(history.read(QDateTime::currentDateTimeUtc().addDays(-1))), 1);
 }
 
 TEST_F(Operations, ARefusalCarriesPatronisWords)
 {
-    hosts_[0]->expect(
+    cluster_.host("pg1").expect({.contains = "CHECKPOINT"});
+    cluster_.host("pg1").expect(
         {.contains = "8008", .out = "HTTP/1.0 412 Precondition Failed\r\n\r\nleader name does not match"});
     const ui::OperationEnd end = run(Switchover{"pg2"});
     EXPECT_EQ(end.kind, Kind::Refused);
     EXPECT_TRUE(end.text.contains("leader name does not match"));
 }
 
-TEST_F(Operations, WhatMakesNoSenseIsNotAsked)
+TEST_F(Operations, AScheduledRestartSaysSo)
 {
-    EXPECT_EQ(run(Switchover{"pg1"}).kind, Kind::Failed);
+    cluster_.host("pg2").expect({.contains = "8008", .out = "HTTP/1.0 202 Accepted\r\n\r\nRestart scheduled"});
+    const ui::OperationEnd end = run(Restart{"pg2", false, QDateTime::currentDateTimeUtc().addDays(1)});
+    EXPECT_EQ(end.kind, Kind::Scheduled);
+    EXPECT_EQ(end.text, "Scheduled");
+}
+
+TEST_F(Operations, WhatMakesNoSenseIsRefusedAndListedAmongTheEvents)
+{
+    EXPECT_EQ(run(Switchover{"pg1"}).kind, Kind::Refused);
+    EXPECT_EQ(cluster_.host("pg1").connects(), 0);
+    EXPECT_EQ(operationsIn(workspace_->monitor.log().entries()), 1);
+}
+
+TEST_F(Operations, AMemberThatBecameTheLeaderAfterThePreviewIsNotRestarted)
+{
+    cluster_.sample.member("pg1").insert("role", "replica");
+    cluster_.sample.host("pg1").patroni->insert("role", "replica");
+    cluster_.sample.member("pg2").insert("role", "leader");
+    cluster_.sample.member("pg2").insert("state", "running");
+    cluster_.sample.host("pg2").patroni->insert("role", "primary");
+    const ui::OperationEnd end = run(Restart{"pg2"});
+    EXPECT_EQ(end.kind, Kind::Refused);
+    EXPECT_TRUE(end.text.contains("pg2 has become the leader")) << end.text.toStdString();
 }
 
 TEST_F(Operations, AHostThatAnotherHasIsToldAndNothingIsAsked)
 {
-    hosts_[2]->connectFailsOnce(Error{ErrorKind::Connect, "pg3: no route to host", {}, {}});
-    auto taken = std::make_shared<FakeHost>("pg1", FakeHost::Order::Any);
-    taken->expect({.display = "take the host for this run",
-                   .out = "busy\nf00\n4711\n4700\n2026-11-23T05:17:06Z\ndeploys cluster prod\nanna\nlaptop\nx\n99\n",
-                   .repeats = true});
-    taken->expect({.display = "give the host back", .repeats = true});
-    hosts_[0] = taken;
-    ui::Access access;
-    access.connect = fakeTransportFactory(hosts_);
-    workspace_ = std::make_unique<ui::Workspace>(access);
-    furnish(*workspace_, project_);
-    LiveSample sample(project_);
-    workspace_->monitor.replay(project_, sample.samples());
+    cluster_.lockAnswer = "busy\nf00\n4711\n4700\n2026-11-23T05:17:06Z\ndeploys cluster prod\nanna\nlaptop\nx\n99\n";
     const ui::OperationEnd end = run(Reload{"pg2"});
-    EXPECT_EQ(end.kind, Kind::Failed);
-    EXPECT_TRUE(end.text.startsWith("pg1 is taken: anna@laptop deploys cluster prod there since 2026-11-23T05:17:06Z"))
+    EXPECT_EQ(end.kind, Kind::Refused);
+    EXPECT_TRUE(end.text.contains("is taken: anna@laptop deploys cluster prod there since 2026-11-23T05:17:06Z"))
         << end.text.toStdString();
 }
 
 TEST_F(Operations, NobodyToConnectToIsSaidWithItsReason)
 {
-    hosts_[1]->connectFailsOnce(Error{ErrorKind::Connect, "pg2: no route to host", {}, {}});
+    cluster_.host("pg2").connectFailsOnce(Error{ErrorKind::Connect, "pg2: no route to host", {}, {}});
     const ui::OperationEnd end = run(Reload{"pg2"});
     EXPECT_EQ(end.kind, Kind::Failed);
     EXPECT_EQ(end.text, "pg2: no route to host");
 }
 
+TEST_F(Operations, ClosingAReinitializationStopsWaitingAndTheMonitorConfirmsIt)
+{
+    cluster_.host("pg3").expect({.matches = [](const Command &) { return true; }});
+    QDialog *dialog = new QDialog; // deletes itself
+    ui::OperationRun run(*workspace_);
+    run.start(Reinitialize{"pg3"});
+    run.closeFor(*dialog);
+    ASSERT_TRUE(waitUntil([&] { return run.end().has_value(); }));
+    EXPECT_EQ(run.end()->kind, Kind::Unconfirmed);
+
+    cluster_.sample.host("pg3").patroni->insert("postmaster_start_time", "2026-12-01 08:00:00.100000+00:00");
+    workspace_->monitor.replay(cluster_.sample.project, cluster_.sample.samples());
+    EXPECT_EQ(run.end()->kind, Kind::Done);
+}
+
 TEST_F(Operations, GoesOnWhenItsDialogIsClosed)
 {
-    hosts_[1]->expect({.contains = "8008",
-                       .out = "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled",
-                       .delay = std::chrono::milliseconds(200)});
+    cluster_.host("pg2").expect({.contains = "8008",
+                                 .out = "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled",
+                                 .delay = std::chrono::milliseconds(200)});
     const QPointer<QDialog> dialog = new QDialog;
     auto *run = new ui::OperationRun(*workspace_, dialog);
     std::optional<ui::OperationEnd> end;
@@ -126,25 +140,6 @@ TEST_F(Operations, GoesOnWhenItsDialogIsClosed)
     ASSERT_TRUE(waitUntil([&] { return dialog.isNull(); }));
     ASSERT_TRUE(end);
     EXPECT_EQ(end->kind, Kind::Done);
-}
-
-TEST_F(Operations, ABackupThatFailsShowsTheEvidence)
-{
-    auto failing = std::make_shared<FakeHost>("pg1", FakeHost::Order::Listed);
-    failing->expect({.contains = "repo-ls"});
-    failing->expect({.display = "systemctl start pgbackrest_prod@full.service", .status = 1});
-    failing->expect({.contains = "journalctl", .out = "ERROR: [082]: WAL segment was not archived"});
-    ui::Access access;
-    access.connect = fakeTransportFactory({failing});
-    ui::Workspace workspace(access);
-    furnish(workspace, project_);
-    LiveSample sample(project_);
-    workspace.monitor.replay(project_, sample.samples());
-    ui::OperationRun run(workspace);
-    run.backUp("full");
-    EXPECT_TRUE(waitUntil([&] { return run.end().has_value(); }));
-    EXPECT_EQ(run.end()->kind, Kind::Failed);
-    EXPECT_TRUE(run.end()->evidence.contains("082"));
 }
 
 class WordyDialog final : public ui::OperationDialog {
@@ -201,13 +196,13 @@ protected:
     Progress()
     {
         progress_.resize(560, 120);
-        progress_.setTitle("Restore cluster prod");
+        progress_.begin("Restore cluster prod", ui::OperationProgress::Logs::Folded);
         progress_.show();
     }
     void note(int from, int to)
     {
         for (int line = from; line <= to; ++line)
-            Q_EMIT run_.noted(line, QStringLiteral("line %1").arg(line));
+            Q_EMIT run_.noted(QStringLiteral("line %1").arg(line));
         settle();
     }
     [[nodiscard]] bool shows(const QString &text) const
@@ -232,6 +227,15 @@ TEST_F(Progress, GrowsWithItsFirstLinesAndNeverBeyondALaptopsScreen)
     EXPECT_TRUE(shows("line 80"));
 }
 
+TEST_F(Progress, AWaitTakesOneRowHoweverOftenItIsReported)
+{
+    for (const char *report : {"copying (10 s)", "copying (20 s)"})
+        Q_EMIT run_.eventsArrived({{0, StepLog{"pg1/backup", "pg1", LogLevel::Wait, report}}});
+    settle();
+    EXPECT_TRUE(shows("copying (20 s)"));
+    EXPECT_FALSE(shows("copying (10 s)"));
+}
+
 TEST_F(Progress, StaysWhereItsReaderWentUntilTheEndComes)
 {
     note(1, 80);
@@ -239,7 +243,7 @@ TEST_F(Progress, StaysWhereItsReaderWentUntilTheEndComes)
     note(81, 82);
     EXPECT_TRUE(shows("line 1"));
 
-    hosts_[1]->connectFailsOnce(
+    cluster_.host("pg2").connectFailsOnce(
         Error{ErrorKind::Connect, "pg2: no route to host", QStringLiteral("a long hint\n").repeated(60), {}});
     run_.start(Reload{"pg2"});
     EXPECT_TRUE(waitUntil([&] { return shows("pg2: no route to host"); }));

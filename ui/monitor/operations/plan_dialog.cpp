@@ -1,0 +1,95 @@
+#include "ui/monitor/operations/plan_dialog.h"
+
+#include "ui/widgets/screen_room.h"
+#include "ui/wizard/review/item_view.h"
+#include "ui/wizard/review/plan_model.h"
+
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QSplitter>
+#include <QTreeView>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace howdah::ui {
+
+namespace {
+
+/// Review groups by host, because a deployment works on all hosts at once. Here the order across hosts matters.
+std::vector<PlanGroup> groupsInRunOrder(const Project &project, const Plan &plan)
+{
+    std::vector<PlanGroup> groups;
+    for (Step step : plan.steps) {
+        // The first step carries the losses of the whole plan, whatever it does. The dialog that asks for consent lists them.
+        for (Change &change : step.changes)
+            change.losses.clear();
+        step.title = step.uninterruptible ? PlanDialog::tr("cannot be cancelled") : QString(); // shown beside a change
+        for (const PlanGroup &group : planGroups(project, {{step}, {}})) {
+            if (groups.empty() || groups.back().host != group.host)
+                groups.push_back(group);
+            else
+                std::ranges::copy(group.items, std::back_inserter(groups.back().items));
+        }
+    }
+    return groups;
+}
+
+} // namespace
+
+PlanDialog::PlanDialog(const Prepared &prepared, QWidget *parent) : QDialog(parent)
+{
+    const Plan &plan = prepared.plan;
+    setWindowModality(Qt::WindowModal);
+    setWindowTitle(tr("Commands"));
+    resize(QSize(1100, 640).boundedTo(screenRoom(*this)));
+    auto *model = new PlanModel(this);
+    model->setGroups(groupsInRunOrder(prepared.project, plan));
+    auto *steps = new QTreeView;
+    steps->setModel(model);
+    steps->setItemDelegate(new PlanDelegate(steps));
+    steps->setHeaderHidden(true);
+    steps->setIndentation(14);
+    steps->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    steps->setAccessibleName(tr("Steps, in the order in which they run"));
+    steps->expandAll();
+    auto *commands = new ItemView;
+    commands->setNothing(plan.blocked.empty() ? tr("Select a step to see its commands.") : plan.blocked.front().what);
+    auto *splitter = new QSplitter;
+    splitter->setChildrenCollapsible(false);
+    splitter->addWidget(steps);
+    splitter->addWidget(commands);
+    splitter->setSizes({400, 700});
+    auto *close = new QPushButton(tr("Close"));
+    close->setDefault(true);
+    auto *footer = new QHBoxLayout;
+    footer->addStretch(1);
+    footer->addWidget(close);
+    auto *layout = new QVBoxLayout(this);
+    layout->addWidget(splitter, 1);
+    layout->addLayout(footer);
+
+    connect(close, &QPushButton::clicked, this, &QDialog::reject);
+    connect(steps->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            [model, commands](const QModelIndex &index) {
+                const PlanItem *item = model->item(index);
+                commands->setItem(item == nullptr ? std::nullopt : std::optional(*item));
+            });
+    steps->setCurrentIndex(model->index(0, 0, model->index(0, 0)));
+}
+
+QPushButton *PlanDialog::button(std::function<Prepared()> preview)
+{
+    auto *button = new QPushButton(tr("S&how commands…"));
+    button->setAutoDefault(false);
+    connect(button, &QPushButton::clicked, button, [button, preview = std::move(preview)] {
+        auto *dialog = new PlanDialog(preview(), button->window());
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->open();
+    });
+    return button;
+}
+
+} // namespace howdah::ui
