@@ -26,7 +26,7 @@ struct Peril {
 };
 
 /// The guard: a person saw these losses and typed the name. Whatever destroys something asks it first, so there is one way to destroy:
-/// execute(), steer() and recover() begin nothing that it does not cover.
+/// runWorkflow() and execute() begin nothing that it does not cover.
 class Consent {
 public:
     Consent() = default; ///< to no loss

@@ -13,6 +13,7 @@
 #include <atomic>
 #include <mutex>
 #include <thread>
+#include <utility>
 
 namespace howdah {
 
@@ -87,8 +88,7 @@ struct RunLock::Run {
     std::mutex noting;
     std::mutex judging;
     std::atomic<bool> over{false};
-    std::mutex holding;
-    Transports inner; ///< whose hosts are given back; guarded by `holding`
+    Transports inner; ///< whose hosts are given back
 
     void say(const QString &host, const QString &text)
     {
@@ -222,32 +222,10 @@ RunLock::~RunLock()
     if (!run_)
         return;
     run_->over = true;
-    Transports held;
-    {
-        const std::scoped_lock lock(run_->holding);
-        held.swap(run_->inner);
-    }
+    const Transports held = std::exchange(run_->inner, {});
     std::vector<std::jthread> threads;
-    for (const std::shared_ptr<Transport> &transport : std::as_const(held))
+    for (const std::shared_ptr<Transport> &transport : held)
         threads.emplace_back([this, transport] { run_->releaseHost(*transport); });
-}
-
-TransportFactory RunLock::guarding(TransportFactory connect) const
-{
-    return [connect = std::move(connect), run = run_](const HostAddress &address,
-                                                      std::stop_token stop) -> Result<std::unique_ptr<Transport>> {
-        Result<std::unique_ptr<Transport>> made = connect(address, stop);
-        if (!made || run->over)
-            return made;
-        const std::shared_ptr<Transport> inner(std::move(*made));
-        if (const Result<> taken = run->takeHost(address.name, *inner, stop, true); !taken)
-            return fail(taken.error());
-        {
-            const std::scoped_lock lock(run->holding);
-            run->inner.insert(address.name, inner);
-        }
-        return std::make_unique<LockedTransport<Run>>(address.name, inner, run);
-    };
 }
 
 Result<RunLock> RunLock::take(const Transports &transports, const QString &task, std::stop_token stop, const Note &note,

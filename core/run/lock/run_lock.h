@@ -35,8 +35,6 @@ public:
     /// The same connections; one that is made anew takes its host again before anything else runs there (Blocked: another has it meanwhile).
     /// Until it has, it carries nothing out.
     [[nodiscard]] const Transports &transports() const { return transports_; }
-    /// Makes connections that take their host for this run before they are handed out: for whoever lost one, and for hosts that come later.
-    [[nodiscard]] TransportFactory guarding(TransportFactory connect) const;
 
 private:
     struct Run;

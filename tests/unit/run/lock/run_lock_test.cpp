@@ -183,28 +183,6 @@ TEST_F(RunLockTest, WhoComesBackAfterAnotherTookTheHostIsKeptOut)
     EXPECT_TRUE(mine.run(command, {}));
 }
 
-TEST_F(RunLockTest, AConnectionOfItsOwnHoldsTheHostToo)
-{
-    const Result<RunLock> first = take(anna);
-    ASSERT_TRUE(first) << text(first.error());
-    const TransportFactory connect =
-        first->guarding(sshTransportFactory(std::make_shared<NoInteraction>(), sshd.options()));
-    HostAddress address = sshd.address();
-    address.name = QStringLiteral("pg1");
-    sshd.killSessions();
-    {
-        const Result<std::unique_ptr<Transport>> mine = connect(address, {});
-        ASSERT_TRUE(mine) << text(mine.error());
-        EXPECT_FALSE(take(ben));
-    }
-    sshd.killSessions();
-    const Result<RunLock> second = take(ben);
-    ASSERT_TRUE(second) << text(second.error());
-    const Result<std::unique_ptr<Transport>> late = connect(address, {});
-    ASSERT_FALSE(late);
-    EXPECT_EQ(late.error().kind, ErrorKind::Blocked) << text(late.error());
-}
-
 TEST_F(RunLockTest, ADeadRunOfThisComputerIsEndedWithItsConnection)
 {
     Result<RunLock> first = take(anna);
