@@ -2,7 +2,7 @@
 
 #include "core/adopt/compared_members.h"
 #include "core/facts/gather.h"
-#include "core/plan/recipes/recipe_script.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
@@ -17,11 +17,11 @@ Result<FoundHost> readHost(const HostAddress &address, int port, const Transport
     const Result<HostFacts> facts = gatherFacts(address.name, comparisonRequest(port), **transport, stop);
     if (!facts)
         return fail(facts.error());
-    const QString script = recipeScript(QStringLiteral("old_server.sh"))
-                           + recipeScript(QStringLiteral("old_patroni.sh"))
-                           + recipeScript(QStringLiteral("read_server.sh"));
     const Result<CommandOutput> told =
-        (*transport)->run(Command::script(script, {QString::number(port)}).within(std::chrono::minutes(10)), stop);
+        (*transport)
+            ->run(
+                Command::script(hostScript("read_server.sh"), {QString::number(port)}).within(std::chrono::minutes(10)),
+                stop);
     if (!told)
         return fail(told.error());
     if (told->status != 0)

@@ -1,27 +1,22 @@
 #include "core/cluster/ask_server.h"
 
 #include "core/cluster/cluster_text.h"
-#include "core/facts/postgres/find_psql.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
-namespace {
-
-constexpr auto askFunction =
-    R"sh(export PGOPTIONS='-c statement_timeout=5s -c default_transaction_read_only=on -c search_path=pg_catalog'
-export PGREQUIREPEER=postgres PGCONNECT_TIMEOUT=5 PGAPPNAME=howdah PGPORT="$1" PGDATABASE=postgres LC_ALL=C.UTF-8
-ask() { "$psql" -XAtqw -h /var/run/postgresql -U postgres -v ON_ERROR_STOP=1 "$@"; }
-)sh";
-
-} // namespace
-
-Command serverScript(const Project &project, const QString &script, const QString &input)
+Command serverScript(const Project &project, const char *script, const QString &input)
 {
-    return Command::script(findPsql(project.packages.repository.binDir) + QLatin1String(askFunction) + script,
-                           {QString::number(project.postgres.port)})
+    return Command::script(hostScript(script),
+                           {QString::number(project.postgres.port), project.packages.repository.binDir})
         .as(QStringLiteral("postgres"))
         .withInput(input.toUtf8())
         .within(std::chrono::seconds(15));
+}
+
+Command serverQuery(const Project &project, const QString &sql)
+{
+    return serverScript(project, "server_query.sh", sql);
 }
 
 Result<QByteArray> askServer(Transport &transport, const QString &member, const Command &command,

@@ -5,8 +5,11 @@
 
 namespace howdah {
 
-/// A script for a member's host in which `ask` is psql on its server: read-only, five seconds a statement, in the database $PGDATABASE.
-[[nodiscard]] Command serverScript(const Project &project, const QString &script, const QString &input);
+/// Runs a script that begins with server_session.sh on a member's host. Its run_psql is read-only, with a limit of five seconds for each statement.
+[[nodiscard]] Command serverScript(const Project &project, const char *script, const QString &input);
+
+/// Runs the SQL in such a session.
+[[nodiscard]] Command serverQuery(const Project &project, const QString &sql);
 
 /// What such a script prints. Errors: those of the transport; RemoteExit with PostgreSQL's own words as evidence.
 [[nodiscard]] Result<QByteArray> askServer(Transport &transport, const QString &member, const Command &command,

@@ -2,22 +2,13 @@
 
 #include "core/cluster/cluster_text.h"
 #include "core/project/tls_names.h"
+#include "core/tools/host_script.h"
 
 #include <QJsonDocument>
 
 namespace howdah {
 
 namespace {
-
-// bash speaks TCP by itself, openssl TLS: curl is on few database hosts. With -quiet openssl waits for the last byte of the answer. An openssl
-// that cannot connect or does not trust the member ends with 1, nobody listening with 7.
-constexpr auto script = R"sh(host=$1 port=$2 ca=$3
-if [ -n "$ca" ]; then
-    case $host in *:*) at="[$host]:$port" ;; *) at=$host:$port ;; esac
-    exec openssl s_client -quiet -verify_quiet -verify_return_error -CAfile "$ca" -connect "$at"
-fi
-exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit 7; cat >&3; cat <&3' howdah "$host" "$port"
-)sh";
 
 QByteArray requestText(const RestAddress &address, const RestRequest &request)
 {
@@ -46,7 +37,7 @@ Command restCommand(const RestAddress &address, const RestRequest &request)
     const QString body =
         request.body ? QLatin1Char(' ') + QString::fromUtf8(QJsonDocument(*request.body).toJson(QJsonDocument::Compact))
                      : QString();
-    return Command::script(QString::fromLatin1(script),
+    return Command::script(hostScript("rest_request.sh"),
                            {address.host, QString::number(address.port), address.authorityFile})
         .as({})
         .withSecretInput(Secret(requestText(address, request)))

@@ -2,43 +2,16 @@
 
 #include "core/base/sql_text.h"
 #include "core/facts/host/firewall_parser.h"
-#include "core/facts/postgres/find_psql.h"
 #include "core/remote/command.h"
+#include "core/tools/host_script.h"
 
-#include <QFile>
 #include <QRegularExpression>
 
 #include <algorithm>
 
-// Q_INIT_RESOURCE must stand outside of a namespace; a static library's resources are not registered without it.
-static void initFactScript()
-{
-    Q_INIT_RESOURCE(fact_script);
-}
-
 namespace howdah {
 
 namespace {
-
-QByteArray partOf(const char *name)
-{
-    initFactScript();
-    QFile file(QString::fromLatin1(name));
-    const bool opened = file.open(QIODevice::ReadOnly);
-    Q_ASSERT(opened);
-    return opened ? file.readAll() : QByteArray();
-}
-
-QByteArray scriptBody()
-{
-    QByteArray body = partOf(":/facts/health.sh");
-    for (const char *part :
-         {":/facts/reboot.sh", ":/facts/services.sh", ":/facts/other_servers.sh", ":/facts/firewalls.sh",
-          ":/facts/recovery.sh", ":/facts/base_settings.sh", ":/facts/requirements.sh", ":/facts/member.sh",
-          ":/facts/last_words.sh", ":/facts/facts.sh"})
-        body += partOf(part);
-    return body;
-}
 
 QString variable(const QString &name, const QString &value)
 {
@@ -100,21 +73,6 @@ QString sqlList(const QStringList &names)
 
 } // namespace
 
-QByteArray rebootTest()
-{
-    return partOf(":/facts/reboot.sh");
-}
-
-QByteArray baseSettingsQuery()
-{
-    return partOf(":/facts/base_settings.sh");
-}
-
-QByteArray requirementsCheck()
-{
-    return partOf(":/facts/requirements.sh");
-}
-
 QByteArray factScript(const FactRequest &request)
 {
     QStringList onlyMetadata = request.directories;
@@ -125,7 +83,6 @@ QByteArray factScript(const FactRequest &request)
     head += variable(QStringLiteral("candidates"), request.candidates ? 1 : 0);
     head += variable(QStringLiteral("upgrades"), request.upgrades ? 1 : 0);
     head += variable(QStringLiteral("bin_dir"), request.binDir);
-    head += findPsql(request.binDir);
     head += variable(QStringLiteral("rest_port"), request.restPort);
     head += variable(QStringLiteral("etcd_port"), request.etcdClientPort);
     head += variable(QStringLiteral("postgres_port"), request.postgresPort);
@@ -137,11 +94,9 @@ QByteArray factScript(const FactRequest &request)
     head += variable(QStringLiteral("history"), request.history ? 1 : 0);
     head += variable(QStringLiteral("proxies"), request.proxies ? 1 : 0);
     head += variable(QStringLiteral("settings"), request.settings ? 1 : 0);
-    for (const char *check : {"check_databases", "check_repository"}) {
-        const QByteArray script =
-            request.health ? partOf(QByteArray(":/facts/").append(check).append(".sh").constData()) : QByteArray();
-        head += variable(QLatin1String(check), QString::fromUtf8(script));
-    }
+    head += variable(QStringLiteral("check_databases"), request.health ? hostScript("check_databases.sh") : QString());
+    head +=
+        variable(QStringLiteral("check_repository"), request.health ? hostScript("check_repository.sh") : QString());
     head += variable(QStringLiteral("time_sync"), request.timeSync ? 1 : 0);
     head += variable(QStringLiteral("firewall"), request.firewall);
     head += variable(QStringLiteral("firewalld_policy"), firewalldPolicyName(request.firewall));
@@ -154,8 +109,7 @@ QByteArray factScript(const FactRequest &request)
     head += pathList(QStringLiteral("files"), request.files);
     head += pathList(QStringLiteral("directories"), onlyMetadata);
     head += pathList(QStringLiteral("data_directories"), request.dataDirectories);
-    static const QByteArray body = scriptBody(); // unpacked once, and not for each look
-    return head.toUtf8() + body;
+    return (head + hostScript("facts.sh")).toUtf8();
 }
 
 } // namespace howdah

@@ -6,13 +6,23 @@
 # Howdah's fact script: what a host IS, in one round trip. It changes nothing; its one trace, a directory under /run for the
 # answers of slow services, is gone when it ends.
 #
-# fact_script.cpp puts a head before it: candidates, upgrades, bin_dir, psql, rest_port, etcd_port, postgres_port, password_roles, stanza, tls, live,
+# fact_script.cpp puts a head before it: candidates, upgrades, bin_dir, rest_port, etcd_port, postgres_port, password_roles, stanza, tls, live,
 # only_patroni, history, proxies, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, check_databases, check_repository, and a function
 # with_LIST for each list of the request, which runs its arguments with the entries appended.
 #
 # Output: noise, then "howdah-facts 1 MARK", then sections "== MARK NAME" with bytes up to the next one, "== MARK end" last.
 # MARK is made here and known to nobody else, so no tool's output and no file's content is taken for a frame.
 # Names and contents that may hold anything are separated by NUL; a tool that is missing leaves its section out.
+
+. core/tools/scripts/find_psql.sh
+. core/facts/live/health.sh
+. core/facts/host/reboot.sh
+. core/facts/live/services.sh
+. core/facts/postgres/other_servers.sh
+. core/facts/host/firewalls.sh
+. core/facts/postgres/recovery.sh
+. core/facts/member/member.sh
+. core/facts/live/last_words.sh
 
 have() { command -v "$1" >/dev/null 2>&1; }
 
@@ -364,6 +374,7 @@ main() {
     umask 077
     export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
     unset POSIXLY_CORRECT IFS LISTEN_FDS
+    find_psql "$bin_dir"
     room=
     trap clear_room EXIT
     trap 'exit 1' HUP INT TERM PIPE

@@ -25,8 +25,7 @@ namespace howdah {
 /// Where the other voters reach this one.
 [[nodiscard]] QString etcdPeerUrl(const Project &project, const Host &voter);
 
-/// A script on a host with etcd, whose etcdctl asks that one. It has $service, start_once, until_so and serves of the text in the source; `arguments`
-/// are its $1 and on.
-[[nodiscard]] Command etcdScript(const Project &project, const char *body, const QStringList &arguments);
+/// Runs a script that begins with etcd_session.sh, so that run_etcdctl connects to the local member. `arguments` become its $1, $2 and so on.
+[[nodiscard]] Command etcdScript(const Project &project, const char *script, const QStringList &arguments);
 
 } // namespace howdah

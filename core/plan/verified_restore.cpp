@@ -2,7 +2,7 @@
 
 #include "core/plan/context.h"
 #include "core/plan/recipes/postgres/role_sql.h"
-#include "core/plan/recipes/recipe_script.h"
+#include "core/tools/host_script.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -11,13 +11,6 @@
 namespace howdah {
 
 namespace {
-
-/// The system's python3 may lack PyYAML; Patroni's interpreter has it.
-constexpr auto withPatronisPython = R"sh(python=$(sed -n '1s/^#! *//p' "$(command -v patroni || echo /dev/null)")
-case $python in *python*) ;; *) python=python3 ;; esac
-cd /
-exec $python -I -u -c "$@"
-)sh";
 
 Command verifiedRestoreCommand(const Project &project, const char *mode, const VerifiedRestore &restore)
 {
@@ -37,8 +30,8 @@ Command verifiedRestoreCommand(const Project &project, const char *mode, const V
                             {QStringLiteral("live_socket"), QStringLiteral("/var/run/postgresql")},
                             {QStringLiteral("patroni_config"), ClusterPaths(project.cluster).patroniConfig()},
                             {QStringLiteral("roles"), roles}};
-    return Command::script(QLatin1String(withPatronisPython),
-                           {recipeScript(QStringLiteral("verified_restore.py")),
+    return Command::script(hostScript("run_restore_program.sh"),
+                           {hostScript("verified_restore.py"),
                             QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact))})
         .as(QStringLiteral("postgres"));
 }

@@ -3,6 +3,7 @@
 #include "core/plan/planner.h"
 #include "core/preflight/ports/port_scripts.h"
 #include "core/preflight/preflight_text.h"
+#include "core/tools/host_script.h"
 
 #include <QRegularExpression>
 #include <QSet>
@@ -16,10 +17,6 @@ namespace howdah {
 namespace {
 
 using namespace std::chrono_literals;
-
-constexpr auto sourcesScript = R"sh(apt-get update --print-uris
-apt-config dump Acquire::http Acquire::https
-)sh";
 
 /// apt's own settings of proxies, by their names: "http::Proxy", "https::Proxy::mirror.example.com", …
 using Settings = QMap<QString, QString>;
@@ -164,7 +161,7 @@ void probeHost(const Project &project, const QString &host, Transport &transport
 
 Command sourcesCommand()
 {
-    return Command::script(QString::fromLatin1(sourcesScript))
+    return Command::script(hostScript("list_apt_sources.sh"))
         .as(QString())
         .within(15s)
         .shownAs(QStringLiteral("apt-get update --print-uris; apt-config dump"));

@@ -1,8 +1,8 @@
 #include "core/preflight/package_probe.h"
 
-#include "core/plan/recipes/packages/hidden_packages.h"
 #include "core/plan/recipes/packages/package_sources.h"
 #include "core/preflight/preflight_text.h"
+#include "core/tools/host_script.h"
 
 #include <QRegularExpression>
 
@@ -15,20 +15,6 @@ namespace howdah {
 namespace {
 
 using namespace std::chrono_literals;
-
-// What the plan switches on or off is taken for done. "No" is also the answer about a repository's key, so that lists go unverified here; what is
-// installed later does not.
-constexpr auto solveScript = R"sh(libraries=$1
-shift
-directory=$(mktemp -d -p /run howdah-check.XXXXXX)
-trap 'rm -f "$directory/howdah.repo"; rmdir "$directory"' EXIT
-cat >"$directory/howdah.repo"
-export LC_ALL=C.UTF-8
-[ -z "$libraries" ] || libraries=$(developer_repository)
-[ -z "$libraries" ] || set -- "--setopt=$libraries.enabled=1" "$@"
-dnf --assumeno --setopt=install_weak_deps=False --setopt='*.repo_gpgcheck=0' --setopt='*.module_hotfixes=1' \
-    --setopt="reposdir=/etc/yum.repos.d,$directory" "$@" 2>&1 || :
-)sh";
 
 /// From its word "Error" on, without what repeats itself.
 QString complaintIn(const QString &said)
@@ -91,7 +77,7 @@ void ask(const Question &question, Transport &transport, const std::stop_token &
                                           QStringLiteral("install"), QStringLiteral("--")}
                               + question.missing;
     const Result<CommandOutput> output = transport.run(
-        Command::script(developerRepositoryFunction() + QString::fromLatin1(solveScript), words)
+        Command::script(hostScript("dnf_dry_run.sh"), words)
             .withInput(question.sources)
             .within(240s)
             .shownAs(QStringLiteral("dnf --assumeno install %1").arg(question.missing.join(QLatin1Char(' ')))),

@@ -2,6 +2,7 @@
 
 #include "core/platform/platform.h"
 #include "core/preflight/preflight_text.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -11,17 +12,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// `postgres -C` prints one parameter and ends, also as root. It reads neither data nor settings of the server that runs.
-constexpr auto readScript = R"sh(postgres=$1
-shift
-[ -x "$postgres" ] || exit 69
-export LC_ALL=C
-for setting; do
-    if ! said=$("$postgres" -C "${setting%%=*}" -D / -c config_file=/dev/null -c "$setting" 2>&1); then
-        printf '%s\t%s\n' "${setting%%=*}" "$(printf '%s' "$said" | sed -n 's/^.*\(FATAL\|ERROR\|DETAIL\|HINT\): *//p' | tr '\n' ' ')"
-    fi
-done
-)sh";
 constexpr int notThere = 69;
 
 struct Witness {
@@ -65,7 +55,7 @@ std::vector<PreflightItem> probeSettings(const Project &project, const ClusterFa
         return {};
     PreflightItems items;
     const Result<CommandOutput> read = witness->transport->run(
-        Command::script(QString::fromLatin1(readScript), QStringList(witness->program) + settings)
+        Command::script(hostScript("check_parameters.sh"), QStringList(witness->program) + settings)
             .as(QString())
             .within(60s)
             .shownAs(PreflightText::tr("postgres -C: read the project's parameters")),

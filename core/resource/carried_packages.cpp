@@ -2,20 +2,11 @@
 
 #include "core/base/amount.h"
 #include "core/resource/resource_text.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
-namespace {
-
 using namespace std::chrono_literals;
-
-constexpr auto carryScript = R"sh(mkdir -p "$(dirname "$1")"
-cat >"$1.part"
-echo "$2  $1.part" | sha256sum -c --status
-mv "$1.part" "$1"
-)sh";
-
-} // namespace
 
 Check CarriedPackages::check(const HostFacts &facts) const
 {
@@ -32,7 +23,7 @@ Check CarriedPackages::check(const HostFacts &facts) const
         const QString path = QLatin1String(directory) + QLatin1Char('/') + file.name;
         bytes += file.content.size();
         change.commands.push_back(
-            Command::script(QString::fromLatin1(carryScript), {path, QString::fromLatin1(file.sha256)})
+            Command::script(hostScript("upload_package.sh"), {path, QString::fromLatin1(file.sha256)})
                 .withInput(file.content)
                 .within(1800s)
                 .shownAs(ResourceText::tr("write %1 (%2 bytes)").arg(path).arg(file.content.size())));

@@ -1,27 +1,13 @@
 #include "core/resource/package_commands.h"
 
 #include "core/resource/resource_text.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
 namespace {
 
 using namespace std::chrono_literals;
-
-// The arguments are those of dnf. An older sshd exits at every login once OpenSSL is replaced, and no dependency says so. If the
-// installation would replace OpenSSL, both are upgraded first, in one transaction. The dry run cannot accept the key of a new repository.
-constexpr auto dnfInstallScript = R"sh(export LC_ALL=C.UTF-8
-# Takes the arguments of the script, and uses only their options.
-upgrade_openssh() {
-    for word; do
-        shift
-        case $word in --?*) set -- "$@" "$word" ;; esac
-    done
-    dnf -y "$@" upgrade openssl-libs openssh-server
-}
-if dnf --assumeno '--setopt=*.repo_gpgcheck=0' "$@" 2>/dev/null | grep -q '^ *openssl-libs '; then upgrade_openssh "$@" || :; fi
-dnf -y "$@"
-)sh";
 
 // dnf waits by itself for another one that is at work, and no package of the family starts a service. Answering yes takes the keys that the
 // repositories' own files name.
@@ -33,7 +19,7 @@ Command dnfInstall(const QStringList &names, const QString &directory)
               << QStringLiteral("--setopt=howdah-carried.module_hotfixes=1") << QStringLiteral("--nogpgcheck")
               << QStringLiteral("--refresh"); // dnf would go by the index of an earlier try for two days
     words << QStringLiteral("install") << QStringLiteral("--") << names;
-    return Command::script(QString::fromLatin1(dnfInstallScript) + packageEpilogue(R"(upgrade_openssh "$@")"), words)
+    return Command::script(hostScript("dnf_install.sh"), words)
         .detached(QStringLiteral("packages"))
         .within(3600s)
         .shownAs(ResourceText::tr("dnf -y %1\n(if this replaces OpenSSL, openssh-server is upgraded with it)")
@@ -43,7 +29,7 @@ Command dnfInstall(const QStringList &names, const QString &directory)
 Command dnfUpgrade()
 {
     const QStringList words{QStringLiteral("--refresh"), QStringLiteral("upgrade")};
-    return Command::script(QStringLiteral("dnf -y \"$@\"\n") + packageEpilogue(), words)
+    return Command::script(hostScript("dnf_upgrade.sh"), words)
         .detached(QStringLiteral("os-upgrade"))
         .within(7200s)
         .shownAs(QStringLiteral("dnf -y ") + words.join(QLatin1Char(' ')));

@@ -3,41 +3,11 @@
 #include "core/base/text_diff.h"
 #include "core/resource/originals.h"
 #include "core/resource/resource_text.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
 namespace {
-
-// head reads exactly its bytes from a pipe, so that the files can follow one another without a frame.
-constexpr auto writeScript = R"sh(umask 077
-while [ $# -gt 0 ]; do
-    path=$1 owner=$2 mode=$3 size=$4 check=$5
-    shift 5
-    parent=${path%/*}/
-    # Each level of it: not every "install -d" gives the mode to more than the last one.
-    [ -d "$parent" ] || (umask 022 && mkdir -p -- "$parent")
-    head -c "$size" >"$path.howdah-new"
-    if [ "$(stat -c %s -- "$path.howdah-new")" != "$size" ]; then
-        rm -f -- "$path.howdah-new"
-        echo "$path: the transfer was cut" >&2
-        exit 1
-    fi
-    chown -- "$owner" "$path.howdah-new"
-    chmod -- "$mode" "$path.howdah-new"
-    if [ -n "$check" ] && ! $check "$path.howdah-new" </dev/null >&2; then
-        rm -f -- "$path.howdah-new"
-        echo "$path was not changed: $check refuses what it would become" >&2
-        exit 1
-    fi
-    keep_original "$path"
-    record_written "$path" "$path.howdah-new"
-    sync -- "$path.howdah-new"
-    mv -f -- "$path.howdah-new" "$path"
-    [ $# -gt 0 ] && [ "${1%/*}/" = "$parent" ] || sync -- "$parent"
-done
-)sh";
-
-constexpr auto withoutOriginals = "keep_original() { :; }\nrecord_written() { :; }\n";
 
 QString octal(int mode)
 {
@@ -73,7 +43,7 @@ QString keptLine(const QString &path)
     return ResourceText::tr("keep the original of %1 in %2").arg(path, originals::directory);
 }
 
-Command writeCommand(const std::vector<ManagedFile> &files, const QString &functions, QStringList shown)
+Command writeCommand(const std::vector<ManagedFile> &files, const char *script, QStringList shown)
 {
     QStringList args;
     QByteArray stream;
@@ -86,7 +56,7 @@ Command writeCommand(const std::vector<ManagedFile> &files, const QString &funct
                      .arg(file.content.reveal().size())
                      .arg(file.check.isEmpty() ? QString() : ResourceText::tr(" if %1 accepts it").arg(file.check));
     }
-    return Command::script(functions + QString::fromLatin1(writeScript), args)
+    return Command::script(hostScript(script), args)
         .withSecretInput(Secret(std::move(stream)))
         .shownAs(shown.join(QLatin1Char('\n')));
 }
@@ -99,13 +69,11 @@ std::vector<Command> replaceCommands(const std::vector<ManagedFile> &files, cons
     for (const QString &path : foreign)
         shown << keptLine(path);
     if (writer == QLatin1String("root"))
-        return {writeCommand(files, originals::keepFunctions(), shown)};
+        return {writeCommand(files, "write_files_keeping_originals.sh", shown)};
     std::vector<Command> commands;
     if (!foreign.isEmpty())
         commands.push_back(
-            Command::script(originals::keepFunctions() + QStringLiteral("for path; do keep_original \"$path\"; done\n"),
-                            foreign)
-                .shownAs(shown.join(QLatin1Char('\n'))));
+            Command::script(hostScript("keep_originals.sh"), foreign).shownAs(shown.join(QLatin1Char('\n'))));
     commands.push_back(writeFilesCommand(files).as(writer));
     return commands;
 }
@@ -148,7 +116,7 @@ Check Files::check(const HostFacts &facts) const
 
 Command writeFilesCommand(const std::vector<ManagedFile> &files)
 {
-    return writeCommand(files, QString::fromLatin1(withoutOriginals), {});
+    return writeCommand(files, "write_files_only.sh", {});
 }
 
 } // namespace howdah

@@ -4,6 +4,7 @@
 #include "core/render/text_template.h"
 #include "core/resource/files.h"
 #include "core/resource/resource_text.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -12,27 +13,6 @@ namespace howdah {
 namespace {
 
 using namespace std::chrono_literals;
-
-// A policy is read from its file by a reload alone, and that forgets what somebody set for the time being. What is looked at is what
-// firewalld_settings of the fact script looks at.
-constexpr auto reloadScript = R"sh(export LC_ALL=C
-own=$1
-settings() {
-    zones=$(firewall-cmd "$@" --list-all-zones)
-    policies=$(firewall-cmd "$@" --list-all-policies)
-    direct=$(firewall-cmd "$@" --direct --get-all-rules)
-    printf '%s\n\n' "$zones" "$policies" "$direct" | sed -E 's/^([^ ]+) \(.*\)$/\1/; /^  interfaces:/d' |
-        awk -v own="$own" 'BEGIN { RS = ""; ORS = "\n\n" } $1 != own'
-}
-now=$(settings)
-later=$(settings --permanent)
-if [ "$now" != "$later" ]; then
-    echo "firewalld holds rules that are not permanent; a reload would lose them" >&2
-    exit 1
-fi
-firewall-cmd --reload
-firewall-cmd --info-policy="$own"
-)sh";
 
 QByteArray policyText(const QString &cluster, const std::vector<FirewallRule> &rules)
 {
@@ -85,7 +65,7 @@ Check FirewalldAccess::check(const HostFacts &facts) const
     change.summary = ResourceText::tr("firewalld: let in %1").arg(describe(rules));
     const QString policy = firewalldPolicyName(firewallMark(cluster));
     change.commands.push_back(
-        Command::script(QString::fromLatin1(reloadScript), {policy})
+        Command::script(hostScript("reload_firewalld.sh"), {policy})
             .within(180s)
             .shownAs(ResourceText::tr("firewall-cmd --reload\n(only if all that it holds is permanent)")));
     return change;

@@ -5,6 +5,7 @@
 #include "core/resource/directory.h"
 #include "core/resource/files.h"
 #include "core/resource/resource_text.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -13,84 +14,6 @@ namespace howdah {
 namespace {
 
 using namespace std::chrono_literals;
-
-// mkfs.xfs writes the superblock first, UUID and all, and says in its byte 126 that it is still at work. One that was cut there looks like
-// ours, and no kernel mounts it. While it is still running, another is refused the device.
-constexpr auto finishScript = R"sh(
-finish_xfs() {
-    [ "$type" = xfs ] && [ "$(od -An -tu1 -j126 -N1 -- "$device" | tr -d ' ')" = 1 ] || return 0
-    mkfs.xfs -q -f -m "uuid=$uuid" -- "$device"
-}
-)sh";
-
-// The facts may be minutes old when this runs, so the device is looked at once more, by the tool that finds most.
-// Each look stands alone: in a pipe, a tool that fails would pass for one that finds nothing. wipefs itself takes a read
-// error for "nothing found", so the device is read before.
-constexpr auto formatScript = R"sh(type=$2 uuid=$3 expected=$4 old=$5 serial=$6
-# A link that udev derives from the signature disappears with it.
-device=$(readlink -f -- "$1")
-if [ -n "$serial" ]; then
-    now=$(lsblk -n -d -o SERIAL -- "$device")
-    if [ "$(printf '%s' "$now" | tr -d '[:space:]')" != "$(printf '%s' "$serial" | tr -d '[:space:]')" ]; then
-        echo "$1 is not the planned device: its serial number is not $serial; nothing was changed" >&2
-        exit 1
-    fi
-fi
-mounted=$(lsblk -n -o MOUNTPOINT -- "$device")
-if [ -n "$(printf '%s' "$mounted" | tr -d '[:space:]')" ]; then
-    echo "$device is mounted; nothing was changed" >&2
-    exit 1
-fi
-head -c 1048576 -- "$device" >/dev/null
-found=$(wipefs --noheadings -O TYPE -- "$device")
-found=$(printf '%s' "$found" | tr '\n' ' ' | sed 's/ *$//')
-if [ "$found" = "$type" ]; then
-    identity=$(wipefs --noheadings -O UUID -- "$device")
-    # Nothing else has this UUID: it was made by this very command, and the connection was lost before that could be told.
-    if [ "$(printf '%s' "$identity" | tr -d '[:space:]')" = "$uuid" ]; then
-        finish_xfs
-        exit
-    fi
-fi
-case "$expected:$found" in
-    *:) ;; # blank; or wiped before, and cut then
-    *)
-        case " $found " in
-            *" $expected "*) ;;
-            *) echo "$device carries: $found; nothing was changed" >&2; exit 1 ;;
-        esac
-        # A reboot may have given the name to another device, and that one may carry the same type.
-        identity=$(wipefs --noheadings -O UUID -- "$device")
-        table=$(lsblk -n -d -o PTUUID -- "$device")
-        identity=$(printf '%s' "$identity $table" | tr -s '[:space:]' ' ')
-        case " $identity " in
-            *" $old "*) ;;
-            *)
-                if [ -n "$old" ]; then
-                    echo "$device is another one than was planned: its UUID is not $old; nothing was changed" >&2
-                    exit 1
-                fi ;;
-        esac
-        wipefs -a -q -- "$device" ;;
-esac
-case "$type" in
-    xfs) mkfs.xfs -q -m "uuid=$uuid" -- "$device" ;;
-    ext4) mkfs.ext4 -q -F -U "$uuid" -- "$device" ;;
-esac
-udevadm settle --timeout=10 2>/dev/null || true
-)sh";
-
-// The empty directory below the mount stays root's: without its disk, nothing can be written there by PostgreSQL.
-constexpr auto mountScript = R"sh(mount_point=$1 owner=$2 type=$3 uuid=$4
-[ -d "$mount_point" ] || install -d -m 0755 -- "$mount_point"
-systemctl daemon-reload
-if ! mountpoint -q -- "$mount_point"; then
-    device=$(findfs "UUID=$uuid")
-    finish_xfs
-    mount -- "$mount_point"
-fi
-install -d -o "$owner" -g "$owner" -m 0755 -- "$mount_point"
-)sh";
 
 QString sizeOf(const BlockDevice &device)
 {
@@ -268,7 +191,7 @@ void addFormat(Change &change, const MountedFilesystem &wanted, const HostFacts 
         blank ? ResourceText::tr("mkfs.%1 (UUID %2) %3, after one more look that it is blank")
               : ResourceText::tr("wipefs -a %3\nmkfs.%1 (UUID %2) %3, after one more look that it is not in use");
     change.commands.push_back(
-        Command::script(QString::fromLatin1(finishScript) + QString::fromLatin1(formatScript),
+        Command::script(hostScript("format_device.sh"),
                         {stablePathOf(device), wanted.type, wanted.uuid,
                          blank ? QStringLiteral("blank") : device.signature, device.uuid, device.serial})
             .within(600s)
@@ -331,8 +254,7 @@ Check MountedFilesystem::check(const HostFacts &facts) const
     const bool mounted = facts.mountAt(mountPoint) != nullptr;
     if (!mounted)
         change.commands.push_back(
-            Command::script(QString::fromLatin1(finishScript) + QString::fromLatin1(mountScript),
-                            {mountPoint, owner, type, uuid})
+            Command::script(hostScript("mount_filesystem.sh"), {mountPoint, owner, type, uuid})
                 .shownAs(QStringLiteral("systemctl daemon-reload\nmount %1\ninstall -d -o %2 -g %2 -m 0755 %1")
                              .arg(mountPoint, owner)));
 

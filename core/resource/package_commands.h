@@ -13,10 +13,6 @@ struct PackageManager {
     QChar beforeVersion;  ///< between a package's name and the version that is wanted of it
 };
 
-/// The end of each script that installs or upgrades packages: syncs the installed files, and fails if sshd could not start again.
-/// `repair` is a shell command that is tried first in that case.
-[[nodiscard]] QString packageEpilogue(const char *repair = ":");
-
 [[nodiscard]] PackageManager aptManager();
 [[nodiscard]] PackageManager dnfManager();
 

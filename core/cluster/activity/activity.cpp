@@ -49,11 +49,6 @@ SELECT json_build_object(
         ORDER BY waits_for <> '{}' OR pid IN (SELECT pid FROM blocking) DESC, transaction_seconds DESC NULLS LAST, pid LIMIT 300) AS one));
 )sql";
 
-Command asked(const Project &project, const QString &sql)
-{
-    return serverScript(project, QStringLiteral("ask\n"), sql);
-}
-
 ServerSession sessionOf(const QJsonObject &row)
 {
     const auto text = [&](const char *key) { return row.value(QLatin1String(key)).toString(); };
@@ -87,7 +82,7 @@ ServerSession sessionOf(const QJsonObject &row)
 
 Command activityCommand(const Project &project)
 {
-    return asked(project, QString::fromLatin1(activitySql)).shownAs(ClusterText::tr("read pg_stat_activity"));
+    return serverQuery(project, QString::fromLatin1(activitySql)).shownAs(ClusterText::tr("read pg_stat_activity"));
 }
 
 Result<Activity> parseActivity(const QByteArray &output)
@@ -147,11 +142,11 @@ std::vector<Waiting> lockTree(const Activity &activity)
 Command endCommand(const Project &project, const ServerSession &session, SessionEnd how)
 {
     const bool cancels = how == SessionEnd::CancelQuery;
-    return asked(project,
-                 QStringLiteral("SELECT %1(pid) FROM pg_stat_activity WHERE pid = %2 AND backend_start = %3;\n")
-                     .arg(cancels ? QStringLiteral("pg_cancel_backend") : QStringLiteral("pg_terminate_backend"))
-                     .arg(session.pid)
-                     .arg(sqlLiteral(session.started)))
+    return serverQuery(project,
+                       QStringLiteral("SELECT %1(pid) FROM pg_stat_activity WHERE pid = %2 AND backend_start = %3;\n")
+                           .arg(cancels ? QStringLiteral("pg_cancel_backend") : QStringLiteral("pg_terminate_backend"))
+                           .arg(session.pid)
+                           .arg(sqlLiteral(session.started)))
         .shownAs((cancels ? ClusterText::tr("cancel the query of session %1") : ClusterText::tr("end session %1"))
                      .arg(session.pid));
 }

@@ -12,22 +12,6 @@ namespace howdah {
 
 namespace {
 
-// The figures are the whole server's, but only a database that has the extension shows them.
-constexpr auto searchDatabases = R"sh(sql=$(cat)
-databases=$(ask -c "SELECT datname FROM pg_database JOIN pg_stat_database USING (datname)
-    WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2 AND position(chr(10) IN datname) = 0
-        AND current_setting('shared_preload_libraries') LIKE '%pg_stat_statements%'
-    ORDER BY datname <> 'postgres', xact_commit DESC LIMIT 20")
-[ -n "$databases" ] || { echo not-loaded; exit; }
-while IFS= read -r PGDATABASE; do
-    found=$(printf '%s\n' "$sql" | ask)
-    [ -z "$found" ] || { printf '%s\n' "$found"; exit; }
-done <<END
-$databases
-END
-echo not-created
-)sh";
-
 // An extension that came along through pg_upgrade may still have the columns of PostgreSQL 12.
 constexpr auto topQueriesSql = R"sql(
 SELECT count(*) > 0 AS found, min(extnamespace::regnamespace::text) AS home,
@@ -48,7 +32,7 @@ FROM known;
 
 Command topQueriesCommand(const Project &project)
 {
-    return serverScript(project, QLatin1String(searchDatabases), QLatin1String(topQueriesSql))
+    return serverScript(project, "top_queries.sh", QLatin1String(topQueriesSql))
         .shownAs(ClusterText::tr("read pg_stat_statements"));
 }
 

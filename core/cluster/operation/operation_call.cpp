@@ -2,6 +2,7 @@
 
 #include "core/cluster/operation/copy_beside.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
@@ -24,24 +25,11 @@ QString unitOf(HostService service, const ClusterStatus &status)
     return QStringLiteral("haproxy.service");
 }
 
-// systemd would wait for a missing disk for as long as at boot, and then report only that "a dependency job" failed.
-constexpr auto mountAndStartScript = R"sh(set -f
-for needed in $(systemctl show -p Requires --value "$1"); do
-    case $needed in *.mount) ;; *) continue ;; esac
-    systemctl is-active -q -- "$needed" || timeout 30 systemctl start -- "$needed" 2>/dev/null || {
-        where=$(systemctl show -p Where --value -- "$needed")
-        echo "could not mount $where from $(systemctl show -p What --value -- "$needed"). Attach the disk if it is missing, and run: sudo mount $where" >&2
-        exit 1
-    }
-done
-systemctl start "$1"
-)sh";
-
 Command serviceCommand(const ServiceOrder &order, const ClusterStatus &status)
 {
     const QString unit = unitOf(order.service, status);
     if (order.start && order.service == HostService::Patroni)
-        return Command::script(QString::fromLatin1(mountAndStartScript), {unit})
+        return Command::script(hostScript("mount_and_start.sh"), {unit})
             .shownAs(QStringLiteral("systemctl start ") + unit);
     return Command::program(
         {QStringLiteral("systemctl"), order.start ? QStringLiteral("start") : QStringLiteral("stop"), unit});

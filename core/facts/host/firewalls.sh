@@ -3,7 +3,7 @@
 # shellcheck disable=SC2317,SC2329 # job calls functions by name
 # shellcheck disable=SC2015 # "A && B || return" returns in both cases, as it should
 #
-# The part of Howdah's fact script that looks at firewalls; facts.sh, which follows it, says how both work.
+# The part of Howdah's fact script that looks at firewalls; facts.sh, which includes it, says how both work.
 
 # Silence must not look like a firewall without rules, nor like none at all. Two of the three are Python, which is slow to start on a busy host.
 in_time() {

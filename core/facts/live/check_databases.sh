@@ -1,11 +1,11 @@
 # shellcheck shell=sh
 # PSQL: on a primary, prints one JSON object for the server, one for each sequence that has used over half of its range, and "complete".
 # Prints nothing on a replica. health.sh sets the connection parameters.
+. core/tools/scripts/psql.sh
 psql=$1
-ask() { "$psql" -XAtqw -v ON_ERROR_STOP=1 "$@"; }
 
 # A rule for a group, a file or a regular expression may match any role.
-server=$(ask -c "
+server=$(run_psql -c "
 SELECT jsonb_build_object('md5', (SELECT jsonb_agg(rolname ORDER BY rolname) FROM pg_authid
     WHERE rolcanlogin AND rolpassword LIKE 'md5%' AND NOT EXISTS (SELECT FROM pg_hba_file_rules, unnest(user_name) AS name
         WHERE auth_method IN ('md5', 'password') AND (name IN ('all', rolname::text) OR name ~ '^[+@/]'))
@@ -17,7 +17,7 @@ printf '%s\n' "$server"
 # Reading a sequence locks it until the transaction ends, so batches keep the shared lock table from filling up.
 # The limit is that of the sequence, or that of a narrower column that owns it or uses it as a default.
 sequences() {
-    ask <<'SQL'
+    run_psql <<'SQL'
 SELECT format($batch$
     SELECT jsonb_build_object('database', current_database(), 'name', seqrelid::regclass::text, 'used', round(used, 4),
         'descending', seqincrement < 0, 'table', attrelid::regclass::text, 'column', quote_ident(attname))
@@ -39,7 +39,7 @@ SQL
 }
 
 # A connection limit of -2 marks a database whose DROP DATABASE was interrupted.
-databases=$(ask -c "SELECT datname FROM pg_database
+databases=$(run_psql -c "SELECT datname FROM pg_database
     WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2 AND position(chr(10) IN datname) = 0") || exit 0
 printf '%s\n' "$databases" | {
     result=complete

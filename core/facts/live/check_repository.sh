@@ -1,12 +1,14 @@
 # shellcheck shell=sh
 # PSQL STANZA archive|backup: on a primary, lists what a restore of the newest backup to the present needs. Prints nothing on a replica.
 # No WAL or data file is downloaded. Each output line starts with a keyword; the last line is "complete". health_parser.cpp evaluates it.
+. core/tools/scripts/pgbackrest.sh
+. core/tools/scripts/psql.sh
 psql=$1 stanza=$2 part=$3
 
-repository() { pgbackrest --stanza="$stanza" --log-level-console=off --log-level-stderr=error "$@" </dev/null; }
+repository() { query_pgbackrest "$stanza" "$@" </dev/null; }
 
 # The position is read before the archive status, and both before the repository: a segment that is archived meanwhile is not expected.
-position=$("$psql" -XAtqw -c "
+position=$(run_psql -c "
 WITH here AS MATERIALIZED (SELECT pg_current_wal_lsn() AS lsn, left(pg_walfile_name(pg_current_wal_lsn()), 8) AS timeline WHERE NOT pg_is_in_recovery())
 SELECT jsonb_build_object('lsn', lsn, 'timeline', timeline, 'segment_size', pg_size_bytes(current_setting('wal_segment_size')),
     'history', pg_read_file('pg_wal/' || timeline || '.history', 0, 1048576, true),

@@ -4,6 +4,7 @@
 # shellcheck disable=SC2034 # services.sh reads risks_sql
 #
 # The health checks of the fact script; see facts.sh.
+. core/tools/scripts/psql_read_only.sh
 
 # Part of live_sql, so it runs at every poll and reads only shared memory. pg_locks briefly blocks the lock manager: it is read only while a
 # session waits for a lock. VACUUM has an xmin but does not hold back the horizon.
@@ -31,11 +32,9 @@ SELECT jsonb_build_object(
 
 # SOCKET-DIRECTORY SCRIPT ARGUMENTS…: runs a check as postgres with a time limit. Its errors are part of the output.
 health_check() (
-    export PGHOST="$1" PGPORT="$postgres_port" PGUSER=postgres PGDATABASE=postgres PGCONNECT_TIMEOUT="$patience" PGCLIENTENCODING=UTF8
-    export PGAPPNAME=howdah PGREQUIREPEER=postgres PGOPTIONS="-c statement_timeout=${patience}s -c lock_timeout=1s -c search_path=pg_catalog"
     # An update may have removed TimescaleDB's library.
-    PGOPTIONS="$PGOPTIONS -c default_transaction_read_only=on -c timescaledb.disable_load=on"
-    unset PGSERVICE PGSERVICEFILE PGPASSFILE PGPASSWORD PGSSLMODE PGTARGETSESSIONATTRS
+    psql_read_only_session "$1" "$postgres_port" "$patience" lock_timeout=1s timescaledb.disable_load=on
+    export PGCLIENTENCODING=UTF8
     script=$2
     shift 2
     runuser -u postgres -- timeout -k 1 15 sh -c "$script" check "$psql" "$@" 2>&1

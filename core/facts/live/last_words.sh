@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2317,SC2329 # with_LIST and job call functions by name
 #
-# The part of Howdah's fact script that finds in the systemd journal why a service is down; facts.sh, which follows it, says how both work.
+# The part of Howdah's fact script that finds in the systemd journal why a service is down; facts.sh, which includes it, says how both work.
 
 # FILTER KIND UNITS…: for each unit of that kind, the line that FILTER selects from the last ten minutes of this boot.
 last_words() {

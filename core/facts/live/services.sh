@@ -4,7 +4,10 @@
 # shellcheck disable=SC2034 # some variables are read by the other part
 # shellcheck disable=SC2015 # "A && B || continue" continues in both cases, as it should
 #
-# The part of Howdah's fact script that asks the services; facts.sh, which follows it, says how both work.
+# The part of Howdah's fact script that asks the services; facts.sh, which includes it, says how both work.
+. core/tools/scripts/etcdctl.sh
+. core/tools/scripts/http.sh
+. core/tools/scripts/pgbackrest.sh
 
 control_data() {
     frame control
@@ -100,48 +103,25 @@ END
 # databases, and a busy host may be slow to answer.
 if [ "$live" = 1 ]; then patience=6; else patience=10; fi
 
-# ADDRESS PORT PATH: the whole answer, status line first. bash has no need of curl and starts five times as fast.
+# ADDRESS PORT PATH: the whole response, status line first. Patroni and etcd accept bare line feeds, and a here-document starts no process.
 http_get() {
     case $1 in *:*) at="[$1]:$2" ;; *) at=$1:$2 ;; esac
-    # shellcheck disable=SC2016
-    if have bash; then
-        bounded "$patience" bash -c 'exec 3<>"/dev/tcp/$1/$2" && printf "GET %s HTTP/1.0\r\nHost: %s\r\n\r\n" "$3" "$4" >&3 && cat <&3' \
-            http_get "$1" "$2" "$3" "$at"
-    elif have curl; then
-        bounded "$patience" curl -s -i --http1.0 --noproxy '*' "http://$at$3"
-    elif have python3; then
-        bounded "$patience" python3 -c 'import socket, sys
-host, port, path = sys.argv[1:]
-link = socket.create_connection((host, int(port)))
-link.sendall(("GET %s HTTP/1.0\r\nHost: %s\r\n\r\n" % (path, host)).encode())
-while True:
-    data = link.recv(65536)
-    if not data:
-        break
-    sys.stdout.buffer.write(data)' "$1" "$2" "$3"
-    elif have wget; then
-        bounded "$patience" wget -q -O - --no-proxy --save-headers --content-on-error "http://$at$3"
-    fi
-}
-
-# The same over TLS; client, where it is set, is the path of a certificate and its key without their endings. With -quiet, openssl waits
-# for the server's last byte and takes none of the request for a command. Bare line ends are enough for Patroni and etcd, and a
-# here-document starts no process.
-https_get() {
-    case $1 in *:*) at="[$1]:$2" ;; *) at=$1:$2 ;; esac
-    bounded "$patience" openssl s_client -quiet -verify_quiet -verify_return_error -CAfile "$tls/ca.pem" \
-        ${client:+-cert "$client.pem" -key "$client.key"} -connect "$at" <<END
+    http_wrapper="bounded $patience"
+    send_http "$1" "$2" "$authority" "$client" <<END
 GET $3 HTTP/1.0
 Host: $at
 
 END
 }
 
-etcdctl_get() { ETCDCTL_API=3 bounded "$((patience + 1))" etcdctl --endpoints="$etcd_url" --command-timeout="${patience}s" "$@"; }
+etcdctl_get() {
+    etcdctl_wrapper="bounded $((patience + 1))"
+    run_etcdctl "$patience" "$@"
+}
 
 pgbackrest_info() {
-    runuser -u postgres -- timeout -k 1 "$((patience + 2))" pgbackrest --stanza="$stanza" --log-level-file=off --log-level-console=off \
-        --log-level-stderr=off info --output=json
+    pgbackrest_wrapper="runuser -u postgres -- timeout -k 1 $((patience + 2))"
+    run_pgbackrest "$stanza" --log-level-file=off --log-level-console=off --log-level-stderr=off info --output=json
     case $? in
     0) ;;
     124 | 137) printf 'no answer within %s s\n' "$((patience + 2))" ;;
@@ -173,29 +153,6 @@ SELECT jsonb_build_object('name', current_database(),
     'extensions', (SELECT jsonb_agg(extname ORDER BY extname) FROM pg_extension),
     'outdated', (SELECT jsonb_agg(name ORDER BY name) FROM pg_available_extensions WHERE $candidates = 1 AND installed_version <> default_version AND EXISTS (
         SELECT FROM pg_extension_update_paths(name) WHERE source = installed_version AND target = default_version AND path IS NOT NULL)))"
-
-# Queries run as superuser in databases of others, who may have functions in "public" that fit better than PostgreSQL's own, and whoever can
-# write in /tmp may have a socket there: hence search_path and PGREQUIREPEER.
-#
-# PSQL SOCKET-DIRECTORY PORT, the three queries, and the seconds that each may take. The first line is the server, each further one a
-# database; "complete" says that none is missing. PGDATABASE, because -d would read a name with = as a connection string.
-# shellcheck disable=SC2016
-ask_postgres='
-export PGHOST=$2 PGPORT=$3 PGUSER=postgres PGCONNECT_TIMEOUT=$7 PGCLIENTENCODING=UTF8 PGAPPNAME=howdah
-export PGOPTIONS="-c statement_timeout=${7}s -c default_transaction_read_only=on -c search_path=pg_catalog" PGREQUIREPEER=postgres
-PGOPTIONS="$PGOPTIONS -c timescaledb.disable_load=on" # its library may have gone with an update
-unset PGSERVICE PGSERVICEFILE PGPASSFILE PGPASSWORD PGSSLMODE PGTARGETSESSIONATTRS
-answers=$("$1" -XAtq -v ON_ERROR_STOP=1 -d postgres -c "$4" -c "$6" -c "$5") || exit
-printf "%s\n" "$answers" | {
-    IFS= read -r server
-    IFS= read -r database
-    printf "%s\n" "$server" "$database"
-    while IFS= read -r PGDATABASE; do
-        export PGDATABASE
-        "$1" -XAtq -c "$6" </dev/null
-    done
-}
-echo complete'
 
 # What the server does; pg_current_wal_lsn() is not to be had on a replica.
 live_sql="
@@ -254,12 +211,9 @@ SELECT jsonb_build_object(
             WHERE error IS NOT NULL AND NOT EXISTS (SELECT FROM seen WHERE pending_restart AND seen.known = line.known)
         UNION ALL SELECT current_setting('hba_file'), line_number, error FROM pg_hba_file_rules WHERE error IS NOT NULL)
         AS fault(file, line, error)))"
-# shellcheck disable=SC2016
-ask_live='
-export PGHOST=$2 PGPORT=$3 PGUSER=postgres PGDATABASE=postgres PGCONNECT_TIMEOUT=$5 PGCLIENTENCODING=UTF8 PGAPPNAME=howdah
-export PGOPTIONS="-c statement_timeout=${5}s -c default_transaction_read_only=on -c search_path=pg_catalog" PGREQUIREPEER=postgres
-unset PGSERVICE PGSERVICEFILE PGPASSFILE PGPASSWORD PGSSLMODE PGTARGETSESSIONATTRS
-exec "$1" -XAtqw -c "$4"'
+
+ask_live="$(cat core/facts/live/query_server.sh)"
+ask_postgres="$(cat core/facts/live/query_databases.sh)"
 
 # PSQL SOCKET-DIRECTORY-OR-ADDRESS: logs in anew, as a client does, and says why that fails.
 live_postgres() {
@@ -276,19 +230,9 @@ proxy_statistics() {
         if have socat; then
             printf 'show stat\n' | bounded "$patience" socat - "UNIX-CONNECT:$at"
         elif have perl; then
-            # shellcheck disable=SC2016 # they are of Perl
-            bounded "$patience" perl -MSocket -e 'socket(S, AF_UNIX, SOCK_STREAM, 0) and connect(S, pack_sockaddr_un(shift)) or exit 1;
-                syswrite(S, "show stat\n"); print while <S>' "$at"
+            bounded "$patience" perl -MSocket -e "$(cat core/facts/live/haproxy_statistics.pl)" "$at"
         elif have python3; then
-            bounded "$patience" python3 -c 'import socket, sys
-link = socket.socket(socket.AF_UNIX)
-link.connect(sys.argv[1])
-link.sendall(b"show stat\n")
-while True:
-    data = link.recv(65536)
-    if not data:
-        break
-    sys.stdout.buffer.write(data)' "$at"
+            bounded "$patience" python3 -c "$(cat core/facts/live/haproxy_statistics.py)" "$at"
         fi
         return
     done </etc/haproxy/haproxy.cfg
@@ -314,14 +258,14 @@ patroni() {
     client=
     # Of a cluster whose name is not known yet: the one that is there.
     case $tls in */\*) for found in "${tls%\*}"*; do [ ! -r "$found/ca.pem" ] || tls=$found; done ;; esac
-    scheme=http
-    if [ -n "$tls" ] && [ -r "$tls/ca.pem" ]; then scheme=https; fi
+    scheme=http authority=
+    if [ -n "$tls" ] && [ -r "$tls/ca.pem" ]; then scheme=https authority=$tls/ca.pem; fi
     if [ "$rest_port" -ne 0 ] && reach "$rest_port"; then
-        job patroni "${scheme}_get" "$reach" "$rest_port" /patroni
-        job patroni-cluster "${scheme}_get" "$reach" "$rest_port" /cluster
+        job patroni http_get "$reach" "$rest_port" /patroni
+        job patroni-cluster http_get "$reach" "$rest_port" /cluster
         [ "$only_patroni" = 0 ] || return
-        job patroni-config "${scheme}_get" "$reach" "$rest_port" /config
-        [ "$history" = 0 ] || job patroni-history "${scheme}_get" "$reach" "$rest_port" /history
+        job patroni-config http_get "$reach" "$rest_port" /config
+        [ "$history" = 0 ] || job patroni-history http_get "$reach" "$rest_port" /history
     fi
 }
 
@@ -329,11 +273,10 @@ services() {
     if [ "$etcd_port" -ne 0 ] && reach "$etcd_port"; then
         [ "$scheme" = http ] || client=$tls/etcd
         # An alarm is the whole cluster's, and makes every voter call itself unhealthy: what is asked here is whether it has a quorum.
-        job etcd-health "${scheme}_get" "$reach" "$etcd_port" '/health?exclude=NOSPACE&exclude=CORRUPT'
+        job etcd-health http_get "$reach" "$etcd_port" '/health?exclude=NOSPACE&exclude=CORRUPT'
         case $reach in *:*) reach="[$reach]" ;; esac
-        etcd_url=$scheme://$reach:$etcd_port
         if have etcdctl; then
-            [ "$scheme" = http ] || export ETCDCTL_CACERT="$tls/ca.pem" ETCDCTL_CERT="$client.pem" ETCDCTL_KEY="$client.key"
+            etcdctl_session "$scheme://$reach:$etcd_port" "$authority" "$client.pem" "$client.key"
             job etcd-status etcdctl_get endpoint status -w json
             [ "$live" = 1 ] && [ "$recovery" = 0 ] || job etcd-members etcdctl_get member list -w json
             [ -z "$scope" ] || job etcd-keys etcdctl_get get --prefix "/service/$scope/" -w json

@@ -4,6 +4,7 @@
 #
 # The part of the fact script that collects what members are compared by (member_facts.h). Replicas have the leader's catalogs, so each member lists the
 # requirements itself and checks them on its own host. The output is lines of tab-separated fields, which requirements.cpp parses.
+. core/facts/postgres/base_settings.sh
 
 # Follows a WITH clause that defines needed(kind, name, setting, object).
 needed_sql="
@@ -65,26 +66,11 @@ WHERE CASE WHEN relpersistence <> 'u' OR pg_is_in_recovery() THEN false
     WHEN relkind = 'r' THEN (pg_stat_file(pg_relation_filepath(oid), true)).size > 0
     ELSE relkind = 'S' AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype IN ('a', 'i')) END"
 
-# PSQL SOCKET-DIRECTORY PORT SECONDS, then the three queries. See ask_postgres for the environment; SQL_ASCII passes names and files on as bytes.
-# shellcheck disable=SC2016
-list_requirements='
-export PGHOST=$2 PGPORT=$3 PGUSER=postgres PGDATABASE=postgres PGCONNECT_TIMEOUT=$4 PGCLIENTENCODING=SQL_ASCII PGAPPNAME=howdah PGREQUIREPEER=postgres
-export PGOPTIONS="-c statement_timeout=${4}s -c default_transaction_read_only=on -c search_path=pg_catalog -c jit=off -c timescaledb.disable_load=on"
-unset PGSERVICE PGSERVICEFILE PGPASSFILE PGPASSWORD PGSSLMODE PGTARGETSESSIONATTRS
-psql=$1
-ask() { "$psql" -XAtqw -v ON_ERROR_STOP=1 "$@" </dev/null; }
-ask -c "SELECT concat_ws(chr(9), lower(left(name, 3)), setting) FROM pg_config WHERE name = \$\$BINDIR\$\$" -c "$6" -c "$5" || exit
-databases=$(ask -c "SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2 AND position(chr(10) IN datname) = 0") || exit
-printf "%s\n" "$databases" | {
-    result=complete
-    while IFS= read -r PGDATABASE; do ask -c "$7" || result=incomplete; done
-    echo "$result"
-}'
-
 # SOCKET-DIRECTORY. Each requirement is checked once, however many databases use it.
 member_facts() {
     echo begin
-    runuser -u postgres -- timeout -k 1 "$((patience * 2))" sh -c "$list_requirements" ask "$psql" "$1" "$postgres_port" "$patience" \
-        "$cluster_needs_sql" "$configuration_sql" "$database_needs_sql" | awk -F '\t' '!seen[$1, $2, $3, $4]++' |
-        runuser -u postgres -- timeout -k 1 "$((patience * 2 + 3))" sh -c "$check_requirements"
+    runuser -u postgres -- timeout -k 1 "$((patience * 2))" sh -c "$(cat core/facts/member/list_requirements.sh)" \
+        ask "$psql" "$1" "$postgres_port" "$patience" "$cluster_needs_sql" "$configuration_sql" "$database_needs_sql" |
+        awk -F '\t' '!seen[$1, $2, $3, $4]++' |
+        runuser -u postgres -- timeout -k 1 "$((patience * 2 + 3))" sh -c "$(cat core/facts/member/check_requirements.sh)"
 }

@@ -1,31 +1,19 @@
 #include "core/facts/member/requirements.h"
 
-#include "core/facts/fact_script.h"
 #include "core/facts/facts_text.h"
 #include "core/facts/sections.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
 namespace {
 
-// The account does not exist before PostgreSQL is installed.
-constexpr auto requirementsProbeScript = R"sh(cd /
-if id postgres >/dev/null 2>&1; then set -- runuser -u postgres --; fi
-results=$("$@" sh -c "$check_requirements")
-)sh";
-
-// core/run/diagnosis/package_patterns.cpp matches these messages.
-constexpr auto requirementsVerdictScript = R"sh(printf '%s\n' "$results" | awk -F '\t' '
-    $2 == "" { missing = missing ", " $3 " " $4 " (" $5 $6 ")"; if ($3 == "library") library = 1 }
-    END { if (missing != "") { print (library ? "libraries" : "files") " that the leader uses are missing: " substr(missing, 3); exit 1 } }' >&2
-)sh";
-
-Command checkingRequirements(const std::vector<Requirement> &requirements, const QString &binDir, const char *ending)
+Command checkingRequirements(const std::vector<Requirement> &requirements, const QString &binDir, const char *script)
 {
     QString input = QStringLiteral("bin\t%1\n").arg(binDir);
     for (const Requirement &one : requirements)
         input += QStringLiteral("check\t%1\t%2\t%3\t%4\n").arg(one.kind, one.name, one.setting, one.object);
-    return Command::script(QString::fromUtf8(requirementsCheck() + requirementsProbeScript + ending))
+    return Command::script(hostScript(script))
         .withInput(input.toUtf8())
         .shownAs(FactsText::tr("look for the libraries, locales, dictionaries and paths that the leader uses"));
 }
@@ -75,7 +63,7 @@ Result<std::vector<Requirement>> probeRequirements(const std::vector<Requirement
     if (requirements.empty())
         return requirements;
     const Result<CommandOutput> output =
-        transport.run(checkingRequirements(requirements, binDir, R"(printf '%s\n' "$results")"), stop);
+        transport.run(checkingRequirements(requirements, binDir, "probe_requirements.sh"), stop);
     if (!output)
         return fail(output.error());
     std::vector<Requirement> results = parseMemberFacts(output->out).value_or(MemberFacts()).requirements;
@@ -89,7 +77,7 @@ Result<std::vector<Requirement>> probeRequirements(const std::vector<Requirement
 
 Command verifyRequirements(const std::vector<Requirement> &requirements, const QString &binDir)
 {
-    return checkingRequirements(requirements, binDir, requirementsVerdictScript);
+    return checkingRequirements(requirements, binDir, "verify_requirements.sh");
 }
 
 } // namespace howdah

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# shellcheck disable=SC2034 # read by the script that follows: member.sh or take_over.sh
+# shellcheck disable=SC2034 # read by the script that includes it: member.sh or take_over.sh
 #
 # All settings of an adopted server as one file, which becomes Patroni's postgresql.base.conf. It includes those that the project omits because they may
 # hold a secret, and excludes those that Patroni manages. Archiving is enabled if it is off, so that adding backups later needs no restart.

@@ -3,7 +3,8 @@
 # shellcheck disable=SC2317,SC2329 # with_LIST and job call functions by name
 # shellcheck disable=SC3013 # -ef: the shells of Debian and its relatives have it
 #
-# The part of Howdah's fact script that looks for PostgreSQL servers of somebody else; facts.sh, which follows it, says how both work.
+# The part of Howdah's fact script that looks for PostgreSQL servers of somebody else; facts.sh, which includes it, says how both work.
+. core/tools/scripts/psql.sh
 
 # DIRECTORY DATA-DIRECTORIES…: which of these it is, else where it leads.
 known_directory() {
@@ -64,11 +65,13 @@ holds_data() {
 }
 
 # DATA-DIRECTORY VERSION: the databases of a server that runs. The lines of its postmaster.pid: process, directory, start, port, socket.
-databases_of() {
+databases_of() (
     owner=$(stat -c %U "$1") && socket=$(sed -n 5p "$1/postmaster.pid") && [ "$owner" != root ] && [ -n "$socket" ] || return
-    runuser -u "$owner" -- timeout -k 1 "$patience" "/usr/lib/postgresql/$2/bin/psql" -XAtqw -h "$socket" -p "$port" -d postgres -c \
+    as_owner() { runuser -u "$owner" -- timeout -k 1 "$patience" "$@"; }
+    psql=/usr/lib/postgresql/$2/bin/psql psql_wrapper=as_owner
+    run_psql -h "$socket" -p "$port" -d postgres -c \
         "SELECT string_agg(datname, ', ' ORDER BY datname) FROM pg_database WHERE NOT datistemplate AND datname <> 'postgres'" </dev/null
-}
+)
 
 # CONFIGURATIONS…: the clusters that Debian's postgresql-common knows, and which of them the host starts at boot.
 packaged_clusters() {

@@ -3,6 +3,7 @@
 # shellcheck disable=SC2317,SC2329 # with_LIST and job call functions by name
 #
 # What a cluster that is down has left on a host. Goes before facts.sh, whose functions it uses. Reads files; changes nothing.
+. core/tools/scripts/etcdctl.sh
 
 # FUNCTION DIRECTORY…: calls it with them and, where one is not there, with what a restore has renamed it to.
 with_kept() {
@@ -86,9 +87,10 @@ etcd_store() {
     for file in "$etcd_data"/member/wal/*.wal; do [ ! -f "$file" ] || segment=${file##*/}; done
     printf 'snapshot=%s\nwal=%s\n' "${snapshot-}" "${segment-}"
     ! reach "$etcd_port" || return
-    for tool in etcdutl etcdctl; do
-        have "$tool" || continue
-        printf 'status=%s\n' "$(ETCDCTL_API=3 bounded 5 "$tool" snapshot status "$etcd_data/member/snap/db" -w json)"
-        break
-    done
+    set -- snapshot status "$etcd_data/member/snap/db" -w json
+    if have etcdutl; then
+        printf 'status=%s\n' "$(bounded 5 etcdutl "$@")"
+    elif have etcdctl; then
+        printf 'status=%s\n' "$(etcdctl_wrapper='bounded 5' && run_etcdctl 5 "$@")"
+    fi
 } 2>/dev/null

@@ -1,37 +1,11 @@
 #include "core/workflow/backup/backup_commands.h"
 
+#include "core/tools/host_script.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {
 
 namespace {
-
-// pgBackRest retries a silent bucket again and again, and has no time limit for a directory whose server is gone.
-constexpr auto listRepositoryScript = R"sh(status=0
-timeout -k 1 30 pgbackrest --log-level-console=off --log-level-stderr=error --io-timeout=10 repo-ls "backup/$1" >/dev/null || status=$?
-case $status in 124 | 137) echo 'howdah-error repository-silent' >&2 ;; esac
-exit "$status"
-)sh";
-
-// systemd lets a start wait for a running full backup, or join one of its own type. It reports success for a unit whose condition failed.
-constexpr auto startBackupScript = R"sh(unit=$1
-for other in "$unit" "${unit%@*}@full.service"; do
-    [ "$(systemctl show -p ActiveState --value "$other")" != activating ] || { echo "howdah-backup-runs $other" && break; }
-done
-journalctl -f -u "$unit" --since "@$(date +%s)" -o cat 2>/dev/null &
-trap 'kill "$!" 2>/dev/null || true' EXIT
-trap 'exit 1' HUP INT TERM PIPE # otherwise dash would skip the EXIT trap
-systemctl start "$unit"
-if [ "$(systemctl show -p Result --value "$unit")" = exec-condition ]; then
-    echo 'howdah-error backup-not-leader' >&2
-    exit 1
-fi
-)sh";
-
-// Only this run: an earlier one may have failed for another reason.
-constexpr auto backupLogScript = R"sh(run=$(systemctl show -p InvocationID --value "$1")
-journalctl -n 20 --no-pager -o cat _SYSTEMD_INVOCATION_ID="$run" + INVOCATION_ID="$run"
-)sh";
 
 QString backupUnit(const Project &project, const QString &type)
 {
@@ -42,21 +16,21 @@ QString backupUnit(const Project &project, const QString &type)
 
 Command listRepository(const Project &project)
 {
-    return Command::script(QLatin1String(listRepositoryScript), {project.cluster})
+    return Command::script(hostScript("list_repository.sh"), {project.cluster})
         .as(QStringLiteral("postgres"))
         .shownAs(QStringLiteral("pgbackrest repo-ls backup/%1").arg(project.cluster));
 }
 
 Command startBackup(const Project &project, const QString &type)
 {
-    return Command::script(QLatin1String(startBackupScript), {backupUnit(project, type)})
+    return Command::script(hostScript("start_backup.sh"), {backupUnit(project, type)})
         .within(std::chrono::hours(48))
         .shownAs(QStringLiteral("systemctl start %1").arg(backupUnit(project, type)));
 }
 
 Command backupLog(const Project &project, const QString &type)
 {
-    return Command::script(QLatin1String(backupLogScript), {backupUnit(project, type)})
+    return Command::script(hostScript("backup_log.sh"), {backupUnit(project, type)})
         .shownAs(QStringLiteral("journalctl -n 20 -u %1").arg(backupUnit(project, type)));
 }
 

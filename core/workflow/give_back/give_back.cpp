@@ -2,10 +2,10 @@
 
 #include "core/adopt/adoption.h"
 #include "core/plan/recipes/adoption/take_over.h"
-#include "core/plan/recipes/recipe_script.h"
 #include "core/resource/act.h"
 #include "core/resource/originals.h"
 #include "core/resource/service.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -14,21 +14,6 @@ namespace howdah {
 namespace {
 
 using namespace std::chrono_literals;
-
-// It may have been elected since this was planned. Without its unit no recovery starts it beside the old server, should this run be cut.
-constexpr auto leaveScript = R"sh(unit=$1 data=$2
-if [ -e "$data/postmaster.pid" ] && [ ! -e "$data/standby.signal" ]; then
-    echo 'this member leads by now: switch over to the former primary first' >&2
-    exit 1
-fi
-[ ! -e "/etc/systemd/system/$unit" ] || systemctl disable --now "$unit"
-rm -f "/etc/systemd/system/$unit"
-systemctl daemon-reload
-)sh";
-
-// Under their own name, a later deployment would start them beside the old server.
-constexpr auto asideScript = R"sh([ ! -e "$1" ] || mv -T "$1" "$1.before-give-back-$(date -u +%Y%m%dT%H%M%SZ)"
-)sh";
 
 bool was(const char *role, const HostFacts &facts)
 {
@@ -49,7 +34,7 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
     if (!isPrimary && isMember(context, host))
         step.add(Act::always(
             AdoptText::tr("Stop Patroni, so that nobody takes over from the former primary"),
-            {Command::script(QString::fromLatin1(leaveScript), {unit, context.dataDirectory(host)})
+            {Command::script(hostScript("leave_cluster.sh"), {unit, context.dataDirectory(host)})
                  .within(300s)
                  .shownAs(
                      AdoptText::tr("unless it leads: systemctl disable --now %1, and remove that unit").arg(unit))},
@@ -66,9 +51,7 @@ Act restoreOriginals(const PlanContext &context, const Host &host)
     const QStringList inUse = filesInUseAfterGiveBack(context, host);
     return Act::always(
         AdoptText::tr("Restore the original files from %1").arg(originals::directory),
-        {Command::script(originals::restoreFunctions()
-                             + QStringLiteral("restore_originals \"$@\"\nsystemctl daemon-reload\n"),
-                         inUse)
+        {Command::script(hostScript("restore_original_files.sh"), inUse)
              .shownAs(AdoptText::tr("restore each replaced file, except %1").arg(inUse.join(QStringLiteral(", "))))});
 }
 
@@ -81,9 +64,7 @@ void planArchiveCheck(const PlanContext &context, const Host &primary, PlanBuild
     StepBuilder step(stepId(primary, "verify-archiving"), facts, AdoptText::tr("Verify archiving"));
     step.needs(stepId(primary, "give-back"));
     step.add(Act::always(AdoptText::tr("Archive one WAL segment with the original configuration"),
-                         {Command::script(recipeScript(QStringLiteral("old_server.sh"))
-                                              + recipeScript(QStringLiteral("verify_archiving.sh")),
-                                          {primary.adopt, take_over::unverified})
+                         {Command::script(hostScript("verify_archiving.sh"), {primary.adopt, take_over::unverified})
                               .within(2h)
                               .shownAs(AdoptText::tr(
                                   "unless archive_mode is off: SELECT pg_switch_wal(), and wait for the archiver"))}));
@@ -103,7 +84,7 @@ void planReturn(const PlanContext &context, const Host &host, const QStringList 
                              {QStringLiteral("PostgreSQL")}));
     else if (isMember(context, host))
         step.add(Act::always(AdoptText::tr("Keep %1 under another name").arg(data),
-                             {Command::script(QString::fromLatin1(asideScript), {data})
+                             {Command::script(hostScript("rename_member_data.sh"), {data})
                                   .shownAs(AdoptText::tr("mv %1 %1.before-give-back-<time>").arg(data))}));
     if (facts.file(originals::pending).kind != FileKind::Absent)
         step.add(restoreOriginals(context, host));

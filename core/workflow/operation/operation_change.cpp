@@ -13,24 +13,9 @@ using namespace std::chrono_literals;
 
 constexpr auto backupRunsMarker = "howdah-backup-runs";
 
-// A checkpoint now leaves less to write while there is no leader.
-constexpr auto prepareSwitchoverScript = R"sh(read -r seconds when_busy
-while [ -n "$(ask -c "SELECT 1 FROM pg_stat_activity WHERE application_name = 'pgBackRest [backup]'")" ]; do
-    [ -n "${waiting:-}" ] || echo howdah-backup-runs >&2
-    waiting=yes seconds=$((seconds - 1))
-    if [ "$seconds" -lt 0 ]; then
-        [ "$when_busy" = fail ] || break
-        echo 'a backup is still running, and a switchover would cancel it' >&2
-        exit 1
-    fi
-    sleep 1
-done
-ask -c 'SET statement_timeout = 0' -c CHECKPOINT
-)sh";
-
 Command prepareSwitchover(const Project &project, std::chrono::seconds backupLimit, bool mayCancelBackup)
 {
-    return serverScript(project, QLatin1String(prepareSwitchoverScript),
+    return serverScript(project, "prepare_switchover.sh",
                         QStringLiteral("%1 %2\n")
                             .arg(backupLimit.count())
                             .arg(QLatin1String(mayCancelBackup ? "continue" : "fail")))

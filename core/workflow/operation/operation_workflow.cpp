@@ -75,8 +75,7 @@ void addLostSlot(Plan &plan, const Operation &operation, const Snapshot &snapsho
     if (member == nullptr || !member->slotLost || !snapshot.facts.contains(status.leader))
         return;
     const QString title = WorkflowText::tr("Recreate the invalidated replication slot of %1").arg(member->name);
-    const Command recreate =
-        serverScript(snapshot.project, QStringLiteral("ask\n"), recreateLostSlotSql(memberSlotName(member->name)));
+    const Command recreate = serverQuery(snapshot.project, recreateLostSlotSql(memberSlotName(member->name)));
     Step &step = appendStep(plan, status.leader, QStringLiteral("slot"), title);
     step.changes.push_back({title, {}, {recreate.shownAs(title)}, {}, {}});
     step.optional = true;

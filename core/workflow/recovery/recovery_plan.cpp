@@ -3,6 +3,7 @@
 #include "core/plan/etcd_member_commands.h"
 #include "core/recovery/etcd_commands.h"
 #include "core/recovery/restore_commands.h"
+#include "core/tools/host_script.h"
 #include "core/workflow/recovery/recovery_waits.h"
 #include "core/workflow/workflow.h"
 #include "core/workflow/workflow_text.h"
@@ -18,9 +19,7 @@ namespace {
 /// A restore disables the unit, so a member that is started is enabled again.
 Command startPatroniUnit(const Project &project)
 {
-    return Command::script(QStringLiteral("systemctl reset-failed \"$1\" 2>/dev/null || :\n"
-                                          "systemctl -q enable \"$1\"\nsystemctl start \"$1\"\n"),
-                           {project.patroniUnit()})
+    return Command::script(hostScript("start_patroni.sh"), {project.patroniUnit()})
         .within(std::chrono::seconds(120))
         .shownAs(QStringLiteral("systemctl start ") + project.patroniUnit());
 }

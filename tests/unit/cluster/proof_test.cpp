@@ -59,7 +59,7 @@ TEST(Proof, names_who_took_the_write_and_who_had_replayed_it)
 
     ASSERT_EQ(ran.size(), 1U);
     EXPECT_EQ(ran[0].input(), QByteArray()) << "it takes no password of the cluster";
-    EXPECT_EQ(ran[0].argv().mid(5), (QStringList{"10.1.0.20", "5000", "5001", "5432", "/etc/howdah/prod/ca.pem"}));
+    EXPECT_EQ(ran[0].argv().mid(5), (QStringList{"10.1.0.20", "5000", "5001", "5432", "", "/etc/howdah/prod/ca.pem"}));
 }
 
 TEST(Proof, a_single_member_has_no_replica_to_ask)

@@ -76,6 +76,12 @@ TEST(Destruction, DevicesAreWrittenByOneResource)
     expectOnlyIn(words({QStringLiteral(R"(\bmkfs\.\w+ -)"), QStringLiteral(R"(wipefs -a -q)"),
                         QStringLiteral(R"(\bdd \b.*of=/dev)"),
                         QStringLiteral(R"(\b(sgdisk|sfdisk|parted|pvcreate|pvremove|mdadm|blkdiscard) -)")}),
+                 {QStringLiteral("core/resource/scripts/format_device.sh"),
+                  QStringLiteral("core/resource/scripts/finish_xfs.sh")});
+    expectOnlyIn(QStringLiteral(R"(\bfinish_xfs\.sh\b)"),
+                 {QStringLiteral("core/resource/scripts/format_device.sh"),
+                  QStringLiteral("core/resource/scripts/mount_filesystem.sh")});
+    expectOnlyIn(QStringLiteral(R"(\b(format_device|mount_filesystem)\.sh\b)"),
                  {QStringLiteral("core/resource/mounted_filesystem.cpp")});
 }
 
@@ -109,7 +115,7 @@ TEST(Destruction, AnOperationBecomesARequestInOnePlace)
 TEST(Destruction, NothingIsRemovedButScratchFolders)
 {
     expectOnlyIn(QStringLiteral(R"(\brm -(r|rf|fr|R)\b)"),
-                 {QStringLiteral("core/facts/facts.sh"), QStringLiteral("core/cluster/proof.cpp"),
+                 {QStringLiteral("core/facts/facts.sh"), QStringLiteral("core/cluster/proof.sh"),
                   QStringLiteral("core/plan/recipes/pgbackrest/create_stanza.sh"),
                   QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp"),
                   QStringLiteral("core/recovery/ways_into_copy.cpp")});
@@ -141,7 +147,7 @@ TEST(Destruction, NoDatabaseRepositoryOrClusterIsDropped)
 // Its script does so only while Patroni says that nobody ever led the cluster, and nothing was written after initdb.
 TEST(Destruction, PatronisKeysAreRemovedInOnePlace)
 {
-    expectOnlyIn(QStringLiteral(R"(patronictl -c \S+ remove)"),
+    expectOnlyIn(QStringLiteral(R"(patronictl (-c|\d+) \S+ remove)"),
                  {QStringLiteral("core/plan/recipes/patroni/await_member.sh")});
     QFile file(test::sourcePath() + QStringLiteral("/core/plan/recipes/patroni/await_member.sh"));
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
@@ -154,11 +160,19 @@ TEST(Destruction, PatronisKeysAreRemovedInOnePlace)
 // recoveryPicture() says what is given up and what is to be typed; its steps copy or rename etcd's data first.
 TEST(Destruction, EtcdIsMadeAnewInOnePlace)
 {
-    expectOnlyIn(QStringLiteral(R"(ETCD_FORCE_NEW_CLUSTER)"), {QStringLiteral("core/recovery/etcd_commands.cpp")});
+    expectOnlyIn(QStringLiteral(R"(ETCD_FORCE_NEW_CLUSTER)"),
+                 {QStringLiteral("core/recovery/scripts/force_new_etcd_cluster.sh"),
+                  QStringLiteral("core/recovery/etcd_commands.cpp")});
+    expectOnlyIn(QStringLiteral(R"(\b(force_new_etcd_cluster|rejoin_etcd|delete_position_keys)\.sh\b)"),
+                 {QStringLiteral("core/recovery/etcd_commands.cpp")});
     // A member off the list loses its vote and no data; a plan says which, and refuses to take more than the quorum can spare.
-    expectOnlyIn(QStringLiteral(R"(etcdctl --\S+ member remove)"),
+    expectOnlyIn(QStringLiteral(R"(etcdctl \S+ member remove)"),
+                 {QStringLiteral("core/plan/scripts/add_etcd_learner.sh"),
+                  QStringLiteral("core/plan/scripts/remove_etcd_members.sh")});
+    expectOnlyIn(QStringLiteral(R"(\b(add_etcd_learner|remove_etcd_members)\.sh\b)"),
                  {QStringLiteral("core/plan/etcd_member_commands.cpp")});
-    expectOnlyIn(QStringLiteral(R"(etcdctl --\S+ del)"), {QStringLiteral("core/recovery/etcd_commands.cpp")});
+    expectOnlyIn(QStringLiteral(R"(etcdctl \S+ del)"),
+                 {QStringLiteral("core/recovery/scripts/delete_position_keys.sh")});
     expectOnlyIn(QStringLiteral(R"((forceEtcd|joinEtcd|forgetPosition)\((?!const |context\b))"),
                  {QStringLiteral("core/workflow/recovery/recovery_plan.cpp")});
 }
@@ -185,6 +199,8 @@ TEST(Destruction, DataGiveWayToARestoreInOnePlace)
     expectOnlyIn(QStringLiteral(R"(--type=time\b)"),
                  {QStringLiteral("core/recovery/restore_commands.cpp"),
                   QStringLiteral("core/plan/recipes/pgbackrest/verified_restore.py")});
+    expectOnlyIn(QStringLiteral(R"(\b(rename_data|swap_in_restored_data)\.sh\b)"),
+                 {QStringLiteral("core/recovery/restore_commands.cpp")});
     expectOnlyIn(QStringLiteral(R"((putDataAside|takeCopy|endRecovery)\((?!const ))"),
                  {QStringLiteral("core/workflow/recovery/recovery_plan.cpp")});
 }

@@ -4,6 +4,8 @@
 #include "tests/unit/plan/scenarios.h"
 
 #include "core/project/file/yaml_parser.h"
+#include "core/render/text_template.h"
+#include "core/tools/host_script.h"
 
 #include <gtest/gtest.h>
 
@@ -91,6 +93,28 @@ INSTANTIATE_TEST_SUITE_P(Files, RenderedFile, testing::ValuesIn(all), [](const t
         name.begin(), name.end(), [](char c) { return std::isalnum(static_cast<unsigned char>(c)) == 0; }, '_');
     return name;
 });
+
+// The first deployment does not install these two. Lint runs shellcheck on their goldens.
+TEST(RenderedFiles, give_back_and_firewall_scripts_match_their_goldens)
+{
+    TemplateValues values;
+    values.text = {{"cluster", "prod"},
+                   {"member", "pg1"},
+                   {"old", "/var/lib/postgresql/17/main"},
+                   {"new", "/data1/data_prod"},
+                   {"bin", "/usr/lib/postgresql/17/bin"},
+                   {"port", "5432"},
+                   {"state", "/var/lib/howdah/taken-over"},
+                   {"unverified", "/var/lib/howdah/archiving-unverified"},
+                   {"functions", hostScript("restore_originals.sh")},
+                   {"in_use", "/etc/default/etcd"},
+                   {"unit", "patroni_prod.service"},
+                   {"config", "/etc/patroni_prod.yml"}};
+    values.lists = {{"rules", {{{"family", "ip"}, {"source", "10.0.0.1"}, {"ports", "5432, 8008"}}}},
+                    {"chains", {{{"table", "inet filter"}, {"chain", "input"}}}}};
+    for (const char *name : {"give-back", "firewall_CLUSTER"})
+        test::expectGolden(QStringLiteral("files/") + name, QString::fromUtf8(renderTemplate(name, values)));
+}
 
 TEST(RenderedFiles, whatever_holds_a_secret_is_for_its_owner_alone)
 {

@@ -20,7 +20,9 @@ TEST(ArchiveWal, AServerThatCannotBeAskedHasNotSaidThatItIsThrough)
                      + ") in\n2) echo 000000010000000000000004 ;;\n3) echo 'too many clients' >&2; exit 2 ;;\n"
                        "4) echo 000000010000000000000004.ready ;;\nesac\n");
     writeProgram(host.path(), "sleep", "exit 0\n");
-    const ScriptRun run = runHere(archiveWal(newProject()), {}, host.path());
+    Project project = newProject();
+    project.packages.repository.binDir = host.path();
+    const ScriptRun run = runHere(archiveWal(project), {}, host.path());
     EXPECT_EQ(run.status, 0) << run.err.toStdString();
     EXPECT_EQ(contentOf(QString::fromUtf8(asked)).count('\n'), 5);
 }

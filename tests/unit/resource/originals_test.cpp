@@ -2,6 +2,7 @@
 
 #include "core/resource/files.h"
 #include "core/resource/originals.h"
+#include "core/tools/host_script.h"
 #include "tests/support/local_script.h"
 
 #include <gtest/gtest.h>
@@ -35,7 +36,7 @@ protected:
     }
     void restore(const QStringList &except = {}) const
     {
-        run(Command::script(originals::restoreFunctions() + "restore_originals \"$@\"\n", except));
+        run(Command::script(hostScript("restore_originals.sh") + "restore_originals \"$@\"\n", except));
     }
     void edit(const QByteArray &content) const
     {

@@ -1,7 +1,8 @@
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # as_postgres, meet and obstacle come from old_server.sh, which stands before this
 # A Patroni of somebody else that runs the server which is taken over. It is spoken to by its own patronictl alone, so that neither its kind of DCS matters, nor
 # does a password of it leave the host.
+. core/plan/recipes/adoption/old_server.sh
+. core/tools/scripts/patronictl.sh
 
 # KEY: its first value in that Patroni's file, which may be a link of postgres.
 patroni_says() {
@@ -24,7 +25,11 @@ meet_patroni() {
     return 1
 }
 
-old_patronictl() { as_postgres timeout 60 "$manager_ctl" -c "$manager_file" "$@" </dev/null; }
+patronictl_wrapper=as_postgres
+old_patronictl() (
+    patronictl=$manager_ctl
+    run_patronictl 60 "$manager_file" "$@" </dev/null
+)
 
 # A line for each thing that would not survive it.
 patroni_obstacles() {

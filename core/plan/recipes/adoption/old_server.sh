@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # What is asked of a PostgreSQL that was there before: when it is read, and once more right before it is taken over. Run as root, which runs no program
 # that postgres could have named.
+. core/tools/scripts/psql.sh
 cd / || exit
 as_postgres() { runuser -u postgres -- "$@"; }
 
@@ -12,11 +13,12 @@ meet() {
 }
 
 # QUERY [DATABASE]: without conversion, because database names and configuration files are bytes, whatever the encoding of the database.
-sql() {
-    as_postgres env PGDATABASE="${2:-postgres}" PGCLIENTENCODING=SQL_ASCII PGCONNECT_TIMEOUT=10 PGAPPNAME=howdah \
-        PGOPTIONS='-c search_path=pg_catalog -c statement_timeout=0' \
-        "$programs/psql" -XAtqw -v ON_ERROR_STOP=1 -h /var/run/postgresql -p "$port" -c "$1" </dev/null
-}
+sql() (
+    psql=$programs/psql psql_wrapper=as_postgres
+    psql_session /var/run/postgresql "$port" statement_timeout=0
+    export PGDATABASE="${2:-postgres}" PGCLIENTENCODING=SQL_ASCII PGCONNECT_TIMEOUT=10 PGAPPNAME=howdah
+    run_psql -c "$1" </dev/null
+)
 in_each_database() {
     databases=$(sql 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY 1') || return
     printf '%s\n' "$databases" | while IFS= read -r database; do sql "$1" "$database" || exit; done

@@ -3,19 +3,11 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/resource/act.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
 namespace {
-
-// The length reveals input that a lost connection has truncated.
-constexpr auto storeConfigurationScript = R"sh(install -d -m 0700 "${1%/*}"
-umask 077
-cat >"$1.new"
-[ "$(wc -c <"$1.new")" -eq "$2" ]
-sync "$1.new"
-mv -T "$1.new" "$1"
-)sh";
 
 QString adoptionStateFile(const char *name)
 {
@@ -46,8 +38,7 @@ std::optional<PrimaryConfiguration> primaryConfiguration(const PlanContext &cont
 Command storeConfiguration(const char *name, const Secret &content)
 {
     const QString path = adoptionStateFile(name);
-    return Command::script(QString::fromLatin1(storeConfigurationScript),
-                           {path, QString::number(content.reveal().size())})
+    return Command::script(hostScript("store_configuration.sh"), {path, QString::number(content.reveal().size())})
         .withSecretInput(content)
         .shownAs(PlanText::tr("write %1").arg(path));
 }

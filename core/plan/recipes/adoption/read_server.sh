@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # port, programs and manager come from old_server.sh and old_patroni.sh, which stand before this
 # PORT: tells of the server that has it, a line each of a word and what follows; nothing where none runs. Changes nothing.
+. core/plan/recipes/adoption/old_patroni.sh
 wanted=$1 data=
 grep -lsxE 'postgres|postmaster' /proc/[0-9]*/comm | sed 's/comm$/cwd/' | xargs -r readlink | sort -u | {
     while IFS= read -r folder; do

@@ -1,11 +1,13 @@
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # pid, port, programs and manager come from old_server.sh and old_patroni.sh, which stand before this
-# WHAT OLD NEW BIN UNIT CONFIG STATE ROLE STANDBYS: see take_over_recipe.cpp. WHAT is "check" or "do".
-# The recipe also defines keep_original and record_written, and sets staged to Howdah's pgBackRest configuration if there is one.
+# WHAT OLD NEW BIN UNIT CONFIG STATE ROLE STANDBYS STAGED: see take_over_recipe.cpp. WHAT is "check" or "do".
+# STAGED is the path of Howdah's pgBackRest configuration, or empty.
 #
 # Until the data have their new name, nothing keeps the old server from starting with its host; and Patroni does not start before that, or it would make an
 # empty cluster. STATE is root's, and has what templates/give-back needs; its file "open" says that this has yet to come to its end.
-what=$1 old=$2 new=$3 bin=$4 patroni=$5 config=$6 state=$7 role=$8 standbys=$9
+. core/resource/scripts/originals.sh
+. core/plan/recipes/adoption/old_patroni.sh
+. core/facts/postgres/base_settings.sh
+what=$1 old=$2 new=$3 bin=$4 patroni=$5 config=$6 state=$7 role=$8 standbys=$9 staged=${10}
 
 further_obstacles() {
     [ "$programs" = "$(readlink -f "$bin")" ] ||
@@ -96,7 +98,7 @@ if [ -e "$old/PG_VERSION" ]; then
     fi
     check
     [ "$what" != check ] || exit 0
-    as_postgres timeout 60 patronictl -c "$config" list >/dev/null # Patroni is there, and gets into etcd
+    run_patronictl 60 "$config" list >/dev/null # Patroni is there, and gets into etcd
     systemctl daemon-reload
     meet "$old"
     remember

@@ -3,15 +3,13 @@
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/postgres/role_sql.h"
-#include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/recipes.h"
 
-#include "core/facts/fact_script.h"
 #include "core/project/required_secrets.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
-#include "core/resource/originals.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -26,16 +24,13 @@ Command takeOverScript(const PlanContext &context, const Host &host, const char 
     const std::vector<Host> &hosts = context.project.hosts;
     const auto standbys =
         std::count_if(hosts.begin(), hosts.end(), [](const Host &one) { return !one.adopt.isEmpty(); }) - 1;
-    const QString prelude =
-        originals::keepFunctions()
-        + QStringLiteral("staged=%1\n")
-              .arg(stagesBackupConfig(context, host) ? take_over::stagedBackupConfig : QLatin1String());
-    return Command::script(
-        prelude + recipeScript(QStringLiteral("old_server.sh")) + recipeScript(QStringLiteral("old_patroni.sh"))
-            + QString::fromUtf8(baseSettingsQuery()) + recipeScript(QStringLiteral("take_over.sh")),
-        {QLatin1String(what), host.adopt, context.dataDirectory(host), context.platformOf(host).binDir,
-         context.paths.patroniUnit(), context.paths.patroniConfig(), take_over::state,
-         &host == context.leader ? QStringLiteral("primary") : QStringLiteral("standby"), QString::number(standbys)});
+    const QString staged = stagesBackupConfig(context, host) ? take_over::stagedBackupConfig : QLatin1String();
+    return Command::script(hostScript("take_over.sh"),
+                           {QLatin1String(what), host.adopt, context.dataDirectory(host),
+                            context.platformOf(host).binDir, context.paths.patroniUnit(), context.paths.patroniConfig(),
+                            take_over::state,
+                            &host == context.leader ? QStringLiteral("primary") : QStringLiteral("standby"),
+                            QString::number(standbys), staged});
 }
 
 Files wayBack(const PlanContext &context, const Host &host)
@@ -49,7 +44,7 @@ Files wayBack(const PlanContext &context, const Host &host)
                    {QStringLiteral("port"), QString::number(context.project.postgres.port)},
                    {QStringLiteral("state"), take_over::state},
                    {QStringLiteral("unverified"), take_over::unverified},
-                   {QStringLiteral("functions"), originals::restoreFunctions()},
+                   {QStringLiteral("functions"), hostScript("restore_originals.sh")},
                    {QStringLiteral("in_use"), filesInUseAfterGiveBack(context, host).join(QLatin1Char(' '))},
                    {QStringLiteral("unit"), context.paths.patroniUnit()},
                    {QStringLiteral("config"), context.paths.patroniConfig()}};

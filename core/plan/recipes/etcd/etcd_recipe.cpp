@@ -25,28 +25,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// Ends as soon as the outcome is known: healthy, or a unit that keeps failing.
-constexpr auto awaitHealthScript = R"sh(# It may have been started again while nobody waited, for want of a quorum.
-restarts() { systemctl show -p NRestarts --value "$service"; }
-uptime() { cut -d . -f 1 /proc/uptime; } # the clock may be set meanwhile
-before=$(restarts) end=$(($(uptime) + 170))
-while ! serves >/dev/null 2>&1; do
-    now=$(restarts) || now=$before
-    [ "$now" -ge "$before" ] || before=0
-    if [ "$(systemctl is-failed "$service" || true)" = failed ] || [ $((now - before)) -ge 3 ]; then
-        echo "etcd keeps failing" >&2
-        exit 1
-    fi
-    # Whoever started this may be gone.
-    if [ "$(uptime)" -ge "$end" ]; then
-        echo "etcd has had no quorum for 170 s" >&2
-        exit 1
-    fi
-    sleep 0.2
-done
-etcdctl endpoint status
-)sh";
-
 /// With what a voter begins that has no data yet.
 struct Beginning {
     QString cluster; ///< ETCD_INITIAL_CLUSTER
@@ -281,7 +259,7 @@ Files withCertificates(const PlanContext &context, const Host &host, Files files
 
 Command awaitEtcd(const Project &project)
 {
-    return etcdScript(project, awaitHealthScript, {})
+    return etcdScript(project, "await_etcd.sh", {})
         .within(180s)
         .shownAs(PlanText::tr("etcdctl endpoint health, until it is"));
 }

@@ -13,6 +13,7 @@
 #include "core/resource/act.h"
 #include "core/resource/files.h"
 #include "core/resource/service.h"
+#include "core/tools/host_script.h"
 
 #include <QJsonObject>
 #include <QRegularExpression>
@@ -118,16 +119,7 @@ bool missesItsPorts(const Project &project, const HostFacts &facts)
 Command awaitHaproxyPorts(const Project &project)
 {
     const QStringList ports{QString::number(project.haproxy.primaryPort), QString::number(project.haproxy.replicaPort)};
-    return Command::script(QStringLiteral(R"sh(tries=0
-for port; do
-    until grep -qsE ":$(printf %04X "$port") 0+:0000 0A " /proc/net/tcp /proc/net/tcp6; do
-        tries=$((tries + 1))
-        [ "$tries" -lt 150 ] || { echo "HAProxy does not listen on port $port after 30 s" >&2 && exit 1; }
-        sleep 0.2
-    done
-done
-)sh"),
-                           ports)
+    return Command::script(hostScript("await_haproxy_ports.sh"), ports)
         .shownAs(PlanText::tr("check /proc/net/tcp for ports %1").arg(ports.join(QStringLiteral(", "))));
 }
 

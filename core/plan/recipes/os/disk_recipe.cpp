@@ -5,6 +5,7 @@
 #include "core/resource/act.h"
 #include "core/resource/directory.h"
 #include "core/resource/mounted_filesystem.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -30,13 +31,6 @@ void addOwnership(StepBuilder &step, const HostFacts &facts, const QString &moun
     step.add(Directory{mountPoint, QStringLiteral("postgres"), QStringLiteral("postgres"), 0755});
 }
 
-// A new filesystem has no SELinux label, and a confined PostgreSQL may not read it. A label that somebody chose is kept. The rule for semanage
-// makes the label survive a relabeling. A policy without this type does not confine PostgreSQL, so a failure is no error.
-constexpr auto labelScript = R"sh(case $(stat -c %C -- "$1") in *:unlabeled_t* | *:default_t*) ;; *) exit 0 ;; esac
-! command -v semanage >/dev/null || semanage fcontext -a -t postgresql_db_t "$1(/.*)?" || :
-chcon -R -t postgresql_db_t -- "$1" || :
-)sh";
-
 void addLabel(StepBuilder &step, const PlanContext &context, const Host &host)
 {
     const HostFacts &facts = context.factsOf(host);
@@ -46,7 +40,7 @@ void addLabel(StepBuilder &step, const PlanContext &context, const Host &host)
         if (context.dataDirectory(host).startsWith(mountPoint + QLatin1Char('/')))
             step.add(Act::always(
                 PlanText::tr("Label %1 for PostgreSQL, unless it has an SELinux label").arg(mountPoint),
-                {Command::script(QString::fromLatin1(labelScript), {mountPoint})
+                {Command::script(hostScript("label_mount_point.sh"), {mountPoint})
                      .within(std::chrono::minutes(30))
                      .shownAs(QStringLiteral(
                                   "semanage fcontext -a -t postgresql_db_t '%1(/.*)?'\nchcon -R -t postgresql_db_t %1")

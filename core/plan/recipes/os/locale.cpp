@@ -1,6 +1,7 @@
 #include "core/plan/recipes/os/locale.h"
 
 #include "core/plan/plan_text.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -15,18 +16,6 @@ QString plain(const QString &locale)
 {
     return locale.toLower().remove(QLatin1Char('-'));
 }
-
-// What is in use on the host stays while this works.
-constexpr auto localeScript = R"sh(entry=$(awk -v wanted="$1" '
-    function plain(name) { name = tolower(name); gsub("-", "", name); return name }
-    plain($1) == plain(wanted) { print; exit }' /usr/share/i18n/SUPPORTED)
-if [ -z "$entry" ]; then
-    echo "this system knows no locale $1" >&2
-    exit 1
-fi
-grep -qxF "$entry" /etc/locale.gen || printf '%s\n' "$entry" >>/etc/locale.gen
-locale-gen --keep-existing
-)sh";
 
 } // namespace
 
@@ -48,7 +37,7 @@ Act generatedLocale(const QString &locale)
 {
     return Act{PlanText::tr("Generate the locale %1").arg(locale),
                [locale](const HostFacts &facts) { return hasLocale(facts, locale); },
-               {Command::script(QString::fromLatin1(localeScript), {locale})
+               {Command::script(hostScript("generate_locale.sh"), {locale})
                     .within(300s)
                     .shownAs(PlanText::tr("add %1 to /etc/locale.gen\nlocale-gen --keep-existing").arg(locale))},
                {},

@@ -1,4 +1,3 @@
-#include "core/facts/fact_script.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/packages/kept_libraries.h"
 #include "core/plan/recipes/patroni/await_member.h"
@@ -7,19 +6,13 @@
 #include "core/resource/act.h"
 #include "core/resource/packages.h"
 #include "core/resource/service.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
 namespace {
 
 using namespace std::chrono_literals;
-
-constexpr auto rebootScript = R"sh(if ! reboot_required && ! dnf_wants_reboot; then
-    echo "no reboot is needed"
-    exit "$1"
-fi
-systemctl reboot
-)sh";
 
 /// The next host has its turn when this one carries its part again: else two could be missing at once.
 void awaitItsPart(const PlanContext &context, const Host &host, StepBuilder &step)
@@ -99,12 +92,11 @@ void planPersistentJournal(const PlanContext &context, const Host &host, PlanBui
     const HostFacts &facts = context.factsOf(host);
     StepBuilder step(stepId(host, "journal"), facts, PlanText::tr("Keep the systemd journal across reboots"));
     if (!directory.isEmpty() && facts.file(directory).kind == FileKind::Absent) {
-        // systemd-tmpfiles sets the group, the ACLs and the SELinux label.
-        const auto script =
+        const auto label =
             QStringLiteral("mkdir -p %1\nsystemd-tmpfiles --create --prefix %1 || :\njournalctl --flush");
         step.add(Act::always(
             PlanText::tr("Create %1").arg(directory),
-            {Command::script(script.arg(QStringLiteral("\"$1\"")), {directory}).shownAs(script.arg(directory))}));
+            {Command::script(hostScript("persist_journal.sh"), {directory}).shownAs(label.arg(directory))}));
     }
     plan.add(std::move(step));
 }
@@ -138,8 +130,7 @@ void refuseToLoseQuorum(const PlanContext &context, PlanBuilder &plan)
 
 Command rebootIfNeeded()
 {
-    return Command::script(QString::fromUtf8(rebootTest()) + QString::fromLatin1(rebootScript),
-                           {QString::number(noRebootNeeded)})
+    return Command::script(hostScript("reboot_if_required.sh"), {QString::number(noRebootNeeded)})
         .reboot()
         .within(300s)
         .shownAs(PlanText::tr("if a kernel came after the host booted, /run/reboot-required is there, "

@@ -1,6 +1,7 @@
 #include "core/plan/recipes/os/other_updaters.h"
 
 #include "core/plan/plan_text.h"
+#include "core/render/text_template.h"
 #include "core/resource/files.h"
 
 #include <QRegularExpression>
@@ -14,12 +15,6 @@ constexpr QLatin1String needrestartRules("/etc/needrestart/conf.d/howdah.conf");
 constexpr QLatin1String unattendedProgram("/usr/bin/unattended-upgrade");
 constexpr QLatin1String unattendedRules("/etc/apt/apt.conf.d/95howdah-unattended");
 constexpr QLatin1String automaticSettings("/etc/dnf/automatic.conf");
-
-constexpr auto leaveCluster = R"pl(# Written by Howdah: "howdahctl update" restarts these, one host after another.
-$nrconf{override_rc}{qr(^patroni_)} = 0;
-$nrconf{override_rc}{qr(^etcd[._])} = 0;
-$nrconf{override_rc}{qr(^haproxy\.)} = 0;
-)pl";
 
 /// Names, some with a *.
 QStringList packagesOfCluster(const PlanContext &context, const Host &host)
@@ -92,7 +87,7 @@ void keepOtherUpdatersAway(const PlanContext &context, const Host &host, StepBui
             step.note({{what, PlanText::tr("howdahctl update does that, one host after another: run it every month")}});
     };
     if (facts.file(needrestartFolder).kind == FileKind::Directory)
-        tell({needrestartRules, Secret(QByteArray(leaveCluster))},
+        tell({needrestartRules, Secret(renderTemplate(QStringLiteral("needrestart.conf"), {}))},
              PlanText::tr("keeps needrestart from restarting the cluster's services"));
     if (facts.file(unattendedProgram).kind != FileKind::Absent)
         tell({unattendedRules, Secret(unattendedText(packagesOfCluster(context, host)).toUtf8())},

@@ -3,25 +3,11 @@
 #include "core/plan/recipes/recipes.h"
 
 #include "core/resource/act.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
 namespace {
-
-// Opening the device would arm it, so the script looks for another process that has it open. The first watchdog has two names.
-constexpr auto watchdogScript = R"sh(device=$1 owner=$2 required=$3
-unusable() {
-    echo "the watchdog cannot be used: $1" >&2
-    [ -z "$required" ] || exit 1
-    exit 0
-}
-# udev may still set the owner of a new device.
-[ -e "$device" ] || { modprobe softdog && udevadm settle --timeout=10; } || :
-[ -e "$device" ] || unusable "$device does not exist, and the module softdog did not create it"
-holder=$(find /proc/[0-9]*/fd \( -lname "$device" -o -lname "${device}0" \) ! -user "$owner" -print -quit 2>/dev/null) || :
-[ -z "$holder" ] || unusable "$device is in use by $(cat "${holder%/fd/*}/comm")"
-chown "$owner" "$device"
-)sh";
 
 bool alreadyRequiresWatchdog(const PlanContext &context, const Host &host)
 {
@@ -64,7 +50,7 @@ void planWatchdogOf(const PlanContext &context, const Host &host, PlanBuilder &p
     else if (isDue)
         step.add(
             Act::always(PlanText::tr("Make %1 available to Patroni").arg(path),
-                        {Command::script(QString::fromLatin1(watchdogScript),
+                        {Command::script(hostScript("prepare_watchdog.sh"),
                                          {path, postgres, required ? QStringLiteral("required") : QString()})
                              .shownAs(QStringLiteral("[ -e %1 ] || modprobe softdog\nchown postgres %1").arg(path))}));
     plan.add(std::move(step));

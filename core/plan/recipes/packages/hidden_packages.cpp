@@ -2,6 +2,7 @@
 
 #include "core/plan/plan_text.h"
 #include "core/resource/act.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -23,31 +24,7 @@ bool hidesServer(const Platform &platform, const HostFacts &facts)
     return platform.modules == Modules::On || (platform.modules == Modules::Off && state.contains("state=enabled"));
 }
 
-// subscription-manager writes its own file anew, so that only it can switch there.
-constexpr auto developerLibrariesScript = R"sh(name=$(developer_repository)
-if [ -z "$name" ]; then
-    echo "no repository of this host has the libraries for developers (CRB, PowerTools)" >&2
-    exit 1
-fi
-case $name in
-codeready-*-rhui-rpms) ;;
-codeready-*) exec subscription-manager repos --enable "$name" ;;
-esac
-dnf -q config-manager --help >/dev/null 2>&1 || dnf -y install dnf-plugins-core
-dnf config-manager --set-enabled "$name"
-)sh";
-
 } // namespace
-
-QString developerRepositoryFunction()
-{
-    return QStringLiteral(R"sh(developer_repository() {
-    dnf -q repolist --all | cut -d ' ' -f 1 |
-        grep -Ex 'crb|powertools|ol[0-9]+_codeready_builder|codeready-builder-for-rhel-[0-9]+(-[a-z0-9_]+)?(-rhui)?-rpms' |
-        grep -vE -- '-(debug|source|eus|beta)(-rhui)?-rpms$' | head -n 1
-}
-)sh");
-}
 
 void showHiddenPackages(const PlanContext &context, const Host &host, StepBuilder &step)
 {
@@ -68,7 +45,7 @@ void showHiddenPackages(const PlanContext &context, const Host &host, StepBuilde
     };
     step.add(Act{PlanText::tr("Switch on the repository with libraries for developers, which extensions need"),
                  [&](const HostFacts &) { return std::none_of(extensions.begin(), extensions.end(), lacks); },
-                 {Command::script(developerRepositoryFunction() + QString::fromLatin1(developerLibrariesScript))
+                 {Command::script(hostScript("enable_developer_repository.sh"))
                       .within(300s)
                       .shownAs(PlanText::tr("dnf config-manager --set-enabled crb (or as it is called here)"))},
                  {},

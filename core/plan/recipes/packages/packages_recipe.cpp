@@ -8,6 +8,7 @@
 #include "core/resource/act.h"
 #include "core/resource/files.h"
 #include "core/resource/packages.h"
+#include "core/tools/host_script.h"
 
 #include <QRegularExpression>
 
@@ -16,13 +17,6 @@
 namespace howdah {
 
 namespace {
-
-constexpr auto linkScript = R"sh(vendor=$1
-shift
-for program; do
-    [ -e "/usr/bin/$program" ] || [ ! -x "$vendor/$program" ] || ln -s "$vendor/$program" /usr/bin/
-done
-)sh";
 
 /// Whatever else the file says stays: postgresql-common may have been there before us.
 QByteArray withoutMainCluster(const FileFact &found)
@@ -54,7 +48,7 @@ Act vendorsPrograms(const Project &project)
                           || std::all_of(programs.begin(), programs.end(),
                                          [&](const QString &program) { return isThere(facts, program); });
                },
-               {Command::script(QString::fromLatin1(linkScript), QStringList{binDir} + programs)
+               {Command::script(hostScript("link_vendor_programs.sh"), QStringList{binDir} + programs)
                     .shownAs(PlanText::tr("ln -s %1/{%2} /usr/bin/, where there is none")
                                  .arg(binDir, programs.join(QLatin1Char(','))))},
                {},

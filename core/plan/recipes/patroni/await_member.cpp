@@ -1,8 +1,8 @@
 #include "core/plan/recipes/patroni/await_member.h"
 
 #include "core/plan/plan_text.h"
-#include "core/plan/recipes/recipe_script.h"
 #include "core/project/tls_names.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
@@ -72,8 +72,8 @@ Command awaitMember(const PlanContext &context, const Host &host, MemberStart st
                                                            : QStringLiteral("copy");
     // A replica copies all of the leader's data before it runs; that may take hours.
     return Command::program({QStringLiteral("bash"), QStringLiteral("-u"), QStringLiteral("-c"),
-                             recipeScript(QStringLiteral("await_member.sh")), QStringLiteral("howdah"),
-                             context.paths.patroniUnit(), QString::number(project.patroni.restPort), pathOf(start),
+                             hostScript("await_member.sh"), QStringLiteral("howdah"), context.paths.patroniUnit(),
+                             QString::number(project.patroni.restPort), pathOf(start),
                              project.security.tls ? tlsAuthorityFile(project.cluster) : QString(), data,
                              project.cluster, context.platformOf(host).binDir, anew,
                              start == MemberStart::Election ? host.name : QString()})

@@ -1,20 +1,16 @@
 # shellcheck shell=bash
-# Waits for a member by asking Patroni itself, without curl, which a base system lacks. Gives up as soon as the cause is certain: a unit
+# Waits for a member by asking Patroni itself. Gives up as soon as the cause is certain: a unit
 # that keeps failing, or a PostgreSQL that Patroni cannot start; the journal then says why.
 #
 # UNIT PORT PATH CA DATA SCOPE BIN ANEW MEMBER: see awaitMember(). CA is empty without TLS. ANEW says what may be moved aside: what a cut-off
 # bootstrap or copy left, only a copy that was recovered since, or nothing. MEMBER is this one's name if somebody has to lead, too.
+. core/tools/scripts/http.sh
+. core/tools/scripts/patroni_python.sh
+. core/tools/scripts/patronictl.sh
+http_wrapper='timeout 3' patroni_python_wrapper='timeout 10'
 unit=$1 port=$2 path=$3 ca=$4 data=$5 scope=$6 bin=$7 anew=$8 member=$9
-# Asked often, beside a server that starts: as few processes as can be.
 ask() {
-    if [ -n "$ca" ]; then
-        answer=$(timeout 3 openssl s_client -quiet -verify_quiet -verify_return_error -CAfile "$ca" -connect "127.0.0.1:$port" <<<"GET $1 HTTP/1.0"$'\r\n\r')
-    else
-        exec 3<>"/dev/tcp/127.0.0.1/$port" || return 1
-        printf 'GET %s HTTP/1.0\r\n\r\n' "$1" >&3
-        answer=$(timeout 3 cat <&3)
-        exec 3>&-
-    fi
+    answer=$(send_http 127.0.0.1 "$port" "$ca" <<<"GET $1 HTTP/1.0"$'\r\n\r')
     answer=${answer//$'\r'/}
     [ -n "$answer" ]
 }
@@ -87,7 +83,7 @@ begin_anew() {
     systemctl stop "$unit"
     ! is_in_use || fail "$1, and yet a program uses $data"
     if [ "$anew" = bootstrap ]; then
-        printf '%s\nYes I am aware\n' "$scope" | timeout 60 patronictl -c "/etc/patroni_$scope.yml" remove "$scope" || fail "the keys of $scope could not be removed from etcd"
+        printf '%s\nYes I am aware\n' "$scope" | run_patronictl 60 "/etc/patroni_$scope.yml" remove "$scope" || fail "the keys of $scope could not be removed from etcd"
     fi
     if [ -n "$(ls -A "$data" 2>/dev/null)" ]; then
         kept=$data.interrupted-$(date -u +%Y%m%dT%H%M%SZ)
@@ -101,22 +97,7 @@ begin_anew() {
 # ever where nothing is written. The account is Patroni's own, read where Patroni has it.
 have_the_leader_write() {
     ask /cluster 2>/dev/null || return 0
-    # The system's python3 may be another version than the one that Patroni's modules are installed for.
-    read -r shebang <"$(command -v patroni)"
-    [[ ${shebang:-} == '#!'*python* ]] || shebang=python3
-    read -ra python <<<"${shebang#'#!'}"
-    timeout 10 "${python[@]}" -c '
-import json, sys, yaml
-from patroni.psycopg import connect
-
-with open(sys.argv[1]) as file:
-    account = yaml.safe_load(file)["postgresql"]["authentication"]["rewind"]
-account["user"] = account.pop("username")
-for member in json.loads(sys.argv[2])["members"]:
-    if member["role"] == "leader":
-        server = connect(host=member["host"], port=member["port"], dbname="postgres", connect_timeout=5, **account)
-        server.cursor().execute("SELECT txid_current()")
-' "/etc/patroni_$scope.yml" "${answer#*$'\n\n'}" 2>/dev/null || true
+    run_patroni_python -c "$(cat core/plan/recipes/patroni/write_on_leader.py)" "/etc/patroni_$scope.yml" "${answer#*$'\n\n'}" 2>/dev/null || true
 }
 # Once in five seconds.
 judge_by_journal() {

@@ -7,6 +7,7 @@
 #include "core/facts/postgres/unmet_settings.h"
 #include "core/project/start_parameters.h"
 #include "core/resource/act.h"
+#include "core/tools/tool_calls.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -142,11 +143,9 @@ Act setConfig(const PlanContext &context, const Difference &config)
     const QString after = QString::fromUtf8(config.after);
     return Act{PlanText::tr("Set the dynamic configuration in the DCS"),
                [same = before == after](const HostFacts &) { return same; },
-               {Command::program({QStringLiteral("timeout"), QStringLiteral("30"), QStringLiteral("patronictl"),
-                                  QStringLiteral("-c"), context.paths.patroniConfig(), QStringLiteral("edit-config"),
-                                  QStringLiteral("--apply"), QStringLiteral("-"), QStringLiteral("--force"),
-                                  context.project.cluster})
-                    .as(QStringLiteral("postgres"))
+               {patronictlCall(context.paths.patroniConfig(),
+                               {QStringLiteral("edit-config"), QStringLiteral("--apply"), QStringLiteral("-"),
+                                QStringLiteral("--force"), context.project.cluster})
                     .withInput(config.after)},
                {FileDiff{PlanText::tr("dynamic configuration of %1").arg(context.project.cluster), before, after,
                          unifiedDiff(before, after)}},

@@ -4,6 +4,7 @@
 #include "core/plan/recipes/patroni/patroni_files.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/resource/act.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -35,30 +36,6 @@ QStringList missingOn(const HostFacts &facts, const QString &wanted)
     return missing;
 }
 
-/// Patroni reads the configuration every loop_wait seconds, and has it written for PostgreSQL then. patronictl looks for a member at the address
-/// that etcd has of it, and ends well also where the restart did not.
-constexpr auto restartScript =
-    R"sh(name=$1 wanted=$2 psql=$3 port=$4 config=$5 cluster=$6 member=$7 address=$8 seconds=$9
-ask() { PGOPTIONS='-c search_path=pg_catalog' "$psql" -XAtq -h /var/run/postgresql -p "$port" -d postgres -c "$1"; }
-is_in_force() { ask "SHOW $name" | grep -qxF -e "$wanted"; }
-is_written() { ask "SELECT setting FROM pg_file_settings WHERE name = '$name' ORDER BY seqno DESC LIMIT 1" | grep -qxF -e "$wanted"; }
-is_listed() { [ -z "$address" ] || patronictl -c "$config" list -f tsv "$cluster" | grep -qiwF -e "$address"; }
-! is_in_force || exit 0
-until is_written && is_listed; do
-    seconds=$((seconds - 1))
-    if [ "$seconds" -le 0 ]; then
-        echo "Patroni on $member has not taken $name = $wanted" >&2
-        exit 1
-    fi
-    sleep 1
-done
-timeout 300 patronictl -c "$config" restart "$cluster" "$member" --force
-is_in_force || {
-    echo "PostgreSQL on $member was not restarted" >&2
-    exit 1
-}
-)sh";
-
 /// A setting that PostgreSQL reads when it starts, and without which the deployment cannot go on.
 struct NeededRestart {
     const Host *member;
@@ -74,7 +51,7 @@ Command restartCommand(const PlanContext &context, const NeededRestart &restart)
 {
     const Project &project = context.project;
     const Host &host = *restart.member;
-    return Command::script(QString::fromLatin1(restartScript),
+    return Command::script(hostScript("restart_for_setting.sh"),
                            {restart.setting, restart.value, context.platformOf(host).binDir + QStringLiteral("/psql"),
                             QString::number(project.postgres.port), context.paths.patroniConfig(), project.cluster,
                             host.name, restart.newAddress, QString::number(project.patroni.loopWait + 30)})

@@ -4,34 +4,17 @@
 #include "core/plan/recipes/tls_files.h"
 #include "core/project/tls_names.h"
 #include "core/resource/files.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
 namespace {
 
-/// Patroni looks at its certificate only in a reload that finds its own file unchanged, and reloads once in a round of its loop. One that does not
-/// listen yet reads the certificate when it begins to.
-constexpr auto showCertificateScript = R"sh(unit=$1 port=$2 file=$3 seconds=$4
-wanted=$(openssl x509 -in "$file" -noout -serial) || exit
-end=$(($(date +%s) + seconds))
-while :; do
-    answer=$(LC_ALL=C timeout 3 openssl s_client -connect "127.0.0.1:$port" </dev/null 2>&1) || true
-    case $answer in *'Connection refused'*) exit 0 ;; esac
-    [ "$(printf '%s\n' "$answer" | openssl x509 -noout -serial 2>/dev/null)" != "$wanted" ] || exit 0
-    if [ "$(date +%s)" -ge "$end" ]; then
-        echo "Patroni does not show the certificate of $file" >&2
-        exit 1
-    fi
-    systemctl reload "$unit" || exit
-    sleep 1
-done
-)sh";
-
 Command showCertificate(const PlanContext &context)
 {
     const Project &project = context.project;
     const int seconds = 2 * project.patroni.loopWait + project.patroni.ttl;
-    return Command::script(QString::fromLatin1(showCertificateScript),
+    return Command::script(hostScript("await_certificate.sh"),
                            {context.paths.patroniUnit(), QString::number(project.patroni.restPort),
                             tlsCertificateFile(project.cluster, QStringLiteral("postgres")), QString::number(seconds)})
         .within(std::chrono::seconds(seconds + 30))

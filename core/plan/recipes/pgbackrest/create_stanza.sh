@@ -2,6 +2,7 @@
 # Makes pgBackRest's stanza, or the rest of one that was cut off.
 #
 # STANZA OPTIONS…, which are those of stanza-create
+. core/tools/scripts/pgbackrest.sh
 stanza=$1
 shift
 # The repo-* commands below do not take stanza options, but must use the same configuration file.
@@ -11,13 +12,13 @@ done
 # The archiver of a server that is written to holds the stanza's lock now and then, and pgBackRest waits for none: it ends with 50.
 create() {
     tries=0
-    until pgbackrest --stanza="$stanza" "$@" stanza-create; do
+    until run_pgbackrest "$stanza" "$@" stanza-create; do
         status=$? tries=$((tries + 1))
         [ "$status" -eq 50 ] && [ "$tries" -lt 60 ] || return "$status"
         sleep 1
     done
 }
-repository() { pgbackrest --log-level-console=off --log-level-stderr=error "$@"; }
+repository() { query_pgbackrest '' "$@"; }
 has() { listed=$(repository repo-ls "$1/$stanza") || exit && printf '%s\n' "$listed" | grep -qvE '^$|\.tmp$'; }
 whose() { repository "$@" repo-get "archive/$stanza/archive.info" | grep -E '^db-(id|system-id|version)='; }
 

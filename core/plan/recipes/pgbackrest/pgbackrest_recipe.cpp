@@ -3,7 +3,6 @@
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/pgbackrest/start_from_backup.h"
-#include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/recipes.h"
 
 #include "core/project/required_secrets.h"
@@ -11,6 +10,8 @@
 #include "core/resource/act.h"
 #include "core/resource/files.h"
 #include "core/resource/service.h"
+#include "core/tools/host_script.h"
+#include "core/tools/tool_calls.h"
 
 #include <algorithm>
 
@@ -112,26 +113,10 @@ Command diagnoseBackup(const PlanContext &context, const Host &host)
         {context.paths.patroniUnit(), context.backupLogDirectory(host)});
 }
 
-Command pgbackrest(const Project &project, const QStringList &words)
-{
-    return Command::program(QStringList{QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + project.cluster}
-                            + words)
-        .as(QStringLiteral("postgres"));
-}
-
 /// Patroni hands new settings over in its next round. Where archive_mode is off, the check says so.
 Command awaitArchiving(const PlanContext &context, const Host &leader)
 {
-    return Command::script(QString::fromLatin1(R"sh(tries=0
-until "$1/psql" -XAtq -h /var/run/postgresql -p "$2" -d postgres -c 'SHOW archive_command' | grep -qE '^pgbackrest |^\(disabled\)$'; do
-    tries=$((tries + 1))
-    if [ "$tries" -ge 180 ]; then
-        echo "PostgreSQL has not taken the new archive_command within 90 s" >&2
-        exit 1
-    fi
-    sleep 0.5
-done
-)sh"),
+    return Command::script(hostScript("await_archive_command.sh"),
                            {context.platformOf(leader).binDir, QString::number(context.project.postgres.port)})
         .as(QStringLiteral("postgres"))
         .within(120s)
@@ -147,7 +132,7 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     const bool isThere = repositoryHas(context, leader, isUsable);
     const auto isDone = [isThere](const HostFacts &) { return isThere; };
     const Command create = createStanza(context.project);
-    const Command check = pgbackrest(context.project, {QStringLiteral("check")}).within(120s);
+    const Command check = pgbackrestCall(context.project.cluster, {QStringLiteral("check")}).within(120s);
 
     StepBuilder repository(stepId(leader, "repository"), facts, PlanText::tr("Create the backup stanza"));
     StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Check archiving"));
@@ -192,12 +177,13 @@ void planFirstBackup(const PlanContext &context, const Host &leader, PlanBuilder
     StepBuilder step(stepId(leader, "first-backup"), context.factsOf(leader),
                      PlanText::tr("Make the first full backup"));
     step.needs({stepId(leader, "stanza"), stepId(leader, "databases")});
-    step.add(Act{
-        PlanText::tr("Make the first full backup"),
-        [isThere](const HostFacts &) { return isThere; },
-        {pgbackrest(context.project, firstBackupWords(context)).detached(QStringLiteral("first-backup")).within(24h)},
-        {},
-        {}});
+    step.add(Act{PlanText::tr("Make the first full backup"),
+                 [isThere](const HostFacts &) { return isThere; },
+                 {pgbackrestCall(context.project.cluster, firstBackupWords(context))
+                      .detached(QStringLiteral("first-backup"))
+                      .within(24h)},
+                 {},
+                 {}});
     step.diagnoseWith(diagnoseBackup(context, leader));
     plan.add(std::move(step));
 }
@@ -262,8 +248,8 @@ void planNoSchedule(const PlanContext &context, const Host &host, PlanBuilder &p
 
 Command createStanza(const Project &project, const QStringList &options)
 {
-    const Command plain = pgbackrest(project, options + QStringList{QStringLiteral("stanza-create")});
-    return Command::script(recipeScript(QStringLiteral("create_stanza.sh")), QStringList{project.cluster} + options)
+    const Command plain = pgbackrestCall(project.cluster, options + QStringList{QStringLiteral("stanza-create")});
+    return Command::script(hostScript("create_stanza.sh"), QStringList{project.cluster} + options)
         .as(QStringLiteral("postgres"))
         .within(120s)
         .shownAs(PlanText::tr("%1 (adds backup.info where that was cut off)").arg(plain.display()));

@@ -3,7 +3,8 @@
 # files that cannot be decrypted for none.
 #
 # STANZA
-known=$(pgbackrest --log-level-console=off --log-level-stderr=error --io-timeout=10 repo-ls "backup/$1")
+. core/tools/scripts/pgbackrest.sh
+known=$(query_pgbackrest '' --io-timeout=10 repo-ls "backup/$1")
 [ -n "$known" ] || exit 0
 newest=$(printf '%s\n' "$known" | grep -E '^[0-9]{8}-[0-9]{6}F' | tail -n 1)
 echo "the repository belongs to an earlier cluster $1 (newest backup: ${newest:-none})" >&2

@@ -3,6 +3,7 @@
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/resource/act.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -22,13 +23,7 @@ void planRepositoryAccess(const PlanContext &context, PlanBuilder &plan)
     const std::vector<const Host *> members = project.withRole(Role::Postgres);
     const bool createsStanza = std::none_of(members.begin(), members.end(), readsStanza);
     const QString file = QStringLiteral("archive/%1/archive.info").arg(project.cluster);
-    // The file holds the archive's encryption key, so it must not reach the run log.
-    const Command read = Command::script(QStringLiteral(R"sh(status=0
-timeout -k 1 60 pgbackrest --stanza="$1" --log-level-console=off --log-level-stderr=error --io-timeout=10 repo-get "$2" >/dev/null || status=$?
-case $status in 124 | 137) echo "the repository did not respond within 60 s; check this host's route to the bucket" >&2 ;; esac
-exit "$status"
-)sh"),
-                                         {project.cluster, file})
+    const Command read = Command::script(hostScript("read_repository_file.sh"), {project.cluster, file})
                              .as(QStringLiteral("postgres"))
                              .within(std::chrono::seconds(90))
                              .shownAs(QStringLiteral("pgbackrest --stanza=%1 repo-get %2").arg(project.cluster, file));

@@ -2,10 +2,10 @@
 
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
-#include "core/plan/recipes/recipe_script.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/verified_restore.h"
 #include "core/resource/act.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -32,14 +32,6 @@ void refuseRunningPatroni(const PlanContext &context, StepBuilder &step)
     }
 }
 
-constexpr auto installRestoredScript = R"sh([ -d "$1" ] || exit 0
-[ ! -d "$2" ] || rmdir "$2"
-# It holds the settings of the earlier cluster, which Patroni would copy into an empty etcd.
-rm -f "$1/patroni.dynamic.json"
-mv -T "$1" "$2"
-sync -f "$2"
-)sh";
-
 /// An earlier attempt that could not replay the whole archive makes the next one a loss, which requires the typed cluster name.
 struct RestoreFromBackup {
     const Project *project;
@@ -59,7 +51,7 @@ struct RestoreFromBackup {
                 .shownAs(PlanText::tr("pgbackrest --pg1-path=%1 restore, replay all WAL, verify the result, and set "
                                       "the passwords of Patroni's roles")
                              .arg(copy)),
-            Command::script(QLatin1String(installRestoredScript), {copy, data})
+            Command::script(hostScript("install_restored_data.sh"), {copy, data})
                 .within(600s)
                 .shownAs(QStringLiteral("mv %1 %2").arg(copy, data)),
             publishTimeline(*project, data, binDir)
@@ -98,7 +90,7 @@ void refuseOldBackups(const PlanContext &context, StepBuilder &step)
     step.add(Act::always(
         PlanText::tr("Make sure that the repository has no backups of an earlier cluster %1")
             .arg(context.project.cluster),
-        {Command::script(recipeScript(QStringLiteral("refuse_old_backups.sh")), {context.project.cluster})
+        {Command::script(hostScript("refuse_old_backups.sh"), {context.project.cluster})
              .as(QStringLiteral("postgres"))
              .within(120s)
              .shownAs(

@@ -7,6 +7,7 @@
 
 #include "core/project/required_secrets.h"
 #include "core/resource/act.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -81,17 +82,7 @@ QString createExtensionsSql(const Database &database)
 /// restarted just then: to be rewound, say.
 Command untilItAnswers(const Command &psql)
 {
-    return Command::script(QString::fromLatin1(R"sh(sql=$(cat)
-tries=0
-until printf '%s\n' "$sql" | "$@"; do
-    status=$?
-    tries=$((tries + 1))
-    # 2: the connection was refused or lost.
-    if [ "$status" -ne 2 ] || [ "$tries" -ge 60 ]; then exit "$status"; fi
-    sleep 1
-done
-)sh"),
-                           psql.argv())
+    return Command::script(hostScript("retry_connection.sh"), psql.argv())
         .as(psql.user())
         .within(psql.limit())
         .shownAs(psql.display());

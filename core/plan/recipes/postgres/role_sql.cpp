@@ -4,6 +4,7 @@
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 #include "core/secrets/stored_password.h"
+#include "core/tools/tool_calls.h"
 
 #include <QCryptographicHash>
 
@@ -84,14 +85,7 @@ QByteArray ownSalt(const PlanContext &context, const QString &role)
 
 Command psqlOn(const PlanContext &context, const Host &host, const QString &database)
 {
-    // The program itself: the one in the path is a wrapper on Debian, slower by a factor of ten.
-    const QString program = context.platformOf(host).binDir + QStringLiteral("/psql");
-    return Command::program({program, QStringLiteral("-X"), QStringLiteral("-q"), QStringLiteral("-v"),
-                             QStringLiteral("ON_ERROR_STOP=1"), QStringLiteral("-h"),
-                             QStringLiteral("/var/run/postgresql"), QStringLiteral("-p"),
-                             QString::number(context.project.postgres.port), QStringLiteral("-d"), database})
-        .as(QStringLiteral("postgres"))
-        .within(300s);
+    return psqlCall(context.platformOf(host).binDir, context.project.postgres.port, database).within(300s);
 }
 
 } // namespace howdah

@@ -1,6 +1,6 @@
 #include "core/facts/gather.h"
+#include "core/tools/host_script.h"
 #include "tests/support/local_script.h"
-#include "tests/support/source_path.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -87,7 +87,7 @@ group="postgres"
         QByteArray output = "\nhowdah-facts 1 M\n\n== M host\nclock=1\n\n== M health-databases\ncomplete\n";
         for (const char *part : {"archive", "backup"}) {
             const ScriptRun run = runHere(
-                Command::program({"sh", sourcePath("/core/facts/live/check_repository.sh"), "psql", "demo", part}), {},
+                Command::program({"sh", "-c", hostScript("check_repository.sh"), "check", "psql", "demo", part}), {},
                 folder_.path());
             output += QByteArray("\n== M health-") + part + '\n' + run.out + run.err;
         }

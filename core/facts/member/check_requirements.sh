@@ -1,11 +1,8 @@
 # shellcheck shell=sh
-# shellcheck disable=SC2016,SC2034 # the text of a script, which member.sh and requirements.cpp run as postgres
-#
-# Checks what a server needs from this host. It is a filter for lines of tab-separated fields:
+# Checks what a server needs from this host, as postgres. It is a filter for lines of tab-separated fields:
 #   bin DIRECTORY                   the PostgreSQL programs; comes first
 #   check KIND NAME SETTING OBJECT  becomes "requirement FOUND KIND NAME SETTING OBJECT"; FOUND is empty if it is missing
 # Other lines are copied. A collation is a locale that indexes depend on, so its version is reported.
-check_requirements='
 tab=$(printf "\t")
 has_locale() { [ -z "$(env LC_ALL="$1" locale 2>&1 >/dev/null)" ]; }
 is_writable() { [ -d "$1" ] && [ -w "$1" ]; }
@@ -37,4 +34,4 @@ while IFS= read -r line; do
         printf "requirement\t%s\t%s\n" "$(look_for "${fields%%"$tab"*}" "${name%%"$tab"*}" </dev/null)" "$fields" ;;
     *) printf "%s\n" "$line" ;;
     esac
-done 2>/dev/null'
+done 2>/dev/null

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # DATA MARKER: fails unless the server in DATA archives a new WAL segment. MARKER exists until it has, so that the next give-back checks again.
-# Follows old_server.sh.
+. core/plan/recipes/adoption/old_server.sh
 data=$1 marker=$2
 fail() {
     echo "ERROR: $1" >&2

@@ -1,0 +1,16 @@
+# shellcheck shell=sh
+# The arguments are those of dnf. An older sshd exits at every login once OpenSSL is replaced, and no dependency says so. If the
+# installation would replace OpenSSL, both are upgraded first, in one transaction. The dry run cannot accept the key of a new repository.
+. core/resource/scripts/finish_installation.sh
+export LC_ALL=C.UTF-8
+# Takes the arguments of the script, and uses only their options.
+upgrade_openssh() {
+    for word; do
+        shift
+        case $word in --?*) set -- "$@" "$word" ;; esac
+    done
+    dnf -y "$@" upgrade openssl-libs openssh-server
+}
+if dnf --assumeno '--setopt=*.repo_gpgcheck=0' "$@" 2>/dev/null | grep -q '^ *openssl-libs '; then upgrade_openssh "$@" || :; fi
+dnf -y "$@"
+finish_installation upgrade_openssh "$@"

@@ -1,0 +1,50 @@
+# shellcheck shell=sh
+# Locks the host for as long as this SSH connection lasts.
+#
+# $3 the dead run's token, $4… task, user, computer, place, process
+. core/run/lock/run_lock.sh
+dead=$3
+shift 3
+
+# The connection is this: the first process above that is sshd's.
+sshd=$$
+while [ "$sshd" -gt 1 ]; do
+    IFS= read -r stat <"/proc/$sshd/stat"
+    name=${stat#*\(}
+    case ${name%\)*} in sshd* | dropbear*) break ;; esac
+    stat=${stat##*\) ?}
+    sshd=${stat# }
+    sshd=${sshd%% *}
+done
+if [ "$sshd" -le 1 ]; then
+    echo "problem no sshd is above this command, so nothing would end the lock"
+    exit 0
+fi
+
+read_record
+if ! flock -n 9; then
+    if [ -n "$theirs" ] && { [ "$theirs" = "$token" ] || [ "$theirs" = "$dead" ]; }; then
+        kill "$keeper" 2>/dev/null || :
+        [ "$their_sshd" = "$sshd" ] || kill "$their_sshd" 2>/dev/null || :
+    fi
+    # A connection that has just ended needs a moment to be seen.
+    if ! flock -w 1 9; then
+        echo busy
+        cat "$record" 2>/dev/null || :
+        exit 0
+    fi
+fi
+
+# Holds the lock by the descriptor that it inherits.
+setsid tail -s 0.1 --pid="$sshd" -f /dev/null </dev/null >/dev/null 2>&1 8>&- &
+keeper=$!
+echo taken
+[ -z "$theirs" ] || [ "$theirs" = "$token" ] || [ ! -f "$record" ] || cat "$record"
+printf '%s\n' "$token" "$keeper" "$sshd" "$(date -u +%FT%TZ)" "$@" >"$record.new"
+mv "$record.new" "$record"
+# To ask systemd takes as long as all of the above, and a detached command has its script here until it is collected.
+set -- "$dir"/*.sh
+[ -e "$1" ] || exit 0
+systemctl list-units --plain --no-legend --state=running 'howdah-*.service' 2>/dev/null 8>&- 9>&- | while read -r unit _; do
+    echo "unit $unit"
+done

@@ -1,0 +1,70 @@
+#include "core/tools/host_script.h"
+
+#include "core/remote/command.h"
+
+#include <QFile>
+#include <QHash>
+#include <QRegularExpression>
+
+#include <mutex>
+
+// Q_INIT_RESOURCE must stand outside of a namespace; a static library's resources are not registered without it.
+static void registerHostScripts()
+{
+    Q_INIT_RESOURCE(host_scripts);
+}
+
+namespace howdah {
+
+namespace {
+
+QString expandScript(const QString &name, QStringList &included)
+{
+    static const QRegularExpression comment(QStringLiteral(R"(^[ \t]*#.*\n)"), QRegularExpression::MultilineOption);
+    static const QRegularExpression leadingBlankLines(QStringLiteral(R"(\A\n+)"));
+    static const QRegularExpression reference(
+        QStringLiteral(R"re(^\. core/\S+/([\w.]+)\n|"\$\(cat core/\S+/([\w.]+)\)")re"),
+        QRegularExpression::MultilineOption);
+
+    QFile file(QStringLiteral(":/scripts/") + name);
+    if (!file.open(QIODevice::ReadOnly))
+        qFatal("script %s is not compiled in", qPrintable(name));
+    QString text = QString::fromUtf8(file.readAll());
+    if (!name.endsWith(QLatin1String(".sh")))
+        return text;
+    text.remove(comment).remove(leadingBlankLines);
+    included << name;
+
+    QString result;
+    qsizetype from = 0;
+    for (auto it = reference.globalMatch(text); it.hasNext();) {
+        const QRegularExpressionMatch match = it.next();
+        result += text.mid(from, match.capturedStart() - from);
+        from = match.capturedEnd();
+        if (const QString word = match.captured(2); !word.isEmpty()) {
+            QStringList includedInWord;
+            result += shellQuoted(expandScript(word, includedInWord));
+        } else if (!included.contains(match.captured(1))) {
+            result += expandScript(match.captured(1), included);
+        }
+    }
+    return result + text.mid(from);
+}
+
+} // namespace
+
+QString hostScript(const char *name)
+{
+    static std::mutex mutex;
+    static QHash<QString, QString> cache; // the monitor sends the fact script to every host every few seconds
+    const QString key = QString::fromLatin1(name);
+    const std::scoped_lock lock(mutex);
+    if (!cache.contains(key)) {
+        registerHostScripts();
+        QStringList included;
+        cache.insert(key, expandScript(key, included));
+    }
+    return cache.value(key);
+}
+
+} // namespace howdah

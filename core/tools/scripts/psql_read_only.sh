@@ -1,0 +1,12 @@
+# shellcheck shell=sh
+. core/tools/scripts/psql.sh
+
+# SOCKET-DIRECTORY PORT SECONDS [NAME=VALUE…]: psql_session for monitoring, with a time limit for the connection and for each statement.
+# PGREQUIREPEER rejects a socket that another user has created in /tmp.
+psql_read_only_session() {
+    psql_host=$1 psql_port=$2 psql_seconds=$3
+    shift 3
+    psql_session "$psql_host" "$psql_port" "statement_timeout=${psql_seconds}s" default_transaction_read_only=on "$@"
+    export PGUSER=postgres PGREQUIREPEER=postgres PGCONNECT_TIMEOUT="$psql_seconds" PGAPPNAME=howdah
+    unset PGPASSFILE PGPASSWORD PGSSLMODE PGTARGETSESSIONATTRS
+}

@@ -1,0 +1,34 @@
+#include "core/tools/tool_calls.h"
+
+namespace howdah {
+
+namespace {
+
+Command callAsPostgres(const QStringList &words)
+{
+    return Command::program(words).as(QStringLiteral("postgres"));
+}
+
+} // namespace
+
+Command psqlCall(const QString &binDir, int port, const QString &database)
+{
+    return callAsPostgres({binDir + QStringLiteral("/psql"), QStringLiteral("-X"), QStringLiteral("-q"),
+                           QStringLiteral("-v"), QStringLiteral("ON_ERROR_STOP=1"), QStringLiteral("-h"),
+                           QStringLiteral("/var/run/postgresql"), QStringLiteral("-p"), QString::number(port),
+                           QStringLiteral("-d"), database});
+}
+
+Command pgbackrestCall(const QString &stanza, const QStringList &arguments)
+{
+    return callAsPostgres(QStringList{QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + stanza} + arguments);
+}
+
+Command patronictlCall(const QString &config, const QStringList &arguments)
+{
+    return callAsPostgres(QStringList{QStringLiteral("timeout"), QStringLiteral("30"), QStringLiteral("patronictl"),
+                                      QStringLiteral("-c"), config}
+                          + arguments);
+}
+
+} // namespace howdah

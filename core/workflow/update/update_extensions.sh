@@ -1,0 +1,27 @@
+# shellcheck shell=sh
+# On the leader, updates the extensions in all databases.
+#
+# Asked without TimescaleDB's library, which may be gone, and each is updated by a session's first command, as that one wants it. What has no way to
+# the new version, such as pg_repack, has to be dropped and made anew by whoever uses it. Behind a lock that is waited for, everybody else would wait.
+. core/workflow/update/member_session.sh
+leads || exit 0
+export PGCLIENTENCODING=SQL_ASCII
+databases=$(in_database postgres 'SELECT datname FROM pg_database WHERE datallowconn ORDER BY datname')
+printf '%s\n' "$databases" | while IFS= read -r database; do
+    extensions=$(in_database "$database" "SELECT EXISTS (SELECT FROM pg_extension_update_paths(name)
+            WHERE source = installed_version AND target = default_version AND path IS NOT NULL), quote_ident(name), installed_version, default_version
+        FROM pg_available_extensions WHERE installed_version <> default_version ORDER BY name <> 'timescaledb', name <> 'postgis', name") || exit
+    printf '%s\n' "$extensions" | while IFS='|' read -r way extension from to; do
+        case $way in
+            t)
+                echo "$database: $extension from $from to $to"
+                said=$(PGOPTIONS="$plain -c lock_timeout=10s" in_database "$database" "ALTER EXTENSION $extension UPDATE" 2>&1) || {
+                    echo "ERROR: could not update extension $extension in database $database:" \
+                        "$(printf '%s\n' "$said" | sed -E '/^HINT:/d; s/^(ERROR|DETAIL): *//' | paste -sd ';')" >&2
+                    exit 1
+                }
+                [ -z "$said" ] || printf '%s\n' "$said" ;;
+            f) echo "$database: $extension stays at $from, as its package has no way from there to $to" ;;
+        esac
+    done || exit
+done
