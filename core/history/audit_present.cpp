@@ -53,10 +53,10 @@ ReportSection members(const AuditEvidence &evidence, const ClusterStatus &status
                            HistoryText::tr("Started")}};
     for (const MemberStatus &member : status.members) {
         const QString behind = member.behind() ? bytesText(*member.behind()) : unknown();
-        const bool isUnseen = member.role.isEmpty() && !evidence.facts.contains(member.name);
+        const bool isUnseen = !member.isListed() && !evidence.facts.contains(member.name);
         section.rows << QStringList{member.name,
                                     member.address,
-                                    orUnknown(member.role),
+                                    orUnknown(member.roleName()),
                                     isUnseen ? unknown() : member.state,
                                     member.timeline > 0 ? QString::number(member.timeline) : unknown(),
                                     member.name == status.leader ? QStringLiteral("–") : behind,

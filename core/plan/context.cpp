@@ -61,14 +61,6 @@ QString PlanContext::backupLogDirectory(const Host &host) const
     return directory.isEmpty() ? paths.backupLogs(dataParent(host)) : directory.arg(project.cluster);
 }
 
-bool saysLeader(const HostFacts &facts)
-{
-    if (!facts.patroni)
-        return false;
-    const QString role = facts.patroni->value(QLatin1String("role")).toString();
-    return role == QLatin1String("primary") || role == QLatin1String("master") || role == QLatin1String("leader");
-}
-
 bool nobodyLeads(const PlanContext &context)
 {
     return context.initialized && context.leader != nullptr && !saysLeader(context.factsOf(*context.leader));

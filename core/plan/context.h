@@ -2,6 +2,7 @@
 
 #include "core/base/redactor.h"
 #include "core/facts/facts.h"
+#include "core/facts/member/member_role.h"
 #include "core/plan/planner.h"
 #include "core/platform/platform.h"
 #include "core/project/network_address.h"
@@ -94,8 +95,6 @@ class PlanBuilder;
     return host.name + QLatin1Char('/') + QLatin1String(what);
 }
 
-/// Is this what Patroni calls its leader, in the words of any version?
-[[nodiscard]] bool saysLeader(const HostFacts &facts);
 /// Is this a cluster that was there before, and has no leader now? Who will lead it, its members decide when they run.
 [[nodiscard]] bool nobodyLeads(const PlanContext &context);
 /// Does the member's PostgreSQL run, by Patroni's word?

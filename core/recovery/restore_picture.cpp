@@ -181,7 +181,7 @@ QStringList Restoring::found() const
 {
     QStringList lines;
     for (const MemberStatus &member : status_.members) {
-        QString line = QStringLiteral("%1: %2, %3").arg(member.name, member.role, member.state);
+        QString line = QStringLiteral("%1: %2, %3").arg(member.name, member.roleName(), member.state);
         if (member.timeline > 0)
             line += Words::tr(", timeline %1").arg(member.timeline);
         if (const std::optional<qint64> room = roomOn(member.name))

@@ -39,7 +39,7 @@ void addService(std::vector<ProofLine> &lines, const Project &project, const Dep
 void addMembers(std::vector<ProofLine> &lines, const ClusterStatus &status)
 {
     const auto running = std::count_if(status.members.begin(), status.members.end(), [](const MemberStatus &member) {
-        return !member.role.isEmpty()
+        return member.isListed()
                && (member.state == QLatin1String("running") || member.state == QLatin1String("streaming"));
     });
     const bool all = running == std::ssize(status.members) && !status.leader.isEmpty();

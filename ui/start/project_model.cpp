@@ -27,7 +27,7 @@ QString leaderSeen(const RecentProject &entry)
         return {};
     const std::vector<SeenMember> &members = entry.seen->members;
     const auto found = std::find_if(members.begin(), members.end(),
-                                    [](const SeenMember &member) { return member.role == QLatin1String("leader"); });
+                                    [](const SeenMember &member) { return member.role == MemberRole::Leader; });
     return found == members.end() ? QString() : found->name;
 }
 

@@ -22,9 +22,9 @@ constexpr std::size_t shownReplicas = 4;
 
 Chip replicaChipOf(const SeenMember &member)
 {
-    if (member.role == QLatin1String("sync standby") || member.role == QLatin1String("quorum standby"))
+    if (isSynchronous(member.role))
         return {member.name, Tone::Sync, std::nullopt, Glyph::SyncReplica};
-    if (member.role.isEmpty())
+    if (member.role == MemberRole::Missing)
         return stateChip(State::Unknown, member.name);
     return replicaChip(member.name);
 }
@@ -221,18 +221,18 @@ void ProjectPreview::addMembers(const SeenCluster &seen)
     };
     std::size_t replicas = 0;
     for (const SeenMember &member : seen.members) {
-        if (member.role == QLatin1String("leader") || member.role == QLatin1String("standby leader"))
+        if (member.role == MemberRole::Leader || member.role == MemberRole::StandbyLeader)
             addRow(tr("Leader"), withCaption(leaderChip(member.name),
                                              seen.timeline > 0 ? tr("timeline %1").arg(seen.timeline) : QString()));
     }
     for (const SeenMember &member : seen.members) {
-        if (member.role == QLatin1String("leader") || member.role == QLatin1String("standby leader"))
+        if (member.role == MemberRole::Leader || member.role == MemberRole::StandbyLeader)
             continue;
         if (++replicas > shownReplicas)
             continue;
-        const QString caption = member.role.isEmpty() ? tr("not there")
-                                : member.lag          ? tr("lag %1").arg(sizeText(*member.lag))
-                                                      : tr("lag unknown");
+        const QString caption = member.role == MemberRole::Missing ? tr("not there")
+                                : member.lag                       ? tr("lag %1").arg(sizeText(*member.lag))
+                                                                   : tr("lag unknown");
         addRow(replicas == 1 ? tr("Replicas") : QString(), withCaption(replicaChipOf(member), caption));
     }
     if (replicas > shownReplicas)

@@ -41,7 +41,7 @@ void RecentKeeper::begin()
     const RecentProject *entry = recent_.find(workspace_.document.path());
     const bool seen = entry != nullptr && entry->seen
                       && std::any_of(entry->seen->members.begin(), entry->seen->members.end(),
-                                     [](const SeenMember &member) { return !member.role.isEmpty(); });
+                                     [](const SeenMember &member) { return member.role != MemberRole::Missing; });
     workspace_.setServed(seen || isMarkedAsServed(workspace_.document.project().id));
     workspace_.setSeenFault(std::nullopt); // nothing else is known of it yet; the rail hears of both
 }

@@ -53,7 +53,7 @@ void printResult(const RecoveryResult &result, const Outcome &outcome)
     for (const MemberStatus &member : result.after.members)
         print(QStringLiteral("  %1: %2")
                   .arg(member.name,
-                       member.role.isEmpty() ? member.state : member.role + QStringLiteral(", ") + member.state));
+                       member.isListed() ? member.roleName() + QStringLiteral(", ") + member.state : member.state));
     print(QStringLiteral("  etcd: %1 of %2 voters are healthy")
               .arg(result.after.etcdHealthy)
               .arg(result.after.etcdVoters));

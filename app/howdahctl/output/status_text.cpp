@@ -21,8 +21,8 @@ QString sourceMark(const MemberStatus &member)
 {
     if (!member.inProject)
         return QStringLiteral("  NOT IN THE PROJECT");
-    return member.patroniAnswers || member.role.isEmpty() ? QString()
-                                                          : QStringLiteral("  NO ANSWER (last reported state)");
+    return member.patroniAnswers || !member.isListed() ? QString()
+                                                       : QStringLiteral("  NO ANSWER (last reported state)");
 }
 
 QString memberLine(const MemberStatus &member)
@@ -35,7 +35,7 @@ QString memberLine(const MemberStatus &member)
     return QStringLiteral("  %1  %2  %3  %4  timeline %5  %6%7%8\n")
         .arg(member.name, -16)
         .arg(member.address, -16)
-        .arg(member.role.isEmpty() ? QStringLiteral("–") : member.role, -13)
+        .arg(member.isListed() ? member.roleName() : QStringLiteral("–"), -13)
         .arg(member.state, -10)
         .arg(member.timeline)
         .arg(lag, member.pendingRestart ? QStringLiteral("  restart pending") : QString())

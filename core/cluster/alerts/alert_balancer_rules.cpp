@@ -92,8 +92,7 @@ void addOutOfRotation(const AlertSight &sight, const BalancerStatus &balancer, s
 {
     for (const MemberStatus &member : sight.input.status.members) {
         const bool follows =
-            !member.role.isEmpty() && sight.input.facts.contains(member.name)
-            && member.name != sight.input.status.leader
+            member.isListed() && sight.input.facts.contains(member.name) && member.name != sight.input.status.leader
             && (member.state == QLatin1String("streaming") || member.state == QLatin1String("running"));
         const BalancedServer *server = balancer.replicas.server(member.name);
         if (!follows || member.noLoadBalance || server == nullptr || server->up)

@@ -68,7 +68,7 @@ QStringList notServing(const ClusterStatus &status)
 {
     QStringList names;
     for (const MemberStatus &member : status.members) {
-        if (member.role.isEmpty() || !servesIn(member.state))
+        if (!member.isListed() || !servesIn(member.state))
             names << member.name;
     }
     return names;

@@ -161,7 +161,7 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
     }
     if (!servesIn(member.state) && !strangerOn(sight.input.project.postgres.port, facts).isEmpty())
         return; // addServers() has the cause
-    if (member.role.isEmpty()) {
+    if (!member.isListed()) {
         addMissing(sight, member, found);
         return;
     }

@@ -28,7 +28,7 @@ int newestTimeline(const ClusterStatus &status)
 CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &status)
 {
     CandidateVerdict verdict{member.name, false, {}, member.lag};
-    if (member.role.isEmpty()) {
+    if (!member.isListed()) {
         verdict.reason = Words::tr("not reached");
         return verdict;
     }
@@ -53,7 +53,7 @@ CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &stat
             Words::tr("it is on timeline %1, and lacks what was written on %2").arg(member.timeline).arg(newest);
         return verdict;
     }
-    const bool synchronous = member.role.endsWith(QLatin1String("standby"));
+    const bool synchronous = isSynchronous(member.role);
     if (status.patroni.synchronousMode != SynchronousMode::Off && !synchronous) {
         verdict.reason = Words::tr("it is not synchronous");
         return verdict;

@@ -2,6 +2,7 @@
 
 #include "core/cluster/cluster_text.h"
 #include "core/cluster/config/live_settings.h"
+#include "core/facts/member/member_role.h"
 #include "core/facts/postgres/patroni_file.h"
 #include "core/project/found_databases.h"
 #include "core/project/tls_names.h"
@@ -15,11 +16,6 @@
 namespace howdah {
 
 namespace {
-
-bool leads(const QString &role)
-{
-    return role == QLatin1String("leader") || role == QLatin1String("master") || role == QLatin1String("primary");
-}
 
 /// Is this member the host that was asked?
 bool isAsked(const QJsonValue &member, const HostFacts &facts, const QString &address)
@@ -192,7 +188,7 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
                           : ClusterText::tr("Is this a member of the cluster, and is this the port of its REST API?"));
     const QJsonArray members = facts.patroniCluster->value(QLatin1String("members")).toArray();
     if (std::any_of(members.begin(), members.end(), [](const QJsonValue &member) {
-            return member[QLatin1String("role")].toString() == QLatin1String("standby_leader");
+            return parseMemberRole(member[QLatin1String("role")].toString()) == MemberRole::StandbyLeader;
         }))
         return fail(ErrorKind::Blocked, ClusterText::tr("%1 is a member of a standby cluster.").arg(address),
                     ClusterText::tr("Howdah watches clusters that take writes: connect to the one that it copies."));
@@ -218,7 +214,7 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
         } else {
             elsewhere << QStringLiteral("%1 (%2)").arg(host.name, inside);
         }
-        if (leads(member[QLatin1String("role")].toString())) {
+        if (parseMemberRole(member[QLatin1String("role")].toString()) == MemberRole::Leader) {
             project.postgres.firstLeader = host.name;
             project.postgres.port = member[QLatin1String("port")].toInt(project.postgres.port);
         }

@@ -21,7 +21,7 @@ bool leavesTrace(const Operation &operation)
 bool isSettled(const Operation &operation, const ClusterStatus &before, const ClusterStatus &now)
 {
     const bool anybodyTells = std::any_of(now.members.begin(), now.members.end(),
-                                          [](const MemberStatus &member) { return !member.role.isEmpty(); });
+                                          [](const MemberStatus &member) { return member.isListed(); });
     const auto memberRuns = [&](const QString &name) {
         const MemberStatus *member = memberOf(now, name);
         return member != nullptr && servesIn(member->state);
@@ -81,7 +81,7 @@ std::vector<Operation> turnsOf(const Operation &operation, const ClusterStatus &
     std::vector<Operation> turns;
     bool leaderFirst = false;
     for (const MemberStatus &member : status.members) {
-        if (&member == leader || member.role.isEmpty() || !member.inProject
+        if (&member == leader || !member.isListed() || !member.inProject
             || (rolling->onlyPending && !member.pendingRestart))
             continue;
         turns.emplace_back(Restart{member.name, rolling->onlyPending, {}});

@@ -49,7 +49,7 @@ QString anyMember(const ClusterStatus &status)
     for (const MemberStatus &member : status.members) {
         if (member.patroniAnswers && servesIn(member.state))
             return member.name;
-        if (member.patroniAnswers && !member.role.isEmpty() && stopped.isEmpty())
+        if (member.patroniAnswers && member.isListed() && stopped.isEmpty())
             stopped = member.name;
     }
     return stopped;

@@ -22,7 +22,7 @@ std::optional<Error> unseen(const ClusterStatus &status, const QString &name)
         return refusal(Words::tr("%1 is no member of the cluster").arg(name), {});
     if (!member->inProject)
         return notInProject(name);
-    if (!member->role.isEmpty())
+    if (member->isListed())
         return std::nullopt;
     return refusal(Words::tr("Patroni on %1 gives no answer, and no other member lists it").arg(name),
                    Words::tr("see howdahctl status"));
@@ -137,7 +137,7 @@ void addAbsent(OperationForecast &f, const QString &candidate, const ClusterStat
 {
     QStringList absent;
     for (const MemberStatus &member : status.members) {
-        if (member.name != candidate && (member.role.isEmpty() || !servesIn(member.state)))
+        if (member.name != candidate && (!member.isListed() || !servesIn(member.state)))
             absent << member.name;
     }
     if (!absent.isEmpty())

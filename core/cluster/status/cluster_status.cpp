@@ -15,13 +15,6 @@ namespace howdah {
 
 namespace {
 
-/// Does this Patroni lead? In the words of versions 3 and 4.
-bool leads(const HostFacts &host)
-{
-    const QString role = host.patroni ? host.patroni->value(QLatin1String("role")).toString() : QString();
-    return role == QLatin1String("primary") || role == QLatin1String("master");
-}
-
 /// When a host was asked, by our own clock.
 qint64 askedAt(const HostFacts &facts)
 {
@@ -44,10 +37,8 @@ QJsonObject memberList(const ClusterFacts &facts)
 /// read, while the leader has long become read-only; and whoever has the lock of a leader takes no writes before it is promoted.
 bool deniesLeading(const HostFacts &facts)
 {
-    if (!facts.patroni)
-        return false;
-    const QString role = facts.patroni->value(QLatin1String("role")).toString();
-    return role == QLatin1String("replica") || role == QLatin1String("demoted");
+    const MemberRole role = reportedRole(facts);
+    return role == MemberRole::Replica || role == MemberRole::Demoted;
 }
 
 /// What a member's own answer has of its entry in the list, where it arrives with a delay of up to loop_wait. That it runs says nothing of
@@ -100,7 +91,7 @@ QJsonArray askedOneByOne(const ClusterFacts &facts)
 {
     std::optional<qint64> written;
     for (const HostFacts &host : facts) {
-        if (leads(host))
+        if (saysLeader(host))
             written = host.patroni->value(QLatin1String("xlog"))[QLatin1String("location")].toInteger();
     }
     QJsonArray members;
@@ -192,7 +183,7 @@ void addComparison(ClusterStatus &status, const ClusterFacts &facts)
 bool writesBeside(const QString &leader, const MemberStatus &member, const ClusterFacts &facts)
 {
     const HostFacts own = facts.value(member.name);
-    return !leader.isEmpty() && member.name != leader && leads(facts.value(leader)) && !own.patroni && own.live
+    return !leader.isEmpty() && member.name != leader && saysLeader(facts.value(leader)) && !own.patroni && own.live
            && !own.live->inRecovery;
 }
 
@@ -201,19 +192,6 @@ QStringList ownSlots(const HostFacts &facts, const QJsonObject &permanent)
     QStringList names = facts.live ? facts.live->logicalSlots : QStringList();
     names.removeIf([&](const QString &name) { return permanent.contains(name); });
     return names;
-}
-
-QString roleInOurWords(const QString &role)
-{
-    if (role == QLatin1String("leader") || role == QLatin1String("master") || role == QLatin1String("primary"))
-        return QStringLiteral("leader");
-    if (role == QLatin1String("sync_standby"))
-        return QStringLiteral("sync standby");
-    if (role == QLatin1String("quorum_standby"))
-        return QStringLiteral("quorum standby");
-    if (role == QLatin1String("standby_leader"))
-        return QStringLiteral("standby leader");
-    return role;
 }
 
 QDateTime timeOf(const QJsonValue &value)
@@ -260,7 +238,10 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
         if (listedEntry[QLatin1String("name")].toString() != host.name)
             continue;
         const QJsonObject entry = withOwnFigures(listedEntry.toObject(), facts);
-        member.role = roleInOurWords(entry.value(QLatin1String("role")).toString());
+        const QString role = entry.value(QLatin1String("role")).toString();
+        member.role = parseMemberRole(role);
+        if (member.role == MemberRole::Other)
+            member.otherRole = role;
         member.state = entry.value(QLatin1String("state")).toString();
         member.timeline = entry.value(QLatin1String("timeline")).toInt();
         member.pendingRestart = entry.value(QLatin1String("pending_restart")).toBool();
@@ -274,8 +255,8 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
         if (facts.patroni)
             member.started = postmasterStart(*facts.patroni);
     }
-    if (member.role == QLatin1String("leader") && deniesLeading(facts))
-        member.role = QStringLiteral("replica");
+    if (member.role == MemberRole::Leader && deniesLeading(facts))
+        member.role = MemberRole::Replica;
     return member;
 }
 
@@ -292,7 +273,7 @@ void addMembersNotInProject(ClusterStatus &status, const Project &project, const
             continue;
         MemberStatus member = memberFrom(project, host, listed, {});
         member.inProject = false;
-        const bool isLeader = member.role == QLatin1String("leader");
+        const bool isLeader = member.role == MemberRole::Leader;
         if (status.store.silent && !(isLeader && status.store.failsafe && status.leader.isEmpty()))
             continue;
         if (isLeader)
@@ -419,7 +400,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
         if (!host.has(Role::Postgres))
             continue;
         status.members.push_back(memberFrom(project, host, members, found));
-        if (status.members.back().role == QLatin1String("leader"))
+        if (status.members.back().role == MemberRole::Leader)
             status.leader = host.name;
         addBackups(status, found);
     }

@@ -4,6 +4,7 @@
 #include "core/cluster/status/etcd_status.h"
 #include "core/cluster/status/pending_setting.h"
 #include "core/facts/facts.h"
+#include "core/facts/member/member_role.h"
 #include "core/project/project.h"
 
 #include <QDateTime>
@@ -24,7 +25,7 @@ namespace howdah {
 struct MemberStatus {
     QString name;
     QString address;
-    QString role;  ///< "leader", "sync standby", "replica"; "" = missing
+    MemberRole role = MemberRole::Missing;
     QString state; ///< Patroni's word: "running", "streaming"…; "missing" when nobody lists it
     int timeline = 0;
     std::optional<qint64>
@@ -66,7 +67,11 @@ struct MemberStatus {
     std::optional<qint64> freeBesideData{}; ///< bytes that are free beside its data
     std::optional<qint64> diskUsed{};       ///< bytes, on the filesystems of its data, whatever they belong to
     bool slotLost = false;                  ///< its replication slot on the leader is invalidated
+    QString otherRole{};                    ///< Patroni's term for MemberRole::Other
 
+    [[nodiscard]] bool isListed() const { return role != MemberRole::Missing; }
+    /// For output only; empty if the member is not listed.
+    [[nodiscard]] QString roleName() const { return role == MemberRole::Other ? otherRole : howdah::name(role); }
     /// The newest figure that there is of how far it is behind: the leader's own, else Patroni's.
     [[nodiscard]] std::optional<qint64> behind() const { return replayBehind ? replayBehind : lag; }
     [[nodiscard]] bool isFull() const { return sessions && maxSessions && *sessions >= *maxSessions; }

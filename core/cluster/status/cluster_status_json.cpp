@@ -70,7 +70,7 @@ QJsonObject toJson(const ClusterStatus &status)
     for (const MemberStatus &member : status.members) {
         QJsonObject object{
             {QStringLiteral("name"), member.name},         {QStringLiteral("address"), member.address},
-            {QStringLiteral("role"), member.role},         {QStringLiteral("state"), member.state},
+            {QStringLiteral("role"), member.roleName()},   {QStringLiteral("state"), member.state},
             {QStringLiteral("timeline"), member.timeline}, {QStringLiteral("pending_restart"), member.pendingRestart}};
         object.insert(QStringLiteral("lag_bytes"), numberOrNull(member.lag));
         object.insert(QStringLiteral("receive_lag_bytes"), numberOrNull(member.receiveBehind));

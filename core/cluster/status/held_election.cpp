@@ -45,8 +45,7 @@ std::optional<HeldElection> heldElection(const ClusterStatus &status, const Clus
         const MemberDetail detail = memberDetail(facts.value(member.name), member.name);
         const qint64 position = std::max(detail.received.value_or(0), detail.replayed.value_or(0));
         // Patroni asks nobody who is tagged nofailover.
-        if (!member.role.isEmpty() && servesIn(member.state) && !member.noFailover && member.timeline > 0
-            && position > 0)
+        if (member.isListed() && servesIn(member.state) && !member.noFailover && member.timeline > 0 && position > 0)
             contenders.push_back({member.name, member.timeline, static_cast<quint64>(position)});
     }
     int timeline = 0;

@@ -1,5 +1,7 @@
 #include "core/facts/postgres/unmet_settings.h"
 
+#include "core/facts/member/member_role.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -115,8 +117,7 @@ SettingsSeen settingsSeen(const ClusterFacts &facts)
 {
     std::optional<QJsonObject> config;
     for (const HostFacts &host : facts) {
-        const QString role = host.patroni ? host.patroni->value(QLatin1String("role")).toString() : QString();
-        if (host.patroniConfig && (!config || role == QLatin1String("primary") || role == QLatin1String("master")))
+        if (host.patroniConfig && (!config || saysLeader(host)))
             config = host.patroniConfig;
     }
     SettingsSeen seen;

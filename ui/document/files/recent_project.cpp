@@ -40,7 +40,7 @@ Verdict verdictOf(const ClusterStatus &status, const QDateTime &when)
 {
     const auto hosts = static_cast<qsizetype>(status.members.size());
     const auto missing = std::count_if(status.members.begin(), status.members.end(),
-                                       [](const MemberStatus &member) { return member.role.isEmpty(); });
+                                       [](const MemberStatus &member) { return !member.isListed(); });
     if (status.etcdVoters > 0 && status.etcdHealthy * 2 <= status.etcdVoters)
         return {State::Problem, Words::tr("etcd %1 of %2 members").arg(status.etcdHealthy).arg(status.etcdVoters)};
     if (status.leader.isEmpty())
@@ -104,7 +104,7 @@ QJsonObject toJson(const SeenCluster &seen)
     QJsonArray members;
     for (const SeenMember &member : seen.members)
         members.append(QJsonObject{{QStringLiteral("name"), member.name},
-                                   {QStringLiteral("role"), member.role},
+                                   {QStringLiteral("role"), name(member.role)},
                                    {QStringLiteral("lag"), member.lag ? QJsonValue(*member.lag) : QJsonValue()}});
     return {{QStringLiteral("timeline"), seen.timeline},
             {QStringLiteral("members"), members},
@@ -121,7 +121,8 @@ SeenCluster seenFrom(const QJsonObject &object)
     SeenCluster seen;
     seen.timeline = object.value(QLatin1String("timeline")).toInt();
     for (const QJsonValue entry : object.value(QLatin1String("members")).toArray()) {
-        SeenMember member{entry[QLatin1String("name")].toString(), entry[QLatin1String("role")].toString(), {}};
+        SeenMember member{
+            entry[QLatin1String("name")].toString(), parseMemberRole(entry[QLatin1String("role")].toString()), {}};
         if (const QJsonValue lag = entry[QLatin1String("lag")]; lag.isDouble())
             member.lag = lag.toInteger();
         seen.members.push_back(member);

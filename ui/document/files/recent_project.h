@@ -14,7 +14,7 @@ namespace howdah::ui {
 /// A member as it was when the cluster was seen last.
 struct SeenMember {
     QString name;
-    QString role; ///< as in MemberStatus
+    MemberRole role = MemberRole::Missing;
     std::optional<qint64> lag;
     bool operator==(const SeenMember &) const = default;
 };

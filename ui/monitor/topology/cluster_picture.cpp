@@ -22,7 +22,7 @@ struct Words {
 
 constexpr qint64 expectedInterval = 5000; // milliseconds between two samples of a host
 
-Chip chipOf(const MemberView &member, const QString &role)
+Chip chipOf(const MemberView &member, MemberRole role)
 {
     if (member.leads)
         return leaderChip(Words::tr("Leader"));
@@ -30,7 +30,7 @@ Chip chipOf(const MemberView &member, const QString &role)
         return {Words::tr("leader, last seen"), Tone::Unknown};
     if (member.synchronous)
         return {Words::tr("Sync replica"), Tone::Sync, std::nullopt, Glyph::SyncReplica};
-    if (role == QLatin1String("standby leader"))
+    if (role == MemberRole::StandbyLeader)
         return {Words::tr("Standby leader"), Tone::Leader, std::nullopt, Glyph::Leader, true};
     if (!member.listed)
         return {Words::tr("Member"), Tone::Unknown};
@@ -131,12 +131,12 @@ MemberView memberOf(const ClusterMonitor &monitor, const MemberStatus &status, q
     MemberView view;
     view.name = status.name;
     view.address = status.address;
-    view.listed = !status.role.isEmpty();
+    view.listed = status.isListed();
     view.age = ageOf(host, now);
     view.reached = host.facts && view.age.state != State::Unknown;
     view.leads = monitor.status().leader == status.name;
     view.ledLast = monitor.status().leader.isEmpty() && monitor.lastLeader() == status.name;
-    view.synchronous = status.role == QLatin1String("sync standby") || status.role == QLatin1String("quorum standby");
+    view.synchronous = isSynchronous(status.role);
     view.runs = servesIn(status.state);
     view.inProject = status.inProject;
     view.patroniSilent = view.inProject && view.reached && view.runs && !status.patroniAnswers;

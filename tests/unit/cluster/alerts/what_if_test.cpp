@@ -23,9 +23,9 @@ protected:
         status_.leader = "pg1";
         for (const char *name : {"pg1", "pg2", "pg3"})
             status_.etcd.voters.push_back(voter(name));
-        status_.members = {{"pg1", "pg1", "leader", "running", 1, std::nullopt, false},
-                           {"pg2", "pg2", "replica", "streaming", 1, 8192, false},
-                           {"pg3", "pg3", "replica", "streaming", 1, 0, false}};
+        status_.members = {{"pg1", "pg1", MemberRole::Leader, "running", 1, std::nullopt, false},
+                           {"pg2", "pg2", MemberRole::Replica, "streaming", 1, 8192, false},
+                           {"pg3", "pg3", MemberRole::Replica, "streaming", 1, 0, false}};
     }
 
     static EtcdVoterStatus voter(const char *host)
@@ -82,7 +82,7 @@ TEST_F(WhatIf, ALaggingReplicaIsNoCandidate)
 TEST_F(WhatIf, SynchronousModeTakesNobodyElse)
 {
     status_.patroni.synchronousMode = SynchronousMode::On;
-    status_.members[1].role = "sync standby";
+    status_.members[1].role = MemberRole::SyncStandby;
     const HostLoss loss = dies("pg1");
     EXPECT_EQ(loss.candidates.front().member, "pg2");
     EXPECT_EQ(loss.candidates.front().lossBytes, 0);

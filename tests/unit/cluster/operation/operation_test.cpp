@@ -25,9 +25,9 @@ ClusterStatus healthy()
     status.cluster = "demo";
     status.patroniUnit = "patroni_demo.service";
     status.leader = "pg1";
-    status.members = {{"pg1", "pg1", "leader", "running", 3, std::nullopt, false},
-                      {"pg2", "pg2", "replica", "streaming", 3, 4096, false},
-                      {"pg3", "pg3", "sync standby", "streaming", 3, 0, true}};
+    status.members = {{"pg1", "pg1", MemberRole::Leader, "running", 3, std::nullopt, false},
+                      {"pg2", "pg2", MemberRole::Replica, "streaming", 3, 4096, false},
+                      {"pg3", "pg3", MemberRole::SyncStandby, "streaming", 3, 0, true}};
     return status;
 }
 
@@ -44,7 +44,7 @@ TEST(Forecast, ASwitchoverNamesWhomPatroniWouldTake)
 {
     ClusterStatus status = healthy();
     status.patroni.synchronousMode = SynchronousMode::Off;
-    status.members[2].role = "replica";
+    status.members[2].role = MemberRole::Replica;
     status.members[2].noFailover = true;
     EXPECT_EQ(std::get<Switchover>(decided(Switchover{}, status)).candidate, "pg2") << "pg3 is tagged nofailover";
     EXPECT_EQ(forecast(Switchover{}, demo(), status).title, "Switch over from pg1 to pg2");
@@ -84,7 +84,7 @@ TEST(Forecast, AFailoverIsForAClusterWithoutAHealthyLeader)
     EXPECT_TRUE(forecast(Failover{"pg2"}, demo(), healthy()).refused);
     ClusterStatus status = healthy();
     status.leader.clear();
-    status.members[0] = {"pg1", "pg1", "", "missing", 0, std::nullopt, false};
+    status.members[0] = {"pg1", "pg1", MemberRole::Missing, "missing", 0, std::nullopt, false};
     const OperationForecast seen = forecast(Failover{"pg2"}, demo(), status);
     EXPECT_FALSE(seen.refused);
     EXPECT_EQ(seen.danger, 3);
@@ -102,7 +102,7 @@ TEST(Forecast, TheLeaderIsNeverCopiedAnew)
 TEST(Forecast, OfAMemberThatNobodyTellsOfItSaysSo)
 {
     ClusterStatus status = healthy();
-    status.members[1] = {"pg2", "pg2", "", "missing", 0, std::nullopt, false};
+    status.members[1] = {"pg2", "pg2", MemberRole::Missing, "missing", 0, std::nullopt, false};
     for (const Operation &operation : {Operation(Restart{"pg2"}), Operation(Reinitialize{"pg2"})}) {
         const OperationForecast seen = forecast(operation, demo(), status);
         ASSERT_TRUE(seen.refused);
@@ -144,7 +144,7 @@ TEST(Forecast, ACopyKeepsTheOldDataUnlessToldOtherwise)
 TEST(Forecast, AMemberWhosePatroniKeepsEndingIsCopiedByItsHost)
 {
     ClusterStatus status = healthy();
-    status.members[1] = {"pg2", "pg2", "", "missing", 0, std::nullopt, false};
+    status.members[1] = {"pg2", "pg2", MemberRole::Missing, "missing", 0, std::nullopt, false};
     status.members[1].dataDirectory = "/data1/data_demo";
     EXPECT_FALSE(forecast(Reinitialize{"pg2"}, demo(), status).refused);
     EXPECT_TRUE(forecast(Reinitialize{"pg2", true}, demo(), status).refused) << "that asks its Patroni";

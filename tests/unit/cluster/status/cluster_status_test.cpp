@@ -80,9 +80,9 @@ TEST(ClusterStatus, of_patroni_4)
     EXPECT_EQ(status.leader, QStringLiteral("pg1"));
     EXPECT_FALSE(status.paused);
     ASSERT_EQ(status.members.size(), 3U);
-    EXPECT_EQ(status.members[0].role, QStringLiteral("leader"));
+    EXPECT_EQ(status.members[0].role, MemberRole::Leader);
     EXPECT_FALSE(status.members[0].lag);
-    EXPECT_EQ(status.members[1].role, QStringLiteral("sync standby"));
+    EXPECT_EQ(status.members[1].role, MemberRole::SyncStandby);
     EXPECT_EQ(status.members[1].state, QStringLiteral("streaming"));
     EXPECT_EQ(status.members[1].lag, 0);
     EXPECT_EQ(status.members[2].lag, 16777216);
@@ -149,7 +149,7 @@ TEST(ClusterStatus, of_patroni_3)
     const ClusterStatus status = clusterStatus(project(), factsWith(healthy3, "master"));
     EXPECT_TRUE(status.isHealthy());
     EXPECT_EQ(status.leader, QStringLiteral("pg1"));
-    EXPECT_EQ(status.members[1].role, QStringLiteral("replica"));
+    EXPECT_EQ(status.members[1].role, MemberRole::Replica);
 }
 
 TEST(ClusterStatus, a_leader_that_became_read_only_leads_no_more)
@@ -161,7 +161,7 @@ TEST(ClusterStatus, a_leader_that_became_read_only_leads_no_more)
     const ClusterStatus status = clusterStatus(project(), facts);
     EXPECT_EQ(status.leader, QString());
     EXPECT_FALSE(status.isHealthy());
-    EXPECT_EQ(status.members[0].role, QStringLiteral("replica"));
+    EXPECT_EQ(status.members[0].role, MemberRole::Replica);
     EXPECT_EQ(status.members[0].state, QStringLiteral("in archive recovery"));
 }
 
@@ -233,7 +233,10 @@ TEST(ClusterStatus, every_role_in_our_words)
             {"members", QJsonArray{QJsonObject{{"name", "pg1"}, {"role", word.patroni}, {"state", "running"}}}}};
         for (HostFacts &host : facts)
             host.patroniCluster = list;
-        EXPECT_EQ(clusterStatus(project(), facts).members.at(0).role.toStdString(), word.ours);
+        const ClusterStatus status = clusterStatus(project(), facts);
+        EXPECT_EQ(toJson(status).value("members")[0]["role"].toString().toStdString(), word.ours);
+        const MemberRole role = status.members.at(0).role;
+        EXPECT_EQ(parseMemberRole(name(role)), role) << "the list of recent projects stores the name";
     }
 }
 
@@ -243,7 +246,7 @@ TEST(ClusterStatus, a_member_that_nobody_lists_is_missing)
         project(), factsWith(R"({"members": [{"name": "pg1", "role": "leader", "state": "running", "timeline": 2},
             {"name": "pg3", "role": "replica", "state": "streaming", "timeline": 2, "lag": 0}]})"));
     EXPECT_EQ(status.members.at(1).state, QStringLiteral("missing"));
-    EXPECT_EQ(status.members.at(1).role, QString());
+    EXPECT_EQ(status.members.at(1).role, MemberRole::Missing);
     EXPECT_FALSE(status.isHealthy());
 }
 

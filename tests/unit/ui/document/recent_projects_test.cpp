@@ -51,7 +51,8 @@ TEST_F(RecentProjectsTest, EverythingComesBack)
 {
     RecentProject one = entry("orders-prod");
     one.tags << "Local lab";
-    one.seen = ui::SeenCluster{7, {{"pg1", "leader", {}}, {"pg2", "replica", 4096}}, 3, 3, "diff", noon, noon, {"A"}};
+    one.seen = ui::SeenCluster{
+        7, {{"pg1", MemberRole::Leader, {}}, {"pg2", MemberRole::Replica, 4096}}, 3, 3, "diff", noon, noon, {"A"}};
     one.history.insert(82000, State::Warning);
     one.when = noon;
     RecentProjects(file_).add(one);
@@ -144,8 +145,8 @@ protected:
     {
         ClusterStatus made;
         made.leader = "pg1";
-        made.members = {{"pg1", "10.0.0.1", "leader", "running", 7, {}, false},
-                        {"pg2", "10.0.0.2", "replica", "streaming", 7, 4096, false}};
+        made.members = {{"pg1", "10.0.0.1", MemberRole::Leader, "running", 7, {}, false},
+                        {"pg2", "10.0.0.2", MemberRole::Replica, "streaming", 7, 4096, false}};
         made.etcdVoters = made.etcdHealthy = 3;
         return made;
     }

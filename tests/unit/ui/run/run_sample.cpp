@@ -158,7 +158,7 @@ ui::DeploymentEnd SampleRun::proven() const
     status.leader = "pg1";
     for (const Host *host : compared->project.withRole(Role::Postgres)) {
         const bool leads = host->name == QLatin1String("pg1");
-        status.members.push_back({host->name, host->address, leads ? "leader" : "replica",
+        status.members.push_back({host->name, host->address, leads ? MemberRole::Leader : MemberRole::Replica,
                                   leads ? "running" : "streaming", 1, std::nullopt, false});
     }
     status.etcdVoters = status.etcdHealthy = 3;

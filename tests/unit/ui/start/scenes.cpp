@@ -30,14 +30,15 @@ QMap<qint64, State> sampleHistory()
 
 ui::SeenCluster sampleSeen()
 {
-    return {7,
-            {{"pg1", "leader", {}}, {"pg2", "sync standby", 0}, {"pg3", "replica", 4300000}},
-            3,
-            3,
-            "diff",
-            ago(qint64{13} * 3600),
-            ago(qint64{9} * 86400),
-            {"PostgreSQL 17.6", "Patroni 4.0.6"}};
+    return {
+        7,
+        {{"pg1", MemberRole::Leader, {}}, {"pg2", MemberRole::SyncStandby, 0}, {"pg3", MemberRole::Replica, 4300000}},
+        3,
+        3,
+        "diff",
+        ago(qint64{13} * 3600),
+        ago(qint64{9} * 86400),
+        {"PostgreSQL 17.6", "Patroni 4.0.6"}};
 }
 
 Scene startScene(const QString &name, const std::function<void(RecentFixture &)> &fill,
@@ -112,9 +113,9 @@ void RecentFixture::addLongNames()
         for (int i = 1; i <= 10; ++i)
             entry.seen->members.push_back(
                 {QStringLiteral("telemetry-archive-database-%1").arg(i, 2, 10, QLatin1Char('0')),
-                 i == 1   ? "leader"
-                 : i == 3 ? ""
-                          : "replica",
+                 i == 1   ? MemberRole::Leader
+                 : i == 3 ? MemberRole::Missing
+                          : MemberRole::Replica,
                  i * 1000000});
         entry.reachedThrough = "deployment-automation@bastion.telemetry.frankfurt.dc2.example.net:2222";
         entry.secrets = "in the keychain";

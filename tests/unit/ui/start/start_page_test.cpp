@@ -296,7 +296,7 @@ TEST_F(StartPageTest, SaysWhoLeadsAndWhatAnAlertKnowsUntilNothingIsSeen)
     const QDateTime now = QDateTime::currentDateTimeUtc();
     ClusterStatus status;
     status.leader = "pg2";
-    status.members.push_back({"pg2", {}, "leader", "running", 1, {}});
+    status.members.push_back({"pg2", {}, MemberRole::Leader, "running", 1, {}});
     const Alert full{AlertKind::DiskFilling, AlertLevel::Problem, {}, "pg2", "/data1 is full", {}, {}, now};
     fixture_.recent.update(path, [&](RecentProject &entry) {
         ui::observe(entry, status, {{"pg2", HostFacts()}}, now, {full});

@@ -100,7 +100,7 @@ TEST_F(MainWindowTest, AClusterThatWasSeenToRunOpensOnMonitor)
     ui::RecentProject entry = ui::describeProject(sampleProject(), path);
     entry.whenWord = ui::WhenWord::Seen;
     entry.seen = ui::SeenCluster{};
-    entry.seen->members = {{"pg1", "leader", {}}};
+    entry.seen->members = {{"pg1", MemberRole::Leader, {}}};
     recent_.add(entry);
     window_.openProject(path);
     EXPECT_TRUE(window_.findChild<ui::MonitorPage *>()->isVisible());

@@ -35,7 +35,7 @@ RecentProject storedRecentProject(const QString &release)
     entry.when = QDateTime::fromString("2026-01-01T00:00:00Z", Qt::ISODate);
     entry.whenWord = WhenWord::Seen;
     entry.seen = SeenCluster{4,
-                             {{"pg1", "leader", {}}, {"pg2", "replica", 8192}},
+                             {{"pg1", MemberRole::Leader, {}}, {"pg2", MemberRole::Replica, 8192}},
                              3,
                              2,
                              "full",
