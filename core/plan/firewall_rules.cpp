@@ -52,16 +52,8 @@ bool isSeenFromOutside(const QString &bind)
 
 bool isForClients(const NeededPort &port, const Project &project)
 {
-    switch (port.user) {
-    case PortUser::Postgres:
-    case PortUser::HaproxyPrimary:
-    case PortUser::HaproxyReplicas: return true;
-    case PortUser::HaproxyStats: return isSeenFromOutside(project.haproxy.statsBind);
-    case PortUser::PatroniRest:
-    case PortUser::EtcdClients:
-    case PortUser::EtcdPeers: break;
-    }
-    return false;
+    return servicePort(port.user).forClients
+           && (port.user != PortUser::HaproxyStats || isSeenFromOutside(project.haproxy.statsBind));
 }
 
 /// The proof of service goes from a member through the load balancer.

@@ -1,14 +1,12 @@
 #pragma once
 
 #include "core/facts/facts.h"
-#include "core/project/project.h"
+#include "core/project/services.h"
 
 #include <set>
 #include <vector>
 
 namespace howdah {
-
-enum class PortUser { Postgres, PatroniRest, EtcdClients, EtcdPeers, HaproxyPrimary, HaproxyReplicas, HaproxyStats };
 
 /// A TCP port at which a host is to serve.
 struct NeededPort {
@@ -23,8 +21,5 @@ struct NeededPort {
 
 /// Does who listens there listen at every address?
 [[nodiscard]] bool isWildcard(const QString &address);
-
-/// "PostgreSQL", "Patroni's REST API", …
-[[nodiscard]] QString name(PortUser user);
 
 } // namespace howdah

@@ -1,5 +1,7 @@
 #include "core/project/project.h"
 
+#include "core/project/services.h"
+
 #include <QUuid>
 
 #include <algorithm>
@@ -81,19 +83,14 @@ Project newProject()
 
 QString name(Role role)
 {
-    switch (role) {
-    case Role::Postgres: return QStringLiteral("postgres");
-    case Role::Etcd: return QStringLiteral("etcd");
-    case Role::Haproxy: return QStringLiteral("haproxy");
-    }
-    return {};
+    return QLatin1String(serviceOf(role).roleName);
 }
 
 std::optional<Role> roleFromName(const QString &name)
 {
-    for (const Role role : {Role::Postgres, Role::Etcd, Role::Haproxy}) {
-        if (howdah::name(role) == name)
-            return role;
+    for (const ClusterService &service : clusterServices()) {
+        if (name == QLatin1String(service.roleName))
+            return service.role;
     }
     return std::nullopt;
 }

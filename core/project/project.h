@@ -14,6 +14,7 @@ namespace howdah {
 /// What the DBA wants: the whole content of a project file, as plain values with the defaults of a new project.
 /// No secrets in here, ever: they live in a SecretStore under the project's id (see required_secrets.h).
 
+/// Each role has a row in the table of services.h.
 enum class Role { Postgres, Etcd, Haproxy };
 
 struct SshAccess {

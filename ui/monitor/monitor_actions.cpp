@@ -253,7 +253,7 @@ void MonitorActions::updateMember()
     judge(reload, reloading);
     judge(reinitialize, database ? copying(member_) : none);
     OperationForecast order{tr("Start or stop what runs on %1").arg(member_), {}};
-    if (host == nullptr || servicesOf(*host).empty())
+    if (host == nullptr || host->roles.empty())
         order.refused = Error{ErrorKind::Blocked, tr("Select a host first"), {}, {}};
     else if (workspace_.monitor.host(member_).isLost())
         order.refused = Error{ErrorKind::Blocked, tr("%1 is not reached").arg(member_), {}, {}};

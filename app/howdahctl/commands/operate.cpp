@@ -9,6 +9,7 @@
 #include "core/cluster/journal/events.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/facts/postgres/lsn.h"
+#include "core/project/services.h"
 #include "core/workflow/backup/backup_workflow.h"
 #include "core/workflow/operation/operation_workflow.h"
 
@@ -159,9 +160,7 @@ int showLogs(const CommonOptions &common, const QString &host, const QString &so
         session->connect()(addressOf(session->project(), *wanted, common.knownHostsFile), session->stop());
     if (!transport)
         return report(transport.error());
-    const QString unit = source == QLatin1String("patroni") ? session->project().patroniUnit()
-                         : source == QLatin1String("etcd")  ? session->project().etcdUnit()
-                                                            : source + QStringLiteral(".service");
+    const QString unit = findService(source)->unit(session->project());
     QStringList argv{QStringLiteral("journalctl"), QStringLiteral("-u"),       unit,
                      QStringLiteral("-n"),         QString::number(lines),     QStringLiteral("--no-pager"),
                      QStringLiteral("-o"),         QStringLiteral("short-iso")};

@@ -4,6 +4,7 @@
 #include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/time_argument.h"
+#include "core/project/services.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -54,6 +55,15 @@ int changeConfig(const CommonOptions &common, const OperationArguments &given)
         }
     }
     return operate(common, PatchConfig{changes});
+}
+
+std::vector<std::string> serviceNames()
+{
+    std::vector<std::string> names;
+    names.reserve(clusterServices().size());
+    for (const ClusterService &service : clusterServices())
+        names.emplace_back(service.name);
+    return names;
 }
 
 } // namespace
@@ -187,14 +197,9 @@ void OperationCommands::addServices()
         arguments_.text(order, "host", given_.member, "Which host", hostKind)->required();
         arguments_.text(order, "service", given_.source, "patroni (and PostgreSQL with it), etcd or haproxy")
             ->required()
-            ->check(CLI::IsMember({"patroni", "etcd", "haproxy"}));
+            ->check(CLI::IsMember(serviceNames()));
         agreeing(order);
-        order->callback([this, starts] {
-            const HostService service = given_.source == QLatin1String("etcd")      ? HostService::Etcd
-                                        : given_.source == QLatin1String("haproxy") ? HostService::Haproxy
-                                                                                    : HostService::Patroni;
-            run(ServiceOrder{given_.member, service, starts});
-        });
+        order->callback([this, starts] { run(ServiceOrder{given_.member, findService(given_.source)->role, starts}); });
     }
 }
 
@@ -211,7 +216,7 @@ void OperationCommands::addRecords()
     arguments_.common(logs, common_);
     arguments_.text(logs, "host", given_.member, "Which host", hostKind)->required();
     arguments_.text(logs, "--of", given_.source, "patroni (without this), etcd or haproxy")
-        ->check(CLI::IsMember({"patroni", "etcd", "haproxy"}));
+        ->check(CLI::IsMember(serviceNames()));
     logs->add_option("-n,--lines", given_.lines, "So many of the last lines; else 200")->check(CLI::Range(1, 100000));
     logs->add_flag("-f,--follow", given_.follow, "And those to come, until Ctrl-C");
     logs->callback([this] { code_ = showLogs(common_, given_.member, given_.source, given_.lines, given_.follow); });

@@ -1,5 +1,7 @@
 #include "core/cluster/journal/journal_line.h"
 
+#include "core/project/services.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -30,12 +32,8 @@ QString journalField(const QJsonValue &value)
 QStringList clusterUnits(const Project &project, const Host &host)
 {
     QStringList units;
-    if (host.has(Role::Postgres))
-        units << project.patroniUnit();
-    if (host.has(Role::Haproxy))
-        units << QStringLiteral("haproxy.service");
-    if (host.has(Role::Etcd))
-        units << project.etcdUnit();
+    for (const Role role : host.roles)
+        units << serviceOf(role).unit(project);
     return units;
 }
 

@@ -65,8 +65,7 @@ bool isSettled(const Operation &operation, const ClusterStatus &before, const Cl
             [&](const CancelRestart &) { return true; },
             // A paused cluster's PostgreSQL goes on without its Patroni, and is told of as running.
             [&](const ServiceOrder &one) {
-                return isServing(one, now) == one.start
-                       || (!one.start && one.service == HostService::Patroni && now.paused);
+                return isServing(one, now) == one.start || (!one.start && one.role == Role::Postgres && now.paused);
             },
         },
         operation);

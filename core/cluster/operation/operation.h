@@ -67,12 +67,11 @@ struct CancelRestart {
     bool operator==(const CancelRestart &) const = default;
 };
 
-/// What runs on a host and can be stopped there until it is started again, or the host is.
-enum class HostService { Patroni, Etcd, Haproxy };
+/// Starts a service, or stops it until it is started or the host reboots.
 struct ServiceOrder {
     QString host;
-    HostService service = HostService::Patroni;
-    bool start = false; ///< else stop
+    Role role = Role::Postgres; ///< selects the service; see serviceOf()
+    bool start = false;         ///< else stop
     bool operator==(const ServiceOrder &) const = default;
 };
 
@@ -110,11 +109,6 @@ struct OperationCall {
 [[nodiscard]] OperationCall callFor(const Operation &operation, const ClusterStatus &status);
 /// Is it the host that answers, and not Patroni?
 [[nodiscard]] bool isForHost(const Operation &operation);
-
-/// The services that Howdah runs on the host, by its roles.
-[[nodiscard]] std::vector<HostService> servicesOf(const Host &host);
-/// "patroni", "etcd", "haproxy"
-[[nodiscard]] QString name(HostService service);
 
 enum class Answered {
     Done,

@@ -2,6 +2,7 @@
 
 #include "core/cluster/operation/copy_beside.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/project/services.h"
 #include "core/tools/host_script.h"
 
 namespace howdah {
@@ -15,20 +16,10 @@ QString memberForFailover(const ClusterStatus &status, const QString &candidate)
     return member == nullptr || member->patroniAnswers ? candidate : anyMember(status);
 }
 
-QString unitOf(HostService service, const ClusterStatus &status)
-{
-    switch (service) {
-    case HostService::Patroni: return status.patroniUnit;
-    case HostService::Etcd: return status.etcdUnit;
-    case HostService::Haproxy: break;
-    }
-    return QStringLiteral("haproxy.service");
-}
-
 Command serviceCommand(const ServiceOrder &order, const ClusterStatus &status)
 {
-    const QString unit = unitOf(order.service, status);
-    if (order.start && order.service == HostService::Patroni)
+    const QString unit = status.units.value(order.role);
+    if (order.start && order.role == Role::Postgres)
         return Command::script(hostScript("mount_and_start.sh"), {unit})
             .shownAs(QStringLiteral("systemctl start ") + unit);
     return Command::program(
@@ -98,7 +89,7 @@ OperationCall callFor(const Operation &operation, const ClusterStatus &status)
                     return OperationCall{one.member,
                                          {},
                                          copyBesideOldData(memberOf(status, one.member)->dataDirectory,
-                                                           status.patroniUnit, lastBackupSize(status))};
+                                                           status.units.value(Role::Postgres), lastBackupSize(status))};
                 QJsonObject body{{QStringLiteral("force"), true}};
                 if (one.fromLeader)
                     body.insert(QStringLiteral("from_leader"), true);
@@ -174,32 +165,11 @@ QString operationName(const Operation &operation)
             [](const CancelRestart &one) { return QStringLiteral("cancelling the restart of %1").arg(one.member); },
             [](const ServiceOrder &one) {
                 return QStringLiteral("%1 of %2 on %3")
-                    .arg(one.start ? QStringLiteral("start") : QStringLiteral("stop"), name(one.service), one.host);
+                    .arg(one.start ? QStringLiteral("start") : QStringLiteral("stop"),
+                         QLatin1String(serviceOf(one.role).name), one.host);
             },
         },
         operation);
-}
-
-std::vector<HostService> servicesOf(const Host &host)
-{
-    std::vector<HostService> services;
-    if (host.has(Role::Postgres))
-        services.push_back(HostService::Patroni);
-    if (host.has(Role::Etcd))
-        services.push_back(HostService::Etcd);
-    if (host.has(Role::Haproxy))
-        services.push_back(HostService::Haproxy);
-    return services;
-}
-
-QString name(HostService service)
-{
-    switch (service) {
-    case HostService::Patroni: return QStringLiteral("patroni");
-    case HostService::Etcd: return QStringLiteral("etcd");
-    case HostService::Haproxy: break;
-    }
-    return QStringLiteral("haproxy");
 }
 
 } // namespace howdah

@@ -1,5 +1,6 @@
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/project/services.h"
 
 namespace howdah {
 
@@ -7,14 +8,14 @@ namespace {
 
 QString titleOf(const ServiceOrder &order)
 {
-    switch (order.service) {
-    case HostService::Patroni:
+    switch (order.role) {
+    case Role::Postgres:
         return order.start ? Words::tr("Start Patroni and PostgreSQL on %1").arg(order.host)
                            : Words::tr("Stop Patroni and PostgreSQL on %1").arg(order.host);
-    case HostService::Etcd:
+    case Role::Etcd:
         return order.start ? Words::tr("Start etcd on %1").arg(order.host)
                            : Words::tr("Stop etcd on %1").arg(order.host);
-    case HostService::Haproxy: break;
+    case Role::Haproxy: break;
     }
     return order.start ? Words::tr("Start HAProxy on %1").arg(order.host)
                        : Words::tr("Stop HAProxy on %1").arg(order.host);
@@ -98,17 +99,17 @@ void stopHaproxy(OperationForecast &f, const QString &host, const ClusterStatus 
 
 bool isServing(const ServiceOrder &order, const ClusterStatus &status)
 {
-    switch (order.service) {
-    case HostService::Patroni: {
+    switch (order.role) {
+    case Role::Postgres: {
         const MemberStatus *member = memberOf(status, order.host);
         // Where Patroni is gone, PostgreSQL may go on without it.
         return member != nullptr && (servesIn(member->state) || (!order.start && member->takesWrites));
     }
-    case HostService::Etcd: {
+    case Role::Etcd: {
         const EtcdVoterStatus *voter = voterOn(status, order.host);
         return voter != nullptr && voter->answers;
     }
-    case HostService::Haproxy: break;
+    case Role::Haproxy: break;
     }
     const BalancerStatus *balancer = balancerOn(status, order.host);
     return balancer != nullptr && balancer->runs;
@@ -124,26 +125,26 @@ OperationForecast forecastOf(const ServiceOrder &order, const Project &project, 
         return f;
     };
     const Host *host = project.findHost(order.host);
-    const std::vector<HostService> there = host == nullptr ? std::vector<HostService>() : servicesOf(*host);
-    if (std::find(there.begin(), there.end(), order.service) == there.end())
-        return refuse(Words::tr("the project has no %1 on %2").arg(name(order.service), order.host), {});
+    const QLatin1String service(serviceOf(order.role).name);
+    if (host == nullptr || !host->has(order.role))
+        return refuse(Words::tr("the project has no %1 on %2").arg(service, order.host), {});
     if (status.unreachable.contains(order.host))
         return refuse(Words::tr("%1 does not answer").arg(order.host), {});
     const bool serves = isServing(order, status);
     if (serves && order.start)
-        return refuse(Words::tr("%1 runs on %2 already").arg(name(order.service), order.host), {});
+        return refuse(Words::tr("%1 runs on %2 already").arg(service, order.host), {});
     // What hangs or cannot start is stopped all the same.
     if (order.start) {
-        f.effects << (order.service == HostService::Patroni
+        f.effects << (order.role == Role::Postgres
                           ? Words::tr("PostgreSQL comes back with it, as a replica while another member leads.")
-                      : order.service == HostService::Etcd ? Words::tr("It votes again as soon as it has caught up.")
-                                                           : Words::tr("Clients can come through it again."));
+                      : order.role == Role::Etcd ? Words::tr("It votes again as soon as it has caught up.")
+                                                 : Words::tr("Clients can come through it again."));
         return f;
     }
-    switch (order.service) {
-    case HostService::Patroni: stopPatroni(f, order.host, status); break;
-    case HostService::Etcd: stopEtcd(f, order.host, status); break;
-    case HostService::Haproxy: stopHaproxy(f, order.host, status); break;
+    switch (order.role) {
+    case Role::Postgres: stopPatroni(f, order.host, status); break;
+    case Role::Etcd: stopEtcd(f, order.host, status); break;
+    case Role::Haproxy: stopHaproxy(f, order.host, status); break;
     }
     f.effects << Words::tr("It stays off until it is started here, or the host is.");
     return f;

@@ -5,6 +5,7 @@
 #include "core/cluster/status/member_detail.h"
 #include "core/facts/member/member_comparison.h"
 #include "core/project/member_slot.h"
+#include "core/project/services.h"
 #include "core/project/tls_names.h"
 #include "core/tls/certificate.h"
 #include "core/tls/cluster_certificates.h"
@@ -368,8 +369,8 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
 {
     ClusterStatus status;
     status.cluster = project.cluster;
-    status.patroniUnit = project.patroniUnit();
-    status.etcdUnit = project.etcdUnit();
+    for (const ClusterService &service : clusterServices())
+        status.units.insert(service.role, service.unit(project));
     status.patroni = project.patroni;
     QJsonObject permanentSlots;
     for (const HostFacts &host : facts) {

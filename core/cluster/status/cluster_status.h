@@ -116,9 +116,8 @@ struct CertificateStatus {
 
 struct ClusterStatus {
     QString cluster;
-    QString patroniUnit;
-    QString etcdUnit;
-    QString leader; ///< holds the leader lock, even if it is unreachable or not in the project; "" = none
+    QMap<Role, QString> units; ///< the systemd unit of each role's service
+    QString leader;            ///< holds the leader lock, even if it is unreachable or not in the project; "" = none
     bool paused = false;
     bool failsafeMode = false; ///< a leader may go on without etcd's quorum, as long as every member confirms it
     PatroniSettings patroni;   ///< what it runs with, or, while nobody tells, the project's

@@ -9,26 +9,12 @@ namespace howdah {
 
 namespace {
 
-QString settingOf(PortUser user)
-{
-    switch (user) {
-    case PortUser::Postgres: return QStringLiteral("postgres.port");
-    case PortUser::PatroniRest: return QStringLiteral("patroni.rest_port");
-    case PortUser::EtcdClients: return QStringLiteral("etcd.client_port");
-    case PortUser::EtcdPeers: return QStringLiteral("etcd.peer_port");
-    case PortUser::HaproxyPrimary: return QStringLiteral("haproxy.primary_port");
-    case PortUser::HaproxyReplicas: return QStringLiteral("haproxy.replica_port");
-    case PortUser::HaproxyStats: return QStringLiteral("haproxy.stats_port");
-    }
-    return {};
-}
-
 /// A PostgreSQL or an etcd of somebody else is refused by the planner, in better words and with what to do about it.
 bool isPlannersOwn(const NeededPort &port, const Project &project, const HostFacts &facts)
 {
     if (port.user == PortUser::Postgres)
         return true;
-    if (port.user != PortUser::EtcdClients && port.user != PortUser::EtcdPeers)
+    if (roleOf(port.user) != Role::Etcd)
         return false;
     const Result<Platform> platform = platformFor(project, facts.os);
     return platform && facts.unit(platform->etcdUnit).active == QLatin1String("active")
@@ -53,7 +39,7 @@ void checkHost(const Project &project, const Host &host, const HostFacts &facts,
                               .arg(name(port.user), process.isEmpty() ? PreflightText::tr("another process") : process),
                           PreflightText::tr("stop it (ss -ltnp 'sport = :%1' shows it), or set %2 to another port")
                               .arg(port.port)
-                              .arg(settingOf(port.user)));
+                              .arg(QLatin1String(servicePort(port.user).field)));
             break;
         }
         }

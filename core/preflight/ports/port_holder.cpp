@@ -5,6 +5,8 @@
 #include "core/platform/platform.h"
 #include "core/project/file/file_marks.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace howdah {
@@ -26,17 +28,13 @@ bool holds(const FileFact &file, const QByteArray &mark)
 bool isDeployed(PortUser user, const Project &project, const HostFacts &facts)
 {
     const ClusterPaths paths(project.cluster);
-    switch (user) {
-    case PortUser::Postgres:
-    case PortUser::PatroniRest: return facts.file(paths.patroniConfig()).kind == FileKind::File;
-    case PortUser::EtcdClients:
-    case PortUser::EtcdPeers: {
+    switch (roleOf(user)) {
+    case Role::Postgres: return facts.file(paths.patroniConfig()).kind == FileKind::File;
+    case Role::Etcd: {
         const Result<Platform> platform = platformFor(project, facts.os);
         return platform && holds(facts.file(platform->etcdEnvironmentFile), etcdMark(project.cluster));
     }
-    case PortUser::HaproxyPrimary:
-    case PortUser::HaproxyReplicas:
-    case PortUser::HaproxyStats: {
+    case Role::Haproxy: {
         const Result<Platform> platform = platformFor(project, facts.os);
         return platform && holds(facts.file(platform->haproxyConfig), haproxyMark(project.cluster));
     }
@@ -48,17 +46,8 @@ bool isProcessOf(PortUser user, const QString &process)
 {
     if (process.isEmpty())
         return true; // the host does not tell; the files decide
-    switch (user) {
-    case PortUser::Postgres: return process == QLatin1String("postgres") || process == QLatin1String("postmaster");
-    case PortUser::PatroniRest:
-        return process == QLatin1String("patroni") || process.startsWith(QLatin1String("python"));
-    case PortUser::EtcdClients:
-    case PortUser::EtcdPeers: return process == QLatin1String("etcd");
-    case PortUser::HaproxyPrimary:
-    case PortUser::HaproxyReplicas:
-    case PortUser::HaproxyStats: return process == QLatin1String("haproxy");
-    }
-    return false;
+    return process.contains(
+        QRegularExpression(QRegularExpression::anchoredPattern(QLatin1String(servicePort(user).process))));
 }
 
 } // namespace

@@ -1,4 +1,5 @@
 #include "core/project/rules/rules.h"
+#include "core/project/services.h"
 
 #include <QSet>
 
@@ -17,15 +18,13 @@ struct Port {
 
 std::vector<Port> portsOf(const Project &project)
 {
-    return {
-        {QStringLiteral("postgres.port"), project.postgres.port, Role::Postgres, true},
-        {QStringLiteral("patroni.rest_port"), project.patroni.restPort, Role::Postgres, true},
-        {QStringLiteral("etcd.client_port"), project.etcd.clientPort, Role::Etcd, true},
-        {QStringLiteral("etcd.peer_port"), project.etcd.peerPort, Role::Etcd, true},
-        {QStringLiteral("haproxy.primary_port"), project.haproxy.primaryPort, Role::Haproxy, false},
-        {QStringLiteral("haproxy.replica_port"), project.haproxy.replicaPort, Role::Haproxy, false},
-        {QStringLiteral("haproxy.stats_port"), project.haproxy.statsPort, Role::Haproxy, false},
-    };
+    std::vector<Port> ports;
+    for (const ClusterService &service : clusterServices()) {
+        for (const ServicePort &port : service.ports)
+            ports.push_back(
+                {QLatin1String(port.field), port.number.read(project), service.role, !service.startsAsRoot});
+    }
+    return ports;
 }
 
 void checkRange(const Port &port, Findings &findings)

@@ -9,12 +9,12 @@ namespace howdah::ui {
 
 namespace {
 
-QString nameOf(HostService service)
+QString nameOf(Role service)
 {
     switch (service) {
-    case HostService::Patroni: return ServiceDialog::tr("Patroni and PostgreSQL");
-    case HostService::Etcd: return ServiceDialog::tr("etcd");
-    case HostService::Haproxy: break;
+    case Role::Postgres: return ServiceDialog::tr("Patroni and PostgreSQL");
+    case Role::Etcd: return ServiceDialog::tr("etcd");
+    case Role::Haproxy: break;
     }
     return ServiceDialog::tr("HAProxy");
 }
@@ -31,8 +31,8 @@ ServiceDialog::ServiceDialog(Workspace &workspace, const QString &host, QWidget 
     const ClusterMonitor &monitor = workspace.monitor;
     setWindowTitle(tr("Services: %1").arg(host));
     if (const Host *found = monitor.project().findHost(host); found != nullptr)
-        services_ = servicesOf(*found);
-    for (const HostService service : services_)
+        services_.assign(found->roles.begin(), found->roles.end());
+    for (const Role service : services_)
         service_->addItem(nameOf(service));
     auto *form = new QFormLayout;
     form->addRow(tr("Ser&vice"), service_);
@@ -42,7 +42,7 @@ ServiceDialog::ServiceDialog(Workspace &workspace, const QString &host, QWidget 
     orders->addStretch(1);
     form->addRow(tr("Order"), orders);
     above()->addLayout(form);
-    const auto runs = [&](HostService service) {
+    const auto runs = [&](Role service) {
         return forecast(ServiceOrder{host, service, true}, monitor.project(), monitor.status()).refused.has_value();
     };
     const bool first = services_.empty() || runs(services_.front());
@@ -55,7 +55,7 @@ ServiceDialog::ServiceDialog(Workspace &workspace, const QString &host, QWidget 
 void ServiceDialog::update()
 {
     const int index = service_->currentIndex();
-    const HostService service = index < 0 ? HostService::Patroni : services_[static_cast<std::size_t>(index)];
+    const Role service = index < 0 ? Role::Postgres : services_[static_cast<std::size_t>(index)];
     const bool starts = start_->isChecked();
     setOperation(ServiceOrder{host_, service, starts}, starts ? tr("&Start") : tr("&Stop"));
 }

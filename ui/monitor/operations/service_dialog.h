@@ -18,7 +18,7 @@ private:
     void update();
 
     QString host_;
-    std::vector<HostService> services_;
+    std::vector<Role> services_;
     QComboBox *service_;
     QRadioButton *stop_;
     QRadioButton *start_;

@@ -1,38 +1,17 @@
 #include "ui/wizard/network/port_model.h"
 
+#include "core/project/services.h"
 #include "ui/widgets/data_role.h"
 
 #include <algorithm>
-#include <array>
 
 namespace howdah::ui {
 
 namespace {
 
-struct Known {
-    PortUser user;
-    Role role; ///< whose hosts serve there
-    const char *field;
-    int &(*port)(Project &);
-};
-
-const std::array<Known, 7> ports{{
-    {PortUser::Postgres, Role::Postgres, "postgres.port", [](Project &p) -> int & { return p.postgres.port; }},
-    {PortUser::PatroniRest, Role::Postgres, "patroni.rest_port",
-     [](Project &p) -> int & { return p.patroni.restPort; }},
-    {PortUser::EtcdClients, Role::Etcd, "etcd.client_port", [](Project &p) -> int & { return p.etcd.clientPort; }},
-    {PortUser::EtcdPeers, Role::Etcd, "etcd.peer_port", [](Project &p) -> int & { return p.etcd.peerPort; }},
-    {PortUser::HaproxyPrimary, Role::Haproxy, "haproxy.primary_port",
-     [](Project &p) -> int & { return p.haproxy.primaryPort; }},
-    {PortUser::HaproxyReplicas, Role::Haproxy, "haproxy.replica_port",
-     [](Project &p) -> int & { return p.haproxy.replicaPort; }},
-    {PortUser::HaproxyStats, Role::Haproxy, "haproxy.stats_port",
-     [](Project &p) -> int & { return p.haproxy.statsPort; }},
-}};
-
-const Known &knownAt(int row)
+const ServicePort &knownAt(int row)
 {
-    return ports[static_cast<std::size_t>(row)];
+    return servicePorts()[static_cast<std::size_t>(row)];
 }
 
 QString hostsText(const QStringList &names, Role role)
@@ -98,7 +77,7 @@ QString boundText(const NeededPort &port, const Host &host, bool known)
 
 PortModel::PortModel(Workspace &workspace, QObject *parent) : QAbstractTableModel(parent), workspace_(workspace)
 {
-    rows_.resize(ports.size());
+    rows_.resize(servicePorts().size());
     follow();
     connect(&workspace_.document, &ProjectDocument::changed, this, &PortModel::follow);
     connect(&workspace_.knowledge, &HostKnowledge::changed, this, &PortModel::follow);
@@ -167,7 +146,7 @@ bool PortModel::setData(const QModelIndex &index, const QVariant &value, int rol
     if (!index.isValid() || role != Qt::EditRole || index.column() != Port || !isNumber)
         return false;
     workspace_.document.edit(tr("Change a port"), fieldOf(index.row()),
-                             [&](Project &project) { knownAt(index.row()).port(project) = port; });
+                             [&](Project &project) { knownAt(index.row()).number.write(project) = port; });
     return true;
 }
 
@@ -206,12 +185,12 @@ void PortModel::follow()
 
 PortModel::Row PortModel::rowOf(int number) const
 {
-    const Known &known = knownAt(number);
-    Project project = workspace_.document.project();
-    const std::vector<const Host *> hosts = project.withRole(known.role);
+    const ServicePort &known = knownAt(number);
+    const Project &project = workspace_.document.project();
+    const std::vector<const Host *> hosts = project.withRole(roleOf(known.user));
     Row row;
     row.service = serviceText(known.user);
-    row.port = known.port(project);
+    row.port = known.number.read(project);
     row.from = fromText(known.user, project);
     row.served = !hosts.empty();
     row.state = State::Off;
@@ -239,7 +218,7 @@ PortModel::Row PortModel::rowOf(int number) const
             }
         }
     }
-    row.hosts = hostsText(names, known.role);
+    row.hosts = hostsText(names, roleOf(known.user));
     row.allHosts = names.join(QStringLiteral(", "));
 
     int open = 0;
