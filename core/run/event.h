@@ -75,10 +75,14 @@ struct StepSkipped {
     bool operator==(const StepSkipped &) const = default;
 };
 
-/// "connection lost, reconnecting (2)"
+enum class NoteKind { Message, ConnectionLost, Reconnected, Restarting, Restarted };
+
+/// A note about a host. Use connectionNote() for every kind except Message, and shownNote() for display (host_note.h).
 struct HostNote {
     QString host;
     QString text;
+    NoteKind kind = NoteKind::Message;
+    QString detail{}; ///< ConnectionLost: the number of the attempt; Restarted: the system state
     bool operator==(const HostNote &) const = default;
 };
 

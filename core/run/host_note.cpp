@@ -2,23 +2,34 @@
 
 #include "core/run/run_text.h"
 
-#include <QRegularExpression>
-
 namespace howdah {
 
-QString shownNote(const QString &note)
+namespace {
+
+const char *noteTemplate(NoteKind kind)
 {
-    static const QRegularExpression lost(QStringLiteral(R"(^connection lost, reconnecting \((\d+)\)$)"));
-    static const QRegularExpression restarted(QStringLiteral("^restarted, system state: (.*)$"));
-    if (const QRegularExpressionMatch match = lost.match(note); match.hasMatch())
-        return RunText::tr("connection lost, reconnecting (%1)").arg(match.captured(1));
-    if (const QRegularExpressionMatch match = restarted.match(note); match.hasMatch())
-        return RunText::tr("restarted, system state: %1").arg(match.captured(1));
-    if (note == QLatin1String("connected again"))
-        return RunText::tr("connected again");
-    if (note == QLatin1String("restarting"))
-        return RunText::tr("restarting");
-    return note;
+    switch (kind) {
+    case NoteKind::Message: break;
+    case NoteKind::ConnectionLost: return QT_TRANSLATE_NOOP("howdah::Run", "connection lost, reconnecting (%1)");
+    case NoteKind::Reconnected: return QT_TRANSLATE_NOOP("howdah::Run", "connected again");
+    case NoteKind::Restarting: return QT_TRANSLATE_NOOP("howdah::Run", "restarting");
+    case NoteKind::Restarted: return QT_TRANSLATE_NOOP("howdah::Run", "restarted, system state: %1");
+    }
+    return "%1";
+}
+
+} // namespace
+
+HostNote connectionNote(const QString &host, NoteKind kind, const QString &detail)
+{
+    return {host, QString::fromUtf8(noteTemplate(kind)).replace(QLatin1String("%1"), detail), kind, detail};
+}
+
+QString shownNote(const HostNote &note)
+{
+    if (note.kind == NoteKind::Message)
+        return note.text;
+    return RunText::tr(noteTemplate(note.kind)).replace(QLatin1String("%1"), note.detail);
 }
 
 } // namespace howdah

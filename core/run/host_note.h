@@ -1,11 +1,13 @@
 #pragma once
 
-#include <QString>
+#include "core/run/event.h"
 
 namespace howdah {
 
-/// What a run notes of a host's connection, in the language of the program; any other note as it is. Events and the journal keep these
-/// notes in English, since they are told apart by their words, also by a program that reads them in another language.
-[[nodiscard]] QString shownNote(const QString &note);
+/// A note about the connection to a host. Its text is English, as the run log stores it.
+[[nodiscard]] HostNote connectionNote(const QString &host, NoteKind kind, const QString &detail = {});
+
+/// The note in the language of the program.
+[[nodiscard]] QString shownNote(const HostNote &note);
 
 } // namespace howdah

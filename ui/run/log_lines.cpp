@@ -101,8 +101,8 @@ struct LineMaker {
     }
     Line operator()(const HostNote &event) const
     {
-        const bool lost = event.text.startsWith(QLatin1String("connection lost"));
-        return line(event.host, shownNote(event.text), LineMark::Note, lost ? LineLevel::Warning : LineLevel::Normal);
+        const bool lost = event.kind == NoteKind::ConnectionLost;
+        return line(event.host, shownNote(event), LineMark::Note, lost ? LineLevel::Warning : LineLevel::Normal);
     }
 };
 

@@ -123,12 +123,12 @@ void RunTimeline::apply(const RunEvent &event)
             ++lane->skipped;
     } else if (const auto *note = std::get_if<HostNote>(&event.what)) {
         if (Lane *lane = find(note->host)) {
-            // core/run says these words when a connection is made anew; everything else that it notes comes from a host that answers.
-            if (note->text.startsWith(QLatin1String("connection lost")) || note->text == QLatin1String("restarting"))
+            // Every other note comes from a host that is reachable.
+            if (note->kind == NoteKind::ConnectionLost || note->kind == NoteKind::Restarting)
                 lane->lostSince = lane->lostSince == 0 ? event.time : lane->lostSince;
             else
                 found(*lane, event.time);
-            lane->note = shownNote(note->text);
+            lane->note = shownNote(*note);
         }
     } else if (const auto *over = std::get_if<RunFinished>(&event.what)) {
         ended_ = event.time;

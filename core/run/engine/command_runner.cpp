@@ -2,16 +2,17 @@
 
 #include "core/run/engine/detached.h"
 #include "core/run/engine/reboot.h"
+#include "core/run/host_note.h"
 #include "core/run/run_text.h"
 
 namespace howdah {
 
 Result<> regain(Transport &transport, const CommandRun &run, const std::stop_token &stop, int tries)
 {
-    run.note(QStringLiteral("connection lost, reconnecting (%1)").arg(tries));
+    run.note(connectionNote(run.host, NoteKind::ConnectionLost, QString::number(tries)));
     const Result<> connected = transport.reconnect(run.options.reconnectLimit, stop);
     if (connected) {
-        run.note(QStringLiteral("connected again"));
+        run.note(connectionNote(run.host, NoteKind::Reconnected));
         return {};
     }
     if (connected.error().kind != ErrorKind::Connect && connected.error().kind != ErrorKind::Timeout)

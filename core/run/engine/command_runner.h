@@ -7,9 +7,9 @@ namespace howdah {
 
 /// What a command needs around it while it is carried out. All calls come from the thread that called runCommand.
 struct CommandRun {
-    QString host;                              ///< the project's name, for messages
-    OutputSink output;                         ///< the command's own output, as it arrives
-    std::function<void(const QString &)> note; ///< "connection lost, reconnecting (2)"
+    QString host;                               ///< the project's name, for messages
+    OutputSink output;                          ///< the command's own output, as it arrives
+    std::function<void(const HostNote &)> note; ///< not redacted yet
     ExecutorOptions options;
     std::function<void()> repeating{}; ///< the command starts again, so its output so far does not count
 };

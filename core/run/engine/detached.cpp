@@ -116,8 +116,8 @@ public:
                 barren = 0;
                 if (header->state == UnitHeader::State::Attached && header->nonce != unit_.nonce) {
                     unit_.nonce = header->nonce;
-                    run_.note(RunText::tr("%1 runs the same command since %2; attached to it")
-                                  .arg(unit_.service(), header->detail));
+                    run_.note({run_.host, RunText::tr("%1 runs the same command since %2; attached to it")
+                                              .arg(unit_.service(), header->detail)});
                 }
                 if (header->state == UnitHeader::State::Started && ++starts > 1 + run_.options.repeats)
                     return ended(fail(ErrorKind::Connect,
@@ -224,8 +224,8 @@ private:
         if (!output && output.error().kind == ErrorKind::Connect && transport_.reconnect(endLimit, std::stop_token()))
             output = transport_.run(end, std::stop_token());
         if (!output || output->status != 0) {
-            run_.note(RunText::tr("%1 could not be ended and may still run; on the host: systemctl stop %1")
-                          .arg(unit_.service()));
+            run_.note({run_.host, RunText::tr("%1 could not be ended and may still run; on the host: systemctl stop %1")
+                                      .arg(unit_.service())});
         }
         return why;
     }

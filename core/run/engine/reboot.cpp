@@ -1,6 +1,7 @@
 #include "core/run/engine/reboot.h"
 
 #include "core/base/pause.h"
+#include "core/run/host_note.h"
 #include "core/run/run_text.h"
 
 #include <algorithm>
@@ -59,7 +60,7 @@ public:
                 return fail(answer.error());
             } else {
                 if (!gone)
-                    run_.note(QStringLiteral("restarting"));
+                    run_.note(connectionNote(run_.host, NoteKind::Restarting));
                 gone = true;
                 last_ = answer.error().what;
                 if (const Result<> back = transport_.reconnect(secondsUntil(deadline_), stop_); !back) {
@@ -82,7 +83,7 @@ public:
             const QString state = answer ? QString::fromUtf8(answer->out).trimmed() : QString();
             if (state == QLatin1String("running") || state == QLatin1String("degraded")
                 || state == QLatin1String("maintenance")) {
-                run_.note(QStringLiteral("restarted, system state: %1").arg(state));
+                run_.note(connectionNote(run_.host, NoteKind::Restarted, state));
                 return {};
             }
             if (answer) {

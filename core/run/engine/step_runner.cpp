@@ -43,8 +43,9 @@ public:
           waits_(step, events, options.tellEvery),
           log_(step, events, waits_),
           run_{step.host, [this](Stream stream, const QByteArray &bytes) { takeOutput(stream, bytes); },
-               [this](const QString &text) {
-                   events_.emitEvent(HostNote{run_.host, events_.redacted(text)});
+               [this](const HostNote &note) {
+                   events_.emitEvent(
+                       HostNote{note.host, events_.redacted(note.text), note.kind, events_.redacted(note.detail)});
                },
                options}
     {

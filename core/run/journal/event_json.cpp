@@ -1,6 +1,7 @@
 #include "core/run/journal/event_json.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 
 #include <array>
 #include <optional>
@@ -12,6 +13,8 @@ namespace {
 constexpr std::array allOutcomes{RunOutcome::Succeeded, RunOutcome::Failed, RunOutcome::Cancelled};
 constexpr std::array allLevels{LogLevel::Output, LogLevel::ErrorOutput, LogLevel::Command, LogLevel::Note,
                                LogLevel::Wait};
+constexpr std::array allNoteKinds{NoteKind::Message, NoteKind::ConnectionLost, NoteKind::Reconnected,
+                                  NoteKind::Restarting, NoteKind::Restarted};
 constexpr std::array allKinds{ErrorKind::Usage,        ErrorKind::Connect,    ErrorKind::HostKey, ErrorKind::KeyChanged,
                               ErrorKind::Auth,         ErrorKind::RemoteExit, ErrorKind::Timeout, ErrorKind::Parse,
                               ErrorKind::NotConverged, ErrorKind::Blocked,    ErrorKind::Io,      ErrorKind::Cancelled};
@@ -82,6 +85,8 @@ struct Writer {
     {
         begin(QStringLiteral("host-note"), event.host);
         json[QStringLiteral("text")] = event.text;
+        json[QStringLiteral("kind")] = name(event.kind);
+        json[QStringLiteral("detail")] = event.detail;
     }
     void operator()(const RunFinished &event) const
     {
@@ -90,6 +95,22 @@ struct Writer {
         json[QStringLiteral("ms")] = event.milliseconds;
     }
 };
+
+/// Run logs of releases up to a35936f have no "kind". These expressions match the texts of those releases; do not reword them.
+HostNote noteOfOldRunLog(const QString &host, const QString &text)
+{
+    static const std::array<std::pair<NoteKind, QRegularExpression>, 4> forms{{
+        {NoteKind::ConnectionLost, QRegularExpression(QStringLiteral(R"(^connection lost, reconnecting \((\d+)\)$)"))},
+        {NoteKind::Reconnected, QRegularExpression(QStringLiteral("^connected again$"))},
+        {NoteKind::Restarting, QRegularExpression(QStringLiteral("^restarting$"))},
+        {NoteKind::Restarted, QRegularExpression(QStringLiteral("^restarted, system state: (.*)$"))},
+    }};
+    for (const auto &[kind, form] : forms) {
+        if (const QRegularExpressionMatch match = form.match(text); match.hasMatch())
+            return {host, text, kind, match.captured(1)};
+    }
+    return {host, text};
+}
 
 /// Reads members; remembers the first that is not there or of the wrong type.
 class Reader {
@@ -129,6 +150,16 @@ public:
             miss(QStringLiteral("error.") + inner.missing());
         return error;
     }
+    /// A kind of a later release is read as a message.
+    HostNote note(const QString &host)
+    {
+        const QString message = text(QStringLiteral("text"));
+        const QJsonValue kind = json_.value(QStringLiteral("kind"));
+        if (kind.isUndefined())
+            return noteOfOldRunLog(host, message);
+        return {host, message, valueOf(allNoteKinds, kind.toString()).value_or(NoteKind::Message),
+                json_.value(QStringLiteral("detail")).toString()};
+    }
     [[nodiscard]] const QString &missing() const { return missing_; }
 
 private:
@@ -162,6 +193,18 @@ QString name(LogLevel level)
     case LogLevel::Command: return QStringLiteral("command");
     case LogLevel::Note: return QStringLiteral("note");
     case LogLevel::Wait: return QStringLiteral("wait");
+    }
+    return {};
+}
+
+QString name(NoteKind kind)
+{
+    switch (kind) {
+    case NoteKind::Message: return QStringLiteral("message");
+    case NoteKind::ConnectionLost: return QStringLiteral("connection-lost");
+    case NoteKind::Reconnected: return QStringLiteral("reconnected");
+    case NoteKind::Restarting: return QStringLiteral("restarting");
+    case NoteKind::Restarted: return QStringLiteral("restarted");
     }
     return {};
 }
@@ -214,7 +257,7 @@ Result<RunEvent> eventFromJson(const QJsonObject &object)
     } else if (kind == QLatin1String("step-skipped")) {
         event.what = StepSkipped{step(), host(), json.text(QStringLiteral("because"))};
     } else if (kind == QLatin1String("host-note")) {
-        event.what = HostNote{host(), json.text(QStringLiteral("text"))};
+        event.what = json.note(host());
     } else if (kind == QLatin1String("run-finished")) {
         event.what = RunFinished{json.oneOf(QStringLiteral("outcome"), allOutcomes), ms()};
     } else {

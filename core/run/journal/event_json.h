@@ -19,5 +19,6 @@ namespace howdah {
 [[nodiscard]] QString name(RunOutcome outcome);
 /// "output", "error-output", "command", "note", "wait"
 [[nodiscard]] QString name(LogLevel level);
+[[nodiscard]] QString name(NoteKind kind);
 
 } // namespace howdah

@@ -49,7 +49,7 @@ protected:
     QStringList notes;
     CommandRun run{QStringLiteral("lab"),
                    [this](Stream, const QByteArray &bytes) { output += bytes; },
-                   [this](const QString &note) { notes.append(note); },
+                   [this](const HostNote &note) { notes.append(note.text); },
                    {}};
     std::stop_source stop;
 };

@@ -1,5 +1,6 @@
 // What a run's journal and its summary consist of: scripts read both.
 
+#include "core/run/host_note.h"
 #include "core/run/journal/event_json.h"
 #include "core/run/journal/journal.h"
 #include "core/run/journal/journal_folder.h"
@@ -24,7 +25,7 @@ std::vector<RunEvent> events()
             {1000, StepStarted{"pg3/etcd", "pg3", "Start etcd"}},
             {1100, StepLog{"pg1/etcd", "pg1", LogLevel::Output, "started"}},
             {1200, StepFinished{"pg1/etcd", "pg1", 200}},
-            {1300, HostNote{"pg2", "connection lost, reconnecting (1)"}},
+            {1300, connectionNote("pg2", NoteKind::ConnectionLost, "1")},
             {1400, StepFailed{"pg2/etcd", "pg2", explained, 400}},
             {1400, StepSkipped{"pg2/patroni", "pg2", "pg2/etcd"}},
             {1500, StepFailed{"pg3/etcd", "pg3", bare, 500}},
@@ -52,6 +53,7 @@ TEST(Promises, WordsOfTheRunsJournal)
 {
     expectWords<RunOutcome>("journal.outcome");
     expectWords<LogLevel>("journal.level");
+    expectWords<NoteKind>("journal.note.kind");
     expectWords<ErrorKind>("journal.error.kind");
     expectWords<StepState>("report.steps.state");
 }
@@ -68,7 +70,7 @@ std::vector<RunEvent> storedEvents(const QString &release)
         {start + 4, StepLog{"pg1/etcd", "pg1", LogLevel::ErrorOutput, "slow disk"}},
         {start + 5, StepLog{"pg1/etcd", "pg1", LogLevel::Note, "etcd is active"}},
         {start + 201, StepFinished{"pg1/etcd", "pg1", 200}},
-        {start + 300, HostNote{"pg2", "connection lost, reconnecting (1)"}},
+        {start + 300, connectionNote("pg2", NoteKind::ConnectionLost, "1")},
         {start + 400,
          StepFailed{"pg2/etcd", "pg2", {ErrorKind::RemoteExit, "etcd failed", "Read its log.", "disk full"}, 399}},
         {start + 401, StepSkipped{"pg2/patroni", "pg2", "pg2/etcd"}},

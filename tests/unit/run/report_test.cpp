@@ -1,5 +1,7 @@
 #include "core/run/report.h"
 
+#include "core/run/host_note.h"
+
 #include <gmock/gmock.h>
 
 #include <QJsonArray>
@@ -17,7 +19,7 @@ std::vector<RunEvent> events()
             {1100, StepStarted{"pg2/etcd", "pg2", "Start etcd"}},
             {1200, StepLog{"pg1/etcd", "pg1", LogLevel::Output, "x"}},
             {1500, StepFinished{"pg1/etcd", "pg1", 500}},
-            {1600, HostNote{"pg2", "connection lost, reconnecting (1)"}},
+            {1600, connectionNote("pg2", NoteKind::ConnectionLost, "1")},
             {2100, StepFailed{"pg2/etcd", "pg2", error, 1000}},
             {2100, StepSkipped{"pg2/patroni", "pg2", "pg2/etcd"}},
             {2200, StepStarted{"pg1/patroni", "pg1", "Start Patroni"}},

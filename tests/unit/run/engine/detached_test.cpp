@@ -67,7 +67,7 @@ protected:
     QStringList notes;
     CommandRun run{QStringLiteral("pg1"),
                    [this](Stream, const QByteArray &bytes) { output += bytes; },
-                   [this](const QString &note) { notes.append(note); },
+                   [this](const HostNote &note) { notes.append(note.text); },
                    {}};
     std::stop_source stop;
 };

@@ -1,5 +1,6 @@
 #include "core/run/engine/executor.h"
 
+#include "core/run/host_note.h"
 #include "tests/unit/run/plans.h"
 #include "tests/unit/run/scripted_transport.h"
 
@@ -259,8 +260,8 @@ TEST_F(ExecutorTest, ALostConnectionIsMadeAnewAndTheCommandRepeated)
     EXPECT_EQ(run(planOf({step("pg1/a")}))->outcome, RunOutcome::Succeeded);
     EXPECT_EQ(runs, 2);
     EXPECT_EQ(transport->reconnects, 1);
-    EXPECT_THAT(log.of<HostNote>(), testing::ElementsAre(HostNote{"pg1", "connection lost, reconnecting (1)"},
-                                                         HostNote{"pg1", "connected again"}));
+    EXPECT_THAT(log.of<HostNote>(), testing::ElementsAre(connectionNote("pg1", NoteKind::ConnectionLost, "1"),
+                                                         connectionNote("pg1", NoteKind::Reconnected)));
 }
 
 TEST_F(ExecutorTest, ACommandThatAlwaysLosesTheConnectionFails)

@@ -42,7 +42,7 @@ protected:
     QStringList notes;
     CommandRun run{QStringLiteral("pg1"),
                    [](Stream, const QByteArray &) {},
-                   [this](const QString &note) { notes.append(note); },
+                   [this](const HostNote &note) { notes.append(note.text); },
                    {}};
     std::stop_source stop;
 

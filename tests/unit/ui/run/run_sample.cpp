@@ -1,5 +1,6 @@
 #include "tests/unit/ui/run/run_sample.h"
 
+#include "core/run/host_note.h"
 #include "core/secrets/memory_secret_store.h"
 #include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/unit/plan/plan_fixture.h"
@@ -136,7 +137,7 @@ void SampleRun::fail(const QString &id, const Error &error)
 
 void SampleRun::lose(const QString &host)
 {
-    add(HostNote{host, "connection lost, reconnecting (2)"}, latest_ + 4'000);
+    add(connectionNote(host, NoteKind::ConnectionLost, "2"), latest_ + 4'000);
     for (const Host &other : compared->project.hosts) {
         if (other.name != host)
             add(StepLog{other.name + "/disks", other.name, LogLevel::Note, "still at it"}, latest_ + 20'000);

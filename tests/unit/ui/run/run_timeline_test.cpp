@@ -1,5 +1,6 @@
 #include "ui/run/run_timeline.h"
 
+#include "core/run/host_note.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/run/run_sample.h"
 #include "ui/run/lane_text.h"
@@ -76,12 +77,12 @@ TEST(RunTimeline, ALostHostIsFoundAgainByWhatItSays)
     SampleRun run(sampleProject());
     run.startNext();
     RunTimeline timeline = timelineOf(run);
-    timeline.apply({sampleStart + 5'000, HostNote{"pg1", "connection lost, reconnecting (1)"}});
+    timeline.apply({sampleStart + 5'000, connectionNote("pg1", NoteKind::ConnectionLost, "1")});
     EXPECT_NE(timeline.lane("pg1")->lostSince, 0);
     EXPECT_EQ(laneText(timeline, *timeline.lane("pg1")).state, State::Unknown);
-    timeline.apply({sampleStart + 6'000, HostNote{"pg1", "connection lost, reconnecting (2)"}});
+    timeline.apply({sampleStart + 6'000, connectionNote("pg1", NoteKind::ConnectionLost, "2")});
     EXPECT_EQ(timeline.lane("pg1")->lostSince, sampleStart + 5'000);
-    timeline.apply({sampleStart + 9'000, HostNote{"pg1", "connected again"}});
+    timeline.apply({sampleStart + 9'000, connectionNote("pg1", NoteKind::Reconnected)});
     EXPECT_EQ(timeline.lane("pg1")->lostSince, 0);
     ASSERT_EQ(timeline.lane("pg1")->losts.size(), 1U);
     EXPECT_EQ(timeline.lane("pg1")->losts.front().second, sampleStart + 9'000);
@@ -107,7 +108,7 @@ TEST(RunTimeline, ALaneSaysWhatALongCommandIsAtAndALostHostStaysLost)
     timeline.apply({4, StepLog{"pg1/a", "pg1", LogLevel::Command, "the next one"}});
     EXPECT_EQ(detail(), "");
 
-    timeline.apply({5, HostNote{"pg1", "connection lost, reconnecting (1)"}});
+    timeline.apply({5, connectionNote("pg1", NoteKind::ConnectionLost, "1")});
     timeline.apply({6, StepLog{"pg1/a", "pg1", LogLevel::Wait, "Start Patroni (10 s)"}});
     EXPECT_EQ(timeline.lane("pg1")->lostSince, 5);
 }

@@ -1,6 +1,7 @@
 // Who reads German reads all of it in German: findings, causes and fixes, too.
 
 #include "core/base/amount.h"
+#include "core/run/host_note.h"
 #include "tests/support/ui/samples.h"
 #include "ui/document/files/recent_projects.h"
 #include "ui/run/run_timeline.h"
@@ -141,10 +142,10 @@ TEST_F(ChosenLanguage, WithoutOneAGermanDesktopKeepsTheDecimalPoint)
 TEST_F(German, TellsOfALostHostWhichIsKnownAsLostAllTheSame)
 {
     ui::RunTimeline timeline(sampleProject(), {});
-    timeline.apply({5'000, HostNote{"pg1", "connection lost, reconnecting (2)"}});
+    timeline.apply({5'000, connectionNote("pg1", NoteKind::ConnectionLost, "2")});
     EXPECT_EQ(timeline.lane("pg1")->lostSince, 5'000);
     EXPECT_EQ(timeline.lane("pg1")->note.toStdString(), "Verbindung verloren, wird neu aufgebaut (2)");
-    timeline.apply({9'000, HostNote{"pg1", "restarted, system state: running"}});
+    timeline.apply({9'000, connectionNote("pg1", NoteKind::Restarted, "running")});
     EXPECT_EQ(timeline.lane("pg1")->lostSince, 0);
     EXPECT_EQ(timeline.lane("pg1")->note.toStdString(), "neu gestartet, Systemzustand: running");
 }
