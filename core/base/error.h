@@ -21,11 +21,15 @@ enum class ErrorKind {
     Cancelled,    ///< the user stopped it; never shown as a failure
 };
 
+/// Identifies an error that a caller must distinguish from others of its kind. Never compare the text instead: it is translated.
+enum class ErrorCode { None, SudoRefused };
+
 struct Error {
     ErrorKind kind = ErrorKind::Usage;
     QString what;     ///< what was tried, on which object, and the cause as far as it is known; one sentence
     QString hint;     ///< what to do next; may be empty
     QString evidence; ///< the decisive line(s) of the host's own output, redacted; may be empty
+    ErrorCode code = ErrorCode::None; ///< not stored in run logs
 
     bool operator==(const Error &) const = default;
 };

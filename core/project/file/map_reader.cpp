@@ -59,7 +59,7 @@ MapReader::MapReader(const YamlValue &value, QString path, ReadFaults &faults)
 
 void MapReader::text(const QString &key, QString &into)
 {
-    if (const YamlValue *value = takeScalar(key, ReaderText::tr("text")))
+    if (const YamlValue *value = takeScalar(key, ReaderText::tr("text"), EmptyText::Valid))
         into = value->text;
 }
 
@@ -113,7 +113,8 @@ void MapReader::texts(const QString &key, QStringList &into)
     }
     into.clear();
     for (const YamlValue &item : value->items) {
-        if (isText(QStringLiteral("%1[%2]").arg(pathOf(key)).arg(into.size()), item, ReaderText::tr("text")))
+        if (isText(QStringLiteral("%1[%2]").arg(pathOf(key)).arg(into.size()), item, ReaderText::tr("text"),
+                   EmptyText::Valid))
             into.append(item.text);
     }
 }
@@ -129,7 +130,7 @@ void MapReader::textMap(const QString &key, QMap<QString, QString> &into)
     }
     into.clear();
     for (const YamlEntry &entry : value->entries) {
-        if (isText(pathOf(key) + QLatin1Char('.') + entry.key, entry.value, ReaderText::tr("text")))
+        if (isText(pathOf(key) + QLatin1Char('.') + entry.key, entry.value, ReaderText::tr("text"), EmptyText::Valid))
             into.insert(entry.key, entry.value.text);
     }
 }
@@ -231,10 +232,10 @@ const YamlValue *MapReader::take(const QString &key)
 }
 
 // An empty value is not "": whether it means "none" or "as usual" is for the writer of the file to say.
-const YamlValue *MapReader::takeScalar(const QString &key, const QString &expected)
+const YamlValue *MapReader::takeScalar(const QString &key, const QString &expected, EmptyText empty)
 {
     const YamlValue *value = take(key);
-    return value != nullptr && isText(pathOf(key), *value, expected) ? value : nullptr;
+    return value != nullptr && isText(pathOf(key), *value, expected, empty) ? value : nullptr;
 }
 
 QString MapReader::pathOf(const QString &key) const
@@ -247,21 +248,20 @@ void MapReader::wrongValue(const QString &where, YamlPosition position, const QS
     faults_.add(Severity::Problem, wrongValueRule, where, position, what, hint);
 }
 
-void MapReader::wrongType(const QString &where, const YamlValue &value, const QString &expected)
+void MapReader::wrongType(const QString &where, const YamlValue &value, const QString &expected, EmptyText empty)
 {
     QString hint;
     if (value.kind == YamlValue::Kind::Null)
-        hint = expected == ReaderText::tr("text")
-                   ? ReaderText::tr("Remove the line for the default, or write \"\" for none.")
-                   : ReaderText::tr("Write a value, or remove the line for the default.");
+        hint = empty == EmptyText::Valid ? ReaderText::tr("Remove the line for the default, or write \"\" for none.")
+                                         : ReaderText::tr("Write a value, or remove the line for the default.");
     wrongValue(where, value.position,
                ReaderText::tr("\"%1\" must be %2, and %3 was found").arg(where, expected, found(value)), hint);
 }
 
-bool MapReader::isText(const QString &where, const YamlValue &value, const QString &expected)
+bool MapReader::isText(const QString &where, const YamlValue &value, const QString &expected, EmptyText empty)
 {
     if (value.kind != YamlValue::Kind::Text) {
-        wrongType(where, value, expected);
+        wrongType(where, value, expected, empty);
         return false;
     }
     if (!value.tag.isEmpty()) {

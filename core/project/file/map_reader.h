@@ -61,13 +61,19 @@ public:
     void complain(const QString &key, const QString &what, const QString &hint = {});
 
 private:
+    /// Whether "" is a valid value, which the hint for a missing value then offers.
+    enum class EmptyText { Invalid, Valid };
+
     [[nodiscard]] static QString oneOf(const QStringList &known);
     const YamlValue *take(const QString &key);
-    [[nodiscard]] const YamlValue *takeScalar(const QString &key, const QString &expected);
+    [[nodiscard]] const YamlValue *takeScalar(const QString &key, const QString &expected,
+                                              EmptyText empty = EmptyText::Invalid);
     [[nodiscard]] QString pathOf(const QString &key) const;
     void wrongValue(const QString &where, YamlPosition position, const QString &what, const QString &hint = {});
-    void wrongType(const QString &where, const YamlValue &value, const QString &expected);
-    [[nodiscard]] bool isText(const QString &where, const YamlValue &value, const QString &expected);
+    void wrongType(const QString &where, const YamlValue &value, const QString &expected,
+                   EmptyText empty = EmptyText::Invalid);
+    [[nodiscard]] bool isText(const QString &where, const YamlValue &value, const QString &expected,
+                              EmptyText empty = EmptyText::Invalid);
     void unknownChoice(const QString &key, const YamlValue &value, const QStringList &known);
 
     const YamlValue &value_;

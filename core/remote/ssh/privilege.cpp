@@ -48,6 +48,11 @@ tl::unexpected<Error> accountMissing(const QString &user, const Endpoint &endpoi
                 RemoteText::tr("The package that makes it is perhaps not installed yet."), said);
 }
 
+tl::unexpected<Error> sudoError(const QString &what, const QString &hint, const QString &evidence = {})
+{
+    return fail(Error{ErrorKind::Auth, what, hint, evidence, ErrorCode::SudoRefused});
+}
+
 tl::unexpected<Error> sudoRefused(const QString &user, const Endpoint &endpoint, const CommandOutput &output)
 {
     const QString said = QString::fromUtf8(output.err).trimmed();
@@ -56,17 +61,14 @@ tl::unexpected<Error> sudoRefused(const QString &user, const Endpoint &endpoint,
                                         "`echo '%1 ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/howdah`.")
                              .arg(login);
     if (said.contains(QLatin1String("must have a tty"))) {
-        return fail(ErrorKind::Auth,
-                    RemoteText::tr("sudo on %1 wants a terminal for %2 (requiretty).").arg(endpoint.text(), login),
-                    RemoteText::tr("Add `Defaults:%1 !requiretty` to the host's sudoers.").arg(login), said);
+        return sudoError(RemoteText::tr("sudo on %1 wants a terminal for %2 (requiretty).").arg(endpoint.text(), login),
+                         RemoteText::tr("Add `Defaults:%1 !requiretty` to the host's sudoers.").arg(login), said);
     }
     if (output.status == 127 || said.contains(QLatin1String("command not found")))
-        return fail(ErrorKind::Auth,
-                    RemoteText::tr("There is no sudo on %1, and %2 is not root.").arg(endpoint.text(), login),
-                    RemoteText::tr("Install sudo on the host, or log in as root."), said);
-    return fail(ErrorKind::Auth,
-                RemoteText::tr("%1 may not use sudo to become %2 on %3.").arg(login, user, endpoint.text()), rule,
-                said);
+        return sudoError(RemoteText::tr("There is no sudo on %1, and %2 is not root.").arg(endpoint.text(), login),
+                         RemoteText::tr("Install sudo on the host, or log in as root."), said);
+    return sudoError(RemoteText::tr("%1 may not use sudo to become %2 on %3.").arg(login, user, endpoint.text()), rule,
+                     said);
 }
 
 } // namespace
@@ -166,11 +168,11 @@ Result<> Privilege::probeWithPassword(const QString &user, const Endpoint &endpo
         if (stop.stop_requested())
             return stopped(endpoint);
         if (!password_) {
-            return fail(ErrorKind::Auth,
-                        RemoteText::tr("sudo on %1 wants the password of %2, and it was not given.")
-                            .arg(endpoint.text(), endpoint.user),
-                        RemoteText::tr("Run again and answer the question, or add a NOPASSWD rule for %1 on the host.")
-                            .arg(endpoint.user));
+            return sudoError(
+                RemoteText::tr("sudo on %1 wants the password of %2, and it was not given.")
+                    .arg(endpoint.text(), endpoint.user),
+                RemoteText::tr("Run again and answer the question, or add a NOPASSWD rule for %1 on the host.")
+                    .arg(endpoint.user));
         }
         Line line = lineFor(withLocale(QStringLiteral("true")), user, true);
         line.text.replace(QStringLiteral("sudo -k"), QStringLiteral("env LC_ALL=C sudo -k"));
@@ -190,9 +192,9 @@ Result<> Privilege::probeWithPassword(const QString &user, const Endpoint &endpo
         password_.reset();
         withPassword_.clear(); // proven with the one that is gone
     }
-    return fail(ErrorKind::Auth,
-                RemoteText::tr("sudo on %1 does not accept the password of %2.").arg(endpoint.text(), endpoint.user),
-                RemoteText::tr("Try the password with `sudo -k; sudo true` on the host."));
+    return sudoError(
+        RemoteText::tr("sudo on %1 does not accept the password of %2.").arg(endpoint.text(), endpoint.user),
+        RemoteText::tr("Try the password with `sudo -k; sudo true` on the host."));
 }
 
 } // namespace howdah::ssh

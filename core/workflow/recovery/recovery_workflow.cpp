@@ -7,6 +7,8 @@
 #include "core/workflow/recovery/recovery_plan.h"
 #include "core/workflow/workflow_text.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace howdah {
@@ -146,9 +148,12 @@ Result<> RecoveryWorkflow::confirm(const Prepared &reviewed, const Prepared &cur
 {
     if (restore_)
         return Workflow::confirm(reviewed, current);
+    // appendStep() numbers repeated ids, and the numbers change if an earlier step is no longer needed.
+    static const QRegularExpression number(QStringLiteral(R"(-\d+$)"));
+    const auto action = [](const Step &step) { return QString(step.id).remove(number); };
     const auto wasReviewed = [&](const Step &step) {
         return std::ranges::any_of(reviewed.plan.steps, [&](const Step &other) {
-            return other.title == step.title && commandsOf(other) == commandsOf(step);
+            return action(other) == action(step) && commandsOf(other) == commandsOf(step);
         });
     };
     return std::ranges::all_of(current.plan.steps, wasReviewed) ? Result<>() : fail(planIsStale());

@@ -117,8 +117,7 @@ HostCell foundCell(HostColumn column, const Project &project, const Host &host, 
                    const QDateTime &now)
 {
     const bool failed = answer.error && !asking;
-    const bool noSudo =
-        failed && answer.error->kind == ErrorKind::Auth && answer.error->what.contains(QLatin1String("sudo"));
+    const bool noSudo = failed && answer.error->code == ErrorCode::SudoRefused;
     if (column == HostColumn::Sudo && noSudo)
         return {Tr::tr("no"), Tr::tr("see details"), State::Problem, false, answer.error->what};
     if (!answer.facts) {

@@ -36,8 +36,7 @@ QString nameOf(const Error &error)
     switch (error.kind) {
     case ErrorKind::HostKey:
     case ErrorKind::KeyChanged: return Tr::tr("Host key");
-    case ErrorKind::Auth:
-        return error.what.contains(QLatin1String("sudo")) ? Tr::tr("No sudo") : Tr::tr("Cannot log in");
+    case ErrorKind::Auth: return error.code == ErrorCode::SudoRefused ? Tr::tr("No sudo") : Tr::tr("Cannot log in");
     case ErrorKind::Connect: return Tr::tr("Not reached");
     case ErrorKind::Timeout: return Tr::tr("No answer");
     default: return problemsText(1);

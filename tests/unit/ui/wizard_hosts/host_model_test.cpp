@@ -77,12 +77,12 @@ TEST_F(HostModelTest, AHostThatStoppedAnsweringKeepsItsFactsMuted)
 
 TEST_F(HostModelTest, NamesTheKindOfFailure)
 {
-    const auto stateAfter = [&](ErrorKind kind, const QString &what) {
-        failOne(*workspace, "pg1", {kind, what, {}, {}});
+    const auto stateAfter = [&](ErrorKind kind, const QString &what, ErrorCode code = ErrorCode::None) {
+        failOne(*workspace, "pg1", {kind, what, {}, {}, code});
         return text(0, HostColumn::State);
     };
-    EXPECT_EQ(stateAfter(ErrorKind::Auth, "pg1 does not let deploy in"), "Cannot log in");
-    EXPECT_EQ(stateAfter(ErrorKind::Auth, "sudo on pg1 wants the password"), "No sudo");
+    EXPECT_EQ(stateAfter(ErrorKind::Auth, "pg1 does not let sudoer in"), "Cannot log in");
+    EXPECT_EQ(stateAfter(ErrorKind::Auth, "a password is required", ErrorCode::SudoRefused), "No sudo");
     EXPECT_EQ(text(0, HostColumn::Sudo), "no");
     EXPECT_EQ(stateAfter(ErrorKind::KeyChanged, "pg1 shows another host key"), "Host key");
     EXPECT_EQ(stateAfter(ErrorKind::Connect, "No answer"), "Not reached");
