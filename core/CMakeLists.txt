@@ -29,7 +29,9 @@ howdah_core_library(recovery howdah_run howdah_cluster)
 howdah_core_library(history howdah_run howdah_cluster)
 howdah_core_library(workflow howdah_recovery howdah_adopt)
 
-target_link_libraries(howdah_project PRIVATE yaml-cpp::yaml-cpp)
+# Qt Network is used for QHostAddress only. It loads its plugins (TLS, network information) on first use, which never happens.
+target_link_libraries(howdah_project PUBLIC Qt6::Network PRIVATE yaml-cpp::yaml-cpp)
+target_link_libraries(howdah_facts PRIVATE Qt6::Network)
 target_link_libraries(howdah_secrets PRIVATE Qt6Keychain::Qt6Keychain PkgConfig::sodium OpenSSL::Crypto)
 target_link_libraries(howdah_tls PRIVATE OpenSSL::Crypto)
 target_link_libraries(howdah_remote PRIVATE ssh)

@@ -92,7 +92,7 @@ void addRejectedClientNotes(const FoundHost &host, const ClusterFacts &facts, Ad
     QStringList rejected;
     for (const FoundClient &client : host.server.clients) {
         // A local client connects to the load balancer from the member's address.
-        const std::optional<IpAddress> address = parseIpAddress(client.address);
+        const std::optional<QHostAddress> address = parseIpAddress(client.address);
         if (address && !address->isLoopback() && !isAdmitted(client.address, adoption.project, facts))
             rejected << client.address;
     }

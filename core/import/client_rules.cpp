@@ -30,20 +30,21 @@ bool isReject(const HbaLine &rule)
 QString inCidrNotation(const QString &address)
 {
     const QString first = address.section(QLatin1Char(' '), 0, 0);
-    const std::optional<IpAddress> ip = parseIpAddress(first);
+    const std::optional<QHostAddress> ip = parseIpAddress(first);
     if (!ip)
         return address;
     if (first == address)
-        return QStringLiteral("%1/%2").arg(first).arg(ip->bits);
-    const std::optional<IpAddress> mask = parseIpAddress(address.section(QLatin1Char(' '), 1));
+        return QStringLiteral("%1/%2").arg(first).arg(addressBits(*ip));
+    const std::optional<QHostAddress> mask = parseIpAddress(address.section(QLatin1Char(' '), 1));
     if (!mask)
         return address;
     int ones = 0;
     int leading = 0;
-    for (std::size_t i = 0; i < mask->bytes.size(); ++i) {
-        ones += std::popcount(mask->bytes[i]);
+    const auto bytes = addressBytes(*mask);
+    for (std::size_t i = 0; i < bytes.size(); ++i) {
+        ones += std::popcount(bytes[i]);
         if (leading == static_cast<int>(i) * 8)
-            leading += std::countl_one(mask->bytes[i]);
+            leading += std::countl_one(bytes[i]);
     }
     return ones == leading ? QStringLiteral("%1/%2").arg(first).arg(ones) : address;
 }
@@ -61,15 +62,8 @@ bool containsAddress(const QString &outer, const QString &inner)
     const std::optional<IpNetwork> a = parseIpNetwork(outer);
     const std::optional<IpNetwork> b = parseIpNetwork(inner);
     if (a && !b) // a host name or a keyword may stand for any address
-        return a->prefix == 0 && a->address.bits == 32;
-    if (!a || a->address.bits != b->address.bits || a->prefix > b->prefix)
-        return false;
-    for (int bit = 0; bit < a->prefix; ++bit) {
-        const auto byte = static_cast<std::size_t>(bit / 8);
-        if (((a->address.bytes[byte] ^ b->address.bytes[byte]) & (0x80U >> (bit % 8))) != 0)
-            return false;
-    }
-    return true;
+        return a->prefix == 0 && addressBits(a->address) == 32;
+    return a && a->prefix <= b->prefix && b->address.isInSubnet(a->address, a->prefix);
 }
 
 bool mayOverlap(const QString &network, const QString &address)

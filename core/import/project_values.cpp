@@ -161,8 +161,8 @@ void forgetOwnAddresses(Project &project)
     QStringList own;
     for (const Host &host : project.hosts) {
         for (const QString &address : {host.address, host.clusterAddress}) {
-            if (const std::optional<IpAddress> ip = parseIpAddress(address))
-                own << address + QStringLiteral("/%1").arg(ip->bits);
+            if (const std::optional<QHostAddress> ip = parseIpAddress(address))
+                own << address + QStringLiteral("/%1").arg(addressBits(*ip));
         }
     }
     QStringList &networks = project.postgres.clientNetworks;

@@ -13,40 +13,17 @@ namespace howdah {
 
 namespace {
 
-/// As every firewall prints it: the longest run of zero groups is "::".
-QString shortest(const IpAddress &address)
+/// The form in which firewalls print a network.
+QString sourceText(const IpNetwork &network)
 {
-    if (address.bits == 32)
-        return address.toString();
-    const QStringList groups = address.toString().split(QLatin1Char(':'));
-    qsizetype begin = 0;
-    qsizetype length = 1; // one group alone is not shortened
-    for (qsizetype i = 0; i < groups.size(); ++i) {
-        qsizetype end = i;
-        while (end < groups.size() && groups[end] == QLatin1String("0"))
-            ++end;
-        if (end - i > length) {
-            begin = i;
-            length = end - i;
-        }
-    }
-    if (length == 1)
-        return groups.join(QLatin1Char(':'));
-    return groups.mid(0, begin).join(QLatin1Char(':')) + QStringLiteral("::")
-           + groups.mid(begin + length).join(QLatin1Char(':'));
-}
-
-QString shortest(IpNetwork network)
-{
-    for (int bit = network.prefix; bit < network.address.bits; ++bit)
-        network.address.bytes[static_cast<std::size_t>(bit / 8)] &= static_cast<unsigned char>(~(0x80U >> (bit % 8)));
-    const QString address = shortest(network.address);
-    return network.prefix == network.address.bits ? address : QStringLiteral("%1/%2").arg(address).arg(network.prefix);
+    const QString address = network.base().toString();
+    return network.prefix == addressBits(network.address) ? address
+                                                          : QStringLiteral("%1/%2").arg(address).arg(network.prefix);
 }
 
 bool isSeenFromOutside(const QString &bind)
 {
-    const std::optional<IpAddress> address = parseIpAddress(bind);
+    const std::optional<QHostAddress> address = parseIpAddress(bind);
     return address ? !address->isLoopback() : bind != QLatin1String("localhost");
 }
 
@@ -69,17 +46,17 @@ std::set<Role> rolesThatConnect(const NeededPort &port)
 QStringList sourcesOf(const Host &host, const ClusterFacts &facts)
 {
     QStringList sources;
-    if (const std::optional<IpAddress> address = parseIpAddress(host.memberAddress())) {
-        sources << shortest(*address);
+    if (const std::optional<QHostAddress> address = parseIpAddress(host.memberAddress())) {
+        sources << address->toString();
         if (const auto found = facts.constFind(host.name);
             found != facts.cend() && found->firstOfSubnet.contains(sources[0]))
             sources << found->firstOfSubnet[sources[0]];
         return sources;
     }
     for (const QString &own : facts.value(host.name).addresses) {
-        const std::optional<IpAddress> address = parseIpAddress(own);
+        const std::optional<QHostAddress> address = parseIpAddress(own);
         if (address && !address->isLoopback() && !own.startsWith(QLatin1String("fe80:"), Qt::CaseInsensitive))
-            sources << shortest(*address);
+            sources << address->toString();
     }
     return sources;
 }
@@ -102,7 +79,7 @@ std::vector<FirewallRule> neededAccess(const Project &project, const Host &host,
         for (const QString &text : project.postgres.clientNetworks) {
             const std::optional<IpNetwork> network = parseIpNetwork(text);
             if (network && isForClients(port, project))
-                rules.push_back({shortest(*network), {port.port}});
+                rules.push_back({sourceText(*network), {port.port}});
         }
     }
     return mergedBySource(rules);

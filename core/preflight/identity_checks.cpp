@@ -15,7 +15,7 @@ QSet<QString> addressesOf(const HostFacts &facts)
 {
     QSet<QString> addresses;
     for (const QString &address : facts.addresses) {
-        const std::optional<IpAddress> parsed = parseIpAddress(address);
+        const std::optional<QHostAddress> parsed = parseIpAddress(address);
         // Link-local ones and those of bridges that container engines make are the same on many machines; the former are skipped.
         if (parsed && !parsed->isLoopback() && !address.startsWith(QStringLiteral("fe80:"), Qt::CaseInsensitive))
             addresses.insert(parsed->toString());
@@ -42,7 +42,7 @@ void checkMachine(const HostFacts &facts, const HostFacts &other, PreflightItems
 
 void checkAddress(const Host &host, const HostFacts &facts, PreflightItems &items)
 {
-    const std::optional<IpAddress> address = parseIpAddress(host.memberAddress());
+    const std::optional<QHostAddress> address = parseIpAddress(host.memberAddress());
     if (!address || facts.addresses.isEmpty())
         return; // a name is resolved where it is used; reaching it is what the probes are for
     if (addressesOf(facts).contains(address->toString())) {
@@ -61,7 +61,7 @@ void checkAddress(const Host &host, const HostFacts &facts, PreflightItems &item
 /// Somebody else's address as one's own: every connection to this host ends at that one.
 void checkOwner(const Host &host, const Host &other, const HostFacts &otherFacts, PreflightItems &items)
 {
-    const std::optional<IpAddress> address = parseIpAddress(host.memberAddress());
+    const std::optional<QHostAddress> address = parseIpAddress(host.memberAddress());
     if (address && addressesOf(otherFacts).contains(address->toString()))
         items.add({host.name, other.name, QStringLiteral("address"), Verdict::Problem,
                    PreflightText::tr("%1 is an address of %2").arg(host.memberAddress(), other.name),

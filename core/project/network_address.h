@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QHostAddress>
 #include <QString>
 
 #include <array>
@@ -7,24 +8,20 @@
 
 namespace howdah {
 
-/// An IPv4 or IPv6 address in numbers (Qt's own class lives in Qt Network, which core/project does not link).
-struct IpAddress {
-    int bits = 32; ///< 32 or 128
-    std::array<unsigned char, 16> bytes{};
-    bool operator==(const IpAddress &) const = default;
+/// "10.1.2.3", "fd00::1". Stricter than QHostAddress: no short, octal or hexadecimal IPv4 forms, blanks, brackets, zone or prefix.
+[[nodiscard]] std::optional<QHostAddress> parseIpAddress(const QString &text);
 
-    [[nodiscard]] bool isLoopback() const;
-    [[nodiscard]] bool isUnspecified() const; ///< 0.0.0.0 or ::
-    [[nodiscard]] QString toString() const;   ///< one form for each address; IPv6 without "::" shortening
-};
-
-/// "10.1.2.3", "fd00::1"; no brackets, zone or prefix.
-[[nodiscard]] std::optional<IpAddress> parseIpAddress(const QString &text);
+/// 32 or 128.
+[[nodiscard]] int addressBits(const QHostAddress &address);
+/// In network order. An IPv4 address fills the first four bytes.
+[[nodiscard]] std::array<quint8, 16> addressBytes(const QHostAddress &address);
+/// 0.0.0.0 or ::
+[[nodiscard]] bool isUnspecified(const QHostAddress &address);
 
 struct IpNetwork {
-    IpAddress address;
+    QHostAddress address; ///< as written, with its host bits
     int prefix = 0;
-    [[nodiscard]] bool hasHostBits() const;
+    [[nodiscard]] QHostAddress base() const; ///< without host bits
 };
 
 /// "10.0.0.0/8", "fd00::/8".

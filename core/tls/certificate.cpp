@@ -3,6 +3,8 @@
 #include "core/project/network_address.h"
 #include "core/tls/tls_text.h"
 
+#include <QtEndian>
+
 #include <openssl/bio.h>
 #include <openssl/err.h>
 #include <openssl/evp.h>
@@ -138,13 +140,12 @@ QDateTime timeOf(const ASN1_TIME *time)
 
 QString addressText(const ASN1_OCTET_STRING *octets)
 {
-    IpAddress address;
-    const int size = ASN1_STRING_length(octets);
-    if (size != 4 && size != 16)
-        return {};
-    address.bits = size * 8;
-    std::copy_n(ASN1_STRING_get0_data(octets), size, address.bytes.begin());
-    return address.toString();
+    const unsigned char *bytes = ASN1_STRING_get0_data(octets);
+    switch (ASN1_STRING_length(octets)) {
+    case 4: return QHostAddress(qFromBigEndian<quint32>(bytes)).toString();
+    case 16: return QHostAddress(bytes).toString();
+    default: return {};
+    }
 }
 
 QStringList namesIn(const X509 *certificate)

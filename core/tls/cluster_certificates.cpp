@@ -43,7 +43,7 @@ Result<Identity> ownAuthority(const SecuritySettings &security)
 /// In one form, as a certificate has it.
 QString normal(const QString &name)
 {
-    const std::optional<IpAddress> address = parseIpAddress(name);
+    const std::optional<QHostAddress> address = parseIpAddress(name);
     return address ? address->toString() : name;
 }
 

@@ -2,8 +2,9 @@
 
 #include "core/facts/sections.h"
 
+#include <QHostAddress>
+
 #include <algorithm>
-#include <arpa/inet.h>
 
 namespace howdah {
 
@@ -134,12 +135,12 @@ QMap<QString, QString> parseFirstOfSubnet(const QByteArray &body)
         const QByteArrayList words = line.simplified().split(' ');
         const QByteArrayList cidr = words.value(3).split('/');
         const int prefix = cidr.value(1).toInt();
-        in_addr address{};
+        const QHostAddress address(text(cidr[0]));
         if (words.value(2) != "inet" || prefix < 1 || prefix > 32
-            || inet_pton(AF_INET, cidr[0].constData(), &address) != 1)
+            || address.protocol() != QAbstractSocket::IPv4Protocol)
             continue;
         const QByteArray subnet =
-            words[1] + ' ' + QByteArray::number(ntohl(address.s_addr) >> (32 - prefix)) + '/' + cidr[1];
+            words[1] + ' ' + QByteArray::number(address.toIPv4Address() >> (32 - prefix)) + '/' + cidr[1];
         if (!words.contains("secondary"))
             primaries.insert(subnet, text(cidr[0]));
         else if (primaries.contains(subnet))

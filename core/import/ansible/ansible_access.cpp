@@ -89,13 +89,11 @@ void takeAccess(const VariableView &view, const QString &name, Host &host, Impor
 
 bool isPrivateAddress(const QString &address)
 {
-    const std::optional<IpAddress> ip = parseIpAddress(address);
-    if (!ip)
-        return false;
-    const auto &bytes = ip->bytes;
-    if (ip->bits == 128)
-        return (bytes[0] & 0xFEU) == 0xFCU;
-    return bytes[0] == 10 || (bytes[0] == 172 && (bytes[1] & 0xF0U) == 16) || (bytes[0] == 192 && bytes[1] == 168);
+    const std::optional<QHostAddress> ip = parseIpAddress(address);
+    const auto isIn = [&](const char *network) {
+        return ip->isInSubnet(QHostAddress::parseSubnet(QLatin1String(network)));
+    };
+    return ip && (isIn("10.0.0.0/8") || isIn("172.16.0.0/12") || isIn("192.168.0.0/16") || isIn("fc00::/7"));
 }
 
 void shareAccess(Project &project)

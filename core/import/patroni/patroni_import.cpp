@@ -60,7 +60,7 @@ void takeEtcdAddresses(const ForeignText &list, QStringList &hosts, EtcdSettings
     bool isComplete = true;
     for (const QString &address : list.text.split(QLatin1Char(','), Qt::SkipEmptyParts)) {
         const QString host = hostOf(address);
-        const std::optional<IpAddress> ip = parseIpAddress(host);
+        const std::optional<QHostAddress> ip = parseIpAddress(host);
         const int port = portOf(address);
         if (host.isEmpty() || host == QLatin1String("localhost") || (ip && ip->isLoopback())) {
             isComplete = false;

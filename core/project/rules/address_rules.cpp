@@ -8,7 +8,7 @@ namespace {
 /// One spelling for every address, so that "::1" and "0:0:0:0:0:0:0:1" are found to be the same.
 QString canonical(const QString &address)
 {
-    const std::optional<IpAddress> ip = parseIpAddress(address);
+    const std::optional<QHostAddress> ip = parseIpAddress(address);
     return ip ? ip->toString() : address.toLower();
 }
 
@@ -28,12 +28,12 @@ bool checkForm(const QString &address, const QString &field, const QString &host
     else if (address.contains(QLatin1Char('/')))
         hint = Text::tr("Name one address, not a network.");
 
-    const std::optional<IpAddress> ip = parseIpAddress(address);
+    const std::optional<QHostAddress> ip = parseIpAddress(address);
     if (!ip && !isHostName(address)) {
         findings.problem("address", field, Text::tr("\"%1\" is not an address (%2)").arg(address, host), hint);
         return false;
     }
-    if (ip && ip->isUnspecified()) {
+    if (ip && isUnspecified(*ip)) {
         findings.problem("address", field, Text::tr("%1 stands for every address, not for %2").arg(address, host),
                          Text::tr("Use the address of the host itself."));
         return false;
@@ -43,7 +43,7 @@ bool checkForm(const QString &address, const QString &field, const QString &host
 
 bool isLoopback(const QString &address)
 {
-    const std::optional<IpAddress> ip = parseIpAddress(address);
+    const std::optional<QHostAddress> ip = parseIpAddress(address);
     return ip ? ip->isLoopback() : address.toLower() == QLatin1String("localhost");
 }
 

@@ -9,7 +9,7 @@ void checkHaproxy(const Project &project, Findings &findings)
 {
     static const QRegularExpression user(QStringLiteral(R"(\A[A-Za-z0-9_.@-]{1,64}\z)"));
     const HaproxySettings &haproxy = project.haproxy;
-    const std::optional<IpAddress> bind = parseIpAddress(haproxy.statsBind);
+    const std::optional<QHostAddress> bind = parseIpAddress(haproxy.statsBind);
     const bool everywhere = haproxy.statsBind == QLatin1String("*");
     const bool local = bind ? bind->isLoopback() : haproxy.statsBind == QLatin1String("localhost");
     const auto field = QStringLiteral("haproxy.stats_bind");

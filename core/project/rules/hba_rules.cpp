@@ -64,8 +64,8 @@ QString addressFault(const QString &address)
     const QString first = address.section(QLatin1Char(' '), 0, 0);
     if (words.contains(address) || parseIpNetwork(address) || first != address)
         return {};
-    if (const std::optional<IpAddress> one = parseIpAddress(address))
-        return Text::tr("For this one address write %1/%2.").arg(address).arg(one->bits);
+    if (const std::optional<QHostAddress> one = parseIpAddress(address))
+        return Text::tr("For this one address write %1/%2.").arg(address).arg(addressBits(*one));
     const QString name = address.startsWith(QLatin1Char('.')) ? address.mid(1) : address;
     static const QRegularExpression numbers(QStringLiteral(R"(\A[0-9./:]+\z)"));
     return isHostName(name) && !numbers.match(address).hasMatch()

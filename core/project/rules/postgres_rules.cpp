@@ -35,19 +35,20 @@ void checkClientNetworks(const QStringList &networks, Findings &findings)
         const QString field = QStringLiteral("postgres.client_networks[%1]").arg(i);
         const std::optional<IpNetwork> network = parseIpNetwork(networks[i]);
         if (!network) {
-            const std::optional<IpAddress> address = parseIpAddress(networks[i]);
-            findings.problem("client-network", field, Text::tr("\"%1\" is not a network").arg(networks[i]),
-                             address ? Text::tr("For this one address write %1/%2.").arg(networks[i]).arg(address->bits)
-                                     : Text::tr("Write it as 10.1.0.0/16 or fd00:1::/32."));
+            const std::optional<QHostAddress> address = parseIpAddress(networks[i]);
+            findings.problem(
+                "client-network", field, Text::tr("\"%1\" is not a network").arg(networks[i]),
+                address ? Text::tr("For this one address write %1/%2.").arg(networks[i]).arg(addressBits(*address))
+                        : Text::tr("Write it as 10.1.0.0/16 or fd00:1::/32."));
         } else if (network->prefix == 0) {
             findings.problem("client-network-any", field,
                              Text::tr("%1 lets the whole world try passwords").arg(networks[i]),
                              Text::tr("Name the networks of the clients."));
-        } else if (network->hasHostBits()) {
+        } else if (network->address != network->base()) {
             findings.warning(
                 "client-network-bits", field,
                 Text::tr("%1 means the whole network of /%2, not one address").arg(networks[i]).arg(network->prefix),
-                Text::tr("For one address use /%1.").arg(network->address.bits));
+                Text::tr("For one address use /%1.").arg(addressBits(network->address)));
         }
     }
 }

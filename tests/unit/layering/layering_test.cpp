@@ -255,6 +255,9 @@ std::vector<Confined> confinedLibraries()
          "^openssl/",
          {QStringLiteral("core/tls/certificate.cpp"), QStringLiteral("core/secrets/stored_password.cpp")}},
         {"libsodium", "^sodium", {QStringLiteral("core/secrets/sealed_box.cpp")}},
+        {"Qt Network",
+         "^(QHost|QtNetwork|QNetwork|QSsl|QTcp|QUdp|QDns)",
+         {QStringLiteral("core/project/network_address.h"), QStringLiteral("core/facts/host/host_parser.cpp")}},
         {"CLI11", "^CLI/", {QStringLiteral("app/howdahctl/")}},
     };
 }

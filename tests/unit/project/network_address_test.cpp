@@ -8,18 +8,18 @@ namespace {
 
 QString read(const char *text)
 {
-    const std::optional<IpAddress> address = parseIpAddress(QString::fromUtf8(text));
+    const std::optional<QHostAddress> address = parseIpAddress(QString::fromUtf8(text));
     return address ? address->toString() : QStringLiteral("none");
 }
 
 TEST(NetworkAddress, EveryAddressHasOneForm)
 {
     EXPECT_EQ(read("10.0.0.1"), QStringLiteral("10.0.0.1"));
-    EXPECT_EQ(read("::"), QStringLiteral("0:0:0:0:0:0:0:0"));
-    EXPECT_EQ(read("FD00::1"), QStringLiteral("fd00:0:0:0:0:0:0:1"));
+    EXPECT_EQ(read("::"), QStringLiteral("::"));
+    EXPECT_EQ(read("FD00::1"), QStringLiteral("fd00::1"));
     EXPECT_EQ(read("1:2:3:4:5:6:7:8"), QStringLiteral("1:2:3:4:5:6:7:8"));
     EXPECT_EQ(read("1:2:3:4:5:6:7::"), QStringLiteral("1:2:3:4:5:6:7:0"));
-    EXPECT_EQ(read("::ffff:10.0.0.1"), QStringLiteral("0:0:0:0:0:ffff:a00:1"));
+    EXPECT_EQ(read("::ffff:10.0.0.1"), QStringLiteral("::ffff:10.0.0.1"));
 }
 
 TEST(NetworkAddress, WhatIsNone)
@@ -27,6 +27,18 @@ TEST(NetworkAddress, WhatIsNone)
     for (const char *text : {"",
                              ".",
                              "1.2.3",
+                             "1:2:3:4:5:6:7:8::a",
+                             "10.1",
+                             "167772161",
+                             "0x0a.0.0.1",
+                             "10.0.0.010",
+                             " 1.2.3.4",
+                             "::ffff:010.0.0.1",
+                             "0x1::",
+                             "+1::",
+                             "00001::",
+                             "1::2:",
+                             ":1::2",
                              "1.2.3.4.5",
                              "01.2.3.4",
                              "256.0.0.1",
@@ -53,11 +65,13 @@ TEST(NetworkAddress, WhatIsNone)
 
 TEST(NetworkAddress, Networks)
 {
-    EXPECT_FALSE(parseIpNetwork(QStringLiteral("10.0.0.0/8"))->hasHostBits());
-    EXPECT_TRUE(parseIpNetwork(QStringLiteral("10.0.0.1/31"))->hasHostBits());
-    EXPECT_FALSE(parseIpNetwork(QStringLiteral("10.0.0.1/32"))->hasHostBits());
-    EXPECT_FALSE(parseIpNetwork(QStringLiteral("fd00::/9"))->hasHostBits());
-    EXPECT_TRUE(parseIpNetwork(QStringLiteral("fd80::/8"))->hasHostBits());
+    const auto base = [](const char *text) { return parseIpNetwork(QString::fromUtf8(text))->base().toString(); };
+    EXPECT_EQ(base("10.0.0.0/8"), "10.0.0.0");
+    EXPECT_EQ(base("10.0.0.1/31"), "10.0.0.0");
+    EXPECT_EQ(base("10.0.0.1/32"), "10.0.0.1");
+    EXPECT_EQ(base("10.0.0.1/0"), "0.0.0.0");
+    EXPECT_EQ(base("fd80::/9"), "fd80::");
+    EXPECT_EQ(base("fd80::/8"), "fd00::");
     for (const char *text : {"10.0.0.0/", "10.0.0.0/33", "10.0.0.0/-1", "10.0.0.0/08", "/8", "10.0.0.0/8/8", "::/129",
                              "10.0.0.0/99999999999"})
         EXPECT_FALSE(parseIpNetwork(QString::fromUtf8(text)).has_value()) << text;

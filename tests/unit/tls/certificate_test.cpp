@@ -14,11 +14,11 @@ Identity authority(const QString &name = QStringLiteral("CA of prod"))
 
 CertificateWish wish()
 {
-    return {QStringLiteral("pg1"),
-            {QStringLiteral("10.1.0.11"), QStringLiteral("fd00:0:0:0:0:0:0:1"), QStringLiteral("localhost"),
-             QStringLiteral("pg1")},
-            monday,
-            30};
+    return {
+        QStringLiteral("pg1"),
+        {QStringLiteral("10.1.0.11"), QStringLiteral("fd00::1"), QStringLiteral("localhost"), QStringLiteral("pg1")},
+        monday,
+        30};
 }
 
 TEST(Certificate, says_what_was_wished)

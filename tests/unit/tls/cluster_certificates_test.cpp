@@ -204,7 +204,7 @@ TEST(ClusterCertificates, of_members_name_the_way_that_clients_take)
     project.security.names = {"db.example.net", "fd00::5"};
     const QStringList names = certificateNames(project, project.hosts[0]);
     for (const char *name :
-         {"pg1", "10.1.0.11", "lb1", "10.1.0.20", "db.example.net", "fd00:0:0:0:0:0:0:5", "localhost", "127.0.0.1"})
+         {"pg1", "10.1.0.11", "lb1", "10.1.0.20", "db.example.net", "fd00::5", "localhost", "127.0.0.1"})
         EXPECT_TRUE(names.contains(QLatin1String(name))) << name;
     EXPECT_FALSE(certificateNames(project, project.hosts[1]).contains("lb1")) << "etcd is not behind the balancer";
 }

@@ -64,11 +64,13 @@ QString firstLabel(const QString &name)
 }
 
 /// Does the line of /etc/hosts concern this computer, or groups of hosts?
-bool isPassedOver(const IpAddress &ip)
+bool isPassedOver(const QHostAddress &ip)
 {
-    const bool multicast = ip.bits == 128 ? ip.bytes[0] == 0xFF : (ip.bytes[0] & 0xF0) == 0xE0;
-    const bool placeholder = ip.bits == 128 && ip.bytes[0] == 0xFE && ip.bytes[1] == 0; // "fe00::0 ip6-localnet"
-    return ip.isLoopback() || ip.isUnspecified() || multicast || placeholder || ip.bytes[0] == 255;
+    const auto isIn = [&](const char *network) {
+        return ip.isInSubnet(QHostAddress::parseSubnet(QLatin1String(network)));
+    };
+    return ip.isLoopback() || isUnspecified(ip) || ip.isMulticast() || isIn("255.0.0.0/8")
+           || isIn("fe00::/16"); // "fe00::0 ip6-localnet"
 }
 
 /// "192.0.2.11 pg1.example.net pg1": the short one of its names.

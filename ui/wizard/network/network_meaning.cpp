@@ -78,7 +78,7 @@ Meaning firewall(const Project &project)
 
 Meaning statistics(const Project &project)
 {
-    const std::optional<IpAddress> bind = parseIpAddress(project.haproxy.statsBind);
+    const std::optional<QHostAddress> bind = parseIpAddress(project.haproxy.statsBind);
     const bool local = bind ? bind->isLoopback() : project.haproxy.statsBind == QLatin1String("localhost");
     return {NetworkPage::tr("Statistics page"),
             local ? NetworkPage::tr("Seen on the load balancer alone, through an SSH tunnel: ssh -L %1:127.0.0.1:%1.")

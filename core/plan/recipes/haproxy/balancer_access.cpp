@@ -13,22 +13,22 @@ namespace {
 
 /// An address with a mask, which need not be contiguous in pg_hba.conf.
 struct AddressRange {
-    IpAddress address;
-    IpAddress mask;
+    QHostAddress address;
+    std::array<quint8, 16> mask{};
 };
 
 /// "10.1.0.0/16", "10.1.0.0 255.255.0.0" or "10.1.0.5".
 std::optional<AddressRange> parseRange(const QString &text)
 {
-    const std::optional<IpAddress> first = parseIpAddress(text.section(QLatin1Char(' '), 0, 0));
-    if (const std::optional<IpAddress> mask = parseIpAddress(text.section(QLatin1Char(' '), 1)); first && mask)
-        return AddressRange{*first, *mask};
-    const std::optional<IpNetwork> network = first ? IpNetwork{*first, first->bits} : parseIpNetwork(text);
+    const std::optional<QHostAddress> first = parseIpAddress(text.section(QLatin1Char(' '), 0, 0));
+    if (const std::optional<QHostAddress> mask = parseIpAddress(text.section(QLatin1Char(' '), 1)); first && mask)
+        return AddressRange{*first, addressBytes(*mask)};
+    const std::optional<IpNetwork> network = first ? IpNetwork{*first, addressBits(*first)} : parseIpNetwork(text);
     if (!network)
         return std::nullopt;
-    AddressRange range{network->address, {network->address.bits, {}}};
+    AddressRange range{network->address};
     for (int bit = 0; bit < network->prefix; ++bit)
-        range.mask.bytes[static_cast<std::size_t>(bit / 8)] |= static_cast<unsigned char>(0x80U >> (bit % 8));
+        range.mask[static_cast<std::size_t>(bit / 8)] |= static_cast<unsigned char>(0x80U >> (bit % 8));
     return range;
 }
 
@@ -45,10 +45,12 @@ AddressMatch matchAddress(const QString &column, const QString &source, bool isM
     const std::optional<AddressRange> client = parseRange(source);
     if (!rule || !client)
         return AddressMatch::Possible;
-    if (rule->address.bits != client->address.bits)
+    if (addressBits(rule->address) != addressBits(client->address))
         return AddressMatch::No;
-    for (std::size_t i = 0; i < rule->address.bytes.size(); ++i) {
-        if (((rule->address.bytes[i] ^ client->address.bytes[i]) & rule->mask.bytes[i] & client->mask.bytes[i]) != 0)
+    const auto ruleBytes = addressBytes(rule->address);
+    const auto clientBytes = addressBytes(client->address);
+    for (std::size_t i = 0; i < ruleBytes.size(); ++i) {
+        if (((ruleBytes[i] ^ clientBytes[i]) & rule->mask[i] & client->mask[i]) != 0)
             return AddressMatch::No;
     }
     return AddressMatch::Yes;

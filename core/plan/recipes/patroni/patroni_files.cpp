@@ -177,14 +177,14 @@ Map permanentSlots(const std::vector<LogicalSlot> &logicalSlots)
 
 bool listensElsewhere(const Host &host, const HostFacts &facts)
 {
-    const std::optional<IpAddress> own = parseIpAddress(host.memberAddress());
+    const std::optional<QHostAddress> own = parseIpAddress(host.memberAddress());
     if (!own || !facts.settings)
         return false;
     const QStringList bound =
         facts.settings->inForce.value(QStringLiteral("listen_addresses")).value.split(QLatin1Char(','));
     return std::ranges::all_of(bound, [&](const QString &entry) {
-        const std::optional<IpAddress> address = parseIpAddress(entry.trimmed());
-        return address && !address->isUnspecified() && address != own;
+        const std::optional<QHostAddress> address = parseIpAddress(entry.trimmed());
+        return address && !isUnspecified(*address) && address != own;
     });
 }
 
