@@ -29,6 +29,7 @@ howdah_core_library(recovery howdah_run howdah_cluster)
 howdah_core_library(history howdah_run howdah_cluster)
 howdah_core_library(workflow howdah_recovery howdah_adopt)
 
+target_link_libraries(howdah_base PRIVATE PkgConfig::sodium)
 # Qt Network is used for QHostAddress only. It loads its plugins (TLS, network information) on first use, which never happens.
 target_link_libraries(howdah_project PUBLIC Qt6::Network PRIVATE yaml-cpp::yaml-cpp)
 target_link_libraries(howdah_facts PRIVATE Qt6::Network)

@@ -1,6 +1,6 @@
 #include "core/base/secret.h"
 
-#include <cstring>
+#include <sodium.h>
 
 namespace howdah {
 
@@ -13,7 +13,7 @@ Secret::~Secret()
     {
         const QByteArray share = value_;
     }
-    explicit_bzero(value_.data(), static_cast<std::size_t>(value_.size()));
+    sodium_memzero(value_.data(), static_cast<std::size_t>(value_.size()));
 }
 
 } // namespace howdah
