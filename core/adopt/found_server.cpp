@@ -93,14 +93,13 @@ void takePatroniLine(const QString &word, const QString &rest, FoundPatroni &pat
 
 Result<FoundServer> parseFoundServer(const QByteArray &output)
 {
-    const QString obstacle = QStringLiteral("in the way of a take-over: ");
     FoundServer server;
     for (const QString &line : QString::fromUtf8(output).split(QLatin1Char('\n'))) {
         const QString word = line.section(QLatin1Char(' '), 0, 0);
         const QString rest = line.section(QLatin1Char(' '), 1);
         const QJsonObject json = QJsonDocument::fromJson(rest.toUtf8()).object();
-        if (line.startsWith(obstacle)) {
-            const QStringList halves = line.mid(obstacle.size()).split(QStringLiteral(" => "));
+        if (word == u"howdah-error" && rest.startsWith(u"adoption-blocked ")) {
+            const QStringList halves = rest.section(QLatin1Char(' '), 1).split(QStringLiteral(" => "));
             server.obstacles.push_back({ErrorKind::Blocked, halves.front(), halves.value(1), {}});
         } else if (word == u"data") {
             server.data = rest;

@@ -292,7 +292,7 @@ signatures() {
     frame read-errors
     # shellcheck disable=SC2069 # stderr is what is wanted
     bounded 10 head -qc 65536 "$@" 2>&1 >/dev/null
-    case $? in 124 | 137) printf 'timed out\n' ;; esac
+    case $? in 124 | 137) printf 'howdah-no-answer timed out\n' ;; esac
 }
 
 mounts() {
@@ -330,7 +330,7 @@ look_at() {
             bounded "$limit" find "$@" -maxdepth 0 $wanted -exec grep -abHZ '' {} + 2>/dev/null
             status=$?
         fi
-        case $status in 124 | 137) errors="no answer within $limit s" ;; esac
+        case $status in 124 | 137) errors="howdah-no-answer no answer within $limit s" ;; esac
     } 3>&1
     frame "$section-errors"
     printf '%s\n' "$errors"

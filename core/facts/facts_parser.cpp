@@ -130,10 +130,9 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
     facts.packagedClusters = std::move(*packaged);
 
     for (const char *firewall : {"firewall-ufw", "firewall-firewalld", "firewall-nft"}) {
-        if (sections.body(firewall).contains("no answer within 20 s: "))
+        if (const std::optional<QString> message = noAnswerIn(sections.body(firewall)))
             return fail(ErrorKind::Parse, FactsText::tr("the firewall does not tell its rules"),
-                        FactsText::tr("Is the host overloaded, or does its firewall hang? Then run again."),
-                        text(sections.body(firewall)).trimmed().section(QLatin1Char('\n'), -1));
+                        FactsText::tr("Is the host overloaded, or does its firewall hang? Then run again."), *message);
     }
     const QByteArrayList mark = entries(sections.body("firewall-mark"));
     if (!mark.isEmpty())

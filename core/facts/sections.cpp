@@ -87,6 +87,15 @@ QByteArrayList lines(const QByteArray &body)
     return list;
 }
 
+std::optional<QString> noAnswerIn(const QByteArray &body)
+{
+    const QByteArray marker("howdah-no-answer ");
+    const qsizetype at = body.indexOf(marker);
+    if (at < 0)
+        return std::nullopt;
+    return text(body.mid(at + marker.size())).section(QLatin1Char('\n'), 0, 0);
+}
+
 QString text(const QByteArray &bytes)
 {
     return QString::fromUtf8(bytes);

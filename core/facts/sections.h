@@ -39,6 +39,9 @@ private:
 /// Lines without their ends, without empty ones.
 [[nodiscard]] QByteArrayList lines(const QByteArray &body);
 
+/// The fact script prints "howdah-no-answer MESSAGE" if a program timed out or a server is down. Returns the message, which is for display only.
+[[nodiscard]] std::optional<QString> noAnswerIn(const QByteArray &body);
+
 /// What a host says is UTF-8 or near to it: bytes that are not become U+FFFD.
 [[nodiscard]] QString text(const QByteArray &bytes);
 

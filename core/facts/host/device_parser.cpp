@@ -125,7 +125,7 @@ bool hasReadError(const BlockDevice &device, const QByteArray &errors)
 /// Reading failed, and it is not said of which device: of any, then.
 bool hasUnknownReadError(const std::vector<BlockDevice> &devices, const QByteArray &errors)
 {
-    if (errors.contains("\ntimed out") || errors.startsWith("timed out"))
+    if (noAnswerIn(errors))
         return true;
     return !errors.trimmed().isEmpty() && std::none_of(devices.begin(), devices.end(), [&](const BlockDevice &device) {
         return hasReadError(device, errors);

@@ -73,8 +73,8 @@ bool saysAbsent(const QByteArray &error)
 Result<> parseFiles(const QByteArray &section, const QByteArrayList &asked, const QByteArray &records,
                     const QByteArray &content, const QByteArray &errors, QMap<QString, FileFact> &files)
 {
-    if (const QByteArray said = errors.trimmed(); said.startsWith("no answer within"))
-        return fail(ErrorKind::Parse, FactsText::tr("its files could not be read: %1").arg(text(said)),
+    if (const std::optional<QString> message = noAnswerIn(errors))
+        return fail(ErrorKind::Parse, FactsText::tr("its files could not be read: %1").arg(*message),
                     FactsText::tr("Is the host overloaded, or does a file system hang there? Then run again."));
     const QByteArrayList found = entries(records);
     if (found.size() % entriesOfARecord != 0)

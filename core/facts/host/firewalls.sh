@@ -9,7 +9,7 @@
 in_time() {
     bounded 20 "$@"
     status=$?
-    case $status in 124 | 137) echo "no answer within 20 s: $1" ;; esac
+    case $status in 124 | 137) echo "howdah-no-answer no answer within 20 s: $1" ;; esac
     return "$status"
 }
 

@@ -153,10 +153,10 @@ std::optional<LoginFault> parseLoginFault(const QByteArray &answer)
     const QString message = text(answer);
     const auto says = [&](const char *words) { return message.contains(QLatin1String(words)); };
     LoginFault fault;
-    fault.reason = reasonIn(message);
-    const bool isDown = says("FATAL:  the database system is") || says("timeout expired") || says("no answer within")
-                        || says("nothing listens") || says("Connection refused")
-                        || says("server closed the connection");
+    const std::optional<QString> noAnswer = noAnswerIn(answer);
+    fault.reason = noAnswer.value_or(reasonIn(message));
+    const bool isDown = says("FATAL:  the database system is") || says("timeout expired") || noAnswer
+                        || says("Connection refused") || says("server closed the connection");
     if (says("too many clients") || says("connection slots"))
         fault.kind = LoginFault::Kind::Full;
     else if (!isDown && concernsOnlyThisLogin(message))

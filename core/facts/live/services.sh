@@ -218,7 +218,7 @@ ask_postgres="$(cat core/facts/live/query_databases.sh)"
 # PSQL SOCKET-DIRECTORY-OR-ADDRESS: logs in anew, as a client does, and says why that fails.
 live_postgres() {
     runuser -u postgres -- timeout -k 1 "$((patience + 1))" sh -c "$ask_live" ask "$1" "$2" "$postgres_port" "$live_sql" "$patience" 2>&1
-    case $? in 124 | 137) printf 'psql: error: no answer within %s s\n' "$((patience + 1))" ;; esac
+    case $? in 124 | 137) printf 'howdah-no-answer no answer within %s s\n' "$((patience + 1))" ;; esac
 }
 
 # The statistics of HAProxy, over the first of its sockets that is there.
@@ -314,6 +314,6 @@ services() {
     done
     if [ "$live" = 1 ]; then
         # Without a socket that can be found: the port tells at least whether anybody answers.
-        if reach "$postgres_port"; then job postgres-live live_postgres "$psql" "$reach"; else job postgres-live echo 'nothing listens'; fi
+        if reach "$postgres_port"; then job postgres-live live_postgres "$psql" "$reach"; else job postgres-live echo 'howdah-no-answer nothing listens'; fi
     fi
 }

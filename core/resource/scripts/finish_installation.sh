@@ -12,7 +12,7 @@ finish_installation() {
     ! sshd_is_broken || "$@" || :
     for tree in /etc /usr /var /opt /boot; do [ ! -d "$tree" ] || sync -f "$tree"; done
     if sshd_is_broken; then
-        echo "sshd cannot start with the installed libraries: $complaint" >&2
+        echo "howdah-error sshd-broken $complaint" >&2
         exit 1
     fi
 }

@@ -6,7 +6,8 @@ namespace howdah {
 
 namespace {
 
-// Texts as Debian 12 and 13 print them with LC_ALL=C.UTF-8. Every row has a case in tests/cases/diagnosis/.
+// Messages of other programs are matched as Debian 12 and 13 print them with LC_ALL=C.UTF-8. Howdah's own scripts print
+// "howdah-error CODE [ARGUMENTS]" instead of a sentence. Every row has a case in tests/cases/diagnosis/.
 constexpr FailurePattern ofHost[] = {
     // The host itself.
     {u"No space left on device|You don't have enough free space in (\\S+)",
@@ -67,57 +68,57 @@ constexpr FailurePattern ofHost[] = {
                                             "postgres on a member, pgbackrest info lists the backups.")},
 
     // What the wait for a member has found out; the services complain of other things meanwhile.
-    {u"postgres cannot read the data directory (.+): (Permission denied|Input/output error)",
+    {u"^howdah-error data-unreadable (.+): (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the user postgres cannot read the data directory %1: %2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Do not move or remove it. Check its owner and permissions, and dmesg for disk errors. If "
                        "SELinux denies the access, run: sudo chcon -R -t postgresql_db_t %1. Then deploy again.")},
-    {u"and Patroni copies nothing while the cluster is paused",
+    {u"^howdah-error reinit-paused",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the data directory is incomplete, and Patroni copies nothing while the cluster is paused"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Resume it (howdahctl resume), then run again.")},
-    {u"and nobody leads the cluster whose data could be copied",
+    {u"^howdah-error reinit-no-leader",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the data directory is incomplete, and nobody leads the cluster whose data could be copied"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Bring a leader back first: howdahctl recover reads what every member has left.")},
-    {u"and nobody leads from whom they could be rewound",
+    {u"^howdah-error rewind-no-leader",
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
          "the data went another way than the cluster's, and nobody leads from whom they could be rewound"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Bring a leader back first: howdahctl recover reads what every member has left.")},
-    {u"was cut off from etcd while it made the cluster, and lacks its roles",
+    {u"^howdah-error bootstrap-lost-etcd",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Patroni was cut off from etcd while it made the cluster"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Run again: the cluster is finished then.")},
-    {u"for \\d+ s no member has taken the lead",
+    {u"^howdah-error no-leader-elected",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "PostgreSQL runs, but no member takes the lead"),
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
          "Patroni's log says why (howdahctl logs): a pause, tags, or a synchronous member that is missing.")},
-    {u"(\\d+ MiB) there is no room for another copy: remove (\\S+)",
+    {u"^howdah-error reinit-no-space (\\d+ MiB) (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "what an interrupted copy left (%1) leaves no room for another one"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Look at %2 on this host and remove it, then run again.")},
-    {u"and yet a program uses (\\S+)",
+    {u"^howdah-error data-in-use (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the data directory is incomplete, and a program uses %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Is it being restored? Patroni was stopped on this host and stays so: wait "
                                             "for that program's end, then run again.")},
-    {u"etcd remembers an earlier cluster of this name",
+    {u"^howdah-error etcd-earlier-cluster",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "etcd remembers an earlier cluster of this name, whose data no member has"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Bring the data back if it can be had (is a disk not mounted, or was the directory moved "
                        "aside?). To begin with an empty cluster instead, make Patroni forget the old one: pc remove, "
                        "with the cluster's name, on this host.")},
-    {u"the repository belongs to an earlier cluster (\\S+)",
+    {u"^howdah-error repository-earlier-cluster (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the repository belongs to an earlier cluster %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "To have its data back, set backup.start_from_backup in the project. To begin with an empty "
                        "cluster, set another backup.path: the old backups stay where they are.")},
-    {u"nobody leads the cluster, so there is no data to copy",
+    {u"^howdah-error replica-no-leader",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "nobody leads the cluster, so there is no data to copy"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Deploy again when a member leads. Where none comes to lead: howdahctl "
                                             "recover reads what every member has left.")},
-    {u"the watchdog cannot be used: (.*)",
+    {u"^howdah-error watchdog-unusable (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the required watchdog cannot be used: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Give the host a watchdog that no other program uses, or set "
                                             "patroni.watchdog to automatic. Then deploy again.")},
@@ -125,7 +126,7 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the project wants a watchdog, and this host has none that works"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "A virtual machine can be given one (/dev/watchdog); in a container there "
                                             "is none. Otherwise set patroni.watchdog to automatic, and run again.")},
-    {u"the data directory is incomplete|could not open file \"global/pg_filenode\\.map\"",
+    {u"^howdah-error data-incomplete|could not open file \"global/pg_filenode\\.map\"",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the data directory is incomplete, as after an initdb or a copy that was interrupted"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
@@ -139,7 +140,7 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
          "A replica: copy it anew (howdahctl reinit). To return there: howdahctl restore with --timeline.")},
-    {u"has tablespaces, whose copy would lie where they are",
+    {u"^howdah-error restore-tablespaces",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the cluster has tablespaces, which cannot be restored beside it"),
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",

@@ -8,26 +8,26 @@ namespace {
 
 // What apt, dpkg and dnf say, and the scripts of an update and of a take-over.
 constexpr FailurePattern ofPackages[] = {
-    {u"in the way of a take-over: (.*) => (.*)",
+    {u"^howdah-error adoption-blocked (.*) => (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the server cannot be taken over: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "It runs as before. The way out: %2.")},
-    {u"libraries that the leader uses are missing: (.*)",
+    {u"^howdah-error libraries-missing (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host lacks what the leader uses: %1"),
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
          "Install the packages in the versions that the leader has, and deploy again. If only newer "
          "versions are available, remove this host from the project, run howdahctl update, and add it again.")},
-    {u"files that the leader uses are missing: (.*)",
+    {u"^howdah-error files-missing (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host lacks what the leader uses: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Copy the files from the leader (dictionaries are in tsearch_data), generate the locales, and "
                        "create the directories with the owner postgres. Then deploy again.")},
-    {u"sshd cannot start with the installed libraries: (.*)",
+    {u"^howdah-error sshd-broken (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "new SSH logins to this host fail after the package installation: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "From an open session or the host's console, install an openssh-server that matches the "
                        "installed OpenSSL. Check it with sshd -t, then run again.")},
-    {u"the update stops(?: after \\d+ s)?: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the update cannot go on: %1"),
+    {u"^howdah-error update-blocked (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the update cannot go on: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "No further host was touched. howdahctl status says more; when that is settled, update again.")},
     {u"Could not get lock (\\S+?)\\.? +It is held by process (\\d+ \\([^)]*\\))",

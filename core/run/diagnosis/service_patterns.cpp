@@ -110,7 +110,7 @@ constexpr FailurePattern ofServices[] = {
     {u"\\[027\\]: (.*)|\\[03[127]\\]: (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "pgBackRest's settings are not accepted: %1%2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the options in pgbackrest.conf.")},
-    {u"\\[028\\]: (.*)|\\[051\\]: (.*)|the archive of stanza \\S+ is not this cluster's",
+    {u"\\[028\\]: (.*)|\\[051\\]: (.*)|^howdah-error stanza-foreign",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the stanza in the repository belongs to another cluster"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Never delete it unseen: another cluster may need it. Use another stanza "
                                             "name or repository path, or run stanza-upgrade after a major upgrade.")},
@@ -125,7 +125,7 @@ constexpr FailurePattern ofServices[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Stop it (through Patroni) and run again.")},
     {u"\\[040\\]: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the directory is not empty: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Move its contents away; Howdah deletes no data.")},
-    {u"the creation of stanza (\\S+) was interrupted, and this pgBackRest cannot complete it",
+    {u"^howdah-error stanza-incomplete (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the creation of stanza %1 was interrupted, and this pgBackRest version cannot complete it"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",

@@ -15,6 +15,6 @@ began=$(now) told=
 bear() {
     [ "$told" = "$2" ] || echo "waiting: $2"
     told=$2
-    [ $(($(now) - began)) -lt "$1" ] || { echo "the update stops after $1 s: $2" >&2 && exit 1; }
+    [ $(($(now) - began)) -lt "$1" ] || { echo "howdah-error update-blocked $2" >&2 && exit 1; }
     sleep 1
 }

@@ -153,9 +153,9 @@ TEST(ParseFacts, units_are_known_by_the_name_that_was_asked)
 
 TEST(ParseFacts, silence_of_a_firewall_is_not_one_without_rules)
 {
-    const auto silent =
-        parseFacts(QStringLiteral("pg1"),
-                   scriptOutput({{"firewall-firewalld", "running\nno answer within 20 s: firewall-cmd\n"}}));
+    const auto silent = parseFacts(
+        QStringLiteral("pg1"),
+        scriptOutput({{"firewall-firewalld", "running\nhowdah-no-answer no answer within 20 s: firewall-cmd\n"}}));
     ASSERT_FALSE(silent);
     EXPECT_EQ(silent.error().what, QStringLiteral("pg1: the firewall does not tell its rules"));
 }

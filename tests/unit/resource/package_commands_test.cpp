@@ -92,7 +92,7 @@ TEST_F(PackageCommands, an_sshd_that_no_longer_starts_fails_the_step)
     given("no-openssh");
     const ScriptRun result = run(dnfManager().install({"postgresql17-contrib"}, "/var/lib/howdah/packages"));
     EXPECT_EQ(result.status, 1);
-    EXPECT_THAT(result.err.toStdString(), HasSubstr("sshd cannot start with the installed libraries: OpenSSL"));
+    EXPECT_THAT(result.err.toStdString(), HasSubstr("howdah-error sshd-broken OpenSSL"));
 }
 
 TEST_F(PackageCommands, other_complaints_of_sshd_are_ignored)

@@ -25,7 +25,7 @@ in_each_database() {
 }
 
 # WHAT WAY-OUT
-obstacle() { printf 'in the way of a take-over: %s => %s\n' "$1" "$2"; }
+obstacle() { printf 'howdah-error adoption-blocked %s => %s\n' "$1" "$2"; }
 
 # DATA: fails where the server cannot even be asked.
 can_be_asked() {

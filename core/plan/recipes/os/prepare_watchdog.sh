@@ -5,7 +5,7 @@
 device=$1 owner=$2 required=$3
 unusable() {
     echo "the watchdog cannot be used: $1" >&2
-    [ -z "$required" ] || exit 1
+    [ -z "$required" ] || { echo "howdah-error watchdog-unusable $1" >&2; exit 1; }
     exit 0
 }
 # udev may still set the owner of a new device.

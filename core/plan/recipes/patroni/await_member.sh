@@ -51,7 +51,7 @@ may_be_rewound() {
         return
     fi
     [ "$(grep -c "$strayed" <<<"${told##*Lock owner: None}")" -lt 3 ] || return 1
-    [[ $((SECONDS - led)) -lt 180 || ${told##*Lock owner: } != None* ]] || fail "the data went another way than the cluster's, and nobody leads from whom they could be rewound"
+    [[ $((SECONDS - led)) -lt 180 || ${told##*Lock owner: } != None* ]] || fail "howdah-error rewind-no-leader"
 }
 is_in_use() {
     real=$(readlink -f "$data")
@@ -60,28 +60,28 @@ is_in_use() {
 # Is there a leader whose data Patroni would copy now? And room for it beside what is there?
 can_be_copied() {
     ask /cluster 2>/dev/null || return 1
-    [[ $answer != *'"pause": true'* ]] || fail "$1, and Patroni copies nothing while the cluster is paused"
+    [[ $answer != *'"pause": true'* ]] || fail "howdah-error reinit-paused"
     if [[ $answer != *'"role": "leader"'* && $answer != *'"role": "standby_leader"'* ]]; then
-        [ $((SECONDS - led)) -lt 120 ] || fail "$1, and nobody leads the cluster whose data could be copied"
+        [ $((SECONDS - led)) -lt 120 ] || fail "howdah-error reinit-no-leader"
         return 1
     fi
     left=$(du -sk "$data" | cut -f 1)
     [ "$left" -lt "$(df --output=avail -k "$data" | tail -n 1)" ] ||
-        fail "$1, and beside its $((left / 1024)) MiB there is no room for another copy: remove $data"
+        fail "howdah-error reinit-no-space $((left / 1024)) MiB $data"
 }
-# CAUSE: what is there is of no use.
+# CAUSE ERROR: the data directory is unusable. ERROR is printed if it may not be moved aside.
 begin_anew() {
-    [ -n "$anew" ] || fail "$1"
+    [ -n "$anew" ] || fail "$2"
     if [ "$anew" = bootstrap ]; then
-        nobody_ever_led || fail "$1"
+        nobody_ever_led || fail "$2"
     else
-        [ "$anew" = copy ] || was_recovered || fail "$1"
-        can_be_copied "$1" || return 0
+        [ "$anew" = copy ] || was_recovered || fail "$2"
+        can_be_copied || return 0
     fi
     # Whoever started this may be gone, and another run be at work here: then nobody reads this, and it ends here.
     echo "$1: it is made anew" || exit
     systemctl stop "$unit"
-    ! is_in_use || fail "$1, and yet a program uses $data"
+    ! is_in_use || fail "howdah-error data-in-use $data"
     if [ "$anew" = bootstrap ]; then
         printf '%s\nYes I am aware\n' "$scope" | run_patronictl 60 "/etc/patroni_$scope.yml" remove "$scope" || fail "the keys of $scope could not be removed from etcd"
     fi
@@ -111,12 +111,12 @@ judge_by_journal() {
     # One that shall lead is the first to start, so there is nobody to wait for but who began in vain. The key of a leader that died is gone
     # in 30 s.
     if [ "$path" = /primary ] && often 'waiting for leader to bootstrap' 6; then
-        begin_anew "etcd remembers an earlier cluster of this name"
+        begin_anew "etcd remembers an earlier cluster of this name" "howdah-error etcd-earlier-cluster"
     fi
     # Without data there is nothing to start from, and who could lead may never do so. One that still replays its WAL is waited for.
     if [ "$path" != /primary ] && [ $((SECONDS - led)) -ge 300 ] && [[ ${told##*$'\n'} == *'waiting for leader to bootstrap'* ]] &&
         ask /cluster 2>/dev/null && [[ $answer != *'leader"'* && $answer != *'"state": "starting"'* ]]; then
-        fail "nobody leads the cluster, so there is no data to copy"
+        fail "howdah-error replica-no-leader"
     fi
     # Cut off from etcd while it makes the cluster, Patroni turns its new server into a replica, and then waits for the end of a recovery that
     # has none. Started again it takes the lead, and makes no roles any more.
@@ -127,14 +127,14 @@ judge_by_journal() {
     fi
     # Patroni reports a pg_control that it may not read as it does a missing one.
     if [[ $told =~ global/pg_control\"[^:]*:\ (Permission\ denied|Input/output\ error) ]]; then
-        fail "postgres cannot read the data directory $data: ${BASH_REMATCH[1]}"
+        fail "howdah-error data-unreadable $data: ${BASH_REMATCH[1]}"
     fi
     # In this order initdb makes pg_control, the map that every connection needs, and the database that Patroni connects to. A copy brings
     # pg_control last. Without it Patroni finds no system identifier. None of it was flushed when the power went.
     if often 'system ID is invalid' 2 || often 'FATAL: .*could not open file "global/pg_filenode.map"' 3 ||
         often 'FATAL: .*database "postgres" does not exist' 3 ||
         { often 'PANIC: .*could not locate a valid checkpoint record' 1 && ! may_be_rewound; }; then
-        begin_anew "the data directory is incomplete"
+        begin_anew "the data directory is incomplete" "howdah-error data-incomplete"
     fi
 }
 # As WaitTeller takes it. Not from the journal: a line there may be any client's.
@@ -204,9 +204,9 @@ another_leads() {
 }
 runs=$SECONDS
 until leads || { [ -n "$member" ] && another_leads; }; do
-    [ $((SECONDS - runs)) -lt 180 ] || fail "PostgreSQL runs here, but for 180 s no member has taken the lead"
+    [ $((SECONDS - runs)) -lt 180 ] || fail "howdah-error no-leader-elected"
     tell_now_and_then echo leader
     sleep 0.3
 done
 # A run that began with this state makes the roles next.
-[ -z "$restarted" ] || [ -n "$anew" ] || fail "$cut_off, and lacks its roles"
+[ -z "$restarted" ] || [ -n "$anew" ] || fail "howdah-error bootstrap-lost-etcd"

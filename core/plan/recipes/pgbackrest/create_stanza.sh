@@ -33,7 +33,7 @@ create "$@" --repo1-type=posix --repo1-path="$aside"
 ours=$(whose --repo1-type=posix --repo1-path="$aside")
 found=$(whose)
 [ "$found" = "$ours" ] || {
-    echo "the archive of stanza $stanza is not this cluster's" >&2
+    echo "howdah-error stanza-foreign $stanza" >&2
     exit "$status"
 }
 echo "the making of stanza $stanza was cut off, and is brought to its end"
@@ -41,7 +41,7 @@ repository --raw repo-put "backup/$stanza/backup.info" <"$aside/backup/$stanza/b
     put=$?
     # 48: no such command, from pgBackRest 2.60 on.
     [ "$put" -eq 48 ] || exit "$put"
-    echo "the creation of stanza $stanza was interrupted, and this pgBackRest cannot complete it" >&2
+    echo "howdah-error stanza-incomplete $stanza" >&2
     exit "$status"
 }
 create "$@"

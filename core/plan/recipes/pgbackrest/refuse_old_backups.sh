@@ -7,5 +7,5 @@
 known=$(query_pgbackrest '' --io-timeout=10 repo-ls "backup/$1")
 [ -n "$known" ] || exit 0
 newest=$(printf '%s\n' "$known" | grep -E '^[0-9]{8}-[0-9]{6}F' | tail -n 1)
-echo "the repository belongs to an earlier cluster $1 (newest backup: ${newest:-none})" >&2
+echo "howdah-error repository-earlier-cluster $1 (newest backup: ${newest:-none})" >&2
 exit 1

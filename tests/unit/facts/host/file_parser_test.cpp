@@ -132,7 +132,7 @@ TEST_F(Files, what_cannot_be_looked_at_is_not_absent)
 TEST_F(Files, a_host_that_was_too_slow_is_told_as_such)
 {
     const QByteArray cut = record({"/a", "f", "644", "root", "root", "6", "", ""});
-    const Result<> parsed = parse({"/a", "/b"}, cut, "no answer within 30 s\n");
+    const Result<> parsed = parse({"/a", "/b"}, cut, "howdah-no-answer no answer within 30 s\n");
     ASSERT_FALSE(parsed);
     EXPECT_EQ(parsed.error().what, QStringLiteral("its files could not be read: no answer within 30 s"));
     EXPECT_FALSE(parsed.error().hint.isEmpty());

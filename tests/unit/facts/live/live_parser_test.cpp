@@ -111,8 +111,8 @@ TEST(LoginFault, is_read_off_what_psql_says)
     EXPECT_EQ(refused->kind, Kind::Silent);
     EXPECT_EQ(refused->reason, "Connection refused");
     EXPECT_EQ(kindOf("psql: error: connection to server on socket \"/s\" failed: timeout expired"), Kind::Silent);
-    EXPECT_EQ(kindOf("psql: error: no answer within 7 s"), Kind::Silent);
-    EXPECT_EQ(kindOf("nothing listens"), Kind::Silent);
+    EXPECT_EQ(kindOf("howdah-no-answer no answer within 7 s"), Kind::Silent);
+    EXPECT_EQ(kindOf("howdah-no-answer nothing listens"), Kind::Silent);
     EXPECT_EQ(kindOf("psql: error: … failed: FATAL:  the database system is shutting down"), Kind::Silent);
     EXPECT_EQ(kindOf("psql: error: … failed: FATAL:  Peer authentication failed for user \"postgres\""), Kind::Barred);
     EXPECT_EQ(kindOf("psql: error: … failed: fe_sendauth: no password supplied"), Kind::Barred);

@@ -6,11 +6,14 @@
 #include <gmock/gmock.h>
 
 #include <QDir>
+#include <QDirIterator>
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
+
+#include <set>
 
 namespace howdah::test::diagnosis_test {
 
@@ -46,6 +49,14 @@ std::vector<Case> cases()
         all.push_back({name, document.object()});
     }
     return all;
+}
+
+/// "howdah-error CODE", or Stop("CODE", …) in verified_restore.py, which adds the prefix when it exits.
+void addErrorCodes(const QString &text, std::set<std::string> &codes)
+{
+    static const QRegularExpression code(QStringLiteral(R"((?:howdah-error |\bStop\(")([a-z][a-z0-9-]*))"));
+    for (const QRegularExpressionMatch &match : code.globalMatch(text))
+        codes.insert(match.captured(1).toStdString());
 }
 
 } // namespace
@@ -90,6 +101,25 @@ TEST(Diagnosis, EveryPatternIsValidAndDecidesACase)
     for (std::size_t i = 0; i < decides.size(); ++i)
         EXPECT_TRUE(decides[i]) << "no case in tests/cases/diagnosis is decided by: "
                                 << expressions[i].pattern().toStdString();
+}
+
+TEST(Diagnosis, ScriptsAndPatternsHaveTheSameErrorCodes)
+{
+    std::set<std::string> printed;
+    for (const char *folder : {"/core", "/templates"}) {
+        QDirIterator files(test::sourcePath(QLatin1String(folder)), QDir::Files, QDirIterator::Subdirectories);
+        while (files.hasNext()) {
+            QFile file(files.next());
+            ASSERT_TRUE(file.open(QIODevice::ReadOnly)) << file.fileName().toStdString();
+            if (!file.fileName().contains("/core/run/diagnosis/"))
+                addErrorCodes(QString::fromUtf8(file.readAll()), printed);
+        }
+    }
+    std::set<std::string> diagnosed;
+    for (const FailurePattern &pattern : failurePatterns())
+        addErrorCodes(pattern.expression.toString(), diagnosed);
+    ASSERT_FALSE(printed.empty());
+    EXPECT_THAT(printed, testing::ContainerEq(diagnosed));
 }
 
 TEST(Diagnosis, ExplainsAFailureByTheEndOfItsOutput)

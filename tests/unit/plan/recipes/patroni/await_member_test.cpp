@@ -131,25 +131,26 @@ TEST_F(AwaitMember, patroni_that_was_cut_off_in_its_bootstrap_is_started_again_o
     EXPECT_EQ(done(), "restart patroni_shop.service\n");
 
     QFile::remove(host_.filePath("answer-primary"));
-    expectLeftAlone(await(MemberStart::Bootstrap, false), "lacks its roles"); // which only another run makes
+    expectLeftAlone(await(MemberStart::Bootstrap, false),
+                    "howdah-error bootstrap-lost-etcd"); // which only another run makes
 }
 
 TEST_F(AwaitMember, without_leave_it_only_tells)
 {
-    expectLeftAlone(await(MemberStart::Bootstrap, false), "the data directory is incomplete");
+    expectLeftAlone(await(MemberStart::Bootstrap, false), "howdah-error data-incomplete");
     EXPECT_EQ(done(), QByteArray());
 }
 
 TEST_F(AwaitMember, what_may_have_been_a_cluster_is_left_alone)
 {
     write("answer-config", "HTTP/1.0 200 OK\n");
-    expectLeftAlone(await(MemberStart::Bootstrap), "the data directory is incomplete");
+    expectLeftAlone(await(MemberStart::Bootstrap), "howdah-error data-incomplete");
     write("answer-config", "HTTP/1.0 502 Bad Gateway\n");
 
     for (const char *sign : {"data_shop/base/5/16385", "data_shop/base/5/16391.1", "data_shop/backup.manifest",
                              "data_shop/pg_wal/000000010000000000000009"}) {
         write(sign, "");
-        expectLeftAlone(await(MemberStart::Bootstrap), "the data directory is incomplete");
+        expectLeftAlone(await(MemberStart::Bootstrap), "howdah-error data-incomplete");
         EXPECT_TRUE(QFile::remove(host_.filePath(sign))) << sign;
     }
     EXPECT_EQ(done(), QByteArray());
@@ -161,7 +162,7 @@ TEST_F(AwaitMember, a_directory_in_which_a_program_works_is_left_alone)
     restore.setWorkingDirectory(data() + "/base");
     restore.start("/bin/sleep", {"600"});
     ASSERT_TRUE(restore.waitForStarted());
-    expectLeftAlone(await(MemberStart::Bootstrap), "and yet a program uses");
+    expectLeftAlone(await(MemberStart::Bootstrap), "howdah-error data-in-use");
     restore.kill();
     restore.waitForFinished();
 }
@@ -186,9 +187,9 @@ TEST_F(AwaitMember, a_copy_that_patroni_recovered_like_a_leader_is_copied_anew)
                                + "\nLatest checkpoint's TimeLineID:       " + timeline + "\nTEXT\n");
     };
     control("shut down in recovery", "3");
-    expectLeftAlone(await(MemberStart::Rejoin, false), "the data directory is incomplete");
+    expectLeftAlone(await(MemberStart::Rejoin, false), "howdah-error data-incomplete");
     control("in production", "4");
-    expectLeftAlone(await(MemberStart::Rejoin, false), "the data directory is incomplete");
+    expectLeftAlone(await(MemberStart::Rejoin, false), "howdah-error data-incomplete");
     EXPECT_EQ(done(), QByteArray());
 
     control("shut down", "3");
@@ -229,7 +230,7 @@ TEST_F(AwaitMember, data_that_went_another_way_need_a_leader)
 {
     write("journal", QByteArray("INFO: Lock owner: None; I am pg1\n") + strayed);
     qputenv("SECONDS", "180"); // bash goes on counting there
-    expectLeftAlone(await(MemberStart::Rejoin, false), "nobody leads from whom they could be rewound");
+    expectLeftAlone(await(MemberStart::Rejoin, false), "howdah-error rewind-no-leader");
     qunsetenv("SECONDS");
 }
 
@@ -311,7 +312,7 @@ TEST_F(AwaitMember, a_data_directory_that_cannot_be_read_is_not_incomplete)
     write("journal", QByteArray("pg_controldata: error: could not open file \"" + data().toUtf8()
                                 + "/global/pg_control\" for reading: Permission denied\n" + incomplete)
                          .repeated(2));
-    expectLeftAlone(await(MemberStart::Replica), "postgres cannot read the data directory");
+    expectLeftAlone(await(MemberStart::Replica), "howdah-error data-unreadable");
     EXPECT_EQ(done(), QByteArray());
 }
 
@@ -330,7 +331,7 @@ TEST_F(AwaitMember, nobody_waits_for_ever_for_a_leader_to_copy_from)
     write("journal", "INFO: waiting for leader to bootstrap\n");
     write("answer-cluster", "HTTP/1.0 200 OK\n\n{\"members\": [{\"name\": \"pg1\", \"role\": \"replica\"}]}");
     qputenv("SECONDS", "300"); // bash goes on counting there
-    expectLeftAlone(await(MemberStart::Election), "nobody leads the cluster, so there is no data to copy");
+    expectLeftAlone(await(MemberStart::Election), "howdah-error replica-no-leader");
     qunsetenv("SECONDS");
 }
 
@@ -359,7 +360,7 @@ TEST_F(AwaitMember, a_paused_cluster_copies_nothing)
     write("answer-cluster", R"(HTTP/1.0 200 OK
 
 {"members": [{"name": "pg1", "role": "leader", "state": "running"}], "pause": true, "scope": "shop"})");
-    expectLeftAlone(await(MemberStart::Replica), "while the cluster is paused");
+    expectLeftAlone(await(MemberStart::Replica), "howdah-error reinit-paused");
     EXPECT_EQ(done(), QByteArray());
 }
 

@@ -81,7 +81,7 @@ TEST_F(CreateStanza, a_pgbackrest_without_repo_put_reports_the_interrupted_stanz
     put("../without-repo-put");
     const ScriptRun run = runHere(createStanza(fullProject()), {}, host_.path());
     EXPECT_EQ(run.status, damaged);
-    EXPECT_TRUE(run.err.contains("cannot complete it")) << run.err.toStdString();
+    EXPECT_TRUE(run.err.contains("howdah-error stanza-incomplete prod")) << run.err.toStdString();
     EXPECT_EQ(in("archive/prod/archive.info"), ours);
 }
 

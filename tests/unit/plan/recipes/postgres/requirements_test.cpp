@@ -58,8 +58,8 @@ TEST(Requirements, TheScriptNamesWhatIsMissing)
                                  {"locale", "xx_XX.utf8", "lc_time"},
                                  {"directory", root.filePath("$(new)"), "archive_command"}});
     EXPECT_EQ(unmet.status, 1);
-    for (const char *text : {"libraries that the leader uses are missing: library $libdir/ext-1 (database a b)",
-                             "gone.syn", "xx_XX.utf8 (lc_time)", "/$(new) (archive_command)"})
+    for (const char *text : {"howdah-error libraries-missing library $libdir/ext-1 (database a b)", "gone.syn",
+                             "xx_XX.utf8 (lc_time)", "/$(new) (archive_command)"})
         EXPECT_THAT(unmet.err.toStdString(), HasSubstr(text));
 }
 
