@@ -26,6 +26,7 @@ QString valueOf(const QByteArray &output, const char *key)
 
 } // namespace
 
+// It uses a role of its own, so that none of the cluster's passwords is sent over the network.
 Result<Proof> proveService(const Project &project, const Host &balancer, Transport &leader, std::stop_token stop)
 {
     const QString &address = balancer.memberAddress();

@@ -308,6 +308,9 @@ int leaderTimeline(const ClusterStatus &status, const ClusterFacts &facts)
     return own[QLatin1String("timeline")].toInt(leader == nullptr ? 0 : leader->timeline);
 }
 
+// The copy is promoted with an empty archive_command, so it can be verified while its new timeline waits in pg_wal. If the restore is interrupted,
+// `recover` repairs it (cut_restore.h): before the copy has replaced a data directory, the old ones get their names back, because only the old
+// leader has the last rows; afterwards the restore is completed. No replica is built before there is a backup on the new timeline.
 RecoveryPicture restorePicture(const Project &project, const ClusterFacts &facts, RestoreOrder order,
                                const QDateTime &now)
 {

@@ -4,6 +4,7 @@
 // The charts are open, with half an hour in them, and so is Activity, with as many sessions as it shows at most.
 //
 //   bench_monitor [SECONDS [--alone]]      --alone: without charts and Activity
+// The budget, in the build of the packages: 3 % of a core, and 16 ms for a frame.
 
 #include "core/facts/gather.h"
 #include "tests/support/ui/samples.h"

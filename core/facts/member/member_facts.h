@@ -12,7 +12,7 @@ namespace howdah {
 
 /// Something outside the data directory that a server needs. Replication does not copy it.
 struct Requirement {
-    QString kind;     ///< see check_requirements in requirements.sh
+    QString kind;     ///< see check_requirements in check_requirements.sh
     QString name;     ///< "$libdir/postgis-3", "sv_SE.utf8", "/srv/log"
     QString setting;  ///< the parameter that refers to it, if any
     QString object{}; ///< otherwise the database, tablespace or slot that uses it: "database shop"

@@ -63,6 +63,8 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     return request;
 }
 
+// The expensive checks run only on the primary, with a time limit. They list the repository, and never download WAL or data files. An ordinary
+// poll reads only what PostgreSQL has in shared memory. A check that does not complete is reported as unknown.
 FactRequest healthRequest(const Project &project, const Host &host)
 {
     FactRequest request = watchRequest(project, host, Look::Repository);

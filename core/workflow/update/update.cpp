@@ -67,6 +67,9 @@ Plan planRefresh(const Project &project, const ClusterFacts &facts, const PlanIn
     return builder.finish(Redactor(inputs.secrets));
 }
 
+// A run that is interrupted after the packages leaves a mark below /run, which tells the next run what to restart; a reboot restarts it too, and
+// clears the mark. Each step checks at its own time whether the cluster can spare the host, and which member is the leader. Read-only connections
+// are not drained first: that needs an admin socket of HAProxy, and Howdah configures a read-only one.
 Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs, bool system)
 {
     PlanBuilder builder;

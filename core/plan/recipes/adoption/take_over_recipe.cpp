@@ -147,6 +147,9 @@ void planRename(const PlanContext &context, const Host &host, const QStringList 
 
 } // namespace
 
+// Everything that can fail comes before the old server stops. Stopping it, renaming its data directory and starting Patroni are one detached
+// command, and templates/give-back undoes it without Howdah. Another Patroni's cluster is paused, which makes it a primary with standbys. Its DCS
+// is not joined, because it may be Consul, shared, or without TLS. The new etcd runs next to it (Project::etcdUnit), and the old one is the rollback.
 void planTakeOver(const PlanContext &context, PlanBuilder &plan)
 {
     if (!isAdopted(context.project) || context.leader == nullptr)

@@ -11,6 +11,8 @@
 
 namespace howdah {
 
+// A replaced certificate goes on a revocation list that etcd enforces, after every host has the new certificates. etcd is restarted for it,
+// because a connection outlives its certificate.
 void planRevocation(const PlanContext &context, PlanBuilder &plan)
 {
     using namespace std::chrono_literals;

@@ -6,6 +6,8 @@
 
 namespace howdah {
 
+// A firewall is never disabled or opened widely. Each source gets the ports that its roles need, in rules that carry the cluster's mark. Other
+// rules are neither changed nor relied on. What would require editing them is a finding of `check`, with the commands.
 void planFirewall(const PlanContext &context, PlanBuilder &plan)
 {
     const QString &cluster = context.project.cluster;

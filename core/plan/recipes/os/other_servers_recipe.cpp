@@ -92,6 +92,8 @@ void refuseStranger(const PlanContext &context, const Host &host, StepBuilder &s
 
 } // namespace
 
+// A server belongs to the cluster by its data directory, never by its port. Debian's default cluster starts at boot, and would take the port
+// on every member after a power failure. This keeps it from starting. Its data is not touched, nor, without permission, a server that is in use.
 void planOtherServers(const PlanContext &context, PlanBuilder &plan)
 {
     const int port = context.project.postgres.port;

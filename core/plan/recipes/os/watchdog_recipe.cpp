@@ -58,6 +58,7 @@ void planWatchdogOf(const PlanContext &context, const Host &host, PlanBuilder &p
 
 } // namespace
 
+// Every member gets the device before any member requires it: Patroni applies the mode on reload, and a leader without a device demotes itself.
 void planWatchdog(const PlanContext &context, PlanBuilder &plan)
 {
     const WatchdogMode mode = context.project.patroni.watchdog;

@@ -60,6 +60,9 @@ QString shown(const QString &data, MemberStart start, const QString &anew)
 
 } // namespace
 
+// What an interrupted initdb or base backup left is moved aside once, and never while a program uses it. On the member that creates the cluster,
+// only if Patroni reports that there never was a leader, and there is no later WAL, no user table and no unfinished restore. On any other member,
+// only if its control data cannot be read and there is a leader to copy from.
 Command awaitMember(const PlanContext &context, const Host &host, MemberStart start, bool mayBeginAnew)
 {
     const Project &project = context.project;

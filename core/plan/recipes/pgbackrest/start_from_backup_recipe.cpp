@@ -97,6 +97,8 @@ void refuseOldBackups(const PlanContext &context, StepBuilder &step)
                  PlanText::tr("pgbackrest repo-ls backup/%1, which must be empty").arg(context.project.cluster))}));
 }
 
+// A new cluster must not take over another cluster's backups, so the repository is checked before initdb. With start_from_backup the cluster is
+// restored from them instead. An incomplete restore leaves a file on the host, which the next plan turns into a loss that requires consent.
 void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr || !startsFromBackup(context))

@@ -38,6 +38,9 @@ void refuseUnfitPassword(const PasswordRole &account, PlanBuilder &plan)
 
 } // namespace
 
+// Whether a role has the wanted password is computed from what PostgreSQL stores, so an interrupted rotation shows in the next plan. The role
+// changes first and the members' files right after it. Patroni connects to its own server over the socket without a password, but reads its
+// timeline before an election as the replication role. Members that are all restarted between the two steps wait for the next deployment.
 void planPasswords(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr)
