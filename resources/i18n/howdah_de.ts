@@ -1245,6 +1245,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>%1: see Hosts.</source>
         <translation>%1: siehe „Hosts“.</translation>
     </message>
+    <message>
+        <source>scheduled</source>
+        <translation>geplant</translation>
+    </message>
+    <message>
+        <source>completed</source>
+        <translation>abgeschlossen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Adoption</name>
@@ -2794,26 +2802,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 läuft und streamt nicht; howdahctl logs sagt, warum. Wiederholt sich dort „invalid record length“, ging das WAL des Mitglieds einen anderen Weg als das des Leaders, etwa nach einem Stromausfall gleich nach seiner ersten Kopie: Kopieren Sie es neu mit howdahctl reinit %2 %1</translation>
     </message>
     <message>
-        <source>bucket %1 at %2:%3</source>
-        <translation>Bucket %1 unter %2:%3</translation>
-    </message>
-    <message>
-        <source>%1 has no backup repository</source>
-        <translation>%1 hat kein Backup-Repository</translation>
-    </message>
-    <message>
-        <source>no backup was made: PostgreSQL on the host that was asked is no leader at the moment</source>
-        <translation>es wurde kein Backup erstellt: PostgreSQL auf dem gefragten Host ist gerade kein Leader</translation>
-    </message>
-    <message>
-        <source>see who leads, and try again</source>
-        <translation>sehen Sie nach, wer Leader ist, und versuchen Sie es noch einmal</translation>
-    </message>
-    <message>
-        <source>the %1 backup of %2 to %3 failed</source>
-        <translation>das Backup (%1) von %2 nach %3 ist fehlgeschlagen</translation>
-    </message>
-    <message>
         <source>the journal %1 could not be written: %2</source>
         <translation>das Journal %1 ließ sich nicht schreiben: %2</translation>
     </message>
@@ -2898,46 +2886,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Es wurden keine Backups gefunden: Gibt es welche, beschreiben Sie sie auf der Seite „Backups“.</translation>
     </message>
     <message>
-        <source>no leader</source>
-        <translation>kein Leader</translation>
-    </message>
-    <message>
-        <source>stopped while looking; what was asked for goes on in the cluster</source>
-        <translation>beim Nachsehen abgebrochen; was verlangt wurde, läuft im Cluster weiter</translation>
-    </message>
-    <message>
-        <source>no member of %1 can be asked</source>
-        <translation>kein Mitglied von %1 lässt sich fragen</translation>
-    </message>
-    <message>
-        <source>see howdahctl status: which hosts answer?</source>
-        <translation>sehen Sie in howdahctl status nach: Welche Hosts antworten?</translation>
-    </message>
-    <message>
-        <source>stopped; %1 may have begun what it was asked for</source>
-        <translation>abgebrochen; %1 hat vielleicht schon begonnen, was verlangt wurde</translation>
-    </message>
-    <message>
-        <source>stopped; nothing was asked for</source>
-        <translation>abgebrochen; es wurde nichts verlangt</translation>
-    </message>
-    <message>
-        <source>nobody leads any more: the rest was left out</source>
-        <translation>es gibt keinen Leader mehr: Der Rest wurde ausgelassen</translation>
-    </message>
-    <message>
-        <source>the next one may be just about to take over; ask again when somebody leads</source>
-        <translation>vielleicht übernimmt gleich der nächste; verlangen Sie es noch einmal, sobald es einen Leader gibt</translation>
-    </message>
-    <message>
-        <source>%1 leads by now, and was not to be taken away</source>
-        <translation>%1 führt inzwischen, und der Leader sollte nicht unterbrochen werden</translation>
-    </message>
-    <message>
-        <source>look at the cluster again, and decide anew</source>
-        <translation>sehen Sie sich den Cluster noch einmal an, und entscheiden Sie neu</translation>
-    </message>
-    <message>
         <source>PostgreSQL did not tell what its sessions do</source>
         <translation>PostgreSQL hat nicht gesagt, was seine Sitzungen tun</translation>
     </message>
@@ -3002,18 +2950,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>systemctl stop %1 &amp;&amp; mv %2 %2.before-copy-&lt;Zeit&gt; &amp;&amp; systemctl start %1</translation>
     </message>
     <message>
-        <source>%1 leads</source>
-        <translation>%1 führt</translation>
-    </message>
-    <message>
-        <source>on %1: %2</source>
-        <translation>auf %1: %2</translation>
-    </message>
-    <message>
-        <source>asking %1: %2 %3</source>
-        <translation>Anfrage an %1: %2 %3</translation>
-    </message>
-    <message>
         <source>read pg_stat_statements</source>
         <translation>pg_stat_statements lesen</translation>
     </message>
@@ -3044,38 +2980,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Its databases could not be read: name them on the PostgreSQL page.</source>
         <translation>Seine Datenbanken waren nicht zu lesen: Tragen Sie sie auf der Seite PostgreSQL ein.</translation>
-    </message>
-    <message>
-        <source>waiting for a backup that runs already: %1</source>
-        <translation>wartet auf ein Backup, das schon läuft: %1</translation>
-    </message>
-    <message>
-        <source>waiting for a checkpoint</source>
-        <translation>wartet auf einen Checkpoint</translation>
-    </message>
-    <message>
-        <source>copying the data, as soon as the WAL before them is archived</source>
-        <translation>kopiert die Daten, sobald das WAL davor archiviert ist</translation>
-    </message>
-    <message>
-        <source>waiting until the backup&apos;s own WAL is archived</source>
-        <translation>wartet, bis das WAL des Backups archiviert ist</translation>
-    </message>
-    <message>
-        <source>removing what is older than the retention allows</source>
-        <translation>entfernt, was älter ist, als die Aufbewahrung erlaubt</translation>
-    </message>
-    <message>
-        <source>no backup was begun: %1 does not answer</source>
-        <translation>kein Backup wurde begonnen: %1 antwortet nicht</translation>
-    </message>
-    <message>
-        <source>look at its server, and at the network from the leader to it</source>
-        <translation>sehen Sie nach seinem Server und nach dem Netz vom Leader dorthin</translation>
-    </message>
-    <message>
-        <source>asking %1</source>
-        <translation>fragt %1</translation>
     </message>
     <message>
         <source>%1 (held by a prepared transaction)</source>
@@ -3128,14 +3032,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>To resume writes sooner, fail over to %1, which has free space: howdahctl failover PROJECT %1. Commits that %1 has not received are lost.</source>
         <translation>Um früher wieder schreiben zu können, führen Sie einen Failover auf %1 aus, wo Platz frei ist: howdahctl failover PROJECT %1. Commits, die %1 nicht erhalten hat, gehen verloren.</translation>
-    </message>
-    <message>
-        <source>recreated the invalidated replication slot of %1</source>
-        <translation>der ungültige Replikationsslot von %1 wurde neu angelegt</translation>
-    </message>
-    <message>
-        <source>could not recreate the invalidated replication slot of %1: %2</source>
-        <translation>der ungültige Replikationsslot von %1 ließ sich nicht neu anlegen: %2</translation>
     </message>
 </context>
 <context>
@@ -4291,6 +4187,22 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>The stanza contains no backup. Set another backup.path and deploy again.</source>
         <translation>Die Stanza enthält kein Backup. Setzen Sie einen anderen backup.path, und deployen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>the backup repository does not answer, so no backup was started</source>
+        <translation>das Backup-Repository antwortet nicht, daher wurde kein Backup gestartet</translation>
+    </message>
+    <message>
+        <source>Check the repository&apos;s server, and the network between it and the leader.</source>
+        <translation>Prüfen Sie den Server des Repositorys und das Netzwerk zwischen ihm und dem Leader.</translation>
+    </message>
+    <message>
+        <source>no backup was taken, because this member is no longer the leader</source>
+        <translation>es wurde kein Backup erstellt, weil dieses Mitglied nicht mehr der Leader ist</translation>
+    </message>
+    <message>
+        <source>Start the backup again.</source>
+        <translation>Starten Sie das Backup erneut.</translation>
     </message>
 </context>
 <context>
@@ -7102,6 +7014,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>the repository is not changed before this step</source>
         <translation>vor diesem Schritt wird das Repository nicht geändert</translation>
     </message>
+    <message>
+        <source>A running backup gets %1 s to finish; after that, the switchover cancels it.</source>
+        <translation>Ein laufendes Backup bekommt %1 s, um fertig zu werden; danach bricht der Switchover es ab.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -8348,10 +8264,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>etcdctl endpoint health --cluster, bis alle gesund sind</translation>
     </message>
     <message>
-        <source>if it leads, and when no backup runs: patronictl switchover %1 --leader %2 --force</source>
-        <translation>falls es führt, und sobald kein Backup läuft: patronictl switchover %1 --leader %2 --force</translation>
-    </message>
-    <message>
         <source>ask pg_stat_wal_receiver until it streams, less than 16 MiB behind</source>
         <translation>pg_stat_wal_receiver fragen, bis es streamt, mit weniger als 16 MiB Rückstand</translation>
     </message>
@@ -8562,6 +8474,18 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>Reload the systemd configuration</source>
         <translation>Die Konfiguration von systemd neu laden</translation>
+    </message>
+    <message>
+        <source>leaves these logical replication slots behind on %1: %2</source>
+        <translation>lässt diese logischen Replikationsslots auf %1 zurück: %2</translation>
+    </message>
+    <message>
+        <source>to move them with the leader, add them to postgres.slots and deploy first</source>
+        <translation>damit sie dem Leader folgen, tragen Sie sie in postgres.slots ein und rollen Sie zuerst aus</translation>
+    </message>
+    <message>
+        <source>Wait until it runs as a replica</source>
+        <translation>Warten, bis es als Replika läuft</translation>
     </message>
 </context>
 <context>
@@ -9844,126 +9768,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
 <context>
     <name>howdah::Recovery</name>
     <message>
-        <source>%1 is not there any more</source>
-        <translation>%1 ist nicht mehr da</translation>
-    </message>
-    <message>
-        <source>look again (howdahctl recover): what was done is kept</source>
-        <translation>sehen Sie noch einmal nach (howdahctl recover): Was getan ist, bleibt</translation>
-    </message>
-    <message>
-        <source>look again (howdahctl recover): what was done before is kept</source>
-        <translation>sehen Sie noch einmal nach (howdahctl recover): Was zuvor getan wurde, bleibt</translation>
-    </message>
-    <message>
-        <source>no voter of etcd serves</source>
-        <translation>keine Stimme von etcd arbeitet</translation>
-    </message>
-    <message>
-        <source>see howdahctl logs PROJECT HOST --of etcd</source>
-        <translation>siehe howdahctl logs PROJECT HOST --of etcd</translation>
-    </message>
-    <message>
-        <source>does not answer</source>
-        <translation>antwortet nicht</translation>
-    </message>
-    <message>
-        <source>etcd has no quorum after 90 s</source>
-        <translation>etcd hat nach 90 s kein Quorum</translation>
-    </message>
-    <message>
-        <source>see howdahctl logs PROJECT HOST --of etcd. A voter whose data are damaged counts as lost once they are renamed (mv %1 %1.damaged): do that, and look again</source>
-        <translation>siehe howdahctl logs PROJECT HOST --of etcd. Eine Stimme mit beschädigten Daten gilt als verloren, sobald diese umbenannt sind (mv %1 %1.damaged): Tun Sie das, und sehen Sie noch einmal nach</translation>
-    </message>
-    <message>
-        <source>%1 still starts; its PostgreSQL log says how far it is</source>
-        <translation>%1 startet noch; wie weit es ist, steht dort im Log von PostgreSQL</translation>
-    </message>
-    <message>
-        <source>%1 does not lead after %2 s</source>
-        <translation>%1 ist nach %2 s noch nicht Leader</translation>
-    </message>
-    <message>
-        <source>the cluster is paused: resume it (howdahctl resume PROJECT), or name the leader (howdahctl failover PROJECT %1)</source>
-        <translation>der Cluster ist pausiert: Setzen Sie ihn fort (howdahctl resume PROJECT), oder bestimmen Sie den Leader selbst (howdahctl failover PROJECT %1)</translation>
-    </message>
-    <message>
-        <source>see howdahctl logs PROJECT %1. If Patroni holds it for too far behind, or for no synchronous standby, name it: howdahctl failover PROJECT %1</source>
-        <translation>siehe howdahctl logs PROJECT %1. Liegt es für Patroni zu weit zurück, oder gilt es nicht als synchroner Standby, bestimmen Sie es selbst zum Leader: howdahctl failover PROJECT %1</translation>
-    </message>
-    <message>
-        <source>%1 still copies; that goes on by itself</source>
-        <translation>%1 kopiert noch; das läuft von selbst weiter</translation>
-    </message>
-    <message>
-        <source>%1 does not follow yet: &quot;%2&quot;</source>
-        <translation>%1 folgt noch nicht: „%2“</translation>
-    </message>
-    <message>
-        <source>it goes on by itself: see howdahctl status</source>
-        <translation>es geht von selbst weiter: siehe howdahctl status</translation>
-    </message>
-    <message>
-        <source>; the cluster was not changed</source>
-        <translation>; der Cluster wurde nicht geändert</translation>
-    </message>
-    <message>
-        <source>; Patroni was started again with the data of before</source>
-        <translation>; Patroni wurde mit den vorherigen Daten wieder gestartet</translation>
-    </message>
-    <message>
-        <source>the cluster may be down: howdahctl recover brings it back</source>
-        <translation>der Cluster steht womöglich: howdahctl recover fährt ihn wieder an</translation>
-    </message>
-    <message>
-        <source>the data of before are in %1</source>
-        <translation>die vorherigen Daten liegen in %1</translation>
-    </message>
-    <message>
-        <source>nobody leads any more</source>
-        <translation>es gibt keinen Leader mehr</translation>
-    </message>
-    <message>
-        <source>%1 leads by now</source>
-        <translation>inzwischen ist %1 Leader</translation>
-    </message>
-    <message>
-        <source>not all members answer</source>
-        <translation>nicht alle Mitglieder antworten</translation>
-    </message>
-    <message>
-        <source>the cluster is paused</source>
-        <translation>der Cluster ist pausiert</translation>
-    </message>
-    <message>
-        <source>etcd has its quorum again</source>
-        <translation>etcd hat sein Quorum wieder</translation>
-    </message>
-    <message>
-        <source>%1: nothing was done</source>
-        <translation>%1: es wurde nichts getan</translation>
-    </message>
-    <message>
-        <source>look again: there is something else to do than was agreed to</source>
-        <translation>sehen Sie noch einmal nach: Zu tun ist jetzt etwas anderes, als bestätigt wurde</translation>
-    </message>
-    <message>
-        <source>from here until there is a leader this cannot be stopped</source>
-        <translation>ab hier lässt sich das nicht mehr anhalten, bis es einen Leader gibt</translation>
-    </message>
-    <message>
-        <source>stopped at &quot;%1&quot;</source>
-        <translation>angehalten bei „%1“</translation>
-    </message>
-    <message>
-        <source>what was done before is kept: look again (howdahctl recover)</source>
-        <translation>was zuvor getan wurde, bleibt: Sehen Sie noch einmal nach (howdahctl recover)</translation>
-    </message>
-    <message>
-        <source>%1 serves alone: howdahctl recover makes the backup, and starts the others</source>
-        <translation>%1 arbeitet allein: howdahctl recover macht das Backup und startet die anderen</translation>
-    </message>
-    <message>
         <source>nothing is known of it</source>
         <translation>darüber ist nichts bekannt</translation>
     </message>
@@ -9984,14 +9788,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>die Schlüssel status, sync und failover unter /service/%1 entfernen</translation>
     </message>
     <message>
-        <source>%1: %2 failed</source>
-        <translation>%1: %2 ist fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>%1 leads</source>
-        <translation>%1 führt</translation>
-    </message>
-    <message>
         <source>SELECT pg_switch_wal(), and wait until the repository has it</source>
         <translation>SELECT pg_switch_wal(), und warten, bis das Repository es hat</translation>
     </message>
@@ -10002,18 +9798,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>timeline %1, %2</source>
         <translation>Timeline %1, %2</translation>
-    </message>
-    <message>
-        <source>%1 may lack commits that only %2 has. Bring %2 back, and run howdahctl recover again. To give up those commits instead: howdahctl failover PROJECT %1</source>
-        <translation>Auf %1 fehlen womöglich Commits, die nur %2 hat. Holen Sie %2 zurück, und führen Sie howdahctl recover erneut aus. Um diese Commits stattdessen aufzugeben: howdahctl failover PROJECT %1</translation>
-    </message>
-    <message>
-        <source>Any files that were restored remain in %1; a restore to the same target on that member reuses them.</source>
-        <translation>Bereits wiederhergestellte Dateien bleiben in %1; eine Wiederherstellung auf dasselbe Ziel auf diesem Mitglied verwendet sie weiter.</translation>
-    </message>
-    <message>
-        <source>the cluster has switched to a new timeline</source>
-        <translation>der Cluster hat auf eine neue Timeline gewechselt</translation>
     </message>
     <message>
         <source>start PostgreSQL once on %1 to archive the new timeline</source>
@@ -10730,10 +10514,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::Run</name>
     <message>
-        <source>stopped while the hosts were looked at again</source>
-        <translation>angehalten, während die Hosts noch einmal angesehen wurden</translation>
-    </message>
-    <message>
         <source>The connection to %1 was lost and could not be made anew within %2 s: %3</source>
         <translation>Die Verbindung zu %1 ging verloren und ließ sich innerhalb von %2 s nicht neu aufbauen: %3</translation>
     </message>
@@ -10748,14 +10528,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Look for what cuts the connection (firewall, sshd, memory), then run again.</source>
         <translation>Suchen Sie, was die Verbindung trennt (Firewall, sshd, Speicher), und starten Sie dann erneut.</translation>
-    </message>
-    <message>
-        <source>The hosts have changed since they were compared; nothing was done to them</source>
-        <translation>Die Hosts haben sich seit dem Vergleich geändert; an ihnen wurde nichts getan</translation>
-    </message>
-    <message>
-        <source>Look at the new plan, then deploy.</source>
-        <translation>Sehen Sie sich den neuen Plan an, und rollen Sie ihn dann aus.</translation>
     </message>
     <message>
         <source>%1 runs the same command since %2; attached to it</source>
@@ -10954,26 +10726,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Hat dieser Rechner geschlafen? Wählen Sie eine andere Zeit, auf einem, der wach bleibt.</translation>
     </message>
     <message>
-        <source>%1 on %2 to end</source>
-        <translation>das Ende von %1 auf %2</translation>
-    </message>
-    <message>
-        <source>An update asks package sources, and this project&apos;s packages come from a folder</source>
-        <translation>Ein Update fragt Paketquellen, und die Pakete dieses Projekts kommen aus einem Ordner</translation>
-    </message>
-    <message>
-        <source>Install the newer packages on the hosts; then howdahctl restart --role any puts them in force.</source>
-        <translation>Installieren Sie die neueren Pakete auf den Hosts; howdahctl restart --role any setzt sie dann in Kraft.</translation>
-    </message>
-    <message>
-        <source>%1 %2 has come out since the update was agreed to; nothing was changed</source>
-        <translation>%1 %2 ist erschienen, seit dem Update zugestimmt wurde; nichts wurde geändert</translation>
-    </message>
-    <message>
-        <source>Look at the new plan, then update.</source>
-        <translation>Sehen Sie sich den neuen Plan an, und aktualisieren Sie dann.</translation>
-    </message>
-    <message>
         <source>system state: %1</source>
         <translation>Zustand des Systems: %1</translation>
     </message>
@@ -11084,6 +10836,26 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Resynchronize these subscriptions: %1. Their publishers do not resend the changes that arrived after the recovery target.</source>
         <translation>Synchronisieren Sie diese Subscriptions neu: %1. Ihre Publisher senden die Änderungen nach dem Recovery-Ziel nicht erneut.</translation>
+    </message>
+    <message>
+        <source>Undo: %1</source>
+        <translation>Rücknahme: %1</translation>
+    </message>
+    <message>
+        <source>The next steps cannot be cancelled.</source>
+        <translation>Die nächsten Schritte lassen sich nicht abbrechen.</translation>
+    </message>
+    <message>
+        <source>On %1:</source>
+        <translation>Auf %1:</translation>
+    </message>
+    <message>
+        <source>Wait until %1</source>
+        <translation>Warten, bis %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2: timed out after %3 s while waiting until %4</source>
+        <translation>%1 auf %2: Zeitüberschreitung nach %3 s beim Warten, bis %4</translation>
     </message>
 </context>
 <context>
@@ -11479,6 +11251,501 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>%1 cannot be read: %2</source>
         <translation>%1 kann nicht gelesen werden: %2</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::Workflow</name>
+    <message>
+        <source>waiting for a backup that is already running: %1</source>
+        <translation>Warten auf ein Backup, das bereits läuft: %1</translation>
+    </message>
+    <message>
+        <source>waiting for a checkpoint</source>
+        <translation>wartet auf einen Checkpoint</translation>
+    </message>
+    <message>
+        <source>copying the data files, once the preceding WAL is archived</source>
+        <translation>die Datendateien werden kopiert, sobald das vorherige WAL archiviert ist</translation>
+    </message>
+    <message>
+        <source>waiting until the backup&apos;s own WAL is archived</source>
+        <translation>wartet, bis das WAL des Backups archiviert ist</translation>
+    </message>
+    <message>
+        <source>expiring old backups</source>
+        <translation>alte Backups werden entfernt</translation>
+    </message>
+    <message>
+        <source>bucket %1 at %2:%3</source>
+        <translation>Bucket %1 unter %2:%3</translation>
+    </message>
+    <message>
+        <source>%1 has no backup repository</source>
+        <translation>%1 hat kein Backup-Repository</translation>
+    </message>
+    <message>
+        <source>there is no leader to back up</source>
+        <translation>es gibt keinen Leader zum Sichern</translation>
+    </message>
+    <message>
+        <source>Back up to %1</source>
+        <translation>Backup nach %1</translation>
+    </message>
+    <message>
+        <source>Check access to %1</source>
+        <translation>Zugriff auf %1 prüfen</translation>
+    </message>
+    <message>
+        <source>List the backups</source>
+        <translation>Die Backups auflisten</translation>
+    </message>
+    <message>
+        <source>%1 backup</source>
+        <translation>Backup (%1)</translation>
+    </message>
+    <message>
+        <source>the %1 backup of %2 to %3 failed: %4</source>
+        <translation>das Backup (%1) von %2 nach %3 ist fehlgeschlagen: %4</translation>
+    </message>
+    <message>
+        <source>pgBackRest reported success, but the repository lists no new backup</source>
+        <translation>pgBackRest hat Erfolg gemeldet, aber das Repository enthält kein neues Backup</translation>
+    </message>
+    <message>
+        <source>Check access to the repository with howdahctl check.</source>
+        <translation>Prüfen Sie den Zugriff auf das Repository mit howdahctl check.</translation>
+    </message>
+    <message>
+        <source>backed up: %1</source>
+        <translation>gesichert: %1</translation>
+    </message>
+    <message>
+        <source>cancelled while gathering facts from the hosts</source>
+        <translation>beim Abfragen der Hosts abgebrochen</translation>
+    </message>
+    <message>
+        <source>waiting for %1</source>
+        <translation>wartet auf %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 hosts did not answer</source>
+        <translation>%1 von %2 Hosts haben nicht geantwortet</translation>
+    </message>
+    <message>
+        <source>no host of cluster %1 answers, so its state is unknown</source>
+        <translation>kein Host des Clusters %1 antwortet, daher ist sein Zustand unbekannt</translation>
+    </message>
+    <message>
+        <source>cancelled while verifying the result</source>
+        <translation>beim Prüfen des Ergebnisses abgebrochen</translation>
+    </message>
+    <message>
+        <source>cluster %1 has no leader</source>
+        <translation>Cluster %1 hat keinen Leader</translation>
+    </message>
+    <message>
+        <source>Run howdahctl status for the cause, then deploy again.</source>
+        <translation>Ermitteln Sie die Ursache mit howdahctl status, und rollen Sie dann erneut aus.</translation>
+    </message>
+    <message>
+        <source>every host matches the project, but %1 is not healthy: %2</source>
+        <translation>alle Hosts entsprechen dem Projekt, aber %1 ist nicht gesund: %2</translation>
+    </message>
+    <message>
+        <source>every step ran, but the hosts are not as planned</source>
+        <translation>alle Schritte sind gelaufen, aber die Hosts sind nicht im geplanten Zustand</translation>
+    </message>
+    <message>
+        <source>Run it again. If the same steps remain, something on the hosts reverts them.</source>
+        <translation>Führen Sie es erneut aus. Bleiben dieselben Schritte übrig, macht etwas auf den Hosts sie rückgängig.</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>erledigt</translation>
+    </message>
+    <message>
+        <source>CA rotation</source>
+        <translation>Wechsel der CA</translation>
+    </message>
+    <message>
+        <source>Certificate renewal</source>
+        <translation>Erneuerung der Zertifikate</translation>
+    </message>
+    <message>
+        <source>Password rotation</source>
+        <translation>Passwortwechsel</translation>
+    </message>
+    <message>
+        <source>cluster %1 has no certificates</source>
+        <translation>Cluster %1 hat keine Zertifikate</translation>
+    </message>
+    <message>
+        <source>Its project has security.tls: false.</source>
+        <translation>In seinem Projekt steht security.tls: false.</translation>
+    </message>
+    <message>
+        <source>no host &quot;%1&quot; has a certificate</source>
+        <translation>kein Host „%1“ hat ein Zertifikat</translation>
+    </message>
+    <message>
+        <source>Choose one of: %1.</source>
+        <translation>Wählen Sie einen von diesen: %1.</translation>
+    </message>
+    <message>
+        <source>the CA cannot be rotated while the hosts differ from the project</source>
+        <translation>die CA kann nicht gewechselt werden, solange die Hosts vom Projekt abweichen</translation>
+    </message>
+    <message>
+        <source>deploy first</source>
+        <translation>rollen Sie zuerst aus</translation>
+    </message>
+    <message>
+        <source>Step 1 of 3: every host trusts the new CA and the old one. Copy %1 from any host to the clients that verify the server, then run this again.</source>
+        <translation>Schritt 1 von 3: Alle Hosts vertrauen der neuen und der alten CA. Kopieren Sie %1 von einem der Hosts auf die Clients, die den Server prüfen, und führen Sie dies dann erneut aus.</translation>
+    </message>
+    <message>
+        <source>Step 2 of 3: all certificates are signed by the new CA. Run this again to stop trusting the old one.</source>
+        <translation>Schritt 2 von 3: Alle Zertifikate sind von der neuen CA signiert. Führen Sie dies erneut aus, um der alten das Vertrauen zu entziehen.</translation>
+    </message>
+    <message>
+        <source>Step 3 of 3: the old CA is no longer trusted.</source>
+        <translation>Schritt 3 von 3: Der alten CA wird nicht mehr vertraut.</translation>
+    </message>
+    <message>
+        <source>completing the interrupted rotation of %1 with the values that it stored; to change them again, rotate once more</source>
+        <translation>der unterbrochene Wechsel von %1 wird mit den gespeicherten Werten abgeschlossen; um sie erneut zu ändern, wechseln Sie sie noch einmal</translation>
+    </message>
+    <message>
+        <source>secrets cannot be replaced while the hosts differ from the project</source>
+        <translation>Geheimnisse können nicht ersetzt werden, solange die Hosts vom Projekt abweichen</translation>
+    </message>
+    <message>
+        <source>Deploy the project first. That also completes an interrupted rotation.</source>
+        <translation>Rollen Sie zuerst das Projekt aus. Das schließt auch einen unterbrochenen Wechsel ab.</translation>
+    </message>
+    <message>
+        <source>Give back</source>
+        <translation>Rückgabe</translation>
+    </message>
+    <message>
+        <source>No server is adopted. Nothing was changed.</source>
+        <translation>Kein Server ist übernommen. Nichts wurde geändert.</translation>
+    </message>
+    <message>
+        <source>every step ran, but the adoption is not completely undone</source>
+        <translation>alle Schritte sind gelaufen, aber die Übernahme ist nicht vollständig rückgängig gemacht</translation>
+    </message>
+    <message>
+        <source>The original servers are running again.</source>
+        <translation>Die ursprünglichen Server laufen wieder.</translation>
+    </message>
+    <message>
+        <source>etcd and HAProxy are still installed, and unused. A deployment would adopt the servers again.</source>
+        <translation>etcd und HAProxy sind noch installiert, werden aber nicht verwendet. Ein Rollout würde die Server erneut übernehmen.</translation>
+    </message>
+    <message>
+        <source>wait up to %1 s for a running backup, then CHECKPOINT</source>
+        <translation>bis zu %1 s auf ein laufendes Backup warten, dann CHECKPOINT</translation>
+    </message>
+    <message>
+        <source>waiting for a running backup to finish</source>
+        <translation>Warten auf das Ende eines laufenden Backups</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>kein Leader</translation>
+    </message>
+    <message>
+        <source>%1 is the leader</source>
+        <translation>%1 ist der Leader</translation>
+    </message>
+    <message>
+        <source>The host refused: %1</source>
+        <translation>Der Host lehnte ab: %1</translation>
+    </message>
+    <message>
+        <source>Patroni refused: %1</source>
+        <translation>Patroni lehnt ab: %1</translation>
+    </message>
+    <message>
+        <source>%1: not confirmed after %2 s</source>
+        <translation>%1: nach %2 s nicht bestätigt</translation>
+    </message>
+    <message>
+        <source>It may still complete. Check in Monitor or with howdahctl status.</source>
+        <translation>Der Vorgang kann noch abgeschlossen werden. Prüfen Sie das im Monitor oder mit howdahctl status.</translation>
+    </message>
+    <message>
+        <source>the cluster shows the result</source>
+        <translation>der Cluster das Ergebnis zeigt</translation>
+    </message>
+    <message>
+        <source>Patroni did not answer</source>
+        <translation>Patroni hat nicht geantwortet</translation>
+    </message>
+    <message>
+        <source>Switch over from %1</source>
+        <translation>Führung von %1 abgeben</translation>
+    </message>
+    <message>
+        <source>the leader is known; skip this unless it is %1</source>
+        <translation>der Leader bekannt ist; überspringen, wenn es nicht %1 ist</translation>
+    </message>
+    <message>
+        <source>another member is the leader</source>
+        <translation>ein anderes Mitglied der Leader ist</translation>
+    </message>
+    <message>
+        <source>The switchover from %1 did not complete</source>
+        <translation>Der Switchover von %1 wurde nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Check the replicas&apos; lag and nofailover tags with howdahctl status.</source>
+        <translation>Prüfen Sie den Rückstand und die nofailover-Tags der Replikas mit howdahctl status.</translation>
+    </message>
+    <message>
+        <source>%1 has become the leader, and this would interrupt it</source>
+        <translation>%1 ist inzwischen der Leader und würde dadurch unterbrochen</translation>
+    </message>
+    <message>
+        <source>Check the cluster, then try again.</source>
+        <translation>Prüfen Sie den Cluster, und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>the cluster has a leader, and no new leader is restarted</source>
+        <translation>der Cluster einen Leader hat und kein neuer Leader neu gestartet wird</translation>
+    </message>
+    <message>
+        <source>the cluster has no leader; the remaining members were not restarted</source>
+        <translation>der Cluster hat keinen Leader; die übrigen Mitglieder wurden nicht neu gestartet</translation>
+    </message>
+    <message>
+        <source>Wait until the failover completes, then try again.</source>
+        <translation>Warten Sie, bis der Failover abgeschlossen ist, und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Recreate the invalidated replication slot of %1</source>
+        <translation>Den ungültigen Replikationsslot von %1 neu anlegen</translation>
+    </message>
+    <message>
+        <source>no member of %1 answers</source>
+        <translation>kein Mitglied von %1 antwortet</translation>
+    </message>
+    <message>
+        <source>Run howdahctl status to see which hosts are reachable.</source>
+        <translation>howdahctl status zeigt, welche Hosts erreichbar sind.</translation>
+    </message>
+    <message>
+        <source>scheduled</source>
+        <translation>geplant</translation>
+    </message>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation>Nichts wurde geändert.</translation>
+    </message>
+    <message>
+        <source>Add %1 to etcd as a learner</source>
+        <translation>%1 als Learner zu etcd hinzufügen</translation>
+    </message>
+    <message>
+        <source>Start etcd with an empty data directory</source>
+        <translation>etcd mit leerem Datenverzeichnis starten</translation>
+    </message>
+    <message>
+        <source>Promote %1 to a voting member</source>
+        <translation>%1 zum stimmberechtigten Mitglied befördern</translation>
+    </message>
+    <message>
+        <source>Stop etcd</source>
+        <translation>etcd anhalten</translation>
+    </message>
+    <message>
+        <source>no etcd member is healthy</source>
+        <translation>kein etcd-Mitglied ist gesund</translation>
+    </message>
+    <message>
+        <source>See howdahctl logs PROJECT HOST --of etcd.</source>
+        <translation>Siehe howdahctl logs PROJECT HOST --of etcd.</translation>
+    </message>
+    <message>
+        <source>The cluster is paused. Resume it (howdahctl resume PROJECT), or name the leader (howdahctl failover PROJECT %1).</source>
+        <translation>Der Cluster ist pausiert. Setzen Sie ihn fort (howdahctl resume PROJECT), oder bestimmen Sie den Leader (howdahctl failover PROJECT %1).</translation>
+    </message>
+    <message>
+        <source>%1 may lack commits that only %2 has. Bring %2 back, and run howdahctl recover again. To give up those commits instead: howdahctl failover PROJECT %1</source>
+        <translation>Auf %1 fehlen womöglich Commits, die nur %2 hat. Holen Sie %2 zurück, und führen Sie howdahctl recover erneut aus. Um diese Commits stattdessen aufzugeben: howdahctl failover PROJECT %1</translation>
+    </message>
+    <message>
+        <source>See howdahctl logs PROJECT %1. If Patroni rejects it for its lag, or because it was not the synchronous standby, run howdahctl failover PROJECT %1.</source>
+        <translation>Siehe howdahctl logs PROJECT %1. Lehnt Patroni das Mitglied wegen seines Rückstands ab oder weil es nicht der synchrone Standby war, führen Sie howdahctl failover PROJECT %1 aus.</translation>
+    </message>
+    <message>
+        <source>the cluster has lost its leader</source>
+        <translation>der Cluster hat seinen Leader verloren</translation>
+    </message>
+    <message>
+        <source>%1 has become the leader</source>
+        <translation>%1 ist inzwischen der Leader</translation>
+    </message>
+    <message>
+        <source>the cluster is paused</source>
+        <translation>der Cluster ist pausiert</translation>
+    </message>
+    <message>
+        <source>the cluster has switched to a new timeline</source>
+        <translation>der Cluster hat auf eine neue Timeline gewechselt</translation>
+    </message>
+    <message>
+        <source>etcd has a quorum</source>
+        <translation>etcd ein Quorum hat</translation>
+    </message>
+    <message>
+        <source>does not answer</source>
+        <translation>antwortet nicht</translation>
+    </message>
+    <message>
+        <source>etcd has no quorum after 90 s</source>
+        <translation>etcd hat nach 90 s kein Quorum</translation>
+    </message>
+    <message>
+        <source>See howdahctl logs PROJECT HOST --of etcd. If a member&apos;s data is damaged, rename it (mv %1 %1.damaged) and run howdahctl recover again.</source>
+        <translation>Siehe howdahctl logs PROJECT HOST --of etcd. Sind die Daten eines Mitglieds beschädigt, benennen Sie sie um (mv %1 %1.damaged), und führen Sie howdahctl recover erneut aus.</translation>
+    </message>
+    <message>
+        <source>an etcd member is healthy, and continue on its host</source>
+        <translation>ein etcd-Mitglied gesund ist, und auf dessen Host fortfahren</translation>
+    </message>
+    <message>
+        <source>an etcd member is healthy; skip this step if %1 is one</source>
+        <translation>ein etcd-Mitglied gesund ist; diesen Schritt überspringen, wenn %1 eines ist</translation>
+    </message>
+    <message>
+        <source>the cluster has a leader</source>
+        <translation>der Cluster einen Leader hat</translation>
+    </message>
+    <message>
+        <source>PostgreSQL on %1 is starting; its log shows the progress</source>
+        <translation>PostgreSQL auf %1 startet; sein Log zeigt den Fortschritt</translation>
+    </message>
+    <message>
+        <source>%1 is not the leader after %2 s</source>
+        <translation>%1 ist nach %2 s nicht der Leader</translation>
+    </message>
+    <message>
+        <source>%1 follows the leader</source>
+        <translation>%1 dem Leader folgt</translation>
+    </message>
+    <message>
+        <source>%1 is still being built; that continues by itself</source>
+        <translation>%1 wird noch aufgebaut; das läuft von selbst weiter</translation>
+    </message>
+    <message>
+        <source>%1 does not follow the leader yet: &quot;%2&quot;</source>
+        <translation>%1 folgt dem Leader noch nicht: „%2“</translation>
+    </message>
+    <message>
+        <source>Patroni keeps trying. Check with howdahctl status.</source>
+        <translation>Patroni versucht es weiter. Prüfen Sie das mit howdahctl status.</translation>
+    </message>
+    <message>
+        <source>all members answer, with the same leader and timeline</source>
+        <translation>alle Mitglieder antworten, mit demselben Leader und derselben Timeline</translation>
+    </message>
+    <message>
+        <source>not all members answer</source>
+        <translation>nicht alle Mitglieder antworten</translation>
+    </message>
+    <message>
+        <source>; the cluster was not changed</source>
+        <translation>; der Cluster wurde nicht geändert</translation>
+    </message>
+    <message>
+        <source>Any files that were restored remain in %1; a restore to the same target on that member reuses them.</source>
+        <translation>Bereits wiederhergestellte Dateien bleiben in %1; eine Wiederherstellung auf dasselbe Ziel auf diesem Mitglied verwendet sie weiter.</translation>
+    </message>
+    <message>
+        <source>; Patroni was started again with the previous data</source>
+        <translation>; Patroni wurde wieder mit den bisherigen Daten gestartet</translation>
+    </message>
+    <message>
+        <source>The cluster may be down; run howdahctl recover.</source>
+        <translation>Der Cluster ist möglicherweise außer Betrieb; führen Sie howdahctl recover aus.</translation>
+    </message>
+    <message>
+        <source>The previous data is in %1.</source>
+        <translation>Die bisherigen Daten liegen in %1.</translation>
+    </message>
+    <message>
+        <source>The finished steps stay in effect; howdahctl recover shows what is left.</source>
+        <translation>Die abgeschlossenen Schritte bleiben wirksam; howdahctl recover zeigt, was noch fehlt.</translation>
+    </message>
+    <message>
+        <source>done: %1 is the leader on timeline %2</source>
+        <translation>fertig: %1 ist der Leader auf Timeline %2</translation>
+    </message>
+    <message>
+        <source>done: the copy is ready next to the cluster&apos;s data</source>
+        <translation>fertig: Die Kopie liegt neben den Daten des Clusters bereit</translation>
+    </message>
+    <message>
+        <source>kept: %1</source>
+        <translation>aufgehoben: %1</translation>
+    </message>
+    <message>
+        <source>every step ran, but the cluster has no leader</source>
+        <translation>alle Schritte sind gelaufen, aber der Cluster hat keinen Leader</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, but not every step succeeded</source>
+        <translation>%1 ist der Leader, aber nicht alle Schritte waren erfolgreich</translation>
+    </message>
+    <message>
+        <source>Check with howdahctl status; howdahctl recover shows what is left.</source>
+        <translation>Prüfen Sie das mit howdahctl status; howdahctl recover zeigt, was noch fehlt.</translation>
+    </message>
+    <message>
+        <source>%1 has no replicas yet; howdahctl recover takes the backup and starts them</source>
+        <translation>%1 hat noch keine Replikas; howdahctl recover erstellt das Backup und startet sie</translation>
+    </message>
+    <message>
+        <source>waiting until %1; Howdah must keep running until then</source>
+        <translation>Warten bis %1; Howdah muss bis dahin weiterlaufen</translation>
+    </message>
+    <message>
+        <source>waiting for %1 on %2 to finish</source>
+        <translation>Warten auf das Ende von %1 auf %2</translation>
+    </message>
+    <message>
+        <source>waiting for PostgreSQL on %1 to start</source>
+        <translation>Warten auf den Start von PostgreSQL auf %1</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>Update</translation>
+    </message>
+    <message>
+        <source>An update needs package repositories, but this project&apos;s packages come from a folder</source>
+        <translation>Ein Update braucht Paketquellen, aber die Pakete dieses Projekts kommen aus einem Ordner</translation>
+    </message>
+    <message>
+        <source>Install the newer packages on the hosts, then run howdahctl restart --role any.</source>
+        <translation>Installieren Sie die neueren Pakete auf den Hosts, und führen Sie dann howdahctl restart --role any aus.</translation>
+    </message>
+    <message>
+        <source>%1 %2 has come out since the update was reviewed; nothing was changed</source>
+        <translation>%1 %2 ist seit der Prüfung des Updates erschienen; nichts wurde geändert</translation>
+    </message>
+    <message>
+        <source>Review the new plan, then try again.</source>
+        <translation>Prüfen Sie den neuen Plan, und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>cancelled; whatever was already requested continues in the cluster</source>
+        <translation>abgebrochen; was schon angefordert wurde, läuft im Cluster weiter</translation>
+    </message>
+    <message>
+        <source>The hosts have changed since the plan was made; nothing was run</source>
+        <translation>Die Hosts haben sich geändert, seit der Plan erstellt wurde; nichts wurde ausgeführt</translation>
     </message>
 </context>
 <context>
@@ -12869,6 +13136,29 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::AuthorityDialog</name>
+    <message>
+        <source>Rotate the CA of %1</source>
+        <translation>Die CA von %1 wechseln</translation>
+    </message>
+    <message>
+        <source>This takes three runs: (1) the hosts trust a new CA as well, (2) the new CA signs all certificates, (3) the old CA is no longer trusted. Clients that verify the server need the new CA certificate before step 2.</source>
+        <translation>Dazu sind drei Läufe nötig: (1) Die Hosts vertrauen zusätzlich einer neuen CA, (2) die neue CA signiert alle Zertifikate, (3) der alten CA wird nicht mehr vertraut. Clients, die den Server prüfen, brauchen das Zertifikat der neuen CA vor Schritt 2.</translation>
+    </message>
+    <message>
+        <source>&amp;Run this step</source>
+        <translation>Diesen Schritt &amp;ausführen</translation>
+    </message>
+    <message>
+        <source>No host has a certificate</source>
+        <translation>Kein Host hat ein Zertifikat</translation>
+    </message>
+    <message>
+        <source>After this run</source>
+        <translation>Nach diesem Lauf</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::BackupDialog</name>
     <message>
         <source>Cancel</source>
@@ -13580,6 +13870,29 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Which member should become the leader</source>
         <translation>Welches Mitglied Leader werden soll</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::CertificatesDialog</name>
+    <message>
+        <source>Renew the certificates of %1</source>
+        <translation>Die Zertifikate von %1 erneuern</translation>
+    </message>
+    <message>
+        <source>Every host gets a new key and certificate from the same CA. Clients need no change.</source>
+        <translation>Jeder Host erhält einen neuen Schlüssel und ein neues Zertifikat derselben CA. An den Clients ist nichts zu ändern.</translation>
+    </message>
+    <message>
+        <source>&amp;Renew now</source>
+        <translation>Jetzt &amp;erneuern</translation>
+    </message>
+    <message>
+        <source>No host has a certificate</source>
+        <translation>Kein Host hat ein Zertifikat</translation>
+    </message>
+    <message>
+        <source>The old certificates will be revoked</source>
+        <translation>Die alten Zertifikate werden widerrufen</translation>
     </message>
 </context>
 <context>
@@ -14594,10 +14907,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Hält an: laufende Schritte werden sauber beendet</translation>
     </message>
     <message>
-        <source>Comparing again and proving the service…</source>
-        <translation>Vergleicht erneut und weist den Dienst nach…</translation>
-    </message>
-    <message>
         <source>The other hosts go on</source>
         <translation>Die anderen Hosts machen weiter</translation>
     </message>
@@ -14612,10 +14921,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>started %1 · %2</source>
         <translation>begonnen %1 · %2</translation>
-    </message>
-    <message>
-        <source>You stopped the deployment</source>
-        <translation>Das Ausrollen wurde angehalten</translation>
     </message>
     <message>
         <source>&amp;Resume</source>
@@ -14642,10 +14947,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Jeder Schritt ist gelungen, aber der Nachweis ist unvollständig</translation>
     </message>
     <message>
-        <source>Howdah compares what the hosts are with the design afterwards; this is what it found.</source>
-        <translation>Howdah vergleicht danach die Hosts mit dem Entwurf; das ist das Ergebnis.</translation>
-    </message>
-    <message>
         <source>&amp;Prove again</source>
         <translation>E&amp;rneut nachweisen</translation>
     </message>
@@ -14664,10 +14965,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>“%1” was ended, and begins again when you resume</source>
         <translation>„%1“ wurde beendet und beginnt beim Fortsetzen von vorn</translation>
-    </message>
-    <message>
-        <source>Stop the deployment?</source>
-        <translation>Ausrollen anhalten?</translation>
     </message>
     <message>
         <source>What is done stays; nothing is undone.</source>
@@ -14710,20 +15007,55 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Verbinden …</translation>
     </message>
     <message>
-        <source>Update</source>
-        <translation>Update</translation>
-    </message>
-    <message>
         <source>The time is over, and no host is half done</source>
         <translation>Die Zeit ist um, und kein Host ist halb fertig</translation>
     </message>
     <message>
-        <source>You stopped the update</source>
-        <translation>Sie haben das Update angehalten</translation>
+        <source>Verifying the result…</source>
+        <translation>Das Ergebnis wird geprüft…</translation>
     </message>
     <message>
-        <source>Stop the update?</source>
-        <translation>Das Update anhalten?</translation>
+        <source>You stopped the run</source>
+        <translation>Sie haben den Lauf angehalten</translation>
+    </message>
+    <message>
+        <source>Stop this run?</source>
+        <translation>Diesen Lauf anhalten?</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::DeploymentDialog</name>
+    <message>
+        <source>Steps and commands</source>
+        <translation>Schritte und Befehle</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>&amp;Preview again</source>
+        <translation>Neue &amp;Vorschau</translation>
+    </message>
+    <message>
+        <source>&amp;Preview</source>
+        <translation>&amp;Vorschau</translation>
+    </message>
+    <message>
+        <source>Querying the hosts…</source>
+        <translation>Die Hosts werden abgefragt…</translation>
+    </message>
+    <message>
+        <source>The preview does not change the cluster.</source>
+        <translation>Die Vorschau ändert den Cluster nicht.</translation>
+    </message>
+    <message>
+        <source>Press Preview to see the plan</source>
+        <translation>„Vorschau“ zeigt den Plan</translation>
+    </message>
+    <message>
+        <source>Restarts: %1</source>
+        <translation>Neustarts: %1</translation>
     </message>
 </context>
 <context>
@@ -15722,6 +16054,33 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::GiveBackDialog</name>
+    <message>
+        <source>Give back the adopted servers of %1</source>
+        <translation>Die übernommenen Server von %1 zurückgeben</translation>
+    </message>
+    <message>
+        <source>Undoes the adoption: Patroni stops on every member, and the original servers start again with their own settings and the current data.</source>
+        <translation>Macht die Übernahme rückgängig: Patroni wird auf jedem Mitglied angehalten, und die ursprünglichen Server starten wieder, mit ihren eigenen Einstellungen und den aktuellen Daten.</translation>
+    </message>
+    <message>
+        <source>&amp;Give back now</source>
+        <translation>Jetzt &amp;zurückgeben</translation>
+    </message>
+    <message>
+        <source>No server is adopted</source>
+        <translation>Kein Server ist übernommen</translation>
+    </message>
+    <message>
+        <source>All clients will be disconnected</source>
+        <translation>Die Verbindungen aller Clients werden getrennt</translation>
+    </message>
+    <message>
+        <source>Afterwards they must connect to the original primary directly. Howdah&apos;s load balancers and automatic failover no longer work.</source>
+        <translation>Danach müssen sie sich direkt mit dem ursprünglichen Primary verbinden. Die Load-Balancer und der automatische Failover von Howdah funktionieren dann nicht mehr.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::HelpWindow</name>
     <message>
         <source>Howdah&apos;s manual</source>
@@ -16461,6 +16820,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Restarts: %1</source>
         <translation>Neustarts: %1</translation>
     </message>
+    <message>
+        <source>Full script</source>
+        <translation>Skript</translation>
+    </message>
+    <message>
+        <source>Show exactly what runs on the host, with secrets masked</source>
+        <translation>Zeigt genau, was auf dem Host ausgeführt wird; Geheimnisse sind maskiert</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::JournalWindow</name>
@@ -16999,6 +17366,26 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Redone: %1</source>
         <translation>Wiederhergestellt: %1</translation>
     </message>
+    <message>
+        <source>Rotate pass&amp;words…</source>
+        <translation>Passwörte&amp;r wechseln…</translation>
+    </message>
+    <message>
+        <source>Re&amp;new certificates…</source>
+        <translation>Zertifikate er&amp;neuern…</translation>
+    </message>
+    <message>
+        <source>Rotate the C&amp;A…</source>
+        <translation>&amp;CA wechseln…</translation>
+    </message>
+    <message>
+        <source>&amp;Give back adopted servers…</source>
+        <translation>Übern&amp;ommene Server zurückgeben…</translation>
+    </message>
+    <message>
+        <source>The cluster runs without TLS</source>
+        <translation>Der Cluster läuft ohne TLS</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MainWindow</name>
@@ -17463,30 +17850,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Res&amp;tore…</source>
         <translation>&amp;Wiederherstellen…</translation>
-    </message>
-    <message>
-        <source>Re&amp;new certificates…</source>
-        <translation>Zertifikate er&amp;neuern…</translation>
-    </message>
-    <message>
-        <source>The cluster runs without TLS</source>
-        <translation>Der Cluster läuft ohne TLS</translation>
-    </message>
-    <message>
-        <source>The secrets are not open</source>
-        <translation>Die Geheimnisse sind nicht geöffnet</translation>
-    </message>
-    <message>
-        <source>Something else is under way</source>
-        <translation>Etwas anderes ist im Gange</translation>
-    </message>
-    <message>
-        <source>The cluster’s CA is not known yet: compare with the hosts in Review first</source>
-        <translation>Die CA des Clusters ist noch nicht bekannt: Vergleichen Sie zuerst unter Prüfen mit den Hosts</translation>
-    </message>
-    <message>
-        <source>New keys and certificates for all hosts; the old ones open nothing any more. Review shows what changes</source>
-        <translation>Neue Schlüssel und Zertifikate für alle Hosts; die alten öffnen nichts mehr. Prüfen zeigt, was sich ändert</translation>
     </message>
     <message>
         <source>Connec&amp;t…</source>
@@ -17966,10 +18329,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::OperationDialog</name>
     <message>
-        <source>S&amp;how what is sent</source>
-        <translation>&amp;Zeigen, was gesendet wird</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -17990,12 +18349,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zum Erlauben %1 eintippen:</translation>
     </message>
     <message>
-        <source>to %1:
-%2</source>
-        <translation>an %1:
-%2</translation>
-    </message>
-    <message>
         <source>It goes on when this is closed; Events tells how it ends.</source>
         <translation>Es läuft weiter, wenn dies geschlossen wird; Ereignisse sagt, wie es endet.</translation>
     </message>
@@ -18006,21 +18359,13 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Copy</source>
         <translation>Kopieren</translation>
     </message>
+    <message>
+        <source>Check the current state of the cluster</source>
+        <translation>Aktuellen Zustand des Clusters prüfen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::OperationRun</name>
-    <message>
-        <source>Patroni refused: %1</source>
-        <translation>Patroni lehnt ab: %1</translation>
-    </message>
-    <message>
-        <source>Nothing was changed.</source>
-        <translation>Nichts wurde geändert.</translation>
-    </message>
-    <message>
-        <source>Scheduled</source>
-        <translation>Geplant</translation>
-    </message>
     <message>
         <source>Done after %1</source>
         <translation>Fertig nach %1</translation>
@@ -18030,56 +18375,20 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nicht bestätigt nach %1</translation>
     </message>
     <message>
-        <source>Whether it happened is unknown. The monitor keeps asking, and says here when it has come to be.</source>
-        <translation>Ob es geschehen ist, ist unbekannt. Der Monitor fragt weiter und sagt es hier, sobald es so ist.</translation>
-    </message>
-    <message>
-        <source>there is no leader to back up</source>
-        <translation>es gibt keinen Leader zum Sichern</translation>
-    </message>
-    <message>
-        <source>Backed up</source>
-        <translation>Gesichert</translation>
-    </message>
-    <message>
-        <source>Done: the monitor sees it so after %1</source>
-        <translation>Fertig: der Monitor sieht es nach %1</translation>
-    </message>
-    <message>
         <source>%1 backup</source>
         <translation>Backup (%1)</translation>
     </message>
     <message>
-        <source>The host refused: %1</source>
-        <translation>Der Host lehnte ab: %1</translation>
+        <source>The operation may still complete. Monitor keeps polling the cluster and reports it here.</source>
+        <translation>Die Operation kann noch abgeschlossen werden. Der Monitor fragt den Cluster weiter ab und meldet es hier.</translation>
     </message>
     <message>
-        <source>kept: %1</source>
-        <translation>aufgehoben: %1</translation>
+        <source>Run these commands on that host to start, query and stop the copy. Then you can remove it.</source>
+        <translation>Führen Sie diese Befehle auf dem Host aus, um die Kopie zu starten, abzufragen und zu stoppen. Danach können Sie sie entfernen.</translation>
     </message>
     <message>
-        <source>%1 leads on timeline %2</source>
-        <translation>%1 ist Leader auf Timeline %2</translation>
-    </message>
-    <message>
-        <source>Done: %1</source>
-        <translation>Fertig: %1</translation>
-    </message>
-    <message>
-        <source>%1, and something is left open</source>
-        <translation>%1, und etwas bleibt offen</translation>
-    </message>
-    <message>
-        <source>These open it on its host, look into it, and close it again; then it can be removed.</source>
-        <translation>Damit öffnen Sie sie auf ihrem Host, sehen hinein und schließen sie wieder; dann kann sie entfernt werden.</translation>
-    </message>
-    <message>
-        <source>the copy is ready beside the cluster</source>
-        <translation>die Kopie liegt neben dem Cluster bereit</translation>
-    </message>
-    <message>
-        <source>%1 backup on %2</source>
-        <translation>Backup (%1) auf %2</translation>
+        <source>Done: confirmed by Monitor after %1</source>
+        <translation>Fertig: vom Monitor nach %1 bestätigt</translation>
     </message>
 </context>
 <context>
@@ -18254,6 +18563,49 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::PasswordsDialog</name>
+    <message>
+        <source>Rotate the passwords of %1</source>
+        <translation>Die Passwörter von %1 wechseln</translation>
+    </message>
+    <message>
+        <source>Open connections continue. New connections need the new password, so reconfigure every application that uses one of the selected secrets.</source>
+        <translation>Offene Verbindungen bleiben bestehen. Neue Verbindungen brauchen das neue Passwort: Passen Sie jede Anwendung an, die eines der gewählten Geheimnisse verwendet.</translation>
+    </message>
+    <message>
+        <source>&amp;Rotate now</source>
+        <translation>Jetzt &amp;wechseln</translation>
+    </message>
+    <message>
+        <source>The hosts already use these values</source>
+        <translation>Die Hosts verwenden diese Werte bereits</translation>
+    </message>
+    <message>
+        <source>New value of %1</source>
+        <translation>Neuer Wert von %1</translation>
+    </message>
+    <message>
+        <source>generated, unless you type one</source>
+        <translation>wird erzeugt, wenn Sie nichts eingeben</translation>
+    </message>
+    <message>
+        <source>type the new value</source>
+        <translation>neuen Wert eingeben</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>Geheimnisse</translation>
+    </message>
+    <message>
+        <source>New values for %1</source>
+        <translation>Neue Werte für %1</translation>
+    </message>
+    <message>
+        <source>They are saved in the secret store when you start, before any host is changed.</source>
+        <translation>Sie werden beim Start gespeichert, bevor ein Host geändert wird.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::PasteHostsDialog</name>
     <message>
         <source>port %1</source>
@@ -18344,6 +18696,33 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::PlanDialog</name>
+    <message>
+        <source>cannot be cancelled</source>
+        <translation>nicht abbrechbar</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Befehle</translation>
+    </message>
+    <message>
+        <source>Steps, in the order in which they run</source>
+        <translation>Schritte in der Reihenfolge ihrer Ausführung</translation>
+    </message>
+    <message>
+        <source>Select a step to see its commands.</source>
+        <translation>Wählen Sie einen Schritt, um seine Befehle zu sehen.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>S&amp;how commands…</source>
+        <translation>Befehle anze&amp;igen…</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::PlanItems</name>
     <message>
         <source>The same on several hosts</source>
@@ -18372,6 +18751,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>restarts: %1</source>
         <translation>startet neu: %1</translation>
+    </message>
+    <message>
+        <source>wait until %1</source>
+        <translation>warten auf: %1</translation>
+    </message>
+    <message>
+        <source>If the run fails, undo this step</source>
+        <translation>Schlägt der Lauf fehl, diesen Schritt rückgängig machen</translation>
     </message>
 </context>
 <context>
@@ -19455,10 +19842,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Erneut geplant: nichts mehr zu tun</translation>
     </message>
     <message>
-        <source>%1 hosts match the design</source>
-        <translation>%1 Hosts entsprechen dem Entwurf</translation>
-    </message>
-    <message>
         <source>Planned again: something is still to do</source>
         <translation>Erneut geplant: es ist noch etwas zu tun</translation>
     </message>
@@ -19491,20 +19874,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>PostgreSQL richtet sich nach den Einstellungen des Projekts</translation>
     </message>
     <message>
-        <source>%1 hosts run their newest packages</source>
-        <translation>Auf %1 Hosts laufen ihre neuesten Pakete</translation>
-    </message>
-    <message>
-        <source>Update of %1</source>
-        <translation>Update von %1</translation>
-    </message>
-    <message>
         <source>Planned again: Deploy has done its part</source>
         <translation>Erneut geplant: Das Ausrollen hat seinen Teil getan</translation>
     </message>
     <message>
         <source>“Restart…” in Monitor restarts one member after another</source>
         <translation>„Neu starten…“ in Monitor startet ein Mitglied nach dem anderen neu</translation>
+    </message>
+    <message>
+        <source>%1 hosts were checked</source>
+        <translation>%1 Hosts wurden geprüft</translation>
     </message>
 </context>
 <context>
@@ -20239,6 +20618,21 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::RunLogs</name>
+    <message>
+        <source>Show logs</source>
+        <translation>Logs anzeigen</translation>
+    </message>
+    <message>
+        <source>Open run log</source>
+        <translation>Ausführungsprotokoll öffnen</translation>
+    </message>
+    <message>
+        <source>The run log is incomplete: %1</source>
+        <translation>Das Ausführungsprotokoll ist unvollständig: %1</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::ScheduleField</name>
     <message>
         <source>Never</source>
@@ -20349,6 +20743,33 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Not in the project file.</source>
         <translation>Nicht in der Projektdatei.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::SecretsDialog</name>
+    <message>
+        <source>The secret store is busy</source>
+        <translation>Der Speicher der Geheimnisse ist beschäftigt</translation>
+    </message>
+    <message>
+        <source>Wait, or answer the keychain&apos;s prompt.</source>
+        <translation>Warten Sie, oder beantworten Sie die Abfrage des Schlüsselbunds.</translation>
+    </message>
+    <message>
+        <source>The secret store cannot be written, so new secrets would be lost</source>
+        <translation>Der Speicher der Geheimnisse ist nicht beschreibbar; neue Geheimnisse gingen verloren</translation>
+    </message>
+    <message>
+        <source>Close this dialog, unlock or repair the store, then try again.</source>
+        <translation>Schließen Sie diesen Dialog, entsperren oder reparieren Sie den Speicher, und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>The project has problems</source>
+        <translation>Das Projekt enthält Fehler</translation>
+    </message>
+    <message>
+        <source>Review lists them. Fix them first.</source>
+        <translation>Die Seite „Prüfen“ listet sie auf. Beheben Sie sie zuerst.</translation>
     </message>
 </context>
 <context>
@@ -20738,6 +21159,13 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::StepBrowser</name>
+    <message>
+        <source>Steps and commands</source>
+        <translation>Schritte und Befehle</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::StepRail</name>
     <message>
         <source>Steps</source>
@@ -21048,20 +21476,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Auch alle Pakete des &amp;Systems; das Projekt erlaubt keinen Neustart</translation>
     </message>
     <message>
-        <source>&amp;Ask again</source>
-        <translation>&amp;Erneut fragen</translation>
-    </message>
-    <message>
         <source>Update %1</source>
         <translation>%1 aktualisieren</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Waiting for %1.</source>
-        <translation>Warten auf %1.</translation>
     </message>
     <message>
         <source>&amp;Begin at</source>
@@ -21080,28 +21496,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>ohne Ende; oder 04:00</translation>
     </message>
     <message>
-        <source>The update begins at %1</source>
-        <translation>Das Update beginnt %1</translation>
-    </message>
-    <message>
-        <source>This window has to stay open until then, and this computer awake. Cancel calls it off.</source>
-        <translation>Dieses Fenster muss bis dahin offen bleiben und dieser Rechner wach. „Abbrechen“ sagt es ab.</translation>
-    </message>
-    <message>
-        <source>Asking the hosts and their package sources…</source>
-        <translation>Die Hosts und ihre Paketquellen werden gefragt…</translation>
-    </message>
-    <message>
-        <source>Nothing is installed by that.</source>
-        <translation>Dabei wird nichts installiert.</translation>
-    </message>
-    <message>
         <source>Every host has the newest packages, and runs them</source>
         <translation>Jeder Host hat die neuesten Pakete, und sie sind in Kraft</translation>
-    </message>
-    <message>
-        <source>Each carries its part again before the next one begins. A leader that has to restart hands over first: writers are interrupted once, for some seconds.</source>
-        <translation>Jeder trägt seinen Teil wieder, bevor der nächste beginnt. Muss der Leader neu starten, übergibt er vorher: Wer schreibt, wird einmal für einige Sekunden unterbrochen.</translation>
     </message>
     <message>
         <source>One host after another: %1</source>
@@ -21123,9 +21519,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>&amp;Update then</source>
         <translation>Dann &amp;aktualisieren</translation>
     </message>
-</context>
-<context>
-    <name>howdah::ui::UpdateView</name>
+    <message>
+        <source>A rolling update: each host must be healthy again before the next one starts.</source>
+        <translation>Ein rollierendes Update: Jeder Host muss wieder fehlerfrei laufen, bevor der nächste beginnt.</translation>
+    </message>
     <message>
         <source>Package</source>
         <translation>Paket</translation>
@@ -21147,12 +21544,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Versionen</translation>
     </message>
     <message>
-        <source>Steps and commands</source>
-        <translation>Schritte und Befehle</translation>
+        <source>If the leader must restart, a switchover comes first. It interrupts writes for a few seconds.</source>
+        <translation>Muss der Leader neu starten, erfolgt vorher ein Switchover. Er unterbricht Schreibzugriffe für einige Sekunden.</translation>
     </message>
     <message>
-        <source>cut off</source>
-        <translation>abgebrochen</translation>
+        <source>interrupted</source>
+        <translation>unterbrochen</translation>
+    </message>
+    <message>
+        <source>Keep Howdah running and this computer awake.</source>
+        <translation>Howdah muss weiterlaufen, und dieser Rechner darf nicht in den Ruhezustand wechseln.</translation>
     </message>
 </context>
 <context>
