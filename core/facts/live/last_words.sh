@@ -4,6 +4,8 @@
 # The part of Howdah's fact script that finds in the systemd journal why a service is down; facts.sh, which includes it, says how both work.
 
 # FILTER KIND UNITS…: for each unit of that kind, the line that FILTER selects from the last ten minutes of this boot.
+# While PostgreSQL is down, Patroni logs a traceback for every health check, which can exceed 50 lines a second. The journal is read
+# backwards so that the line limit and the timeout drop the oldest lines.
 last_words() {
     filter=$1
     kind=$2
@@ -11,25 +13,31 @@ last_words() {
     for unit; do
         # shellcheck disable=SC2254 # a pattern
         case $unit in $kind) ;; *) continue ;; esac
-        words=$(bounded 5 journalctl --no-pager -q -b -o cat -n 500 --since=-10min -u "$unit" | "$filter")
+        words=$(bounded 5 journalctl --no-pager -q -b -r -o cat -n 20000 --since=-10min -u "$unit" | reverse_lines | "$filter")
         [ -z "$words" ] || printf '%s\0%s\0' "$unit" "$words"
     done
 }
+
+# tac would need a temporary file, and the disk may be full.
+reverse_lines() { awk '{ lines[NR] = $0 } END { for (i = NR; i > 0; i--) print lines[i] }'; }
 
 etcd_failure() { grep -E '"level":"(fatal|panic|error)"| [CE] \| ' | tail -n 1; }
 
 # The error that brought PostgreSQL down, unless it has started since. Every client session can log a FATAL, so one counts only when the
 # end of the startup process or of the postmaster follows it. Of Patroni's own errors, those of the filesystem count; with the argument 1, all do.
 # A replica that fails in WAL replay accepts connections for a moment after each start, so that error stands for two healthy Patroni cycles.
+# Patroni also logs "no action" for a replica that is still starting; such a cycle is not healthy.
 postgres_failure() {
     awk -v patroni="${1:-0}" '
+        /Still starting up as a standby/ { starting = 1 }
+        /no action\. I am/ && starting { starting = 0; next }
         /no action\. I am/ && ++calm >= 2 || /running pg_rewind from|replica has been created/ { replay = 0 }
         /database system is ready to accept|no action\. I am|running pg_rewind from|replica has been created/ {
             if (!replay) cause = ""
             fatal = disk = ""
             stopping = 0
         }
-        /database system is ready to accept/ { up = 1 }
+        /database system is ready to accept|no action\. I am/ { up = 1 }
         /no action\. I am|^Stopping / { python = "" }
         /received [a-z]* shutdown request/ { stopping = 1 }
         /starting PostgreSQL [0-9]/ { up = stopping = 0 }

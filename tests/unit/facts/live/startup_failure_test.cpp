@@ -20,7 +20,11 @@ std::string reported(const QByteArray &journal, bool patroniListens = true, cons
 {
     const QString script = QStringLiteral(R"(. "$1"
 earlier=$2
-bounded() { case " $* " in *' -b '*) ;; *) printf %s "$earlier" ;; esac; cat; }
+bounded() {
+    lines=$(echo "$*" | sed -n 's/.* -n \([0-9]*\).*/\1/p')
+    { case " $* " in *' -b '*) ;; *) printf %s "$earlier" ;; esac; cat; } | tail -n "${lines:-+1}" |
+        case " $* " in *' -r '*) tac ;; *) cat ;; esac
+}
 last_words "$3" 'patroni*' etcd.service patroni_demo.service
 )");
     const ScriptRun run = runHere(Command::script(script, {sourcePath(QStringLiteral("/core/facts/live/last_words.sh")),
@@ -49,6 +53,27 @@ TEST(StartupFailure, AnErrorInReplayStandsUntilTheReplicaStaysUp)
     EXPECT_NE(reported(restarted), "");
     EXPECT_NE(reported(restarted + healthy), "");
     EXPECT_EQ(reported(restarted + healthy + healthy), "");
+}
+
+TEST(StartupFailure, TheCauseOutlastsTheErrorsOfHealthChecksAndClients)
+{
+    const QByteArray healthCheck = "INFO: establishing a new patroni heartbeat connection to postgres\n"
+                                   "ERROR: get_postgresql_status\n"
+                                   "Traceback (most recent call last):\n"
+                                   "  File \"/usr/lib/python3/dist-packages/patroni/api.py\", line 1443, in query\n"
+                                   "psycopg2.OperationalError: connection to server failed\n";
+    const QByteArray client = "[21] app@app FATAL:  the database system is starting up\n";
+    EXPECT_NE(reported(redoFailure + healthCheck.repeated(3000)), "");
+    EXPECT_NE(reported(redoFailure + client.repeated(3000)), "");
+}
+
+TEST(StartupFailure, AReplicaThatIsStillStartingHasNotRecovered)
+{
+    const QByteArray noAction = "INFO: no action. I am (pg2), a secondary, and following a leader (pg1)\n";
+    const QByteArray starting = "INFO: Still starting up as a standby.\nINFO: Lock owner: pg1; I am pg2\n" + noAction;
+    EXPECT_NE(reported(redoFailure + starting.repeated(3)), "");
+    EXPECT_EQ(reported(redoFailure + starting + noAction), "");
+    EXPECT_NE(reported(noAction + redoFailure + ready), "") << "the first start is older than the lines that are read";
 }
 
 TEST(StartupFailure, ClientErrorsDoNotExplainACleanStop)
