@@ -1,3 +1,4 @@
+#include "core/base/redactor.h"
 #include "core/facts/facts_text.h"
 #include "core/facts/gather.h"
 #include "core/facts/host/device_parser.h"
@@ -147,7 +148,8 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
     facts.etcdMembers = parseEtcdMembers(sections.body("etcd-members"));
     facts.backupInfo = parseBackupInfo(sections.body("pgbackrest"));
     if (!facts.backupInfo)
-        facts.backupFault = text(sections.body("pgbackrest")).trimmed().section(QLatin1Char('\n'), -1);
+        facts.backupFault =
+            Redactor().redact(text(sections.body("pgbackrest")).trimmed().section(QLatin1Char('\n'), -1));
     facts.health = parseHealth(sections);
     facts.patroniHistory = parseHistory(sections.body("patroni-history"));
     facts.etcd = parseEtcdStatus(sections.body("etcd-status"));

@@ -1,5 +1,6 @@
 #include "core/facts/live/live_parser.h"
 
+#include "core/base/redactor.h"
 #include "core/facts/json.h"
 #include "core/facts/live/health_parser.h"
 #include "core/facts/sections.h"
@@ -154,7 +155,7 @@ std::optional<LoginFault> parseLoginFault(const QByteArray &answer)
     const auto says = [&](const char *words) { return message.contains(QLatin1String(words)); };
     LoginFault fault;
     const std::optional<QString> noAnswer = noAnswerIn(answer);
-    fault.reason = noAnswer.value_or(reasonIn(message));
+    fault.reason = noAnswer.value_or(Redactor().redact(reasonIn(message)));
     const bool isDown = says("FATAL:  the database system is") || says("timeout expired") || noAnswer
                         || says("Connection refused") || says("server closed the connection");
     if (says("too many clients") || says("connection slots"))
@@ -191,7 +192,7 @@ QMap<QString, QString> parseLastWords(const QByteArray &body)
     QMap<QString, QString> found;
     const QByteArrayList words = entries(body);
     for (qsizetype i = 0; i + 1 < words.size(); i += 2)
-        found.insert(text(words[i]), messageIn(words[i + 1]));
+        found.insert(text(words[i]), Redactor().redact(messageIn(words[i + 1])));
     return found;
 }
 

@@ -95,6 +95,17 @@ TEST(LastWords, AreThoseOfTheServiceWithoutTimeAndProcess)
     EXPECT_EQ(words.size(), 3);
 }
 
+TEST(LastWords, PasswordsAreRedacted)
+{
+    for (const char *line : {"[77] FATAL:  invalid connection string \"host=pg1 password=hunter2 port\"",
+                             "etcd.EtcdException: cannot connect to https://patroni:hunter2@pg1:2379",
+                             R"({"level":"fatal","msg":"bad option","error":"password: hunter2"})"}) {
+        const QString words = parseLastWords(QByteArray("unit") + '\0' + line + '\0').value("unit");
+        EXPECT_TRUE(words.contains("•••••") && !words.contains("hunter2")) << words.toStdString();
+    }
+    EXPECT_FALSE(parseLoginFault("psql: error: FATAL:  invalid option password=hunter2\n")->reason.contains("hunter2"));
+}
+
 TEST(LoginFault, is_read_off_what_psql_says)
 {
     using Kind = LoginFault::Kind;
