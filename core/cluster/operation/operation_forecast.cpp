@@ -40,10 +40,14 @@ bool choosesSource(const MemberStatus &member)
 }
 
 /// The candidates for a switchover, best first: one that is not in the project could not be managed as the leader.
+/// A switchover loses no WAL, so a critical difference from the leader matters more than lag.
 std::vector<CandidateVerdict> switchoverVerdicts(const ClusterStatus &status)
 {
     std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, status.leader);
     std::erase_if(verdicts, [&](const CandidateVerdict &one) { return !memberOf(status, one.member)->inProject; });
+    std::stable_partition(verdicts.begin(), verdicts.end(), [&](const CandidateVerdict &one) {
+        return one.can && std::ranges::none_of(memberOf(status, one.member)->differences, &MemberDifference::critical);
+    });
     return verdicts;
 }
 

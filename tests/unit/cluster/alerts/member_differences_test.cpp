@@ -72,6 +72,19 @@ TEST_F(MemberDifferences, MissingRequirementsAreProblems)
     EXPECT_THAT(preview("pg3"), Not(HasSubstr("lacks")));
 }
 
+TEST_F(MemberDifferences, ASwitchoverPrefersACandidateWithoutCriticalDifferences)
+{
+    const auto chosen = [&] {
+        return std::get<Switchover>(decided(Switchover{}, cluster.status())).candidate.toStdString();
+    };
+    set("pg2", "work_mem", "8192");
+    EXPECT_EQ(chosen(), "pg2") << "only a warning";
+    member("pg2").requirements[0].found.clear();
+    EXPECT_EQ(chosen(), "pg3");
+    member("pg3").requirements[0].found.clear();
+    EXPECT_EQ(chosen(), "pg2") << "there is no better candidate";
+}
+
 TEST_F(MemberDifferences, WhatTheLeaderLacksIsReportedAfterAPromotionOrARestore)
 {
     member("pg1").requirements[2].found.clear();
