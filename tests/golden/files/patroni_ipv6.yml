@@ -97,7 +97,7 @@ bootstrap:
         - hostssl all all 2001:db8::4/128 scram-sha-256
         - hostssl all all 2001:db8:1::/64 scram-sha-256
       recovery_conf:
-        restore_command: pgbackrest --stanza=prod archive-get %f "%p"
+        restore_command: "pgbackrest --stanza=prod archive-get %f \"%p\" $(pgbackrest version | grep -qwE \"2[.]([0-4][0-9]|5[0-8])\" && echo --no-archive-async)"
     ignore_slots:
       - type: logical
   initdb:

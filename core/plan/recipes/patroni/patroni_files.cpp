@@ -173,6 +173,16 @@ Map permanentSlots(const std::vector<LogicalSlot> &logicalSlots)
     return map;
 }
 
+/// Before pgBackRest 2.59, an asynchronous archive-get can time out at a timeline switch. The command checks the version itself, because
+/// members can have different versions, and the plan does not know the version of a package that is not installed yet.
+QString restoreCommand(const Project &project)
+{
+    return QStringLiteral(
+               R"sh(pgbackrest --stanza=%1 archive-get %f "%p" )sh"
+               R"sh($(pgbackrest version | grep -qwE "2[.]([0-4][0-9]|5[0-8])" && echo --no-archive-async))sh")
+        .arg(project.cluster);
+}
+
 } // namespace
 
 bool listensElsewhere(const Host &host, const HostFacts &facts)
@@ -269,12 +279,10 @@ Map dynamicConfig(const PlanContext &context)
                       {QStringLiteral("pg_hba"), hba}};
     // Named without backups, too: what stands in the DCS stays until something else takes its place.
     if (!othersArchive(context))
-        postgresql.emplace_back(
-            QStringLiteral("recovery_conf"),
-            Map{{QStringLiteral("restore_command"),
-                 project.backup.type != RepositoryType::None
-                     ? QStringLiteral("pgbackrest --stanza=%1 archive-get %f \"%p\"").arg(project.cluster)
-                     : QStringLiteral("/bin/false")}});
+        postgresql.emplace_back(QStringLiteral("recovery_conf"),
+                                Map{{QStringLiteral("restore_command"), project.backup.type != RepositoryType::None
+                                                                            ? restoreCommand(project)
+                                                                            : QStringLiteral("/bin/false")}});
 
     Map config{
         {QStringLiteral("ttl"), patroni.ttl},
