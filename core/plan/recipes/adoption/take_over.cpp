@@ -4,6 +4,7 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/primary_configuration.h"
 #include "core/plan/recipes/patroni/patroni_files.h"
+#include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/pgbackrest/start_from_backup.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/resource/originals.h"
@@ -19,6 +20,17 @@ namespace {
 bool isOfStandby(const ControlData &data)
 {
     return data.state == QLatin1String("in archive recovery") || data.state == QLatin1String("shut down in recovery");
+}
+
+/// 0 unless the cluster was adopted after a give-back.
+qint64 timeOfSecondAdoption(const PlanContext &context)
+{
+    qint64 latest = 0;
+    for (const Host &host : context.project.hosts) {
+        if (const std::optional<Secret> &time = context.factsOf(host).file(take_over::adoptedAgain).content)
+            latest = std::max(latest, time->reveal().trimmed().toLongLong());
+    }
+    return latest;
 }
 
 void decline(PlanBuilder &plan, const QString &what, const QString &hint)
@@ -163,11 +175,23 @@ const Host *oldPrimary(const PlanContext &context)
     return nullptr;
 }
 
+bool hasFullBackupSinceAdoption(const PlanContext &context, const QJsonObject &stanza)
+{
+    const QJsonArray backups = stanza[QLatin1String("backup")].toArray();
+    return std::any_of(backups.begin(), backups.end(), [&](const QJsonValue &backup) {
+        return backup[QLatin1String("type")].toString() == QLatin1String("full")
+               && backup[QLatin1String("timestamp")][QLatin1String("start")].toInteger()
+                      >= timeOfSecondAdoption(context);
+    });
+}
+
 bool isAdoptedAgain(const PlanContext &context)
 {
     const Host *primary = oldPrimary(context);
-    return primary != nullptr && !context.initialized
-           && context.factsOf(*primary).file(take_over::giveBack).kind == FileKind::File;
+    if (primary == nullptr) // an interrupted run may have renamed the data directory
+        return timeOfSecondAdoption(context) > 0 && context.leader != nullptr
+               && !hasFullBackupSinceAdoption(context, stanzaOf(context.project, context.factsOf(*context.leader)));
+    return !context.initialized && context.factsOf(*primary).file(take_over::giveBack).kind == FileKind::File;
 }
 
 bool stagesBackupConfig(const PlanContext &context, const Host &host)
@@ -216,7 +240,8 @@ void askForTakeOver(const Project &project, const Host &host, FactRequest &reque
     askForSavedConfiguration(request);
     request.dataDirectories << host.adopt;
     request.directories << take_over::unverified;
-    request.files << take_over::open << take_over::role << take_over::giveBack << take_over::stagedBackupConfig;
+    request.files << take_over::open << take_over::role << take_over::adoptedAgain << take_over::giveBack
+                  << take_over::stagedBackupConfig;
 }
 
 void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan)

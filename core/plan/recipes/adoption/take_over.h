@@ -13,6 +13,8 @@ inline constexpr QLatin1String state("/var/lib/howdah/taken-over");
 /// Is there while it is under way, in either direction.
 inline constexpr QLatin1String open("/var/lib/howdah/taken-over/open");
 inline constexpr QLatin1String role("/var/lib/howdah/taken-over/role"); ///< "primary" or "standby": what it was
+/// The Unix time at which the primary was adopted after a give-back.
+inline constexpr QLatin1String adoptedAgain("/var/lib/howdah/taken-over/adopted-again");
 inline constexpr QLatin1String giveBack("/usr/local/sbin/howdah-give-back");
 /// Exists from a give-back until archiving has been verified.
 inline constexpr QLatin1String unverified("/var/lib/howdah/archiving-unverified");
@@ -29,7 +31,10 @@ inline constexpr QLatin1String stagedBackupConfig("/etc/pgbackrest.conf.howdah-n
 /// Whose old server takes the writes; null = nobody's any more.
 [[nodiscard]] const Host *oldPrimary(const PlanContext &context);
 
-/// Whether the primary is adopted again. The repository may then hold backups, but not the WAL that was written since the give-back.
+/// Whether the stanza has a full backup that started after the latest adoption.
+[[nodiscard]] bool hasFullBackupSinceAdoption(const PlanContext &context, const QJsonObject &stanza);
+/// Whether the primary is adopted again and has no new backup yet. The repository may then hold backups, but not the WAL that was written
+/// since the give-back.
 [[nodiscard]] bool isAdoptedAgain(const PlanContext &context);
 /// Whether pgBackRest's configuration is written to take_over::stagedBackupConfig on this host.
 [[nodiscard]] bool stagesBackupConfig(const PlanContext &context, const Host &host);

@@ -41,6 +41,8 @@ check() {
 
 remember() {
     install -d -m 0700 "$state"
+    # A give-back removes "role" and leaves "unit". Backups from before it cannot be rolled forward.
+    if [ "$role" = primary ] && [ -e "$state/unit" ] && [ ! -e "$state/role" ]; then date +%s >"$state/adopted-again"; fi
     sql "$base_settings_sql" >"$state/settings"
     # pg_read_file would reject bytes that are invalid in the server's encoding.
     ident=$(sql 'SHOW ident_file')

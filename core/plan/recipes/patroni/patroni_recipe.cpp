@@ -265,7 +265,9 @@ void needLeader(const PlanContext &context, const Host &host, StepBuilder &step)
     if (isNewReplica) // without a stanza, each restore_command would wait a minute for it
         step.needs({stepId(*context.leader, "patroni"), stepId(*context.leader, "roles"),
                     stepId(*context.leader, "settings"), stepId(*context.leader, "repository")});
-    if (isNewReplica && isAdoptedAgain(context) && host.adopt.isEmpty()) // it could not catch up from an older backup
+    // It could not catch up from an older backup. After an interruption, the leader's Patroni may not be running yet.
+    const bool needsData = isNewReplica || (!leads && !facts.control.contains(context.dataDirectory(host)));
+    if (needsData && context.leader != nullptr && host.adopt.isEmpty() && isAdoptedAgain(context))
         step.needs(stepId(*context.leader, "first-backup"));
     if (leads)
         step.needs(stepId(host, "restore"));

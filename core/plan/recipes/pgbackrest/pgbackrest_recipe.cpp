@@ -14,6 +14,7 @@
 #include "core/tools/tool_calls.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace howdah {
 
@@ -28,23 +29,15 @@ bool isUsable(const QJsonObject &stanza)
     return code == 0 || code == 2;
 }
 
-bool hasFullBackup(const QJsonObject &stanza)
-{
-    const QJsonArray backups = stanza[QLatin1String("backup")].toArray();
-    return isUsable(stanza) && std::any_of(backups.begin(), backups.end(), [](const QJsonValue &backup) {
-               return backup[QLatin1String("type")].toString() == QLatin1String("full");
-           });
-}
-
 /// Does the archive go on from what the repository holds? Not when PostgreSQL archived elsewhere, or nowhere, and has made no full backup since.
 bool isArchivedTo(const PlanContext &context)
 {
     return presentArchiveCommand(context).isEmpty() || archivesToRepository(context);
 }
 
-using Sees = bool (*)(const QJsonObject &stanza);
+using Sees = std::function<bool(const QJsonObject &stanza)>;
 
-bool anotherSees(const PlanContext &context, const Host &leader, Sees sees)
+bool anotherSees(const PlanContext &context, const Host &leader, const Sees &sees)
 {
     const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
     return std::any_of(members.begin(), members.end(), [&](const Host *member) {
@@ -53,7 +46,7 @@ bool anotherSees(const PlanContext &context, const Host &leader, Sees sees)
 }
 
 /// What one member sees in a bucket is there for all.
-bool repositoryHas(const PlanContext &context, const Host &leader, Sees sees)
+bool repositoryHas(const PlanContext &context, const Host &leader, const Sees &sees)
 {
     const HostFacts &facts = context.factsOf(leader);
     const bool isShared = context.project.backup.type == RepositoryType::S3;
@@ -173,7 +166,9 @@ QStringList firstBackupWords(const PlanContext &context)
 
 void planFirstBackup(const PlanContext &context, const Host &leader, PlanBuilder &plan)
 {
-    const bool isThere = repositoryHas(context, leader, hasFullBackup);
+    const bool isThere = repositoryHas(context, leader, [&](const QJsonObject &stanza) {
+        return isUsable(stanza) && hasFullBackupSinceAdoption(context, stanza);
+    });
     StepBuilder step(stepId(leader, "first-backup"), context.factsOf(leader),
                      PlanText::tr("Make the first full backup"));
     step.needs({stepId(leader, "stanza"), stepId(leader, "databases")});

@@ -302,6 +302,27 @@ TEST_F(ExistingSetup, matches_the_golden_plans)
     expectGoldenWithScripts("give_back", planGiveBack(project, facts, {}));
 }
 
+TEST_F(ExistingSetup, an_interrupted_second_adoption_does_not_use_a_backup_of_the_first)
+{
+    renamed("pg2", "primary");
+    project.backup.type = RepositoryType::Posix;
+    project.backup.path = "/backup";
+    put("/etc/pgbackrest.conf", "# Written by Howdah.\n[global]\nrepo1-path=/backup\n[prod]\n");
+    const auto planWithBackupFrom = [&](int start) {
+        const QJsonObject backup{{"type", "full"}, {"timestamp", QJsonObject{{"start", start}, {"stop", start + 9}}}};
+        facts["pg2"].backupInfo = QJsonArray{QJsonObject{
+            {"name", project.cluster}, {"status", QJsonObject{{"code", 0}}}, {"backup", QJsonArray{backup}}}};
+        return planned();
+    };
+    EXPECT_FALSE(waitsFor(planWithBackupFrom(1000), "pg3/patroni", "pg2/first-backup"));
+    EXPECT_EQ(commandsOf("pg2/first-backup"), "") << "the backup of a first adoption is valid";
+    put("/var/lib/howdah/taken-over/adopted-again", "2000\n");
+    EXPECT_TRUE(waitsFor(planWithBackupFrom(1000), "pg3/patroni", "pg2/first-backup"));
+    EXPECT_THAT(commandsOf("pg2/first-backup"), HasSubstr("--type=full backup"));
+    EXPECT_EQ(first(planWithBackupFrom(3000).blocked), "");
+    EXPECT_EQ(commandsOf("pg2/first-backup"), "");
+}
+
 TEST_F(ExistingSetup, give_back_restores_files_and_verifies_archiving_until_it_works)
 {
     put("/var/lib/howdah/originals.pending", "");
