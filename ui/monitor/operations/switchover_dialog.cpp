@@ -29,8 +29,10 @@ SwitchoverDialog::SwitchoverDialog(Workspace &workspace, QWidget *parent)
     connect(when_, &WhenField::changed, this, &SwitchoverDialog::update);
     connect(table_, &CandidateTable::chosen, this, &SwitchoverDialog::choose);
     follow();
-    choose(model_.best());
-    table_->choose(model_.best());
+    const QString preferred = std::get<Switchover>(decided(Switchover{}, workspace.monitor.status())).candidate;
+    const QString candidate = preferred.isEmpty() ? model_.best() : preferred;
+    choose(candidate);
+    table_->choose(candidate);
     table_->fit();
 }
 

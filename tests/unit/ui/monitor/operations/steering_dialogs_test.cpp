@@ -1,5 +1,6 @@
 // Dialogs by which a running cluster is steered: what they offer, and what they want before they do it.
 
+#include "core/facts/member/requirements.h"
 #include "tests/unit/ui/monitor/monitor_fixture.h"
 #include "tests/unit/ui/monitor/scenes.h"
 #include "ui/monitor/activity/activity_window.h"
@@ -72,6 +73,22 @@ TEST_F(Monitor, ASwitchoverNeedsACandidateThatStaysFit)
     workspace_->monitor.replay(sample_.project, sample_.samples());
     EXPECT_FALSE(action->isEnabled());
     EXPECT_EQ(action->text().remove('&'), "Switch over to pg2"); // nothing is re-chosen silently
+}
+
+TEST_F(Monitor, ASwitchoverPreselectsACandidateWithoutCriticalDifferences)
+{
+    for (const char *name : {"pg1", "pg2", "pg3"}) {
+        sample_.host(name).settings.emplace();
+        sample_.host(name).member =
+            parseMemberFacts("begin\nrequirement\tyes\tlibrary\t$libdir/postgis-3\t\tdatabase app\ncomplete\n");
+    }
+    sample_.member("pg3").insert("role", "sync_standby");
+    sample_.host("pg2").member->requirements[0].found.clear();
+    show();
+    ui::SwitchoverDialog dialog(*workspace_);
+    dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+    dialog.show();
+    EXPECT_NE(button(&dialog, "Switch over to pg3"), nullptr);
 }
 
 TEST_F(Monitor, AFailoverWantsATickAndTheNameTyped)
