@@ -40,7 +40,10 @@ packages_need() {
     for program in rpmbuild createrepo_c modifyrepo_c rpmsign gpg micromamba; do
         command -v "$program" >/dev/null || missing+=("$program")
     done
-    [ ${#missing[@]} -eq 0 ] || die "hosts of the Red Hat family need ${missing[*]}: tests/lab/install-deps systems; micromamba is conda-forge's"
+    if [ ${#missing[@]} -gt 0 ]; then # not die: the caller redirects this output, and prints it only if this function returns
+        say "Red Hat hosts require ${missing[*]}. Run tests/lab/install-deps systems; install micromamba from conda-forge."
+        return 1
+    fi
     say 'building the packages of the Red Hat family'
     nice -n 10 "$LAB_SOURCE/systems/make-packages" "$LAB_SOURCE" "$LAB_DIR/packages-work" "$PACKAGES" || return
     packages_recipe >"$PACKAGES/recipe"
