@@ -324,7 +324,7 @@ void DeployPage::showUnproven(const DeploymentEnd &end)
                        end.error ? sentence(project, end.error->hint) : QString(), end.nextStep};
     detail.removeAll(QString());
     result_->setResult(Tone::Warn, tr("Every step ended well, but the proof is not complete"),
-                       detail.join(QLatin1Char('\n')), lines);
+                       detail.join(QLatin1Char(' ')), lines);
     result_->clearButtons();
     QPushButton *resume = result_->addButton(tr("&Prove again"));
     resume->setDefault(true);
