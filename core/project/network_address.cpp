@@ -37,7 +37,8 @@ std::array<quint8, 16> addressBytes(const QHostAddress &address)
 
 bool isUnspecified(const QHostAddress &address)
 {
-    return address == QHostAddress::AnyIPv4 || address == QHostAddress::AnyIPv6;
+    return address.isEqual(QHostAddress::AnyIPv4, QHostAddress::StrictConversion)
+           || address.isEqual(QHostAddress::AnyIPv6, QHostAddress::StrictConversion);
 }
 
 QHostAddress IpNetwork::base() const

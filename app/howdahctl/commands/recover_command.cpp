@@ -64,6 +64,17 @@ void printResult(const RecoveryResult &result, const Outcome &outcome)
                   .arg(result.intoCopy.join(QStringLiteral("\n  "))));
 }
 
+void showOutcome(const CommonOptions &common, const std::optional<RecoveryResult> &result, const Outcome &outcome)
+{
+    if (!common.json && result)
+        printResult(*result, outcome);
+    else if (!common.json && !outcome.error)
+        print(outcome.summary);
+    if (!outcome.error && result && !result->after.isHealthy())
+        tell(QStringLiteral("howdahctl: the cluster serves and is not whole: see howdahctl status; run recover "
+                            "again when the missing hosts are back"));
+}
+
 int runRecovery(const CommonOptions &common, const std::optional<RestoreOrder> &order)
 {
     const Result<Session> session = Session::open(common, Purpose::Tend, false);
@@ -92,13 +103,7 @@ int runRecovery(const CommonOptions &common, const std::optional<RestoreOrder> &
         if (result || outcome.error)
             json.insert(QStringLiteral("outcome"),
                         result ? QJsonValue(resultJson(*result, outcome.seconds())) : QJsonValue());
-        if (!common.json && result)
-            printResult(*result, outcome);
-        else if (!common.json && !outcome.error)
-            print(outcome.summary);
-        if (!outcome.error && result && !result->after.isHealthy())
-            tell(QStringLiteral("howdahctl: the cluster serves and is not whole: see howdahctl status; run recover "
-                                "again when the missing hosts are back"));
+        showOutcome(common, result, outcome);
         return finish(outcome.error ? report(*outcome.error) : Success);
     };
     return runWorkflowCommand(*session, workflow, {preview, conclude, [&] { return finish(Pending); }});

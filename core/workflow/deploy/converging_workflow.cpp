@@ -20,7 +20,7 @@ Result<ClusterFacts> ConvergingWorkflow::awaitEmptyPlan(const Prepared &prepared
     using Clock = std::chrono::steady_clock;
     const Clock::time_point nextCycle = Clock::now() + std::chrono::seconds(prepared.project.patroni.loopWait + 5);
     const Clock::time_point limit = nextCycle + std::chrono::seconds(45);
-    Snapshot snapshot = prepared;
+    Prepared snapshot = prepared;
     do {
         const Result<Survey> found = requireAllHosts(prepared.project, session.survey(surveyOptions(), stop));
         if (!found)

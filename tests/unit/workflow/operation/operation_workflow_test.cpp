@@ -176,7 +176,7 @@ TEST_F(Operations, OverwritingDataNeedsTheNameOfThatMember)
 TEST_F(Operations, ReinitializingRecreatesALostSlotFirst)
 {
     OperationWorkflow workflow(Reinitialize{"pg2", true});
-    Snapshot snapshot = prepare(workflow);
+    Prepared snapshot = prepare(workflow);
     snapshot.facts["pg1"].live = LivePostgres();
     snapshot.facts["pg1"].live->risks.replicationSlots = {{.name = "pg2", .physical = true, .lost = true}};
     const Plan plan = workflow.plan(snapshot);
