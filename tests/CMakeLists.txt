@@ -103,10 +103,10 @@ if(NOT HOWDAH_SANITIZE)
         update-el9 take-over take-over-el9 take-over-patroni)
     set(scenarios_second tls break-in interruptions refusals fresh-copy older-timeline frozen-patroni settings room another-postgres set-by-hand new-address rotation growth
         restore-faults member-faults leader-lock health-checks differing-members take-over-files watchdog
-        third-leader half-a-stanza external-etcd imports questions by-hand window-certificates)
+        third-leader half-a-stanza external-etcd imports questions by-hand window-certificates window-restore)
     if(NOT HOWDAH_BUILD_DESKTOP)
         list(REMOVE_ITEM scenarios monitor-12 monitor window)
-        list(REMOVE_ITEM scenarios_second by-hand window-certificates)
+        list(REMOVE_ITEM scenarios_second by-hand window-certificates window-restore)
     endif()
     set(environment "HOWDAHCTL=$<TARGET_FILE:howdahctl>;HOWDAH_DETACHED_ON_A_HOST=$<TARGET_FILE:detached_on_a_host>")
     if(HOWDAH_BUILD_DESKTOP)
@@ -181,7 +181,7 @@ if(NOT HOWDAH_SANITIZE)
     if(HOWDAH_BUILD_DESKTOP)
         set_tests_properties(lab-monitor PROPERTIES FIXTURES_REQUIRED "lab;lab-cluster")
         set_tests_properties(lab-monitor-12 PROPERTIES FIXTURES_REQUIRED "lab;lab-twelve")
-        set_tests_properties(lab-monitor-12 lab-by-hand lab-window-certificates PROPERTIES LABELS long)
+        set_tests_properties(lab-monitor-12 lab-by-hand lab-window-certificates lab-window-restore PROPERTIES LABELS long)
     endif()
     # Fault injection: hours, with pristine hosts for every cluster. What they print, tests/run.sh shows at its end. Three labs at once are as
     # many as two processors serve; the matrix has all of them first.

@@ -23,14 +23,14 @@ die() {
     exit 1
 }
 # After the last assertion: says that the scenario came to its end.
-# in_desktop_app ENTRY BUTTON RESULT: runs a workflow of the Cluster menu; see window/maintain.py.
+# in_desktop_app SCRIPT ARGUMENTS…: runs a script of tests/lab/window on the current project.
 in_desktop_app() {
-    "$root/tests/lab/window/desk" "$root/tests/lab/window/maintain.py" "${HOWDAH:-$root/build/dev/app/howdah/howdah}" "$work/maintain" \
-        "$project" "$secrets" "$work/known_hosts" "$@" 2>"$work/maintain.err" || {
-        grep -v dbus-daemon "$work/maintain.err" | tail -n 120
-        die "$1 in the desktop app; screenshots are in $work/maintain"
+    "$root/tests/lab/window/desk" "$root/tests/lab/window/$1" "${HOWDAH:-$root/build/dev/app/howdah/howdah}" "$work/desktop" \
+        "$project" "$secrets" "$work/known_hosts" "${@:2}" 2>"$work/desktop.err" || {
+        grep -v dbus-daemon "$work/desktop.err" | tail -n 120
+        die "$1 $2 in the desktop app; screenshots are in $work/desktop"
     }
-    ok "$1 in the desktop app"
+    ok "$1 $2 in the desktop app"
 }
 
 done_all() { say "$passed assertions held"; }
