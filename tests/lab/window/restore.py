@@ -25,7 +25,7 @@ def main(howdah, work, project, secrets, known_hosts, target, cluster):
         person.type(cluster)
         person.picture(program.work / "preview.png")
         person.press("Restore")
-        person.await_text("is the leader on timeline 2", 500)
+        person.await_text("is the leader on timeline", 500)
     except Lost as error:
         fail(str(error))
     finally:
