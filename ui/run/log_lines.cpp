@@ -117,6 +117,12 @@ LineLevel levelOf(const QString &text)
                                          View("[error]"), View("[alert]"), View("Traceback")};
     static constexpr std::array warnings = {View("WARNING"), View("WARN"), View("HINT"), View("W:")};
     static constexpr std::array quietWarnings = {View("warning:"), View("[warning]")};
+    // Howdah's own connection attempts cause these while it waits for a server.
+    static constexpr std::array stillStarting = {View("the database system is starting up"),
+                                                 View("the database system is not accepting connections"),
+                                                 View("the database system is not yet accepting connections")};
+    if (hasAny(text, stillStarting, Qt::CaseSensitive))
+        return LineLevel::Normal;
     if (hasAny(text, loud, Qt::CaseSensitive) || hasAny(text, quiet, Qt::CaseInsensitive))
         return LineLevel::Error;
     if (hasAny(text, warnings, Qt::CaseSensitive) || hasAny(text, quietWarnings, Qt::CaseInsensitive))

@@ -25,6 +25,8 @@ INSTANTIATE_TEST_SUITE_P(
     Log, LineLevels,
     testing::Values(Case{"FATAL:  could not map anonymous shared memory", LineLevel::Error},
                     Case{"2026-01-01 12:00:00 UTC [12] ERROR:  relation does not exist", LineLevel::Error},
+                    Case{"FATAL:  the database system is starting up", LineLevel::Normal},
+                    Case{"FATAL:  the database system is not accepting connections", LineLevel::Normal},
                     Case{"E: Unable to locate package patroni", LineLevel::Error},
                     Case{"mkfs.xfs: error: /dev/vdb is busy", LineLevel::Error},
                     Case{"[ALERT]    (812) : config : parsing failed", LineLevel::Error},
