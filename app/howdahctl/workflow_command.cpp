@@ -71,7 +71,7 @@ int runWorkflowCommand(const Session &session, Workflow &workflow, const Workflo
         consent = agreed(common, prepared->forecast.peril, common.confirm,
                          prepared->plan.steps.size() > 1
                              ? QStringLiteral("Run these %1 steps?").arg(prepared->plan.steps.size())
-                             : QStringLiteral("Go on?"));
+                             : QStringLiteral("Continue?"));
     if (!consent)
         return command.declined();
 
@@ -113,15 +113,16 @@ std::optional<int> reportUnfinished(const Prepared &prepared, const Outcome &out
     const RunReport &run = *outcome.run;
     const QString done = QStringLiteral("%1 of %2 steps").arg(run.finished).arg(prepared.plan.steps.size());
     if (run.outOfTime && run.failed == 0) {
-        tell(QStringLiteral("howdahctl: the time is over after %1, and no host is half done; %2 again to go on")
+        tell(QStringLiteral("howdahctl: the maintenance window ended after %1; no host is partly updated. Run %2 again "
+                            "to continue.")
                  .arg(done, command));
         return Pending;
     }
     if (run.outcome == RunOutcome::Cancelled) {
-        tell(QStringLiteral("howdahctl: stopped after %1; %2 again to go on").arg(done, command));
+        tell(QStringLiteral("howdahctl: stopped after %1. Run %2 again to continue.").arg(done, command));
         return Interrupted;
     }
-    tell(QStringLiteral("howdahctl: %1 step(s) failed, %2 not run, %3 done; settle the cause and %4 again to go on")
+    tell(QStringLiteral("howdahctl: %1 step(s) failed, %2 not run, %3 done. Fix the cause, then run %4 again.")
              .arg(run.failed)
              .arg(run.skipped)
              .arg(run.finished)

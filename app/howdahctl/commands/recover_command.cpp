@@ -54,7 +54,7 @@ void printResult(const RecoveryResult &result, const Outcome &outcome)
         print(QStringLiteral("  %1: %2")
                   .arg(member.name,
                        member.isListed() ? member.roleName() + QStringLiteral(", ") + member.state : member.state));
-    print(QStringLiteral("  etcd: %1 of %2 voters are healthy")
+    print(QStringLiteral("  etcd: %1 of %2 members are healthy")
               .arg(result.after.etcdHealthy)
               .arg(result.after.etcdVoters));
     for (const QString &line : outcome.details)
@@ -71,7 +71,7 @@ void showOutcome(const CommonOptions &common, const std::optional<RecoveryResult
     else if (!common.json && !outcome.error)
         print(outcome.summary);
     if (!outcome.error && result && !result->after.isHealthy())
-        tell(QStringLiteral("howdahctl: the cluster serves and is not whole: see howdahctl status; run recover "
+        tell(QStringLiteral("howdahctl: the cluster is up but degraded; see howdahctl status. Run recover "
                             "again when the missing hosts are back"));
 }
 
