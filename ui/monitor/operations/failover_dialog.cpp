@@ -12,6 +12,7 @@ namespace howdah::ui {
 FailoverDialog::FailoverDialog(Workspace &workspace, const QString &candidate, QWidget *parent)
     : OperationDialog(workspace, Failover{}, {}, parent),
       model_(CandidateModel::Purpose::Failover),
+      head_(new DangerHead(tr("This can lose committed data"))),
       table_(new CandidateTable(model_)),
       loss_(textLabel()),
       fenced_(new QCheckBox)
@@ -21,14 +22,8 @@ FailoverDialog::FailoverDialog(Workspace &workspace, const QString &candidate, Q
     resize(740, 0);
     setConfirmPrompt(tr("Type the cluster’s name, %1, to allow the failover:").arg(monitor.project().cluster));
     setHeadline({}, {});
-    auto *head = new DangerHead(tr("This can lose committed data"));
     const QString old = monitor.lastLeader();
-    head->setLine(
-        old.isEmpty()
-            ? tr("There is no leader, and nobody knows what the last one wrote.")
-            : tr("There is no leader, and %1 cannot be asked what it wrote last. Bringing %1 back is the safer way.")
-                  .arg(old));
-    top()->addWidget(head);
+    top()->addWidget(head_);
     above()->addWidget(table_);
     QLabel *lose = boldLabel(tr("What you lose"));
     lose->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
@@ -55,6 +50,18 @@ void FailoverDialog::choose(const QString &member)
 {
     model_.setChosen(member);
     update();
+}
+
+QString FailoverDialog::situationText() const
+{
+    const ClusterMonitor &monitor = workspace().monitor;
+    if (!monitor.status().leader.isEmpty())
+        return tr("%1 holds the leader lock.").arg(monitor.status().leader);
+    const QString &old = monitor.lastLeader();
+    return old.isEmpty()
+               ? tr("There is no leader, and nobody knows what the last one wrote.")
+               : tr("There is no leader, and %1 cannot be asked what it wrote last. Bringing %1 back is the safer way.")
+                     .arg(old);
 }
 
 QString FailoverDialog::lossText() const
@@ -84,6 +91,7 @@ void FailoverDialog::update()
 
 void FailoverDialog::follow()
 {
+    head_->setLine(situationText());
     const QString chosen = model_.chosen();
     model_.follow(workspace().monitor, QDateTime::currentMSecsSinceEpoch());
     if (!chosen.isEmpty()) {

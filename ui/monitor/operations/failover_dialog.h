@@ -8,6 +8,7 @@ class QCheckBox;
 namespace howdah::ui {
 
 class CandidateTable;
+class DangerHead;
 
 /// A new leader without the old one's consent: what is lost is named in numbers, and the cluster's name has to be typed.
 class FailoverDialog final : public OperationDialog {
@@ -24,9 +25,11 @@ protected:
 private:
     void choose(const QString &member);
     void update();
+    [[nodiscard]] QString situationText() const;
     [[nodiscard]] QString lossText() const;
 
     CandidateModel model_;
+    DangerHead *head_;
     CandidateTable *table_;
     QLabel *loss_;
     QCheckBox *fenced_;

@@ -279,6 +279,9 @@ void OperationDialog::carryOut()
     }
     using Logs = OperationProgress::Logs;
     progress_->begin(seen.title, std::holds_alternative<RollingRestart>(operation_) ? Logs::Shown : Logs::Folded);
+    // These describe the cluster before the operation.
+    for (int i = 0; i < top_->count(); ++i)
+        top_->itemAt(i)->widget()->hide();
     headline_->hide();
     line_->hide();
     action_->hide();

@@ -48,7 +48,7 @@ protected:
     [[nodiscard]] QVBoxLayout *above() const { return above_; } ///< of the effects
     [[nodiscard]] QVBoxLayout *below() const { return below_; }
     [[nodiscard]] QVBoxLayout *beside() const { return beside_; }
-    [[nodiscard]] QVBoxLayout *top() const { return top_; } ///< over the whole width of the dialog
+    [[nodiscard]] QVBoxLayout *top() const { return top_; } ///< full-width widgets, hidden when the run starts
     void setHeadline(const QString &headline, const QString &line);
     void setConfirmPrompt(const QString &prompt); ///< what the field says in which the name is typed
     void setNote(const QString &note);

@@ -77,9 +77,9 @@ void OperationRun::start(const Operation &operation, const Consent &consent)
     before_ = workspace_.monitor.status();
     const auto workflow = std::make_shared<OperationWorkflow>(operation_.emplace(decided(operation, before_)));
     reinitializing_ = std::holds_alternative<Reinitialize>(operation) ? workflow : nullptr;
-    const auto describe = [workflow](OperationEnd &end, const Outcome &outcome) {
+    const auto describe = [this, workflow](OperationEnd &end) {
         using Kind = OperationEnd::Kind;
-        const QString took = durationText(outcome.took.count());
+        const QString took = durationText(elapsed());
         if (end.kind == Kind::Unconfirmed) {
             end.text = tr("Not confirmed after %1").arg(took);
             end.hint = tr("The operation may still complete. Monitor keeps polling the cluster and reports it here.");
@@ -104,7 +104,7 @@ void OperationRun::backUp(const QString &type)
 void OperationRun::recover(const std::shared_ptr<RecoveryWorkflow> &workflow, Prepared reviewed, const Consent &consent)
 {
     reviewed.inputs.secrets = workspace_.vault.secrets(); // to redact the output
-    launch(workflow, reviewed, consent, [workflow](OperationEnd &end, const Outcome &) {
+    launch(workflow, reviewed, consent, [workflow](OperationEnd &end) {
         const QStringList commands = workflow->result().value_or(RecoveryResult()).intoCopy;
         if (commands.isEmpty() || end.kind != OperationEnd::Kind::Done)
             return;
@@ -120,6 +120,7 @@ void OperationRun::launch(const std::shared_ptr<Workflow> &workflow, const Prepa
     title_ = reviewed.forecast.title;
     end_.reset();
     clock_.start();
+    took_ = 0;
     workspace_.operations.add(title_);
     isListed_ = true;
 
@@ -139,9 +140,10 @@ void OperationRun::launch(const std::shared_ptr<Workflow> &workflow, const Prepa
             return runWorkflow(*workflow, reviewed, consent, session, options, stop);
         },
         [this, describe](const Outcome &outcome) {
+            took_ = clock_.elapsed();
             OperationEnd end = endOf(outcome);
             if (describe)
-                describe(end, outcome);
+                describe(end);
             finish(end, outcome.event);
         });
 }
@@ -210,6 +212,7 @@ void OperationRun::confirmFromMonitor()
     if (!end_ || end_->kind != OperationEnd::Kind::Unconfirmed || !operation_ || !leavesTrace(*operation_)
         || !isSettled(*operation_, before_, workspace_.monitor.status()))
         return;
+    took_ = clock_.elapsed();
     const QString text = tr("Done: confirmed by Monitor after %1").arg(durationText(elapsed()));
     finish({OperationEnd::Kind::Done, text, {}, {}, end_->runLog, end_->runLogError}, std::nullopt);
 }

@@ -56,7 +56,8 @@ public:
     /// read. A reinitialization can take a day, so it stops waiting for the result and unlocks the hosts.
     void closeFor(QDialog &dialog);
     [[nodiscard]] bool isRunning() const { return work_.isRunning(); }
-    [[nodiscard]] qint64 elapsed() const { return clock_.isValid() ? clock_.elapsed() : 0; }
+    /// Milliseconds since the start; constant once the run has ended. Every time that a dialog shows comes from here.
+    [[nodiscard]] qint64 elapsed() const { return isRunning() ? clock_.elapsed() : took_; }
     [[nodiscard]] const std::optional<OperationEnd> &end() const { return end_; }
 
 Q_SIGNALS:
@@ -67,7 +68,7 @@ Q_SIGNALS:
 
 private:
     /// Adds what is specific to one kind of workflow.
-    using Describe = std::function<void(OperationEnd &, const Outcome &)>;
+    using Describe = std::function<void(OperationEnd &)>;
 
     void launch(const std::shared_ptr<Workflow> &workflow, const Prepared &reviewed, const Consent &consent,
                 const Describe &describe);
@@ -83,6 +84,7 @@ private:
     QString title_;
     bool isListed_ = false; ///< among the workspace's operations
     QElapsedTimer clock_;
+    qint64 took_ = 0;
     std::optional<OperationEnd> end_;
     std::mutex mutex_;
     std::vector<RunEvent> queued_; ///< guarded by mutex_

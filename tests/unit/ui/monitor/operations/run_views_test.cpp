@@ -5,11 +5,14 @@
 #include "tests/unit/ui/monitor/scripted_cluster.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/restore_dialog.h"
+#include "ui/monitor/operations/danger_head.h"
+#include "ui/monitor/operations/failover_dialog.h"
 #include "ui/monitor/operations/operation_dialog.h"
 #include "ui/monitor/operations/plan_dialog.h"
 #include "ui/run/failure_card.h"
 #include "ui/run/host_log.h"
 #include "ui/run/log_area.h"
+#include "ui/widgets/forms/type_to_confirm.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/review/item_view.h"
 
@@ -20,6 +23,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTest>
+#include <QThread>
 #include <QTreeView>
 
 namespace howdah::test::run_views_test {
@@ -176,6 +180,43 @@ TEST_F(RunViews, ARestoreThatWasPlannedFromTheMonitorRunsAndNamesTheStepThatFail
     EXPECT_TRUE(logOf("pg1").contains("FATAL: no archive"));
     EXPECT_TRUE(logOf("pg2").contains("is not run"));
     EXPECT_TRUE(cluster_.workspace->monitor.log().entries().back().isRestore);
+}
+
+TEST_F(RunViews, TheResultAndTheClockShowTheSameTime)
+{
+    cluster_.host("pg2").expect({.contains = "8008", .out = "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled"});
+    const ui::OperationRun &reload = open<ui::OperationDialog>(Reload{"pg2"}, "Reload").run();
+    press("Reload");
+    QThread::msleep(300); // a busy window receives the result later than the workflow reports it
+    ASSERT_TRUE(waitUntil([&] { return reload.end().has_value(); }));
+    settle();
+    const QString time = ui::durationText(reload.elapsed());
+    EXPECT_TRUE(says("Done after " + time));
+    EXPECT_TRUE(std::ranges::any_of(dialog_->findChildren<QLabel *>(),
+                                    [&](const QLabel *label) { return label->text() == time; }));
+}
+
+TEST_F(RunViews, TheNoLeaderBannerGoesWhenTheFailoverStarts)
+{
+    const std::vector<HostSample> healthy = cluster_.sample.samples();
+    LiveSample leaderless = cluster_.sample;
+    leaderless.noLeader();
+    ui::ClusterMonitor &monitor = cluster_.workspace->monitor;
+    monitor.replay(leaderless.project, leaderless.samples());
+    open<ui::FailoverDialog>(QStringLiteral("pg2"));
+    EXPECT_TRUE(says("There is no leader"));
+    monitor.replay(leaderless.project, healthy);
+    EXPECT_FALSE(says("There is no leader")) << "the leader came back";
+    monitor.replay(leaderless.project, leaderless.samples());
+
+    for (QCheckBox *box : dialog_->findChildren<QCheckBox *>()) {
+        if (box->text().contains("switched off"))
+            box->click();
+    }
+    dialog_->findChild<ui::TypeToConfirm *>()->findChild<QLineEdit *>()->setText("prod");
+    run("Fail over to pg2"); // refused, because the hosts report a leader
+    ASSERT_TRUE(qobject_cast<ui::OperationDialog *>(dialog_.get())->run().end().has_value());
+    EXPECT_FALSE(dialog_->findChild<ui::DangerHead *>()->isVisible());
 }
 
 TEST_F(RunViews, AShortOperationKeepsItsLogsFolded)
