@@ -23,6 +23,17 @@ State stateOf(AlertLevel level)
     return State::Waiting;
 }
 
+/// A finding that only the desktop app reports. Its kind selects the action and the manual entry.
+MonitorFinding silenceOf(const QString &host, AlertKind kind, const QString &text)
+{
+    Alert alert;
+    alert.kind = kind;
+    alert.level = AlertLevel::Unknown;
+    alert.subject = alert.host = host;
+    alert.what = text;
+    return {State::Unknown, text, false, alert};
+}
+
 } // namespace
 
 bool isResolvedByResume(const Alert &alert, const ClusterStatus &status)
@@ -44,10 +55,12 @@ std::vector<MonitorFinding> findingsOf(const ClusterPicture &picture, const Clus
     // A host that hangs has no error yet: what was seen of it last is old.
     for (const MemberView &member : picture.members) {
         if (member.patroniSilent)
-            found.push_back({State::Unknown, Words::tr("Patroni on %1 does not answer.").arg(member.name)});
+            found.push_back(silenceOf(member.name, AlertKind::MemberState,
+                                      Words::tr("Patroni on %1 does not answer.").arg(member.name)));
         if (member.inProject && !member.reached && monitor.host(member.name).facts
             && !monitor.host(member.name).isLost())
-            found.push_back({State::Unknown, Words::tr("%1 does not answer: %2.").arg(member.name, member.age.text)});
+            found.push_back(silenceOf(member.name, AlertKind::HostNotReached,
+                                      Words::tr("%1 does not answer: %2.").arg(member.name, member.age.text)));
     }
     std::stable_sort(found.begin(), found.end(),
                      [](const MonitorFinding &a, const MonitorFinding &b) { return a.state < b.state; });
