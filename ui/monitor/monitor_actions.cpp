@@ -85,8 +85,7 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     logs = make(QStringLiteral("view-list-details"), tr("Lo&gs"), [this] { Q_EMIT logsRequested(member_); });
     files =
         make(QStringLiteral("document-open"), tr("C&onfiguration files"), [this] { Q_EMIT filesRequested(member_); });
-    activity = make(QStringLiteral("server-database"), tr("Activit&y"),
-                    [this] { Q_EMIT activityRequested(member_, readOnly_); });
+    activity = make(QStringLiteral("server-database"), tr("Activit&y"), [this] { Q_EMIT activityRequested(); });
     copyFacts = make(QStringLiteral("edit-copy"), tr("Copy &facts"), [this] { Q_EMIT copyRequested(); });
     allLogs = make(QStringLiteral("view-list-details"), tr("&Logs of all hosts"), [this] { Q_EMIT logsRequested({}); });
     report = make(QStringLiteral("document-export"), tr("Report for a&udits…"), [this] {

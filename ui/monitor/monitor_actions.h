@@ -65,7 +65,7 @@ Q_SIGNALS:
     void told(const QString &text); ///< what came of something that was not asked for at this moment
     void logsRequested(const QString &host);
     void filesRequested(const QString &host);
-    void activityRequested(const QString &member, bool readOnly);
+    void activityRequested();
     void chartsRequested();
     void copyRequested();
 

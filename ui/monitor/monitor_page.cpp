@@ -1,12 +1,9 @@
 #include "ui/monitor/monitor_page.h"
 
 #include "core/base/moment.h"
-#include "ui/monitor/activity/activity_window.h"
 #include "ui/monitor/alerts/monitor_banner.h"
 #include "ui/monitor/alerts/monitor_findings.h"
 #include "ui/monitor/alerts/watch_panel.h"
-#include "ui/monitor/history/charts_window.h"
-#include "ui/monitor/history/journal_window.h"
 #include "ui/monitor/inspector/files_window.h"
 #include "ui/monitor/inspector/inspector.h"
 #include "ui/monitor/monitor_actions.h"
@@ -43,7 +40,7 @@ namespace {
 constexpr int roomForInspector = 1240; ///< narrower pages show it instead of the graph
 constexpr int roomForEvents = 700;     ///< lower pages show the events instead of the graph
 constexpr int inspectorWidth = 350;
-constexpr int eventsHeight = 190;
+constexpr int eventsHeight = 170;
 constexpr std::size_t readableGraph = 16; ///< members; more begin in the table
 
 } // namespace
@@ -52,7 +49,6 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     : Page({}, {}, parent),
       workspace_(workspace),
       actions_(new MonitorActions(workspace, this)),
-      history_(new HistoryKeeper(workspace.monitor, this)),
       bar_(new QToolBar),
       banner_(new MonitorBanner),
       switch_(new ViewSwitch),
@@ -65,7 +61,8 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
       etcd_(new EtcdStrip),
       model_(new MembersModel(this)),
       table_(new MembersTable(*model_)),
-      inspector_(new Inspector)
+      inspector_(new Inspector),
+      tabs_(new MonitorTabs(workspace, splitter_, switch_))
 {
     setAccessibleName(tr("Monitor"));
     layout()->setContentsMargins(0, 0, 0, 0);
@@ -76,12 +73,10 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     switch_->addView(Details, tr("&Details"));
     switch_->addView(Watch, tr("Alerts and events"));
     switch_->setCurrent(Graph);
-    banner_->addAtEnd(switch_);
+    banner_->setContentsMargins(12, 6, 12, 2);
     auto *main = new QWidget;
     auto *column = new QVBoxLayout(main);
-    column->setContentsMargins(12, 5, 12, 8);
-    column->setSpacing(4);
-    column->addWidget(banner_);
+    column->setContentsMargins(12, 0, 12, 8);
     views_->addWidget(makeGraph());
     views_->addWidget(makeTable());
     upright_->addWidget(views_);
@@ -92,6 +87,7 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     column->addWidget(upright_, 1);
     splitter_->addWidget(main);
     splitter_->addWidget(inspector_);
+    markPane(banner_);
     markPane(main);
     markPane(inspector_);
     markPane(watch_);
@@ -99,7 +95,8 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     splitter_->setStretchFactor(1, 0);
     splitter_->setChildrenCollapsible(false);
     body()->setSpacing(0);
-    body()->addWidget(splitter_, 1);
+    body()->addWidget(banner_);
+    body()->addWidget(tabs_, 1);
     splitter_->setSizes({900, inspectorWidth});
     upright_->setSizes({600, eventsHeight});
     connectParts();
@@ -173,17 +170,19 @@ void MonitorPage::connectParts()
     connect(inspector_, &Inspector::logsRequested, this, &MonitorPage::showLogs);
     connect(actions_, &MonitorActions::logsRequested, this, &MonitorPage::showLogs);
     connect(actions_, &MonitorActions::filesRequested, this, &MonitorPage::showFiles);
-    connect(actions_, &MonitorActions::activityRequested, this, &MonitorPage::showActivity);
-    connect(actions_, &MonitorActions::chartsRequested, this,
-            [this] { (new ChartsWindow(workspace_.monitor, *history_, this))->show(); });
+    connect(actions_, &MonitorActions::activityRequested, this, [this] { showTab(MonitorTabs::Activity); });
+    connect(actions_, &MonitorActions::chartsRequested, this, [this] { showTab(MonitorTabs::Charts); });
+    connect(tabs_, &MonitorTabs::memberChosen, this, &MonitorPage::select);
     connect(actions_, &MonitorActions::copyRequested, this,
             [this] { QApplication::clipboard()->setText(inspector_->asText()); });
     connect(inspector_, &Inspector::filesRequested, this, &MonitorPage::showFiles);
     connect(inspector_, &Inspector::terminalRequested, actions_->terminal, &QAction::trigger);
-    auto *flip = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_G), this);
+    auto *flip = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_G), splitter_);
     connect(flip, &QShortcut::activated, this, [this] { showView(switch_->current() == Graph ? Table : Graph); });
-    auto *events = new QShortcut(QKeySequence(Qt::Key_F8), this);
+    auto *events = new QShortcut(QKeySequence(Qt::Key_F8), splitter_);
     connect(events, &QShortcut::activated, this, &MonitorPage::toggleEvents);
+    // Queued: the splitter may be resizing the panel.
+    connect(watch_, &WatchPanel::maximumHeightChanged, this, &MonitorPage::shareHeight, Qt::QueuedConnection);
     connect(watch_, &WatchPanel::hostChosen, this, &MonitorPage::select);
     connect(watch_, &WatchPanel::wayOutRequested, this, &MonitorPage::goOut);
     watch_->setAllowed([this](const Alert &alert) {
@@ -224,6 +223,7 @@ void MonitorPage::stop()
 void MonitorPage::setReadOnly(bool readOnly)
 {
     actions_->setReadOnly(readOnly);
+    tabs_->setReadOnly(readOnly);
     refresh();
 }
 
@@ -231,6 +231,7 @@ void MonitorPage::select(const QString &host)
 {
     selected_ = host;
     actions_->setMember(host);
+    tabs_->setSelectedHost(host);
     graph_->select(host);
     if (const int row = model_->rowOf(host); row >= 0 && table_->currentIndex().row() != row)
         table_->setCurrentIndex(model_->index(row, 0));
@@ -270,15 +271,23 @@ void MonitorPage::arrange()
         switch_->setCurrent(Graph);
     if (tall && watch_->parentWidget() != upright_) {
         upright_->addWidget(watch_);
-        upright_->setSizes({height() - eventsHeight, eventsHeight});
+        shareHeight();
     } else if (!tall && watch_->parentWidget() == upright_) {
         views_->addWidget(watch_);
     }
+    watch_->setCollapsible(tall);
     watch_->setVisible(tall ? eventsWanted_ : switch_->current() == Watch);
     QWidget *shown = switch_->current() == Details ? static_cast<QWidget *>(inspector_)
                      : switch_->current() == Watch ? watch_
                                                    : views_->widget(switch_->current());
     views_->setCurrentWidget(shown);
+}
+
+/// A splitter does not reassign the space of a widget whose maximum size has changed.
+void MonitorPage::shareHeight()
+{
+    const int below = std::min(eventsHeight, watch_->maximumHeight());
+    upright_->setSizes({upright_->height() - below, below});
 }
 
 bool MonitorPage::isTall() const
@@ -336,6 +345,7 @@ void MonitorPage::chooseSelection()
     if (selected_.isEmpty() && !picture_.members.empty())
         selected_ = picture_.members.front().name;
     actions_->setMember(selected_);
+    tabs_->setSelectedHost(selected_);
     graph_->select(selected_);
 }
 
@@ -395,11 +405,16 @@ void MonitorPage::refresh()
     }
 }
 
+void MonitorPage::showTab(MonitorTabs::Tab tab)
+{
+    Q_EMIT tabRequested();
+    tabs_->setCurrent(tab);
+}
+
 void MonitorPage::showLogs(const QString &host)
 {
-    auto *window = new JournalWindow(workspace_, host, this);
-    window->show();
-    window->read();
+    Q_EMIT tabRequested();
+    tabs_->showLogs(host);
 }
 
 void MonitorPage::showFiles(const QString &host)
@@ -409,15 +424,6 @@ void MonitorPage::showFiles(const QString &host)
     auto *window = new FilesWindow(workspace_, host, this);
     window->show();
     window->read();
-}
-
-void MonitorPage::showActivity(const QString &member, bool readOnly)
-{
-    if (workspace_.monitor.project().findHost(member) == nullptr)
-        return;
-    auto *window = new ActivityWindow(workspace_, member, readOnly, this);
-    window->show();
-    window->look();
 }
 
 void MonitorPage::showMenu(const QPoint &globalPlace)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "ui/document/workspace.h"
+#include "ui/monitor/monitor_tabs.h"
 #include "ui/monitor/topology/cluster_picture.h"
 #include "ui/widgets/page.h"
 
@@ -14,7 +15,6 @@ class QToolBar;
 namespace howdah::ui {
 
 class EtcdStrip;
-class HistoryKeeper;
 class Inspector;
 class MembersModel;
 class MembersTable;
@@ -42,9 +42,9 @@ public:
     [[nodiscard]] const ClusterPicture &picture() const { return picture_; }
     [[nodiscard]] const QString &selected() const { return selected_; }
     void select(const QString &host);
-    void showLogs(const QString &host);  ///< in a window of its own; "" = of all hosts
-    void showFiles(const QString &host); ///< likewise: configuration files
-    void showActivity(const QString &member, bool readOnly);
+    void showTab(MonitorTabs::Tab tab);
+    void showLogs(const QString &host);  ///< on the Logs tab; "" = of all hosts
+    void showFiles(const QString &host); ///< configuration files, in a separate window
 
     /// Details and Watch: inspector and events, where there is no room for them beside and below the graph.
     enum View { Graph, Table, Details, Watch };
@@ -55,6 +55,7 @@ Q_SIGNALS:
     /// The worst of what is seen, in words, for the window's mode bar.
     void stateChanged(howdah::ui::State state, const QString &text);
     void alertRaised(const howdah::Alert &alert); ///< a problem that is new
+    void tabRequested(); ///< a menu command is about to open a tab, so this page must come to the front
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -65,6 +66,7 @@ private:
     QWidget *makeTable();
     void connectParts();
     void arrange();
+    void shareHeight();
     void refresh();
     void closeWindowsOfOthers();
     void chooseSelection();
@@ -78,7 +80,6 @@ private:
     QString selected_;
     QString projectId_; ///< whose the open windows are
     MonitorActions *actions_;
-    HistoryKeeper *history_;
     QToolBar *bar_;
     QList<QList<QAction *>> givingWay_; ///< of the bar, where it is narrow
     MonitorBanner *banner_;
@@ -93,6 +94,7 @@ private:
     MembersModel *model_;
     MembersTable *table_;
     Inspector *inspector_;
+    MonitorTabs *tabs_;
     QTimer tick_;
     State state_ = State::Waiting;
     QString stateText_;

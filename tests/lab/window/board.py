@@ -24,7 +24,7 @@ class Board:
         return self.nodes[name]
 
     def text(self, name):
-        """"pg2, Replica, good, streaming, replay lag 0 B, sample 1 s old"."""
+        """"pg2, Replica, good, streaming, replay lag 0 B"; stale data adds its age."""
         return plain(self.card(name).name)
 
     def words(self, name):

@@ -49,7 +49,7 @@ class Questions:
         p.await_text(": Done", 40)
         p.tick("Top queries")
         p.await_text("were last reset", 40)
-        self.leave("queries", "were last reset")
+        p.picture(self.work / "queries.png")
 
     def logs(self):
         p = self.person
@@ -58,19 +58,19 @@ class Questions:
         subprocess.run([LAB, "exec", self.leader, "runuser", "-u", "postgres", "--", "psql", "-Xqc", "do $$begin raise log 'a new line'; end$$"], check=True)
         p.search(lambda node: node.name == "Journal" and "a new line" in p.value(node), "a line that was just logged")
         p.picture(self.work / "logs.png")
-        p.click(p.find((), "following", exact=False))
         p.write("Until", "2020-01-01 12:00\n")
         p.search(lambda node: re.match("until .*lines: 0$", node.name), "that nothing was logged before there were hosts")
         if p.sees("are missing"):
             raise Lost("a host does not tell its past")
-        self.leave("logs-until", "lines: 0")
+        p.picture(self.work / "logs-until.png")
 
     def charts(self):
         p = self.person
-        p.menu("Cluster", "Charts")
+        p.press("Charts")
         for chart, figure in [("Transactions", r": [1-9]\d"), ("WAL written", "iB/s"), ("Replay lag", r"pg\d: \d")]:
             p.search(lambda node: node.name == chart and re.search(figure, node.description), f"the writer in {chart}", 60)
-        self.leave("charts", "A point every")
+        p.await_text("A point every", 10)
+        p.picture(self.work / "charts.png")
 
     def report(self):
         p = self.person

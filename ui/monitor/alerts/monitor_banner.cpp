@@ -38,7 +38,6 @@ QString secondLine(const ClusterPicture &picture, const QDateTime &resumesAt)
 
 MonitorBanner::MonitorBanner(QWidget *parent)
     : QWidget(parent),
-      row_(new QHBoxLayout),
       chip_(new ChipLabel),
       finding_(textLabel()),
       whatIf_(new ElidedLabel({}, Qt::ElideRight)),
@@ -51,15 +50,16 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     finding_->setSizePolicy(wrapping);
     whatIf_->setForegroundRole(QPalette::PlaceholderText);
     resume_->setProperty("changesHosts", true);
-    row_->setSpacing(10);
-    row_->addWidget(chip_);
-    row_->addWidget(finding_, 1);
-    row_->addWidget(resume_);
-    row_->addWidget(review_);
+    auto *row = new QHBoxLayout;
+    row->setSpacing(10);
+    row->addWidget(chip_);
+    row->addWidget(finding_, 1);
+    row->addWidget(resume_);
+    row->addWidget(review_);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(1);
-    layout->addLayout(row_);
+    layout->addLayout(row);
     // The whole width, and not a wrapped text: the page would jump whenever the lag makes the sentence longer.
     layout->addWidget(whatIf_);
     // Never both at once: room for them would widen the page.
@@ -67,11 +67,6 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     review_->hide();
     connect(review_, &QPushButton::clicked, this, &MonitorBanner::reviewRequested);
     connect(resume_, &QPushButton::clicked, this, &MonitorBanner::resumeRequested);
-}
-
-void MonitorBanner::addAtEnd(QWidget *widget)
-{
-    row_->addWidget(widget);
 }
 
 void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &resumesAt)

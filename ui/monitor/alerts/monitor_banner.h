@@ -4,7 +4,6 @@
 
 #include <QWidget>
 
-class QHBoxLayout;
 class QLabel;
 class QPushButton;
 
@@ -22,7 +21,6 @@ public:
     /// `resumesAt`: when a pause was promised to end, UTC; invalid = it was not.
     void setPicture(const ClusterPicture &picture, const QDateTime &resumesAt = {});
     [[nodiscard]] QString text() const;
-    void addAtEnd(QWidget *widget);
     void setAllowed(bool resume); ///< may what the banner offers be asked for?
 
 Q_SIGNALS:
@@ -30,7 +28,6 @@ Q_SIGNALS:
     void reviewRequested();
 
 private:
-    QHBoxLayout *row_;
     ChipLabel *chip_;
     QLabel *finding_;
     ElidedLabel *whatIf_;

@@ -15,6 +15,7 @@
 #include <QComboBox>
 #include <QGuiApplication>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
@@ -89,6 +90,7 @@ WatchPanel::WatchPanel(QWidget *parent)
       news_(new LeaderNews),
       wayOut_(new QPushButton),
       host_(new QPushButton(tr("Show the host"))),
+      help_(new QPushButton(tr("Help"))),
       copy_(new QPushButton(tr("Cop&y"))),
       range_(new QComboBox),
       export_(new QPushButton(tr("E&xport…"))),
@@ -106,24 +108,32 @@ WatchPanel::WatchPanel(QWidget *parent)
     switch_->addView(Lanes, tr("Eve&nts"));
     switch_->addView(List, tr("List"));
     head->addWidget(switch_);
+    fine_->setWordWrap(false);
+    head->addWidget(fine_);
     head->addWidget(note_);
     head->addStretch(1);
-    for (QPushButton *button : {wayOut_, host_, copy_, export_})
+    for (QPushButton *button : {wayOut_, host_, help_, copy_, export_})
         button->setAutoDefault(false);
     range_->addItems({tr("Last hour"), tr("Last 6 hours"), tr("Last 24 hours"), tr("Last 7 days"), tr("Last 30 days")});
     range_->setCurrentIndex(2);
     range_->setAccessibleName(tr("How far back"));
     head->addWidget(wayOut_);
     head->addWidget(host_);
+    help_->setAccessibleName(tr("Help for this alert"));
+    help_->setToolTip(tr("Open the manual at this alert (F1)"));
+    head->addWidget(help_);
     head->addWidget(range_);
     head->addWidget(copy_);
     head->addWidget(export_);
     card->body()->addLayout(head);
-    stack_->addWidget(makeAlerts());
+    card->body()->addWidget(news_);
+    setUpAlertTable();
+    stack_->addWidget(alertTable_);
     stack_->addWidget(makeEvents());
     stack_->addWidget(eventTable_);
     eventTable_->horizontalHeader()->setStretchLastSection(true);
     card->body()->addWidget(stack_, 1);
+    card->body()->addStretch(0);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(card);
@@ -131,6 +141,7 @@ WatchPanel::WatchPanel(QWidget *parent)
     connect(switch_, &ViewSwitch::chosen, this, [this](int view) { showView(static_cast<View>(view)); });
     connect(range_, &QComboBox::currentIndexChanged, this, &WatchPanel::refreshEvents);
     connect(export_, &QPushButton::clicked, this, &WatchPanel::exportEvents);
+    connect(help_, &QPushButton::clicked, this, &WatchPanel::requestHelp);
     connect(copy_, &QPushButton::clicked, this, &WatchPanel::copyAll);
     connect(alertTable_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &WatchPanel::followAlert);
     connect(wayOut_, &QPushButton::clicked, this, [this] {
@@ -144,24 +155,14 @@ WatchPanel::WatchPanel(QWidget *parent)
     showView(Alerts);
 }
 
-QWidget *WatchPanel::makeAlerts()
+void WatchPanel::setUpAlertTable()
 {
-    auto *page = new QWidget;
-    auto *layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    fine_->setContentsMargins(12, 10, 12, 10);
-    fine_->setAlignment(Qt::AlignTop);
-    layout->addWidget(news_);
-    layout->addWidget(fine_);
-    layout->addWidget(alertTable_);
     QHeaderView *header = alertTable_->horizontalHeader();
     header->setSectionResizeMode(AlertModel::What, QHeaderView::Stretch);
     header->setSectionResizeMode(AlertModel::Since, QHeaderView::ResizeToContents);
     header->setSectionResizeMode(AlertModel::Next, QHeaderView::Stretch);
     alertTable_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     connect(header, &QHeaderView::sectionResized, alertTable_, &QTableView::resizeRowsToContents);
-    return page;
 }
 
 QWidget *WatchPanel::makeEvents()
@@ -176,8 +177,6 @@ void WatchPanel::showView(View view)
     switch_->setCurrent(view);
     stack_->setCurrentIndex(view);
     const bool alerts = view == Alerts;
-    wayOut_->setVisible(alerts);
-    host_->setVisible(alerts);
     range_->setVisible(!alerts);
     export_->setVisible(!alerts);
     if (!alerts)
@@ -198,8 +197,6 @@ void WatchPanel::show(const ClusterPicture &picture, const ClusterMonitor &monit
     news_->follow(monitor);
     alerts_->setFindings(picture.findings, now);
     fine_->setText(picture.waiting ? tr("Nothing has been seen yet.") : tr("Nothing is wrong with what can be seen."));
-    fine_->setVisible(picture.findings.empty());
-    alertTable_->setVisible(!picture.findings.empty());
     if (!alertTable_->currentIndex().isValid() && alerts_->rowCount() > 0)
         alertTable_->setCurrentIndex(alerts_->index(0, 0));
     followAlert();
@@ -212,6 +209,37 @@ void WatchPanel::setAllowed(const std::function<bool(const Alert &)> &allowed)
     allowed_ = allowed;
 }
 
+void WatchPanel::setCollapsible(bool collapsible)
+{
+    collapsible_ = collapsible;
+    limitHeight();
+}
+
+bool WatchPanel::event(QEvent *event)
+{
+    if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize)
+        limitHeight();
+    return QWidget::event(event);
+}
+
+void WatchPanel::limitHeight()
+{
+    const int collapsed = hasHeightForWidth() ? heightForWidth(width()) : sizeHint().height();
+    const int limit = collapsible_ && stack_->isHidden() ? collapsed : QWIDGETSIZE_MAX;
+    if (limit == maximumHeight())
+        return;
+    setMaximumHeight(limit);
+    Q_EMIT maximumHeightChanged();
+}
+
+/// The window opens the manual at the "helpTopic" of the focused widget.
+void WatchPanel::requestHelp()
+{
+    alertTable_->setFocus();
+    QKeyEvent press(QEvent::KeyPress, Qt::Key_F1, Qt::NoModifier);
+    QCoreApplication::sendEvent(alertTable_, &press);
+}
+
 void WatchPanel::followAlert()
 {
     const MonitorFinding *finding = alerts_->at(alertTable_->currentIndex().row());
@@ -222,7 +250,16 @@ void WatchPanel::followAlert()
     wayOut_->setVisible(view() == Alerts && !text.isEmpty());
     wayOut_->setEnabled(!text.isEmpty() && (!allowed_ || allowed_(finding->alert)));
     host_->setEnabled(finding != nullptr && !finding->alert.host.isEmpty());
-    copy_->setEnabled(view() != Alerts || alerts_->rowCount() > 0);
+    const bool isEmpty = view() == Alerts && alerts_->rowCount() == 0;
+    fine_->setVisible(isEmpty);
+    stack_->setVisible(!isEmpty);
+    copy_->setVisible(!isEmpty);
+    const QString topic =
+        finding == nullptr ? QStringLiteral("alerts.md") : QStringLiteral("alerts.md#") + name(finding->alert.kind);
+    alertTable_->setProperty("helpTopic", topic);
+    for (QPushButton *button : {host_, help_})
+        button->setVisible(view() == Alerts && !isEmpty);
+    help_->setProperty("helpTopic", topic);
     note_->setText(view() == Alerts ? QString()
                                     : tr("leader changes come from Patroni’s history, backups from the repository"));
     note_->setVisible(width() > 760 && !note_->text().isEmpty());

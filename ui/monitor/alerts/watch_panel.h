@@ -34,18 +34,26 @@ public:
     [[nodiscard]] View view() const;
     /// May what the button for the chosen alert stands for be asked for?
     void setAllowed(const std::function<bool(const Alert &)> &allowed);
+    /// A collapsible panel shrinks to its header while the list of alerts is empty.
+    void setCollapsible(bool collapsible);
 
 Q_SIGNALS:
     /// The way out that is offered for this alert: an operation, or the logs of its host.
     void wayOutRequested(const howdah::Alert &alert);
     void hostChosen(const QString &host);
+    void maximumHeightChanged(); ///< it has collapsed or expanded
+
+protected:
+    bool event(QEvent *event) override;
 
 private:
-    QWidget *makeAlerts();
+    void setUpAlertTable();
     QWidget *makeEvents();
     void chooseRange(const QDateTime &now);
     void refreshEvents();
     void followAlert();
+    void limitHeight();
+    void requestHelp();
     void exportEvents();
     void copyAll();
 
@@ -58,6 +66,7 @@ private:
     LeaderNews *news_;
     QPushButton *wayOut_;
     QPushButton *host_;
+    QPushButton *help_;
     QPushButton *copy_;
     QComboBox *range_;
     QPushButton *export_;
@@ -68,6 +77,7 @@ private:
     qint64 now_ = 0;
     std::function<bool(const Alert &)> allowed_;
     bool rangeChosen_ = false;
+    bool collapsible_ = false;
 };
 
 /// What the button for an alert says; "" = there is nothing that the monitor could do about it.

@@ -298,9 +298,8 @@ void Inspector::showHead(const ClusterPicture &picture, const Host &host)
     icon_->setState(state);
     chip_->setChip(chip);
     chip_->setMinimumWidth(chip_->sizeHint().width());
-    where_->setText(age.text.isEmpty()            ? host.address
-                    : age.state == State::Unknown ? QStringLiteral("%1 · %2").arg(host.address, age.text)
-                                                  : tr("%1 · sample %2").arg(host.address, age.text));
+    where_->setText(age.warning().isEmpty() ? host.address
+                                            : QStringLiteral("%1 · %2").arg(host.address, age.warning()));
 }
 
 void Inspector::showFacts(const ClusterPicture &picture, const ClusterMonitor &monitor)

@@ -156,7 +156,7 @@ QVariant CandidateModel::data(const QModelIndex &index, int role) const
         if (purpose_ == Purpose::Failover)
             return member.position ? lsnText(*member.position) : QStringLiteral("–");
         return lagText(member);
-    case Sample: return member.age.text;
+    case Sample: return member.age.isStale ? member.age.text : QString();
     case Timeline: return member.timeline > 0 ? QString::number(member.timeline) : QStringLiteral("–");
     case Verdict: return row.verdict;
     default: return {};

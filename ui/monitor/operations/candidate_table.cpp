@@ -1,5 +1,6 @@
 #include "ui/monitor/operations/candidate_table.h"
 
+#include "ui/monitor/column_text.h"
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/screen_room.h"
 
@@ -79,6 +80,11 @@ CandidateTable::CandidateTable(CandidateModel &model, QWidget *parent) : QTableV
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setAccessibleName(tr("Which member should become the leader"));
+    const auto followAges = [this] {
+        if (isColumnHidden(CandidateModel::Sample) == hasText(model_, CandidateModel::Sample))
+            fit();
+    };
+    connect(&model, &QAbstractItemModel::dataChanged, this, followAges);
 }
 
 void CandidateTable::choose(const QString &member)
@@ -89,6 +95,7 @@ void CandidateTable::choose(const QString &member)
 
 void CandidateTable::fit()
 {
+    setColumnHidden(CandidateModel::Sample, !hasText(model_, CandidateModel::Sample));
     resizeColumnsToContents();
     // Long names give way before verdicts do.
     setColumnWidth(CandidateModel::Name, std::clamp(columnWidth(CandidateModel::Name) + 8, 110, 210));

@@ -48,7 +48,7 @@ void paintPort(QPainter &painter, const Tokens &tokens, const QFont &font, const
 
 void BalancerCard::setBalancer(const BalancerView &balancer, const QString &leader)
 {
-    const bool aged = balancer.age != balancer_.age;
+    const bool aged = balancer.age.warning() != balancer_.age.warning();
     balancer_.age = balancer.age;
     if (balancer != balancer_ || leader != leader_)
         update();
@@ -60,8 +60,9 @@ void BalancerCard::setBalancer(const BalancerView &balancer, const QString &lead
     if (!balancer.stateText.isEmpty())
         parts << balancer.stateText;
     parts << tr("port %1: %2").arg(balancer.primary.port).arg(primaryWords(balancer, leader))
-          << tr("port %1: %2").arg(balancer.replica.port).arg(replicaWords(balancer))
-          << tr("sample %1").arg(balancer.age.text);
+          << tr("port %1: %2").arg(balancer.replica.port).arg(replicaWords(balancer));
+    if (balancer.age.isStale)
+        parts << balancer.age.warning();
     setAccessibleName(parts.join(QStringLiteral(", ")));
     setToolTip(accessibleName());
 }
@@ -108,12 +109,16 @@ void BalancerCard::paintInside(QPainter &painter, const Tokens &tokens)
                   captionFont(), tokens);
     paintText(painter, QRect(inside.left() + 22, inside.top(), inside.width() - 22 - chipWidth, head), balancer_.name,
               nameFont(), tokens.text, Qt::ElideMiddle);
-    const QString sample = tr("sample %1").arg(balancer_.age.text);
-    const QString foot = !balancer_.stateText.isEmpty() ? balancer_.stateText
-                         : tight                        ? QStringLiteral("%1 · %2").arg(chip.text, sample)
-                                                        : sample;
+    const bool showsAge = balancer_.stateText.isEmpty() && balancer_.age.isStale;
+    const QString foot = showsAge                         ? balancer_.age.warning()
+                         : !balancer_.stateText.isEmpty() ? balancer_.stateText
+                         : tight                          ? chip.text
+                                                          : balancer_.address;
     paintText(painter, QRect(inside.left(), inside.top() + head, inside.width(), QFontMetrics(captionFont()).height()),
-              foot, captionFont(), balancer_.state == State::Problem ? tokens.problem.text : tokens.muted);
+              foot, captionFont(),
+              balancer_.state == State::Problem ? tokens.problem.text
+              : showsAge                        ? tokens.warn.text
+                                                : tokens.muted);
 
     const bool known = balancer_.state == State::Ok;
     const bool leads = balancer_.primary.known ? !balancer_.primary.up().isEmpty() : !leader_.isEmpty();

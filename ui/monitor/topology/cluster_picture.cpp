@@ -157,8 +157,6 @@ MemberView memberOf(const ClusterMonitor &monitor, const MemberStatus &status, q
         // Whoever is promoted replays all that it has received first.
         view.position = detail.written ? detail.written : std::max(detail.received, detail.replayed);
         view.disks = disksOf(project, *host.facts);
-        if (!detail.postgresVersion.isEmpty())
-            view.version = QStringLiteral("PostgreSQL %1").arg(detail.postgresVersion);
     }
     judgeMember(view, host, host.error ? host.error->what : QString());
     view.chip = chipOf(view, status.role);
@@ -295,8 +293,14 @@ QString sentenceOf(const MemberView &member)
         parts << Words::tr("gets no readers: %1").arg(member.outOfRotation);
     if (member.pendingRestart)
         parts << Words::tr("restart pending");
-    parts << Words::tr("sample %1").arg(member.age.text);
+    if (member.age.isStale)
+        parts << member.age.warning();
     return parts.join(QStringLiteral(", "));
+}
+
+QString Age::warning() const
+{
+    return !isStale ? QString() : state == State::Unknown ? text : Words::tr("sample %1").arg(text);
 }
 
 Age ageOf(const MonitoredHost &host, qint64 now)
@@ -309,10 +313,11 @@ Age ageOf(const MonitoredHost &host, qint64 now)
                 State::Unknown};
     // While nobody leads, a member is mostly asked who does.
     const qint64 rest = std::max<qint64>(0, now - host.told.toMSecsSinceEpoch());
-    return {rest - silence > 2 * expectedInterval
-                ? Words::tr("%1 s old, disks and sessions %2 s").arg(silence / 1000).arg(rest / 1000)
-                : Words::tr("%1 s old").arg(silence / 1000),
-            silence > 2 * expectedInterval ? State::Warning : State::Ok};
+    const bool isLate = silence > 2 * expectedInterval;
+    const bool isPartial = rest - silence > 2 * expectedInterval;
+    return {isPartial ? Words::tr("%1 s old, disks and sessions %2 s").arg(silence / 1000).arg(rest / 1000)
+                      : Words::tr("%1 s old").arg(silence / 1000),
+            isLate ? State::Warning : State::Ok, isLate || isPartial};
 }
 
 } // namespace howdah::ui

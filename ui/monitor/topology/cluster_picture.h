@@ -23,6 +23,9 @@ struct DiskUse {
 struct Age {
     QString text;                 ///< "2 s old", "last seen 14:51:07", "never seen"
     State state = State::Unknown; ///< Ok, Warning (late), Unknown (lost)
+    bool isStale = true;          ///< late, lost, or partly from an older sample
+    /// "sample 12 s old", "last seen 14:51:07"; "" while the data is current.
+    [[nodiscard]] QString warning() const;
     bool operator==(const Age &) const = default;
 };
 
@@ -54,7 +57,6 @@ struct MemberView {
     bool pendingRestart = false;
     QDateTime restartsAt;
     std::vector<DiskUse> disks;
-    QString version; ///< "PostgreSQL 17.2"
     Age age;
     EdgeKind edge = EdgeKind::Unknown; ///< from the leader to here
     QString outOfRotation; ///< why a load balancer sends it no readers, in words; "" = it does, or that is not known

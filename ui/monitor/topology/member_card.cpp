@@ -40,9 +40,13 @@ auto outlineOf(const MemberView &member)
 
 void MemberCard::setMember(const MemberView &member, bool compact, bool paused)
 {
+    const auto shownOf = [](MemberView view) {
+        view.age.text = view.age.warning(); // the age of current data changes nothing on the card
+        return view;
+    };
     if (outlineOf(member) != outlineOf(member_) || compact != compact_ || paused != paused_)
         update();
-    else if (compact ? briefOf(member) != briefOf(member_) : member != member_)
+    else if (compact ? briefOf(member) != briefOf(member_) : shownOf(member) != shownOf(member_))
         update(interior().intersected(QRect(0, headRow().bottom() + gap, width(), height())));
     member_ = member;
     compact_ = compact;
@@ -56,7 +60,36 @@ int MemberCard::heightOf(bool compact, const QFont &font)
 {
     if (compact)
         return 2 * 9 + headHeight() + lineHeight(captionFont()) + 2;
-    return 2 * above + headHeight() + 3 * (lineHeight(font) + gap) + lineHeight(captionFont()) + gap;
+    return 2 * above + headHeight() + 3 * lineStep(font);
+}
+
+int MemberCard::lineStep(const QFont &font)
+{
+    return lineHeight(font) + gap;
+}
+
+int MemberCard::lineCount() const
+{
+    return (height() - 2 * above - headHeight()) / lineStep(font());
+}
+
+QStringList MemberCard::errorLines() const
+{
+    if (member_.reason.isEmpty() || (member_.reached && member_.state != State::Problem) || lineCount() < 2)
+        return {};
+    const QFontMetrics metrics(font());
+    const int room = headRow().width();
+    QStringList lines;
+    QString rest = member_.reason.simplified();
+    // A host that answers needs the last line for its disks.
+    if (!member_.reached && lineCount() > 2 && metrics.horizontalAdvance(rest) > room) {
+        const qsizetype fits = metrics.elidedText(rest, Qt::ElideRight, room).size() - 1;
+        const qsizetype space = rest.lastIndexOf(QLatin1Char(' '), fits);
+        const qsizetype end = space > 0 ? space : fits;
+        lines << rest.left(end);
+        rest = rest.mid(end).trimmed();
+    }
+    return lines << metrics.elidedText(rest, Qt::ElideRight, room);
 }
 
 NodeCard::Frame MemberCard::frame(const Tokens &tokens) const
@@ -76,6 +109,9 @@ NodeCard::Frame MemberCard::frame(const Tokens &tokens) const
 
 QString MemberCard::stateLine(const MemberView &member)
 {
+    // The age is on the first line because a low card has no other.
+    if (member.age.isStale && member.age.text != member.stateText)
+        return QStringLiteral("%1 · %2").arg(member.stateText, member.age.warning());
     const QString state =
         member.timeline > 0 ? tr("%1 · timeline %2").arg(member.stateText).arg(member.timeline) : member.stateText;
     return member.sessions && member.reached
@@ -85,13 +121,12 @@ QString MemberCard::stateLine(const MemberView &member)
 
 MemberCard::Brief MemberCard::briefOf(const MemberView &member)
 {
-    const QString text =
-        !member.listed || !member.reached
-            ? QStringLiteral("%1 · %2").arg(member.stateText, member.inProject ? member.age.text : member.reason)
-        : member.leads ? stateLine(member)
-                       : tr("%1 · lag %2").arg(member.stateText, lagText(member));
+    const QString text = !member.inProject ? QStringLiteral("%1 · %2").arg(member.stateText, member.reason)
+                         : member.leads || !member.listed || member.age.isStale
+                             ? stateLine(member)
+                             : tr("%1 · lag %2").arg(member.stateText, lagText(member));
     return {member.pendingRestart ? tr("%1 · restart pending").arg(text) : text,
-            member.lagOverLimit || member.pendingRestart};
+            member.lagOverLimit || member.pendingRestart || member.age.state == State::Warning};
 }
 
 QRect MemberCard::headRow() const
@@ -133,25 +168,46 @@ void MemberCard::paintInside(QPainter &painter, const Tokens &tokens)
         paintText(painter, next(captionFont()), brief.text, captionFont(), brief.warns ? tokens.warn.text : stateColor);
         return;
     }
-    QFont strong = font();
-    strong.setBold(bad || !member_.listed);
-    paintText(painter, next(strong), stateLine(member_), strong, stateColor);
-    const QRect second = next(font());
-    if (!member_.reason.isEmpty() && (bad || !member_.reached)) {
-        // An error of the connection begins with the host, which the card names anyway, and ends with the cause.
-        paintText(painter, second, member_.reason, font(), stateColor,
-                  member_.reached ? Qt::ElideRight : Qt::ElideLeft);
-    } else if (member_.position) {
-        const int used = paintText(painter, second, tr("LSN "), font(), stateColor);
-        paintText(painter, second.adjusted(used, 0, 0, 0), lsnText(*member_.position), codeFont(), stateColor);
+    paintStateLine(painter, tokens, next(font()), stateColor);
+    const QStringList error = errorLines();
+    for (const QString &line : error)
+        paintText(painter, next(font()), line, font(), stateColor);
+    if (error.isEmpty() && lineCount() > 1)
+        paintPosition(painter, tokens, next(font()), stateColor);
+    if (error.size() < 2 && lineCount() > 2)
+        paintDisks(painter, tokens, next(font()));
+}
+
+void MemberCard::paintStateLine(QPainter &painter, const Tokens &tokens, QRect where, const QColor &color) const
+{
+    const bool isLate = member_.age.state == State::Warning;
+    if (isLate) {
+        paintState(&painter, QRectF(where.left(), where.top() + (where.height() - 12) / 2.0, 12, 12), State::Warning,
+                   tokens);
+        where.setLeft(where.left() + 17);
     }
-    const QRect third = next(font());
-    if (!member_.reached && member_.position)
-        paintText(painter, third, tr("LSN %1 then").arg(lsnText(*member_.position)), codeFont(), tokens.unknown.text);
-    else
-        paintDisks(painter, tokens, third);
-    if (member_.reached || member_.age.text != member_.stateText)
-        paintFoot(painter, tokens, next(captionFont()));
+    QFont strong = font();
+    strong.setBold(member_.state == State::Problem || (!member_.listed && !member_.age.isStale));
+    QString text = stateLine(member_);
+    if (member_.age.isStale && textWidth(text, strong) > where.width())
+        text = member_.age.warning(); // more important than a state that may be outdated
+    paintText(painter, where, text, strong, isLate ? tokens.warn.text : color);
+}
+
+void MemberCard::paintPosition(QPainter &painter, const Tokens &tokens, QRect where, const QColor &color) const
+{
+    QString mark = member_.pendingRestart ? tr("restart pending") : QString();
+    if (mark.isEmpty() && member_.restartsAt.isValid())
+        mark = tr("restarts at %1").arg(member_.restartsAt.toLocalTime().toString(QStringLiteral("HH:mm")));
+    if (!mark.isEmpty()) {
+        const int width =
+            paintText(painter, where, mark, captionFont(), tokens.warn.text, Qt::ElideRight, Qt::AlignRight);
+        where.setRight(where.right() - width - 8);
+    }
+    if (!member_.position)
+        return;
+    const int used = paintText(painter, where, tr("LSN "), font(), color);
+    paintText(painter, where.adjusted(used, 0, 0, 0), lsnText(*member_.position), codeFont(), color);
 }
 
 void MemberCard::paintDisks(QPainter &painter, const Tokens &tokens, QRect where) const
@@ -173,28 +229,6 @@ void MemberCard::paintDisks(QPainter &painter, const Tokens &tokens, QRect where
         paintText(painter, where.adjusted(50, 0, 0, 0), text, font(), disk.state == State::Ok ? tokens.text : fill);
         where.setLeft(where.left() + 50 + width + 12);
     }
-}
-
-void MemberCard::paintFoot(QPainter &painter, const Tokens &tokens, const QRect &where) const
-{
-    QRect left = where;
-    QString mark = member_.pendingRestart ? tr("restart pending") : QString();
-    if (mark.isEmpty() && member_.restartsAt.isValid())
-        mark = tr("restarts at %1").arg(member_.restartsAt.toLocalTime().toString(QStringLiteral("HH:mm")));
-    if (!mark.isEmpty()) {
-        const int width =
-            paintText(painter, where, mark, captionFont(), tokens.warn.text, Qt::ElideRight, Qt::AlignRight);
-        left.setRight(where.right() - width - 8);
-    }
-    QString age = member_.age.state == State::Unknown ? member_.age.text : tr("sample %1").arg(member_.age.text);
-    if (member_.leads && !member_.version.isEmpty() && mark.isEmpty())
-        age = QStringLiteral("%1 · %2").arg(member_.version, age);
-    if (member_.age.state != State::Ok) {
-        paintState(&painter, QRectF(left.left(), left.top() + (left.height() - 12) / 2.0, 12, 12), member_.age.state,
-                   tokens);
-        left.setLeft(left.left() + 17);
-    }
-    paintText(painter, left, age, captionFont(), member_.age.state == State::Warning ? tokens.warn.text : tokens.muted);
 }
 
 } // namespace howdah::ui

@@ -150,7 +150,7 @@ QVariant MembersModel::memberData(const MemberView &member, int column, int role
                : member.outOfRotation.isEmpty() ? readersWord(picture_.balancers, member.name)
                                                 : tr("out: %1").arg(member.outOfRotation);
     case Lag: return member.leads ? QStringLiteral("–") : member.listed ? lagText(member) : tr("unknown");
-    case Sample: return member.age.text;
+    case Sample: return member.age.isStale ? member.age.text : QString();
     case Pending:
         return member.pendingRestart ? tr("restart pending")
                : member.restartsAt.isValid()
@@ -181,7 +181,7 @@ QVariant MembersModel::balancerData(const BalancerView &balancer, int column, in
                                       : QVariant(tr("unknown"));
     case Timeline:
     case Lag: return QStringLiteral("–");
-    case Sample: return balancer.age.text;
+    case Sample: return balancer.age.isStale ? balancer.age.text : QString();
     case Address: return balancer.address;
     default: return {};
     }

@@ -1,5 +1,6 @@
 #include "ui/monitor/topology/members_table.h"
 
+#include "ui/monitor/column_text.h"
 #include "ui/monitor/topology/members_model.h"
 #include "ui/widgets/cell_delegate.h"
 
@@ -44,11 +45,15 @@ void MembersTable::fit(bool anew)
     // A hidden column has no width to measure.
     for (const MembersModel::Column column : givingWay)
         setColumnHidden(column, false);
+    const bool hasAges = hasText(*model(), MembersModel::Sample);
+    setColumnHidden(MembersModel::Sample, !hasAges);
     for (int column = 0; column < MembersModel::Count; ++column) {
         const int now = std::max(sizeHintForColumn(column), horizontalHeader()->sectionSizeHint(column)) + 8;
         int &wanted = wanted_[static_cast<std::size_t>(column)];
         wanted = std::max(wanted, std::min(now, most));
     }
+    if (!hasAges)
+        wanted_[MembersModel::Sample] = 0;
     share();
 }
 

@@ -70,13 +70,14 @@ void RepositoryCard::paintInside(QPainter &painter, const Tokens &tokens)
               nameFont(), tokens.text);
     int top = inside.top() + head + 3;
     const auto next = [&](const QString &text, const QFont &font, const QColor &color, Qt::TextElideMode mode) {
-        if (text.isEmpty())
+        if (text.isEmpty() || top + QFontMetrics(font).height() > interior().bottom())
             return;
         paintText(painter, QRect(inside.left(), top, inside.width(), QFontMetrics(font).height()), text, font, color,
                   mode);
         top += QFontMetrics(font).height() + 3;
     };
-    next(repository_.place, captionFont(), tokens.muted, Qt::ElideMiddle);
+    if (height() >= heightOf(font()))
+        next(repository_.place, captionFont(), tokens.muted, Qt::ElideMiddle);
     next(repository_.problem, font(), tokens.of(toneOf(repository_.state)).text, Qt::ElideRight);
     next(repository_.lastBackup, font(), tokens.text, Qt::ElideRight);
     next(repository_.lastBackupAge, captionFont(), tokens.muted, Qt::ElideRight);

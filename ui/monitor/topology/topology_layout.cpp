@@ -29,6 +29,17 @@ int gapBetween(int count, int height, int room, int least, int most)
     return count < 2 ? 0 : std::clamp((room - count * height) / (count - 1), least, most);
 }
 
+constexpr int leastGap = 2; ///< between member cards, whose frames are inset
+
+/// Member cards omit their last lines before the graph has to scroll.
+int memberHeightFor(int count, int room, const CardHeights &heights)
+{
+    int height = heights.member;
+    for (int omitted = 0; omitted < 2 && count * (height + leastGap) - leastGap > room; ++omitted)
+        height -= heights.line;
+    return height;
+}
+
 void placeCompact(TopologyPlaces &places, int left, int right, int top, const CardHeights &heights)
 {
     constexpr int inset = 10;
@@ -66,32 +77,37 @@ TopologyPlaces placesFor(const ClusterPicture &picture, const QSize &room, const
     places.leaderLine = membersAt - farGap / 3;
     places.readLine = membersAt - 2 * farGap / 3;
     places.trunk = membersAt + memberWidth + 34;
-    places.leader = QRect(membersAt, margin, memberWidth, heights.member);
+    const int count = static_cast<int>(places.below.size());
+    const int column = room.height() - 2 * margin;
+    const int memberHeight = places.compact ? heights.member : memberHeightFor(count + 1, column, heights);
+    places.leader = QRect(membersAt, margin, memberWidth, memberHeight);
 
     int bottom = places.leader.bottom() + 1;
-    const int count = static_cast<int>(places.below.size());
     if (places.compact) {
         places.leader.setWidth(std::min(memberWidth, (width - margin - membersAt) / 2 - 20));
         placeCompact(places, membersAt, width - margin, bottom + 22, heights);
         bottom = places.group.bottom() + 1;
     } else if (count > 0) {
-        const int gap = gapBetween(count + 1, heights.member, room.height() - 2 * margin, 8, 46);
+        const int gap = gapBetween(count + 1, memberHeight, column, leastGap, 46);
         for (int i = 0; i < count; ++i)
-            places.replicas << QRect(membersAt, margin + (i + 1) * (heights.member + gap), memberWidth, heights.member);
+            places.replicas << QRect(membersAt, margin + (i + 1) * (memberHeight + gap), memberWidth, memberHeight);
         bottom = places.replicas.last().bottom() + 1;
     }
+    int repositoryHeight = std::max(heights.repository, heights.member);
+    if (!places.compact && count > 0) // it ends above the label of the first replica
+        repositoryHeight =
+            std::min(repositoryHeight, places.replicas.first().center().y() - heights.label / 2 - leastGap - margin);
     if (picture.repository.exists)
-        places.repository = QRect(width - margin - repositoryWidth, margin, repositoryWidth,
-                                  std::max(heights.repository, heights.member));
+        places.repository = QRect(width - margin - repositoryWidth, margin, repositoryWidth, repositoryHeight);
 
     const int balancers = static_cast<int>(picture.balancers.size());
-    const int gap = gapBetween(balancers, heights.balancer, bottom - margin, 14, 40);
+    const int gap = gapBetween(balancers, heights.balancer, std::min(bottom - margin, column), leastGap, 40);
     for (int i = 0; i < balancers; ++i)
         places.balancers << QRect(balancersAt, margin + i * (heights.balancer + gap), balancerWidth, heights.balancer);
     if (balanced)
         bottom = std::max(bottom, places.balancers.last().bottom() + 1);
     places.clients =
-        QRect(margin, margin, clientsWidth, balanced ? places.balancers.last().bottom() + 1 - margin : heights.member);
+        QRect(margin, margin, clientsWidth, balanced ? places.balancers.last().bottom() + 1 - margin : memberHeight);
     places.size = QSize(width, std::max(room.height(), bottom + margin));
     return places;
 }

@@ -11,8 +11,10 @@ namespace howdah::ui {
 struct CardHeights {
     int balancer = 0;
     int member = 0;
+    int line = 0; ///< a member card can omit up to two lines of this height
     int compact = 0;
     int repository = 0;
+    int label = 0; ///< with the lag, beside a replica
 };
 
 /// Where every card stands. Columns: clients, load balancers, members with the leader on top, lines, repository.

@@ -53,8 +53,7 @@ LinePicture linesOf(const ClusterPicture &picture, const TopologyPlaces &places)
         const MemberView &member = *picture.member(name);
         lines.replicas.append({member.edge, member.lagOverLimit,
                                member.listed && member.runs && member.outOfRotation.isEmpty(), member.outOfRotation,
-                               places.compact ? QString() : lagWords(member),
-                               places.compact ? QString() : member.age.text});
+                               places.compact ? QString() : lagWords(member)});
     }
     return lines;
 }
@@ -259,15 +258,18 @@ void TopologyLines::replication()
     }
 }
 
+int TopologyLines::labelHeight()
+{
+    return 2 * QFontMetrics(QFont()).height() + 12;
+}
+
 void TopologyLines::label(const LinePicture::Replica &member, const QRect &card)
 {
-    const QFontMetrics metrics{QFont()};
-    const QFontMetrics small(captionFont());
     const int left = places_.trunk + 14;
     const int width = std::min(places_.size.width() - 14 - left, 230);
     if (width < 70)
         return;
-    const int height = 2 * metrics.height() + small.height() + 12;
+    const int height = labelHeight();
     const QRect box(left, card.center().y() - height / 2, width, height);
     const bool known = member.edge != EdgeKind::Unknown;
     const QColor line = member.lagOverLimit ? tokens_.warn.line : known ? tokens_.replica.line : tokens_.unknown.line;
@@ -283,14 +285,13 @@ void TopologyLines::label(const LinePicture::Replica &member, const QRect &card)
         paintText(painter_, text, words, font, color);
         text.moveTop(text.bottom() + 1);
     };
-    next(kindWord(member.edge), boldFont(),
+    const QString kind = kindWord(member.edge);
+    next(member.lagOverLimit ? Words::tr("%1, lag too high").arg(kind) : kind, boldFont(),
          !known                ? tokens_.unknown.text
          : member.lagOverLimit ? tokens_.warn.text
                                : tokens_.replica.text);
     const QString why = picture_.led ? Words::tr("Patroni does not list it") : Words::tr("no leader to compare with");
     next(known ? member.lag : why, QFont(), known ? tokens_.text : tokens_.muted);
-    next(member.lagOverLimit ? Words::tr("over the limit, %1").arg(member.age) : member.age, captionFont(),
-         member.lagOverLimit ? tokens_.warn.text : tokens_.muted);
 }
 
 void TopologyLines::archive()
@@ -299,7 +300,7 @@ void TopologyLines::archive()
         return;
     const bool known = picture_.led;
     const Look look = lookOf(known ? EdgeKind::Archive : EdgeKind::Unknown);
-    const double y = places_.leader.top() + 34;
+    const double y = places_.leader.top() + std::min(34, places_.leader.height() * 2 / 5);
     const double to = places_.repository.left() + 3;
     along({QPointF(places_.leader.right() - 2, y), QPointF(to - 6, y)}, look);
     if (known)

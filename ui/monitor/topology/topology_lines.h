@@ -15,8 +15,7 @@ struct LinePicture {
         bool lagOverLimit = false;
         bool serves = false;
         QString outOfRotation;
-        QString lag; ///< this and the age are of its label, which a compact graph has not
-        QString age;
+        QString lag; ///< for its label; a compact graph has no labels
         bool operator==(const Replica &) const = default;
     };
     bool known = false; ///< who leads, or that nobody does
@@ -37,6 +36,7 @@ public:
 
     /// `rows` are the middles of each balancer's two ports, in the canvas.
     void paint(const QList<std::pair<int, int>> &rows);
+    [[nodiscard]] static int labelHeight();
 
 private:
     struct Look {

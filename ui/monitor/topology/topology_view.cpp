@@ -95,9 +95,10 @@ void TopologyView::setPicture(const ClusterPicture &picture)
 
 void TopologyView::place()
 {
-    const TopologyPlaces places = placesFor(picture_, viewport()->size(),
-                                            {BalancerCard::heightOf(font()), MemberCard::heightOf(false, font()),
-                                             MemberCard::heightOf(true, font()), RepositoryCard::heightOf(font())});
+    const TopologyPlaces places =
+        placesFor(picture_, viewport()->size(),
+                  {BalancerCard::heightOf(font()), MemberCard::heightOf(false, font()), MemberCard::lineStep(font()),
+                   MemberCard::heightOf(true, font()), RepositoryCard::heightOf(font()), TopologyLines::labelHeight()});
     const LinePicture lines = linesOf(picture_, places);
     if (places != places_ || lines != lines_)
         canvas_->update();

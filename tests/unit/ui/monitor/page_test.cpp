@@ -89,7 +89,7 @@ TEST_F(Monitor, ACardTellsScreenReadersEverything)
     sample_.host("pg3").patroni->insert("pending_restart", true);
     show();
     const QString text = card("pg3")->accessibleName();
-    for (const char *part : {"pg3", "Replica", "warning", "212 MiB", "restart pending", "s old"})
+    for (const char *part : {"pg3", "Replica", "warning", "212 MiB", "restart pending"})
         EXPECT_TRUE(text.contains(QLatin1String(part))) << text.toStdString();
 }
 
@@ -293,7 +293,7 @@ TEST_F(Monitor, TheBannersHeadlineWrapsWhereItIsShortOfRoom)
     auto *banner = page_.findChild<ui::MonitorBanner *>();
     auto *headline = banner->findChild<QLabel *>();
     ASSERT_TRUE(headline->text().endsWith("nobody takes over."));
-    button(banner, "Resume failover…")->setMinimumWidth(320); // as a wordier language has it
+    button(banner, "Resume failover…")->setMinimumWidth(600); // as a wordier language has it
     page_.resize(968, 560);
     QTest::qWait(0);
     EXPECT_LT(headline->width(), headline->fontMetrics().horizontalAdvance(headline->text()));
@@ -303,6 +303,7 @@ TEST_F(Monitor, TheBannersHeadlineWrapsWhereItIsShortOfRoom)
 TEST_F(Monitor, AMembersLongStateTakesFurtherLines)
 {
     sample_.setLag("pg3", 212LL << 20U);
+    sample_.when -= 12'000; // the column of ages leaves less room for the state
     show();
     page_.showView(ui::MonitorPage::Table);
     page_.resize(968, 560);

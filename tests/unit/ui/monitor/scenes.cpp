@@ -6,14 +6,13 @@
 #include "tests/unit/recovery/found.h"
 #include "tests/unit/ui/monitor/history_sample.h"
 #include "tests/unit/ui/monitor/live_sample.h"
-#include "ui/monitor/activity/activity_window.h"
+#include "ui/monitor/activity/activity_tab.h"
 #include "ui/monitor/alerts/watch_panel.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/backup_view.h"
 #include "ui/monitor/backups/recovery_dialog.h"
 #include "ui/monitor/backups/restore_dialog.h"
-#include "ui/monitor/history/charts_window.h"
-#include "ui/monitor/history/journal_window.h"
+#include "ui/monitor/history/logs_tab.h"
 #include "ui/monitor/history/report_window.h"
 #include "ui/monitor/inspector/files_window.h"
 #include "ui/monitor/monitor_page.h"
@@ -163,7 +162,7 @@ void leaderless(LiveSample &sample)
     sample.pause();
 }
 
-Scene dialog(const QString &name, const Bend &bend, const std::function<QDialog *(ui::Workspace &)> &make,
+Scene dialog(const QString &name, const Bend &bend, const std::function<QWidget *(ui::Workspace &)> &make,
              const std::function<Project()> &project = watched)
 {
     return {name, [=](std::shared_ptr<void> &keep) -> QWidget * {
@@ -172,7 +171,7 @@ Scene dialog(const QString &name, const Bend &bend, const std::function<QDialog 
                 LiveSample sample(project());
                 bend(sample);
                 sample.showIn(*workspace);
-                QDialog *made = make(*workspace);
+                QWidget *made = make(*workspace);
                 made->setAttribute(Qt::WA_DeleteOnClose, false);
                 return made;
             }};
@@ -202,6 +201,20 @@ void cutRestore(Found &found)
 
 } // namespace
 
+Project fiveMembers()
+{
+    Project project = watched();
+    for (const auto &[name, role] :
+         {std::pair("pg4", Role::Postgres), {"pg5", Role::Postgres}, {"lb2", Role::Haproxy}}) {
+        Host host = *project.withRole(role).back();
+        host.name = name;
+        host.address = QStringLiteral("10.1.0.%1").arg(30 + project.hosts.size());
+        host.roles = {role};
+        project.hosts.push_back(host);
+    }
+    return project;
+}
+
 std::vector<Scene> monitorScenes()
 {
     const Bend plain = [](LiveSample &) {};
@@ -215,6 +228,18 @@ std::vector<Scene> monitorScenes()
              return page;
          }},
         scene("monitor-healthy", watched, plain),
+        scene("monitor-five", fiveMembers, plain),
+        scene("monitor-five-lost", fiveMembers,
+              [](LiveSample &sample) { sample.lose("pg5", "pg5 (10.1.0.35, port 22) gave no answer within 10 s."); }),
+        scene("monitor-stale", watched, [](LiveSample &sample) { sample.when -= 12'000; }),
+        scene(
+            "monitor-charts", watched, [](LiveSample &sample) { static_cast<void>(keepSampleHistory(sample.project)); },
+            [](ui::MonitorPage &page) { page.showTab(ui::MonitorTabs::Charts); }),
+        scene("monitor-activity", watched, plain,
+              [](ui::MonitorPage &page) { page.showTab(ui::MonitorTabs::Activity); }),
+        scene(
+            "monitor-logs", watched, [](LiveSample &sample) { sample.pause(); },
+            [](ui::MonitorPage &page) { page.showLogs("pg2"); }),
         scene("monitor-behind", watched, behind, [](ui::MonitorPage &page) { page.select("pg3"); }),
         scene("monitor-behind-table", watched, behind,
               [](ui::MonitorPage &page) { page.showView(ui::MonitorPage::Table); }),
@@ -340,7 +365,7 @@ std::vector<Scene> monitorDialogScenes()
                }),
         dialog("activity", plain,
                [](ui::Workspace &workspace) {
-                   auto *made = new ui::ActivityWindow(workspace, "pg1", false);
+                   auto *made = new ui::ActivityTab(workspace, "pg1", false);
                    made->showActivity(sampleActivity());
                    auto *sessions = made->findChild<QTreeWidget *>();
                    sessions->setCurrentItem(sessions->topLevelItem(0));
@@ -349,8 +374,8 @@ std::vector<Scene> monitorDialogScenes()
                }),
         dialog("activity-queries", plain,
                [](ui::Workspace &workspace) {
-                   auto *made = new ui::ActivityWindow(workspace, "pg1", false);
-                   made->findChild<ui::ViewSwitch *>()->setCurrent(ui::ActivityWindow::Queries);
+                   auto *made = new ui::ActivityTab(workspace, "pg1", false);
+                   made->findChild<ui::ViewSwitch *>()->setCurrent(ui::ActivityTab::Queries);
                    made->showQueries(
                        {{{"app", "shop", "UPDATE orders SET state = $1 WHERE id = $2", 9120344, 9120344, 7.4e6, 0.61},
                          {"report", "shop", "SELECT customer, sum(total) FROM orders GROUP BY customer", 48, 912044,
@@ -358,23 +383,9 @@ std::vector<Scene> monitorDialogScenes()
                         1840});
                    return made;
                }),
-        dialog("charts", plain,
-               [](ui::Workspace &workspace) {
-                   ui::ClusterMonitor &monitor = workspace.monitor;
-                   static_cast<void>(keepSampleHistory(monitor.project()));
-                   monitor.log().add({JournalEntry::Kind::Raised,
-                                      QDateTime::currentDateTimeUtc().addSecs(-720),
-                                      {},
-                                      "pg3",
-                                      "pg3 is 1.8 MiB behind",
-                                      {}});
-                   auto *made = new ui::ChartsWindow(monitor, *new ui::HistoryKeeper(monitor, &monitor));
-                   static_cast<void>(waitUntil([&] { return !made->isReading(); }));
-                   return made;
-               }),
         dialog("logs", plain,
                [](ui::Workspace &workspace) {
-                   auto *made = new ui::JournalWindow(workspace, {});
+                   auto *made = new ui::LogsTab(workspace, {});
                    const qint64 now = QDateTime::currentMSecsSinceEpoch();
                    made->showNews(
                        {{{now - 31000, 1, "patroni[812]: FATAL:  could not receive data from WAL stream", true},

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/project/project.h"
 #include "tests/support/ui/scene.h"
 
 namespace howdah::test {
@@ -8,5 +9,8 @@ namespace howdah::test {
 [[nodiscard]] std::vector<Scene> monitorScenes();
 /// Its dialogs, which have a size of their own.
 [[nodiscard]] std::vector<Scene> monitorDialogScenes();
+
+/// Five members and two load balancers.
+[[nodiscard]] Project fiveMembers();
 
 } // namespace howdah::test

@@ -66,7 +66,7 @@ TEST(MonitorScenes, BackupsAreGreenOnlyWithoutAGap)
 
 TEST(MonitorScenes, NoDialogClipsAnything)
 {
-    EXPECT_EQ(checkScenes(monitorDialogScenes(), dialogSizes).join('\n').toStdString(), "");
+    EXPECT_EQ(checkScenes(monitorDialogScenes(), dialogSizes, Around::Menus).join('\n').toStdString(), "");
 }
 
 /// A dialog whose run has ended. `make` scripts the hosts' answers and creates it.

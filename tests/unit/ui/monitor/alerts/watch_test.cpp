@@ -11,10 +11,12 @@
 #include <gtest/gtest.h>
 
 #include <QAbstractItemModelTester>
+#include <QApplication>
 #include <QDialog>
 #include <QPointer>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTableView>
 #include <QTest>
 
 namespace howdah::test {
@@ -56,6 +58,42 @@ TEST_F(Watching, AnAlertOffersItsWayOutAndReadOnlyTakesIt)
     for (QPushButton *found : page_.findChild<WatchPanel *>()->findChildren<QPushButton *>()) {
         EXPECT_FALSE(found->text().remove('&') == "Resume failover…" && found->isEnabled());
     }
+}
+
+TEST_F(Watching, HelpRequestsTheManualEntryOfTheSelectedAlert)
+{
+    show();
+    EXPECT_FALSE(button("Help")->isVisible());
+    sample_.noLeader();
+    sample_.pause();
+    show();
+    page_.activateWindow();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&page_));
+    QStringList requested;
+    QAction manual; // as in the Help menu
+    manual.setShortcut(Qt::Key_F1);
+    page_.addAction(&manual);
+    QObject::connect(&manual, &QAction::triggered, &manual,
+                     [&] { requested << QApplication::focusWidget()->property("helpTopic").toString(); });
+    const auto tables = page_.findChild<WatchPanel *>()->findChildren<QTableView *>();
+    QTableView *alerts = *std::ranges::find(tables, QStringLiteral("Alerts"), &QTableView::accessibleName);
+    ASSERT_TRUE(button("Help")->isVisible());
+    for (int row = 0; row < alerts->model()->rowCount(); ++row) {
+        alerts->selectRow(row);
+        button("Help")->click();
+    }
+    EXPECT_TRUE(requested.contains("alerts.md#no-leader")) << requested.join(' ').toStdString();
+    EXPECT_TRUE(requested.contains("alerts.md#paused"));
+}
+
+TEST_F(Watching, ASilentHostIsNotMistakenForAMissingLeader)
+{
+    sample_.host("pg1").patroni.reset();
+    sample_.when -= 60'000;
+    show();
+    ASSERT_FALSE(page_.picture().findings.empty());
+    for (const ui::MonitorFinding &finding : page_.picture().findings)
+        EXPECT_NE(name(finding.alert.kind), "no-leader") << finding.text.toStdString();
 }
 
 TEST_F(Watching, TheEventsOfTheLeaderComeFromPatronisHistory)

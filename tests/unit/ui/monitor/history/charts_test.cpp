@@ -1,4 +1,4 @@
-#include "ui/monitor/history/charts_window.h"
+#include "ui/monitor/history/charts_tab.h"
 
 #include "tests/support/fake_transport.h"
 #include "tests/unit/ui/monitor/history_sample.h"
@@ -35,17 +35,17 @@ TEST_F(Monitor, ChartsTellFiguresGapsAndEventsAndEndWithTheirProject)
     ASSERT_TRUE(keepSampleHistory(sample_.project));
     workspace_->monitor.log().add(askedHere(now.addSecs(-600), "Restart pg2", "done"));
     page_.actions().charts->trigger();
-    auto *window = page_.findChild<ui::ChartsWindow *>();
-    ASSERT_TRUE(waitUntil([&] { return !window->isReading(); }));
-    const ui::TimeChart *disk = window->findChildren<ui::TimeChart *>().at(static_cast<int>(Figure::Disk));
+    auto *charts = page_.findChild<ui::ChartsTab *>();
+    ASSERT_TRUE(waitUntil([&] { return !charts->isReading(); }));
+    const ui::TimeChart *disk = charts->findChildren<ui::TimeChart *>().at(static_cast<int>(Figure::Disk));
     const auto ago = [&](qint64 seconds) { return disk->textAt(now.toSecsSinceEpoch() - seconds); };
     EXPECT_TRUE(ago(600).contains("pg1: 43 %\npg2: 45 %")) << ago(600).toStdString();
     EXPECT_TRUE(ago(600).contains("Restart pg2"));
     EXPECT_TRUE(ago(1300).contains("pg1: not seen"));
-    window->findChild<QListWidget *>()->item(0)->setCheckState(Qt::Unchecked);
+    charts->findChild<QListWidget *>()->item(0)->setCheckState(Qt::Unchecked);
     EXPECT_FALSE(ago(600).contains("pg1:"));
     workspace_->monitor.clear();
-    EXPECT_FALSE(window->isVisible());
+    EXPECT_FALSE(charts->isVisible());
 }
 
 TEST(HistoryKeeper, KeepsWhatTheMonitorSees)

@@ -3,7 +3,7 @@
 #include "core/facts/member/requirements.h"
 #include "tests/unit/ui/monitor/monitor_fixture.h"
 #include "tests/unit/ui/monitor/scenes.h"
-#include "ui/monitor/activity/activity_window.h"
+#include "ui/monitor/activity/activity_tab.h"
 #include "ui/monitor/inspector/files_window.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/operations/candidate_table.h"
@@ -314,8 +314,7 @@ TEST_F(Monitor, FilesOfAHostAreShownByName)
 TEST_F(Monitor, ActivityShowsBlockersFirstAndEndsOnlyWhatIsSelected)
 {
     show();
-    ui::ActivityWindow window(*workspace_, "pg1", false);
-    window.setAttribute(Qt::WA_DeleteOnClose, false);
+    ui::ActivityTab window(*workspace_, "pg1", false);
     window.show();
     window.showActivity(sampleActivity());
     auto *sessions = window.findChild<QTreeWidget *>();
@@ -337,8 +336,7 @@ TEST_F(Monitor, ActivityShowsBlockersFirstAndEndsOnlyWhatIsSelected)
     EXPECT_EQ(question->defaultButton(), question->button(QMessageBox::Cancel));
     question->close();
 
-    ui::ActivityWindow readOnly(*workspace_, "pg1", true);
-    readOnly.setAttribute(Qt::WA_DeleteOnClose, false);
+    ui::ActivityTab readOnly(*workspace_, "pg1", true);
     readOnly.showActivity(sampleActivity());
     readOnly.findChild<QTreeWidget *>()->setCurrentItem(readOnly.findChild<QTreeWidget *>()->topLevelItem(0));
     EXPECT_FALSE(buttonOf(readOnly, "End session…")->isEnabled());

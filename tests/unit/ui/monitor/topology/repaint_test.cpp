@@ -63,7 +63,7 @@ TEST_P(ChangingGraph, IsOnTheScreenAsIfItWerePaintedWhole)
     for (const auto &[what, change] : changes) {
         const QImage before = onScreen();
         change();
-        for (const qint64 later : {0, 3000, 40'000}) {
+        for (const qint64 later : {0, 15'000, 16'000, 40'000}) {
             look(later);
             const QImage partly = onScreen();
             graph_.repaint();
@@ -89,6 +89,8 @@ TEST_P(ChangingGraph, PaintsNothingForALookThatSaysTheSame)
     look();
     EXPECT_EQ(paints.count, 0);
     look(3000);
+    EXPECT_EQ(paints.count, 0) << "current data shows no age";
+    look(15'000);
     EXPECT_GT(paints.count, 0);
 }
 

@@ -1,15 +1,15 @@
-#include "ui/monitor/activity/activity_window.h"
+#include "ui/monitor/activity/activity_tab.h"
 
 #include "core/base/moment.h"
 #include "core/cluster/ask_server.h"
 #include "core/run/survey/survey.h"
 #include "ui/monitor/activity/query_list.h"
 #include "ui/monitor/activity/session_tree.h"
-#include "ui/monitor/close_behind.h"
 #include "ui/monitor/trouble_line.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/widgets/text.h"
 
+#include <QComboBox>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -21,12 +21,12 @@ namespace howdah::ui {
 
 using namespace std::chrono_literals;
 
-ActivityWindow::ActivityWindow(Workspace &workspace, const QString &member, bool readOnly, QWidget *parent)
-    : QDialog(parent),
+ActivityTab::ActivityTab(Workspace &workspace, const QString &member, bool readOnly, QWidget *parent)
+    : MonitorTab(parent),
       workspace_(workspace),
       project_(workspace.monitor.project()),
-      member_(member),
       readOnly_(readOnly),
+      member_(new QComboBox),
       switch_(new ViewSwitch),
       counts_(textLabel()),
       status_(mutedLabel()),
@@ -36,18 +36,20 @@ ActivityWindow::ActivityWindow(Workspace &workspace, const QString &member, bool
       oldest_(textLabel()),
       outcome_(textLabel()),
       cancel_(new QPushButton(tr("Cancel &query…"))),
-      end_(new QPushButton(tr("&End session…")))
+      end_(new QPushButton(tr("E&nd session…")))
 {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Activity of %1").arg(member));
-    resize(980, 560);
+    for (const Host *host : project_.withRole(Role::Postgres))
+        member_->addItem(host->name);
+    setMember(member);
+    auto *memberLabel = new QLabel(tr("Membe&r"));
+    memberLabel->setBuddy(member_);
     switch_->addView(Sessions, tr("&Sessions"));
     switch_->addView(Queries, tr("&Top queries"));
     switch_->setCurrent(Sessions);
     queries_->hide();
-    for (QPushButton *button : {cancel_, end_})
-        button->setAutoDefault(false);
     auto *head = new QHBoxLayout;
+    head->addWidget(memberLabel);
+    head->addWidget(member_);
     head->addWidget(switch_);
     head->addWidget(counts_, 1);
     head->addWidget(status_);
@@ -56,7 +58,7 @@ ActivityWindow::ActivityWindow(Workspace &workspace, const QString &member, bool
     buttons->addWidget(cancel_);
     buttons->addWidget(end_);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(12, 10, 12, 12);
+    layout->setContentsMargins(12, 2, 12, 8);
     layout->setSpacing(8);
     layout->addLayout(head);
     layout->addWidget(trouble_);
@@ -64,50 +66,98 @@ ActivityWindow::ActivityWindow(Workspace &workspace, const QString &member, bool
     layout->addWidget(queries_, 1);
     layout->addWidget(oldest_);
     layout->addLayout(buttons);
-    connect(switch_, &ViewSwitch::chosen, this, &ActivityWindow::changeView);
-    connect(sessions_, &QTreeWidget::itemSelectionChanged, this, &ActivityWindow::updateButtons);
+    connect(member_, &QComboBox::currentTextChanged, this, [this](const QString &name) {
+        outcome_->clear();
+        restart();
+        if (isActive())
+            Q_EMIT memberChosen(name);
+    });
+    connect(switch_, &ViewSwitch::chosen, this, &ActivityTab::changeView);
+    connect(sessions_, &QTreeWidget::itemSelectionChanged, this, &ActivityTab::updateButtons);
     connect(cancel_, &QPushButton::clicked, this, [this] { askToEnd(SessionEnd::CancelQuery); });
     connect(end_, &QPushButton::clicked, this, [this] { askToEnd(SessionEnd::EndSession); });
     again_.setSingleShot(true);
-    connect(&again_, &QTimer::timeout, this, &ActivityWindow::look);
+    connect(&again_, &QTimer::timeout, this, &ActivityTab::look);
     updateButtons();
 }
 
-void ActivityWindow::reject()
+QString ActivityTab::member() const
 {
-    again_.stop();
-    waiting_.clear();
-    work_.requestStop();
-    closeBehind(work_, *this);
+    return member_->currentText();
 }
 
-Result<> ActivityWindow::connectToMember(const Access &access, const std::stop_token &stop)
+void ActivityTab::setMember(const QString &member)
 {
-    if (transport_)
+    member_->setCurrentText(member);
+}
+
+void ActivityTab::setReadOnly(bool readOnly)
+{
+    readOnly_ = readOnly;
+    updateButtons();
+}
+
+void ActivityTab::startPolling()
+{
+    look();
+}
+
+void ActivityTab::stopPolling()
+{
+    restart();
+    if (!work_.isRunning())
+        transport_.reset();
+}
+
+/// Clears the view, so that old sessions are never shown as current or as those of another member.
+void ActivityTab::restart()
+{
+    ++generation_;
+    again_.stop();
+    if (pendingEnds_ == 0) {
+        waiting_.clear();
+        work_.requestStop();
+    }
+    sessions_->setActivity({});
+    queries_->setQueries({});
+    for (QLabel *label : {counts_, status_, oldest_})
+        label->clear();
+    trouble_->setText({});
+    updateButtons();
+    if (isActive())
+        look();
+}
+
+Result<> ActivityTab::connectTo(const QString &host, const Access &access, const std::stop_token &stop)
+{
+    if (transport_ && connectedHost_ == host)
         return {};
-    const Host *host = project_.findHost(member_);
-    if (host == nullptr)
-        return fail(ErrorKind::Connect, tr("%1 does not answer").arg(member_));
-    Result<std::unique_ptr<Transport>> made = access.connect(addressOf(project_, *host, access.knownHostsFile), stop);
+    transport_.reset();
+    const Host *found = project_.findHost(host);
+    if (found == nullptr)
+        return fail(ErrorKind::Connect, tr("%1 does not answer").arg(host));
+    Result<std::unique_ptr<Transport>> made = access.connect(addressOf(project_, *found, access.knownHostsFile), stop);
     if (!made)
         return fail(made.error());
     transport_ = std::move(*made);
+    connectedHost_ = host;
     return {};
 }
 
-template <typename Parse, typename Read> void ActivityWindow::ask(const Command &command, Parse parse, Read read)
+template <typename Parse, typename Read>
+void ActivityTab::ask(const QString &host, const Command &command, Parse parse, Read read)
 {
     if (work_.isRunning()) {
-        waiting_.append([this, command, parse, read] { ask(command, parse, read); });
+        waiting_.append([this, host, command, parse, read] { ask(host, command, parse, read); });
         return;
     }
     using Answer = std::invoke_result_t<Parse, QByteArray>;
     again_.stop();
     work_.start(
-        [this, access = workspace_.access(), command, parse](const std::stop_token &stop) -> Answer {
-            if (const Result<> connected = connectToMember(access, stop); !connected)
+        [this, access = workspace_.access(), host, command, parse](const std::stop_token &stop) -> Answer {
+            if (const Result<> connected = connectTo(host, access, stop); !connected)
                 return fail(connected.error());
-            const Result<QByteArray> output = askServer(*transport_, member_, command, stop);
+            const Result<QByteArray> output = askServer(*transport_, host, command, stop);
             return output ? parse(*output) : Answer(fail(output.error()));
         },
         [this, read](const Answer &answer) {
@@ -115,21 +165,23 @@ template <typename Parse, typename Read> void ActivityWindow::ask(const Command 
                 !answer && (answer.error().kind == ErrorKind::Connect || answer.error().kind == ErrorKind::Timeout);
             // A rejected login is not repeated every few seconds. For queries the server reads all their texts.
             const bool isSlow = (!transport_ && !isLost) || switch_->current() == Queries;
-            if (isLost)
+            if (isLost || (!answer && answer.error().kind == ErrorKind::Cancelled))
                 transport_.reset();
             read(answer);
             if (!waiting_.isEmpty())
                 waiting_.takeFirst()();
-            else if (isVisible())
+            else if (isActive())
                 again_.start(isSlow ? 30s : 3s);
+            else
+                transport_.reset();
         });
 }
 
-void ActivityWindow::look()
+void ActivityTab::look()
 {
     const auto shownBy = [this](auto display) {
-        return [this, display, view = switch_->current()](const auto &answer) {
-            if (view != switch_->current())
+        return [this, display, generation = generation_](const auto &answer) {
+            if (generation != generation_)
                 return;
             if (answer)
                 (this->*display)(*answer);
@@ -137,25 +189,23 @@ void ActivityWindow::look()
                 trouble_->setText(troubleText(answer.error()));
         };
     };
+    if (member().isEmpty())
+        return;
     if (switch_->current() == Sessions)
-        ask(activityCommand(project_), parseActivity, shownBy(&ActivityWindow::showActivity));
+        ask(member(), activityCommand(project_), parseActivity, shownBy(&ActivityTab::showActivity));
     else
-        ask(topQueriesCommand(project_), parseTopQueries, shownBy(&ActivityWindow::showQueries));
+        ask(member(), topQueriesCommand(project_), parseTopQueries, shownBy(&ActivityTab::showQueries));
 }
 
-void ActivityWindow::changeView(int view)
+void ActivityTab::changeView(int view)
 {
     for (QWidget *part : std::initializer_list<QWidget *>{sessions_, oldest_, outcome_, cancel_, end_})
         part->setVisible(view == Sessions);
     queries_->setVisible(view == Queries);
-    counts_->clear();
-    status_->clear();
-    trouble_->setText({});
-    if (isVisible())
-        look();
+    restart();
 }
 
-void ActivityWindow::showActivity(const Activity &activity)
+void ActivityTab::showActivity(const Activity &activity)
 {
     sessions_->setActivity(activity);
     QStringList words{tr("%n session(s)", nullptr, std::accumulate(activity.states.begin(), activity.states.end(), 0))};
@@ -177,7 +227,7 @@ void ActivityWindow::showActivity(const Activity &activity)
     updateButtons();
 }
 
-void ActivityWindow::showQueries(const TopQueries &top)
+void ActivityTab::showQueries(const TopQueries &top)
 {
     queries_->setQueries(top.queries);
     showRead(tr("%1 of %L2 queries, since the figures of pg_stat_statements were last reset")
@@ -185,7 +235,7 @@ void ActivityWindow::showQueries(const TopQueries &top)
                  .arg(top.known));
 }
 
-void ActivityWindow::showRead(const QString &counts)
+void ActivityTab::showRead(const QString &counts)
 {
     const QDateTime now = QDateTime::currentDateTime();
     counts_->setText(counts);
@@ -193,7 +243,7 @@ void ActivityWindow::showRead(const QString &counts)
     trouble_->setText({});
 }
 
-void ActivityWindow::updateButtons()
+void ActivityTab::updateButtons()
 {
     const ServerSession *session = sessions_->selected();
     cancel_->setEnabled(!readOnly_ && session != nullptr && session->state == QLatin1String("active"));
@@ -202,14 +252,14 @@ void ActivityWindow::updateButtons()
         button->setToolTip(readOnly_ ? tr("Read-only is on") : QString());
 }
 
-void ActivityWindow::askToEnd(SessionEnd how)
+void ActivityTab::askToEnd(SessionEnd how)
 {
     const ServerSession *found = sessions_->selected();
     if (found == nullptr)
         return;
     const ServerSession session = *found;
     const bool cancels = how == SessionEnd::CancelQuery;
-    auto *question = new QMessageBox(QMessageBox::Warning, windowTitle(),
+    auto *question = new QMessageBox(QMessageBox::Warning, tr("Activity of %1").arg(member()),
                                      cancels ? tr("Cancel what session %1 does?").arg(whoText(session))
                                              : tr("End session %1?").arg(whoText(session)),
                                      QMessageBox::Cancel, this);
@@ -222,23 +272,26 @@ void ActivityWindow::askToEnd(SessionEnd how)
         question->addButton(cancels ? tr("Cancel the &query") : tr("&End the session"), QMessageBox::DestructiveRole);
     go->setProperty("tone", QStringLiteral("danger"));
     question->setDefaultButton(QMessageBox::Cancel);
-    connect(go, &QPushButton::clicked, this, [this, session, how] { end(session, how); });
+    connect(go, &QPushButton::clicked, this, [this, host = member(), session, how] { end(host, session, how); });
     question->open();
 }
 
-void ActivityWindow::end(const ServerSession &session, SessionEnd how)
+void ActivityTab::end(const QString &host, const ServerSession &session, SessionEnd how)
 {
     const QString what = how == SessionEnd::CancelQuery ? tr("Cancel what session %1 does").arg(whoText(session))
                                                         : tr("End session %1").arg(whoText(session));
+    ++pendingEnds_;
     ask(
-        endCommand(project_, session, how),
+        host, endCommand(project_, session, how),
         [](const QByteArray &output) {
             return Result<QString>(output.trimmed() == "t" ? tr("Done") : tr("It had ended by itself"));
         },
-        [this, what, began = QDateTime::currentDateTimeUtc()](const Result<QString> &outcome) {
+        [this, host, what, began = QDateTime::currentDateTimeUtc()](const Result<QString> &outcome) {
+            --pendingEnds_;
             JournalEntry entry = askedHere(began, what, outcome ? *outcome : outcome.error().what);
-            entry.host = member_;
-            workspace_.monitor.log().add(entry);
+            entry.host = host;
+            if (workspace_.monitor.project().id == project_.id) // the event history is that of the monitored project
+                workspace_.monitor.log().add(entry);
             outcome_->setText(QStringLiteral("%1: %2").arg(what, entry.outcome));
         });
     look();

@@ -1,4 +1,4 @@
-#include "ui/monitor/activity/activity_window.h"
+#include "ui/monitor/activity/activity_tab.h"
 
 #include "tests/support/fake_transport.h"
 #include "tests/unit/ui/monitor/monitor_fixture.h"
@@ -8,7 +8,7 @@
 
 #include <QMessageBox>
 
-namespace howdah::test::activity_window_test {
+namespace howdah::test::activity_tab_test {
 namespace {
 
 constexpr auto oneSession = R"({"busy": 1, "sessions": [{"pid": 7, "backend_start": "then", "state": "active"}]})";
@@ -18,14 +18,14 @@ protected:
     ActivityOfAHost()
     {
         workspace_.monitor.replay(sampleProject(), {});
-        // Never shown: then it looks only when it is told to.
-        window_ = std::make_unique<ui::ActivityWindow>(workspace_, "pg1", false);
+        // Inactive, so it polls only when a test calls look().
+        tab_ = std::make_unique<ui::ActivityTab>(workspace_, "pg1", false);
     }
-    [[nodiscard]] QString trouble() const { return window_->findChild<ui::TroubleLine *>()->text(); }
-    [[nodiscard]] ui::SessionTree &tree() const { return *window_->findChild<ui::SessionTree *>(); }
+    [[nodiscard]] QString trouble() const { return tab_->findChild<ui::TroubleLine *>()->text(); }
+    [[nodiscard]] ui::SessionTree &tree() const { return *tab_->findChild<ui::SessionTree *>(); }
     void press(const QString &text) const
     {
-        for (QPushButton *button : window_->findChildren<QPushButton *>()) {
+        for (QPushButton *button : tab_->findChildren<QPushButton *>()) {
             if (button->text() == text)
                 return button->click();
         }
@@ -34,16 +34,16 @@ protected:
 
     std::shared_ptr<FakeHost> host_ = std::make_shared<FakeHost>("pg1");
     ui::Workspace workspace_{{{}, {}, fakeTransportFactory({host_}), noAccess().secrets}};
-    std::unique_ptr<ui::ActivityWindow> window_;
+    std::unique_ptr<ui::ActivityTab> tab_;
 };
 
 TEST_F(ActivityOfAHost, ThatWasLostGoesOnOverANewConnection)
 {
     host_->expect({.contains = "pg_stat_activity", .error = Error{ErrorKind::Connect, "pg1 is lost", {}, {}}});
     host_->expect({.contains = "pg_stat_activity", .out = oneSession});
-    window_->look();
+    tab_->look();
     ASSERT_TRUE(waitUntil([&] { return trouble().contains("pg1 is lost"); }));
-    window_->look();
+    tab_->look();
     ASSERT_TRUE(waitUntil([&] { return tree().topLevelItemCount() == 1; }));
     EXPECT_EQ(trouble(), "");
     EXPECT_EQ(host_->connects(), 2);
@@ -52,8 +52,8 @@ TEST_F(ActivityOfAHost, ThatWasLostGoesOnOverANewConnection)
 TEST_F(ActivityOfAHost, SaysWhyQueriesAreNotShown)
 {
     host_->expect({.contains = "pg_stat_statements", .err = "ERROR:  permission denied", .status = 3});
-    window_->findChild<ui::ViewSwitch *>()->setCurrent(ui::ActivityWindow::Queries);
-    window_->look();
+    tab_->findChild<ui::ViewSwitch *>()->setCurrent(ui::ActivityTab::Queries);
+    tab_->look();
     EXPECT_TRUE(waitUntil([&] { return trouble().contains("permission denied"); }));
 }
 
@@ -61,7 +61,7 @@ TEST_F(ActivityOfAHost, KeepsWhoWantedToCancelWhatHadEnded)
 {
     host_->expect({.display = "cancel the query of session 7"});
     host_->expect({.contains = "pg_stat_activity", .out = R"({"busy": 0})"});
-    window_->showActivity(*parseActivity(oneSession));
+    tab_->showActivity(*parseActivity(oneSession));
     tree().setCurrentItem(tree().topLevelItem(0));
     press("Cancel &query…");
     press("Cancel the &query");
@@ -74,12 +74,12 @@ TEST_F(ActivityOfAHost, KeepsWhoWantedToCancelWhatHadEnded)
 TEST_F(ActivityOfAHost, SelectsNoOtherSessionOfTheSameNumber)
 {
     Activity activity = *parseActivity(oneSession);
-    window_->showActivity(activity);
+    tab_->showActivity(activity);
     tree().setCurrentItem(tree().topLevelItem(0));
     activity.sessions[0].started = "later";
-    window_->showActivity(activity);
+    tab_->showActivity(activity);
     EXPECT_EQ(tree().selected(), nullptr);
 }
 
 } // namespace
-} // namespace howdah::test::activity_window_test
+} // namespace howdah::test::activity_tab_test

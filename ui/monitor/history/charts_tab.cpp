@@ -1,11 +1,10 @@
-#include "ui/monitor/history/charts_window.h"
+#include "ui/monitor/history/charts_tab.h"
 
 #include "core/base/amount.h"
 #include "ui/monitor/history/chart_scale.h"
 #include "ui/monitor/trouble_line.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/widgets/card.h"
-#include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 
 #include <QEvent>
@@ -23,32 +22,32 @@ struct ChartSpan {
 };
 
 constexpr ChartSpan chartSpans[] = {
-    {QT_TRANSLATE_NOOP("howdah::ui::ChartsWindow", "&30 minutes"), 1800, 15},
-    {QT_TRANSLATE_NOOP("howdah::ui::ChartsWindow", "&4 hours"), 4 * 3600, 60},
-    {QT_TRANSLATE_NOOP("howdah::ui::ChartsWindow", "&Day"), 86400, 360},
-    {QT_TRANSLATE_NOOP("howdah::ui::ChartsWindow", "&Week"), 7 * 86400, 3600},
-    {QT_TRANSLATE_NOOP("howdah::ui::ChartsWindow", "&Month"), 31 * 86400, 3 * 3600},
-    {QT_TRANSLATE_NOOP("howdah::ui::ChartsWindow", "&Year"), 366 * 86400, 2 * 86400},
+    {QT_TRANSLATE_NOOP("howdah::ui::ChartsTab", "30 minutes"), 1800, 15},
+    {QT_TRANSLATE_NOOP("howdah::ui::ChartsTab", "4 hours"), 4 * 3600, 60},
+    {QT_TRANSLATE_NOOP("howdah::ui::ChartsTab", "&Day"), 86400, 360},
+    {QT_TRANSLATE_NOOP("howdah::ui::ChartsTab", "&Week"), 7 * 86400, 3600},
+    {QT_TRANSLATE_NOOP("howdah::ui::ChartsTab", "Mo&nth"), 31 * 86400, 3 * 3600},
+    {QT_TRANSLATE_NOOP("howdah::ui::ChartsTab", "&Year"), 366 * 86400, 2 * 86400},
 };
 
 /// The title, and what a point of it is.
 std::pair<QString, QString> chartWords(Figure figure)
 {
     switch (figure) {
-    case Figure::Transactions: return {ChartsWindow::tr("Transactions"), ChartsWindow::tr("a second, mean")};
-    case Figure::Sessions: return {ChartsWindow::tr("Sessions"), ChartsWindow::tr("peak")};
-    case Figure::Wal: return {ChartsWindow::tr("WAL written"), ChartsWindow::tr("mean")};
-    case Figure::Lag: return {ChartsWindow::tr("Replay lag"), ChartsWindow::tr("peak")};
-    case Figure::Disk: return {ChartsWindow::tr("Disk used"), ChartsWindow::tr("the fullest with data")};
+    case Figure::Transactions: return {ChartsTab::tr("Transactions"), ChartsTab::tr("a second, mean")};
+    case Figure::Sessions: return {ChartsTab::tr("Sessions"), ChartsTab::tr("peak")};
+    case Figure::Wal: return {ChartsTab::tr("WAL written"), ChartsTab::tr("mean")};
+    case Figure::Lag: return {ChartsTab::tr("Replay lag"), ChartsTab::tr("peak")};
+    case Figure::Disk: return {ChartsTab::tr("Disk used"), ChartsTab::tr("the fullest with data")};
     case Figure::Checkpoints: break;
     }
-    return {ChartsWindow::tr("Checkpoints"), ChartsWindow::tr("completed")};
+    return {ChartsTab::tr("Checkpoints"), ChartsTab::tr("completed")};
 }
 
 } // namespace
 
-ChartsWindow::ChartsWindow(const ClusterMonitor &monitor, const HistoryKeeper &keeper, QWidget *parent)
-    : QDialog(parent),
+ChartsTab::ChartsTab(const ClusterMonitor &monitor, const HistoryKeeper &keeper, QWidget *parent)
+    : MonitorTab(parent),
       monitor_(monitor),
       keeper_(keeper),
       project_(monitor.project()),
@@ -57,9 +56,6 @@ ChartsWindow::ChartsWindow(const ClusterMonitor &monitor, const HistoryKeeper &k
       trouble_(new TroubleLine),
       members_(new QListWidget)
 {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Charts of %1").arg(project_.cluster));
-    resizeWithinScreen(*this, 1120, 660);
     for (int i = 0; i < std::ssize(chartSpans); ++i)
         span_->addView(i, tr(chartSpans[i].title));
     span_->setCurrent(0);
@@ -80,20 +76,29 @@ ChartsWindow::ChartsWindow(const ClusterMonitor &monitor, const HistoryKeeper &k
     middle->addLayout(makeCharts(), 1);
     middle->addWidget(members_);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(12, 10, 12, 12);
+    layout->setContentsMargins(12, 2, 12, 8);
     layout->setSpacing(8);
     layout->addLayout(head);
     layout->addWidget(trouble_);
     layout->addLayout(middle, 1);
 
-    connect(span_, &ViewSwitch::chosen, this, &ChartsWindow::read);
-    connect(members_, &QListWidget::itemChanged, this, &ChartsWindow::showFound);
-    connect(&keeper, &HistoryKeeper::kept, this, &ChartsWindow::read);
-    connect(&again_, &QTimer::timeout, this, &ChartsWindow::read);
+    connect(span_, &ViewSwitch::chosen, this, &ChartsTab::read);
+    connect(members_, &QListWidget::itemChanged, this, &ChartsTab::showFound);
+    connect(&keeper, &HistoryKeeper::kept, this, &ChartsTab::read);
+    connect(&again_, &QTimer::timeout, this, &ChartsTab::read);
+}
+
+void ChartsTab::startPolling()
+{
     read();
 }
 
-QLayout *ChartsWindow::makeCharts()
+void ChartsTab::stopPolling()
+{
+    again_.stop();
+}
+
+QLayout *ChartsTab::makeCharts()
 {
     auto *grid = new QGridLayout;
     for (const Figure figure : allFigures) {
@@ -111,7 +116,7 @@ QLayout *ChartsWindow::makeCharts()
     return grid;
 }
 
-ChartsWindow::Found ChartsWindow::readFiles(const Project &project, const ChartFrame &frame)
+ChartsTab::Found ChartsTab::readFiles(const Project &project, const ChartFrame &frame)
 {
     Found found{frame};
     int place = 0;
@@ -127,8 +132,10 @@ ChartsWindow::Found ChartsWindow::readFiles(const Project &project, const ChartF
     return found;
 }
 
-void ChartsWindow::read()
+void ChartsTab::read()
 {
+    if (!isActive())
+        return;
     again_.start(std::chrono::seconds(20)); // time goes on while no host answers
     if (work_.isRunning())
         return;
@@ -149,7 +156,7 @@ void ChartsWindow::read()
                 });
 }
 
-void ChartsWindow::showFound()
+void ChartsTab::showFound()
 {
     for (TimeChart *chart : charts_) {
         std::vector<ChartLine> lines = found_.lines.value(chart->figure());
@@ -161,16 +168,16 @@ void ChartsWindow::showFound()
     trouble_->setText(found_.trouble.isEmpty() ? keeper_.trouble() : found_.trouble);
 }
 
-void ChartsWindow::colorMembers()
+void ChartsTab::colorMembers()
 {
     const QSignalBlocker quiet(members_);
     for (int place = 0; place < members_->count(); ++place)
         members_->item(place)->setData(Qt::DecorationRole, lineColor(place, tokensOf(palette())));
 }
 
-void ChartsWindow::changeEvent(QEvent *event)
+void ChartsTab::changeEvent(QEvent *event)
 {
-    QDialog::changeEvent(event);
+    MonitorTab::changeEvent(event);
     if (event->type() == QEvent::PaletteChange)
         colorMembers();
 }

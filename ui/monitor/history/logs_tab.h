@@ -3,8 +3,8 @@
 #include "core/history/log_watch.h"
 #include "ui/document/background.h"
 #include "ui/document/workspace.h"
+#include "ui/monitor/monitor_tab.h"
 
-#include <QDialog>
 #include <QTimer>
 
 class QComboBox;
@@ -17,17 +17,23 @@ namespace howdah::ui {
 class LogView;
 class TroubleLine;
 
-/// The journals of the cluster's services as one log, followed line by line or read up to a moment, in a window of its own.
-class JournalWindow final : public QDialog {
+/// The systemd journals of the cluster's services, merged into one log that is followed live or read up to a given time.
+class LogsTab final : public MonitorTab {
     Q_OBJECT
 
 public:
     /// `host`: whose lines are shown at first; "" = all hosts'.
-    JournalWindow(Workspace &workspace, const QString &host, QWidget *parent = nullptr);
-    void reject() override;
+    LogsTab(Workspace &workspace, const QString &host, QWidget *parent = nullptr);
 
+    /// Follows all services of this host; "" = of all hosts.
+    void showHost(const QString &host);
     void read(); ///< anew, as the fields say
     void showNews(LogWatch::News news);
+
+protected:
+    void startPolling() override;
+    void stopPolling() override;
+    [[nodiscard]] const Background &worker() const override { return work_; }
 
 private:
     [[nodiscard]] QLayout *makeChoices(const QString &host);
@@ -47,7 +53,8 @@ private:
     QDateTime until_; ///< invalid = now, and what comes
     MergedLog merged_;
     QTimer drain_;
-    bool again_ = false; ///< something else was chosen while hosts are read
+    bool again_ = false;      ///< something else was chosen while hosts are read
+    bool isComplete_ = false; ///< the lines up to until_ have been read, so they survive a visit to another tab
     std::unique_ptr<LogWatch> watch_;
     Background work_; // last: its thread ends first
 };

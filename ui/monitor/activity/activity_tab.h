@@ -5,10 +5,11 @@
 #include "core/remote/transport.h"
 #include "ui/document/background.h"
 #include "ui/document/workspace.h"
+#include "ui/monitor/monitor_tab.h"
 
-#include <QDialog>
 #include <QTimer>
 
+class QComboBox;
 class QLabel;
 class QPushButton;
 
@@ -21,34 +22,49 @@ class ViewSwitch;
 
 /// What the sessions of one member do, looked at every few seconds: who blocks whom, blockers first, then what runs for longest.
 /// Or which queries took most of its time.
-class ActivityWindow final : public QDialog {
+class ActivityTab final : public MonitorTab {
     Q_OBJECT
 
 public:
     enum View { Sessions, Queries };
 
-    ActivityWindow(Workspace &workspace, const QString &member, bool readOnly, QWidget *parent = nullptr);
-    void reject() override;
+    ActivityTab(Workspace &workspace, const QString &member, bool readOnly, QWidget *parent = nullptr);
 
+    void setMember(const QString &member); ///< ignored unless it is a database host of the project
+    void setReadOnly(bool readOnly);
     void look();
     void showActivity(const Activity &activity);
     void showQueries(const TopQueries &top);
 
+Q_SIGNALS:
+    void memberChosen(const QString &member);
+
+protected:
+    void startPolling() override;
+    void stopPolling() override;
+    [[nodiscard]] const Background &worker() const override { return work_; }
+
 private:
+    [[nodiscard]] QString member() const;
+    void restart();
     void changeView(int view);
     void showRead(const QString &counts);
     void updateButtons();
     void askToEnd(SessionEnd how);
-    void end(const ServerSession &session, SessionEnd how);
-    [[nodiscard]] Result<> connectToMember(const Access &access, const std::stop_token &stop);
+    void end(const QString &host, const ServerSession &session, SessionEnd how);
+    [[nodiscard]] Result<> connectTo(const QString &host, const Access &access, const std::stop_token &stop);
     /// Connects when it has to, runs and parses in the other thread, and reads in this one; after all that was asked before.
-    template <typename Parse, typename Read> void ask(const Command &command, Parse parse, Read read);
+    template <typename Parse, typename Read>
+    void ask(const QString &host, const Command &command, Parse parse, Read read);
 
     Workspace &workspace_;
     const Project project_;
-    const QString member_;
-    const bool readOnly_;
+    bool readOnly_;
     std::unique_ptr<Transport> transport_; ///< used by the worker while it runs
+    QString connectedHost_;                ///< of transport_
+    int generation_ = 0;                   ///< answers to the polls of an earlier generation are dropped
+    int pendingEnds_ = 0;                  ///< confirmed requests to cancel or terminate, which must not be interrupted
+    QComboBox *member_;
     ViewSwitch *switch_;
     QLabel *counts_;
     QLabel *status_;

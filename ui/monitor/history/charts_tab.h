@@ -2,8 +2,7 @@
 
 #include "ui/monitor/history/history_keeper.h"
 #include "ui/monitor/history/time_chart.h"
-
-#include <QDialog>
+#include "ui/monitor/monitor_tab.h"
 
 class QLabel;
 class QListWidget;
@@ -14,15 +13,18 @@ class TroubleLine;
 class ViewSwitch;
 
 /// How the members were over time, from what this computer kept while it watched them.
-class ChartsWindow final : public QDialog {
+class ChartsTab final : public MonitorTab {
     Q_OBJECT
 
 public:
-    ChartsWindow(const ClusterMonitor &monitor, const HistoryKeeper &keeper, QWidget *parent = nullptr);
+    ChartsTab(const ClusterMonitor &monitor, const HistoryKeeper &keeper, QWidget *parent = nullptr);
 
     [[nodiscard]] bool isReading() const { return work_.isRunning(); }
 
 protected:
+    void startPolling() override;
+    void stopPolling() override;
+    [[nodiscard]] const Background &worker() const override { return work_; }
     void changeEvent(QEvent *event) override;
 
 private:

@@ -1,9 +1,7 @@
-#include "ui/monitor/history/journal_window.h"
+#include "ui/monitor/history/logs_tab.h"
 
 #include "core/base/moment.h"
-#include "ui/monitor/close_behind.h"
 #include "ui/monitor/trouble_line.h"
-#include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/viewers/log_view.h"
 
@@ -12,6 +10,8 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace howdah::ui {
 
@@ -31,24 +31,21 @@ LineLevel severityOf(const QString &text)
 
 } // namespace
 
-JournalWindow::JournalWindow(Workspace &workspace, const QString &host, QWidget *parent)
-    : QDialog(parent),
+LogsTab::LogsTab(Workspace &workspace, const QString &host, QWidget *parent)
+    : MonitorTab(parent),
       workspace_(workspace),
       project_(workspace.monitor.project()),
       host_(new QComboBox),
       unit_(new QComboBox),
       moment_(new QLineEdit),
-      earlier_(new QPushButton(tr("&Earlier"))),
+      earlier_(new QPushButton(tr("Ear&lier"))),
       status_(mutedLabel()),
       trouble_(new TroubleLine),
       log_(new LogView)
 {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Logs of %1").arg(project_.cluster));
-    resizeWithinScreen(*this, 1120, 620);
     log_->setAccessibleName(tr("Journal"));
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(12, 10, 12, 12);
+    layout->setContentsMargins(12, 2, 12, 8);
     layout->setSpacing(8);
     layout->addLayout(makeChoices(host));
     layout->addWidget(trouble_);
@@ -58,7 +55,7 @@ JournalWindow::JournalWindow(Workspace &workspace, const QString &host, QWidget 
     connect(&drain_, &QTimer::timeout, this, [this] { showNews(watch_->take()); });
 }
 
-QLayout *JournalWindow::makeChoices(const QString &host)
+QLayout *LogsTab::makeChoices(const QString &host)
 {
     host_->addItem(tr("All hosts"));
     unit_->addItem(tr("All services"));
@@ -75,7 +72,6 @@ QLayout *JournalWindow::makeChoices(const QString &host)
     host_->setCurrentIndex(static_cast<int>(names.indexOf(host)) + 1);
     moment_->setPlaceholderText(tr("now, or 14:05, or 2026-05-01 14:05"));
     moment_->setMinimumWidth(fontMetrics().horizontalAdvance(moment_->placeholderText()) + 30);
-    earlier_->setAutoDefault(false);
     auto *row = new QHBoxLayout;
     const auto add = [row](const QString &name, QWidget *field) {
         auto *label = new QLabel(name);
@@ -83,13 +79,13 @@ QLayout *JournalWindow::makeChoices(const QString &host)
         row->addWidget(label);
         row->addWidget(field, 1);
     };
-    add(tr("&Host"), host_);
+    add(tr("H&ost"), host_);
     add(tr("&Service"), unit_);
-    add(tr("&Until"), moment_);
+    add(tr("Un&til"), moment_);
     row->addWidget(earlier_);
     for (QComboBox *choice : {host_, unit_})
-        connect(choice, &QComboBox::currentIndexChanged, this, &JournalWindow::read);
-    connect(moment_, &QLineEdit::returnPressed, this, &JournalWindow::readTypedMoment);
+        connect(choice, &QComboBox::currentIndexChanged, this, &LogsTab::read);
+    connect(moment_, &QLineEdit::returnPressed, this, &LogsTab::readTypedMoment);
     connect(earlier_, &QPushButton::clicked, this, [this] {
         until_ = QDateTime::fromMSecsSinceEpoch(*merged_.wholeSince());
         moment_->setText(until_.toString(u"yyyy-MM-dd HH:mm:ss"));
@@ -98,7 +94,7 @@ QLayout *JournalWindow::makeChoices(const QString &host)
     return row;
 }
 
-QLayout *JournalWindow::makeSearch()
+QLayout *LogsTab::makeSearch()
 {
     auto *search = new QLineEdit;
     search->setPlaceholderText(tr("Find in the log"));
@@ -119,14 +115,33 @@ QLayout *JournalWindow::makeSearch()
     return row;
 }
 
-void JournalWindow::reject()
+void LogsTab::showHost(const QString &host)
 {
-    again_ = false;
-    work_.requestStop();
-    closeBehind(work_, *this);
+    const QSignalBlocker quietHost(host_);
+    const QSignalBlocker quietUnit(unit_);
+    host_->setCurrentIndex(std::max(0, host_->findData(host)));
+    unit_->setCurrentIndex(0);
+    moment_->clear();
+    until_ = {};
+    isComplete_ = false;
+    if (isActive())
+        read();
 }
 
-void JournalWindow::readTypedMoment()
+void LogsTab::startPolling()
+{
+    if (!isComplete_)
+        read();
+}
+
+void LogsTab::stopPolling()
+{
+    again_ = false;
+    drain_.stop();
+    work_.requestStop();
+}
+
+void LogsTab::readTypedMoment()
 {
     const QString typed = moment_->text().trimmed();
     const std::optional<QDateTime> moment =
@@ -136,15 +151,14 @@ void JournalWindow::readTypedMoment()
         read();
         return;
     }
-    again_ = false;
-    drain_.stop();
-    work_.requestStop();
+    stopPolling();
     status_->clear();
     trouble_->setText(tr("“%1” is no moment: write %2").arg(typed, moment_->placeholderText()));
 }
 
-void JournalWindow::read()
+void LogsTab::read()
 {
+    isComplete_ = false;
     again_ = work_.isRunning();
     if (again_) {
         work_.requestStop();
@@ -166,6 +180,7 @@ void JournalWindow::read()
         },
         [this](bool isThrough) {
             drain_.stop();
+            isComplete_ = isThrough && !again_ && until_.isValid();
             if (again_)
                 read();
             else if (isThrough)
@@ -173,7 +188,7 @@ void JournalWindow::read()
         });
 }
 
-void JournalWindow::showNews(LogWatch::News news)
+void LogsTab::showNews(LogWatch::News news)
 {
     if (!news.lines.empty())
         showLines(merged_.add(std::move(news.lines)));
@@ -192,7 +207,7 @@ void JournalWindow::showNews(LogWatch::News news)
     earlier_->setEnabled(merged_.wholeSince().has_value());
 }
 
-void JournalWindow::showLines(std::size_t first)
+void LogsTab::showLines(std::size_t first)
 {
     const std::vector<HostLine> &all = merged_.lines();
     const auto dayOf = [](const HostLine &line) { return QDateTime::fromMSecsSinceEpoch(line.when).date(); };

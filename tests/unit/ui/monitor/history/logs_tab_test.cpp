@@ -1,4 +1,4 @@
-#include "ui/monitor/history/journal_window.h"
+#include "ui/monitor/history/logs_tab.h"
 
 #include "tests/support/fake_transport.h"
 #include "tests/support/journal_entry.h"
@@ -13,7 +13,7 @@
 #include <QPushButton>
 #include <QTest>
 
-namespace howdah::test::journal_window_test {
+namespace howdah::test::logs_tab_test {
 namespace {
 
 class Logs : public testing::Test {
@@ -25,24 +25,24 @@ protected:
         workspace_.monitor.replay(project, {});
         for (const auto &one : {pg1_, pg2_})
             one->expect({.contains = "--follow", .delay = std::chrono::minutes(5), .repeats = true});
-        window_ = std::make_unique<ui::JournalWindow>(workspace_, host);
+        tab_ = std::make_unique<ui::LogsTab>(workspace_, host);
     }
     [[nodiscard]] bool shows(const QString &messages) const
     {
         return waitUntil([&] {
-            const ui::LogBuffer &lines = window_->findChild<ui::LogView *>()->buffer();
+            const ui::LogBuffer &lines = tab_->findChild<ui::LogView *>()->buffer();
             QString all;
             for (qint64 line = lines.firstLine(); line < lines.endLine(); ++line)
                 all += lines.text(line).section("]: ", 1);
             return all == messages;
         });
     }
-    [[nodiscard]] QString trouble() const { return window_->findChild<ui::TroubleLine *>()->text(); }
+    [[nodiscard]] QString trouble() const { return tab_->findChild<ui::TroubleLine *>()->text(); }
 
     std::shared_ptr<FakeHost> pg1_ = std::make_shared<FakeHost>("pg1", FakeHost::Order::Any);
     std::shared_ptr<FakeHost> pg2_ = std::make_shared<FakeHost>("pg2", FakeHost::Order::Any);
     ui::Workspace workspace_{{{}, {}, fakeTransportFactory({pg1_, pg2_}), noAccess().secrets}};
-    std::unique_ptr<ui::JournalWindow> window_;
+    std::unique_ptr<ui::LogsTab> tab_;
 };
 
 TEST_F(Logs, OfAllHostsAreOneAndAnotherChoiceBeginsAnew)
@@ -50,9 +50,9 @@ TEST_F(Logs, OfAllHostsAreOneAndAnotherChoiceBeginsAnew)
     pg1_->expect({.contains = "--reverse", .out = logged(30, "c") + logged(10, "a")});
     pg2_->expect({.contains = "--reverse", .out = logged(40, "d") + logged(20, "b"), .repeats = true});
     open({});
-    window_->read();
+    tab_->read();
     ASSERT_TRUE(shows("abcd"));
-    window_->findChild<QComboBox *>()->setCurrentText("pg2");
+    tab_->findChild<QComboBox *>()->setCurrentText("pg2");
     EXPECT_TRUE(shows("bd"));
 }
 
@@ -61,7 +61,7 @@ TEST_F(Logs, NameTheHostThatIsMissing)
     pg1_->expect({.contains = "--reverse", .out = logged(10, "a")});
     pg2_->expect({.contains = "--reverse", .err = "No journal files were opened", .status = 1});
     open({});
-    window_->read();
+    tab_->read();
     EXPECT_TRUE(shows("a"));
     EXPECT_TRUE(waitUntil([&] { return trouble().contains("pg2") && trouble().contains("No journal files"); }));
 }
@@ -71,10 +71,10 @@ TEST_F(Logs, GoBackInTime)
     pg1_->expect({.contains = "--until=@20.", .out = logged(10, "a")});
     pg1_->expect({.contains = "--until=@1777644300.", .out = logged(15, "b")});
     open("pg1");
-    window_->showNews({{{20'000, 0, "the first that was read", true}}, {}, {}});
-    window_->findChild<QPushButton *>()->click();
+    tab_->showNews({{{20'000, 0, "the first that was read", true}}, {}, {}});
+    tab_->findChild<QPushButton *>()->click();
     ASSERT_TRUE(shows("a"));
-    auto *moment = window_->findChild<QLineEdit *>();
+    auto *moment = tab_->findChild<QLineEdit *>();
     moment->setText("teatime");
     QTest::keyClick(moment, Qt::Key_Return);
     EXPECT_TRUE(trouble().contains("teatime"));
@@ -84,4 +84,4 @@ TEST_F(Logs, GoBackInTime)
 }
 
 } // namespace
-} // namespace howdah::test::journal_window_test
+} // namespace howdah::test::logs_tab_test

@@ -1,0 +1,58 @@
+#pragma once
+
+#include "ui/document/workspace.h"
+
+#include <QWidget>
+
+#include <map>
+
+class QTabBar;
+
+namespace howdah::ui {
+
+class HistoryKeeper;
+class MonitorTab;
+
+/// Overview, Charts, Activity and Logs. A tab is created when it is first opened, and polls only while it is on the screen.
+class MonitorTabs final : public QWidget {
+    Q_OBJECT
+
+public:
+    enum Tab { Overview, Charts, Activity, Logs };
+
+    /// `viewSwitch` is shown beside the tab bar while Overview is the current tab.
+    MonitorTabs(Workspace &workspace, QWidget *overview, QWidget *viewSwitch, QWidget *parent = nullptr);
+
+    [[nodiscard]] Tab current() const;
+    void setCurrent(Tab tab);
+    void showLogs(const QString &host); ///< "" = all hosts
+    /// Activity shows this host if it is a database host, otherwise the leader.
+    void setSelectedHost(const QString &host);
+    void setReadOnly(bool readOnly);
+
+Q_SIGNALS:
+    void memberChosen(const QString &member); ///< on the Activity tab
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    MonitorTab *pageOf(Tab tab);
+    [[nodiscard]] QString activityMember() const;
+    void followProject();
+    void showCurrent();
+
+    Workspace &workspace_;
+    HistoryKeeper *history_;
+    QTabBar *bar_;
+    QWidget *overview_;
+    QWidget *viewSwitch_;
+    std::map<Tab, MonitorTab *> pages_;
+    Project project_; ///< that the pages were created for
+    QString selected_;
+    bool readOnly_ = false;
+    bool onScreen_ = false; ///< unlike isVisible(), false while the window is minimized
+};
+
+} // namespace howdah::ui
