@@ -99,7 +99,7 @@ struct PackageSettings {
 struct Database {
     QString name;
     QString owner;          ///< "" = postgres
-    QStringList extensions; ///< by name as CREATE EXTENSION takes it; "postgis" brings its whole set
+    QStringList extensions; ///< by name as CREATE EXTENSION takes it; "postgis" stands for a set (postgis.h)
     bool operator==(const Database &) const = default;
 };
 
@@ -142,6 +142,7 @@ struct PostgresSettings {
     QString locale = QStringLiteral("C.UTF-8");
     QString firstLeader; ///< name of the host that is bootstrapped first; "" = first PostgreSQL host that may lead
     std::vector<ServerToStop> stopOtherServers; ///< that run and hold data; others are stopped without being named
+    QStringList postgisExclude{};               ///< extensions of the PostGIS set that are not created
     [[nodiscard]] bool mayStop(const QString &host, const QString &cluster) const;
     bool operator==(const PostgresSettings &) const = default;
 };

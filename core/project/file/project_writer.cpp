@@ -178,6 +178,7 @@ MapWriter postgresMap(const PostgresSettings &postgres)
     map.always(QStringLiteral("port"), postgres.port);
     map.add(QStringLiteral("data_parent"), postgres.dataParent);
     map.add(QStringLiteral("extensions"), postgres.extensions);
+    map.add(QStringLiteral("postgis_exclude"), postgres.postgisExclude);
     std::vector<YamlValue> databases;
     for (const Database &database : postgres.databases) {
         MapWriter item;

@@ -93,6 +93,7 @@ void readPostgres(MapReader &map, PostgresSettings &postgres)
     map.integer(QStringLiteral("port"), postgres.port);
     map.text(QStringLiteral("data_parent"), postgres.dataParent);
     map.texts(QStringLiteral("extensions"), postgres.extensions);
+    map.texts(QStringLiteral("postgis_exclude"), postgres.postgisExclude);
     map.maps(QStringLiteral("databases"), [&](MapReader &item) {
         Database database;
         item.text(QStringLiteral("name"), database.name);

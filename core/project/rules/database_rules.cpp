@@ -1,5 +1,6 @@
 #include "core/project/contrib_extensions.h"
 #include "core/project/extension_names.h"
+#include "core/project/postgis.h"
 #include "core/project/rules/rules.h"
 
 #include <QRegularExpression>
@@ -101,6 +102,17 @@ void checkUse(const PostgresSettings &postgres, Findings &findings)
     }
 }
 
+void checkPostgisExclude(const QStringList &excluded, Findings &findings)
+{
+    const QStringList known = postgisCompanions();
+    for (qsizetype i = 0; i < excluded.size(); ++i) {
+        if (!known.contains(excluded[i]))
+            findings.problem("postgis-exclude", QStringLiteral("postgres.postgis_exclude[%1]").arg(i),
+                             Text::tr("\"%1\" is not an optional PostGIS extension").arg(excluded[i]),
+                             Text::tr("Exclude only these extensions: %1.").arg(known.join(QStringLiteral(", "))));
+    }
+}
+
 } // namespace
 
 void checkDatabases(const Project &project, Findings &findings)
@@ -114,6 +126,7 @@ void checkDatabases(const Project &project, Findings &findings)
     const PostgresSettings &postgres = project.postgres;
     for (qsizetype i = 0; i < postgres.extensions.size(); ++i)
         checkExtensionName(postgres.extensions[i], QStringLiteral("postgres.extensions[%1]").arg(i), findings);
+    checkPostgisExclude(postgres.postgisExclude, findings);
     QSet<QString> names;
     for (std::size_t i = 0; i < postgres.databases.size(); ++i) {
         const Database &database = postgres.databases[i];

@@ -1,5 +1,7 @@
 #include "core/project/extension_names.h"
 
+#include "core/project/validation.h"
+
 #include <gtest/gtest.h>
 
 namespace howdah::test::extension_names_test {
@@ -16,6 +18,16 @@ TEST(ExtensionNames, PackagesThatAreCalledOtherwise)
     EXPECT_EQ(meant("uuid_ossp"), "uuid-ossp");
     for (const char *right : {"vector", "pg_cron", "postgis", "postgis_topology", "uuid-ossp", "timescaledb", "h3"})
         EXPECT_EQ(meant(right), "") << right;
+}
+
+TEST(ExtensionNames, OnlyOptionalPostgisExtensionsCanBeExcluded)
+{
+    Project project;
+    project.postgres.postgisExclude = {"postgis_topology", "postgis"};
+    std::vector<Finding> findings = validate(project);
+    std::erase_if(findings, [](const Finding &finding) { return finding.rule != "postgis-exclude"; });
+    ASSERT_EQ(findings.size(), 1);
+    EXPECT_EQ(findings[0].field, "postgres.postgis_exclude[1]");
 }
 
 } // namespace

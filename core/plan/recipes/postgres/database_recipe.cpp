@@ -5,6 +5,7 @@
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
 
+#include "core/project/postgis.h"
 #include "core/project/required_secrets.h"
 #include "core/resource/act.h"
 #include "core/tools/host_script.h"
@@ -18,16 +19,13 @@ namespace {
 using namespace std::chrono_literals;
 
 /// What CREATE EXTENSION is called for, in an order in which each finds what it needs.
-QStringList extensionSet(const QStringList &wanted)
+QStringList extensionSet(const Database &database, const PostgresSettings &postgres)
 {
     QStringList all;
-    for (const QString &extension : wanted) {
+    for (const QString &extension : database.extensions) {
+        all << extension;
         if (extension == QLatin1String("postgis"))
-            all << QStringLiteral("postgis") << QStringLiteral("postgis_topology") << QStringLiteral("fuzzystrmatch")
-                << QStringLiteral("address_standardizer") << QStringLiteral("address_standardizer_data_us")
-                << QStringLiteral("postgis_tiger_geocoder");
-        else
-            all << extension;
+            all << postgisCompanions(postgres.postgisExclude);
     }
     all.removeDuplicates();
     return all;
@@ -53,10 +51,9 @@ bool hasRole(const HostFacts &facts, const QString &role)
     return facts.postgres && facts.postgres->roles.contains(role);
 }
 
-bool hasEverything(const HostFacts &facts, const Database &database)
+bool hasEverything(const HostFacts &facts, const QString &database, const QStringList &wanted)
 {
-    const DatabaseFact *found = databaseNamed(facts, database.name);
-    const QStringList wanted = extensionSet(database.extensions);
+    const DatabaseFact *found = databaseNamed(facts, database);
     return found != nullptr && std::all_of(wanted.begin(), wanted.end(), [&](const QString &extension) {
                return found->extensions.contains(extension);
            });
@@ -70,10 +67,10 @@ QString createDatabaseSql(const Database &database)
                  .arg(sqlLiteral(database.name), sqlLiteral(ownerOf(database)));
 }
 
-QString createExtensionsSql(const Database &database)
+QString createExtensionsSql(const QStringList &extensions)
 {
     QString sql = QStringLiteral("SET client_min_messages = warning;\n");
-    for (const QString &extension : extensionSet(database.extensions))
+    for (const QString &extension : extensions)
         sql += QStringLiteral("CREATE EXTENSION IF NOT EXISTS %1 CASCADE;\n").arg(sqlIdentifier(extension));
     return sql;
 }
@@ -158,22 +155,24 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
                              })}));
     }
     for (const Database &database : context.project.postgres.databases) {
+        const QStringList extensions = extensionSet(database, context.project.postgres);
         std::vector<Command> commands = {ask(postgres, [&](const Command &psql) {
             return psql.withInput((guard + createDatabaseSql(database)).toUtf8());
         })};
         if (!database.extensions.isEmpty()) {
             // One that follows need not have the database yet, so that it is entered behind the guard.
             const QString enter = QStringLiteral("\\connect %1\n").arg(sqlIdentifier(database.name));
-            const QString sql = guard + (unlessFollowing ? enter : QString()) + createExtensionsSql(database);
+            const QString sql = guard + (unlessFollowing ? enter : QString()) + createExtensionsSql(extensions);
             commands.push_back(ask(unlessFollowing ? postgres : database.name,
                                    [&](const Command &psql) { return psql.withInput(sql.toUtf8()); }));
         }
-        const QStringList extensions = extensionSet(database.extensions);
         step.add(Act{
             extensions.isEmpty()
                 ? PlanText::tr("Create database %1").arg(database.name)
                 : PlanText::tr("Create database %1 with %2").arg(database.name, extensions.join(QStringLiteral(", "))),
-            [database](const HostFacts &found) { return hasEverything(found, database); },
+            [name = database.name, extensions](const HostFacts &found) {
+                return hasEverything(found, name, extensions);
+            },
             commands,
             {},
             {}});
