@@ -154,6 +154,7 @@ struct HostFacts {
     QStringList addresses;           ///< of the host's interfaces, without loopback
     QMap<QString, QString>
         firstOfSubnet;              ///< by a further IPv4 address of a subnet: the one from which connections come
+    QStringList subnets{};          ///< of `addresses`, in CIDR notation
     QStringList locales;            ///< as `locale -a` writes them: "de_DE.utf8"
     QString libc{};                 ///< "glibc 2.36"
     bool selinux = false;           ///< it is there, enforcing or not

@@ -29,6 +29,7 @@ Result<> addHost(const Sections &sections, HostFacts &facts)
     parseOsRelease(sections.body("os-release"), facts.os);
     facts.addresses = parseAddresses(sections.body("addresses"));
     facts.firstOfSubnet = parseFirstOfSubnet(sections.body("addresses"));
+    facts.subnets = parseSubnets(sections.body("addresses"));
     facts.users = parseUsers(sections.body("users"));
     for (const QByteArray &locale : lines(sections.body("locales")))
         facts.locales << text(locale);

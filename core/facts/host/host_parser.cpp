@@ -149,6 +149,21 @@ QMap<QString, QString> parseFirstOfSubnet(const QByteArray &body)
     return firsts;
 }
 
+QStringList parseSubnets(const QByteArray &body)
+{
+    QStringList subnets;
+    for (const QByteArray &line : lines(body)) {
+        const QByteArrayList words = line.simplified().split(' ');
+        if (!words.value(2).startsWith("inet") || !words.value(3).contains('/') || !words.contains("global"))
+            continue;
+        const auto [network, prefix] = QHostAddress::parseSubnet(text(words[3]));
+        if (prefix > 0 && prefix < (network.protocol() == QAbstractSocket::IPv4Protocol ? 32 : 128))
+            subnets << QStringLiteral("%1/%2").arg(network.toString()).arg(prefix);
+    }
+    subnets.removeDuplicates();
+    return subnets;
+}
+
 QMap<QString, QString> parseUsers(const QByteArray &body)
 {
     QMap<QString, QString> users;

@@ -18,6 +18,8 @@ void parseOsRelease(const QByteArray &body, OsFacts &os);
 [[nodiscard]] QStringList parseAddresses(const QByteArray &body);
 /// Of the same: each address that the kernel calls "secondary", with its primary one.
 [[nodiscard]] QMap<QString, QString> parseFirstOfSubnet(const QByteArray &body);
+/// The subnets of the same addresses, in CIDR notation. `hostname -I` reports none.
+[[nodiscard]] QStringList parseSubnets(const QByteArray &body);
 
 /// `getent passwd`: user → home.
 [[nodiscard]] QMap<QString, QString> parseUsers(const QByteArray &body);

@@ -103,6 +103,18 @@ TEST(Addresses, a_secondary_one_has_the_primary_of_its_own_subnet_and_interface)
     EXPECT_TRUE(parseFirstOfSubnet("10.97.0.11 fd00::2 \n").isEmpty());
 }
 
+TEST(Addresses, subnets_have_no_host_bits_and_more_than_one_address)
+{
+    const QByteArray ip = "1: lo    inet 127.0.0.1/8 scope host lo\n"
+                          "2: eth0    inet 10.1.7.11/20 brd 10.1.15.255 scope global eth0\n"
+                          "2: eth0    inet 10.1.0.111/20 scope global secondary eth0\n"
+                          "2: eth0    inet 10.9.0.50/32 scope global eth0\n"
+                          "2: eth0    inet6 fd00::2/64 scope global\n"
+                          "3: tun0    inet 10.8.0.1 peer 10.8.0.2/32 scope global tun0\n";
+    EXPECT_EQ(parseSubnets(ip), (QStringList{QStringLiteral("10.1.0.0/20"), QStringLiteral("fd00::/64")}));
+    EXPECT_TRUE(parseSubnets("10.97.0.11 fd00::2 \n").isEmpty());
+}
+
 TEST(Users, with_their_homes)
 {
     const auto users =
