@@ -2,14 +2,17 @@
 
 #include "ui/document/secrets/secret_vault.h"
 
+#include <QTimer>
 #include <QWidget>
 
-class QLabel;
+class QAction;
 class QLineEdit;
 
 namespace howdah::ui {
 
-/// Takes a secret that only a person knows. What was entered goes to the vault and leaves the field: it is never shown again.
+class StateIcon;
+
+/// Takes a secret that only the user knows. The entry goes to the vault and leaves the field. The eye (F8) shows the stored value for a short time.
 class SecretField final : public QWidget {
     Q_OBJECT
 
@@ -20,14 +23,24 @@ public:
 
     [[nodiscard]] QLineEdit *edit() const { return edit_; }
 
+protected:
+    void hideEvent(QHideEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
 private:
+    void setRevealed(bool revealed);
+    void hideStoredValue();
     void keep();
     void follow();
 
     SecretVault &vault_;
     QString name_;
+    Typing typing_;
     QLineEdit *edit_;
-    QLabel *state_;
+    QAction *eye_;
+    StateIcon *missing_;
+    QTimer hideTimer_;
+    bool showsStored_ = false; ///< the text is the stored value, not an entry
 };
 
 } // namespace howdah::ui

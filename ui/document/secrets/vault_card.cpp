@@ -5,9 +5,14 @@
 #include "ui/widgets/text.h"
 
 #include <QAction>
+#include <QGuiApplication>
+#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTimer>
 #include <QVBoxLayout>
+
+#include <utility>
 
 namespace howdah::ui {
 
@@ -42,12 +47,11 @@ VaultCard::VaultCard(SecretVault &vault, QWidget *parent)
       message_(mutedLabel())
 {
     message_->setWordWrap(true);
-    auto *column = new QVBoxLayout(fields_);
-    column->setContentsMargins(0, 2, 0, 0);
-    column->setSpacing(6);
-    column->addWidget(passphrase_);
-    column->addWidget(again_);
-    column->addWidget(message_);
+    auto *row = new QHBoxLayout(fields_);
+    row->setContentsMargins(0, 2, 0, 0);
+    row->addWidget(passphrase_, 1);
+    row->addWidget(again_, 1);
+    row->addWidget(message_, 1);
     question_->addContent(fields_);
 
     auto *layout = new QVBoxLayout(this);
@@ -81,16 +85,21 @@ VaultCard::Case VaultCard::currentCase() const
 
 void VaultCard::follow()
 {
-    if (vault_.status() == SecretVault::Status::Busy && isVisibleTo(parentWidget())) {
-        // It stays while its answer is tried: a card that comes and goes makes the page jump.
-        question_->setEnabled(false);
+    // The card stays, and stays enabled, while the store is busy. A click into it ends the entry of another secret, which starts a write.
+    if (vault_.status() == SecretVault::Status::Busy && case_ != Case::None)
+        return;
+    const Case which = currentCase();
+    if (case_ == Case::None && which != Case::None && QGuiApplication::mouseButtons() != Qt::NoButton) {
+        // The card pushes the page down, which must not move a button that is being clicked.
+        QTimer::singleShot(50, this, &VaultCard::follow);
         return;
     }
-    question_->setEnabled(true);
-    const Case which = currentCase();
     if (which == Case::None)
         tried_ = false;
+    const bool wasSubmitted = std::exchange(submitted_, false) && which == case_;
     showCase(which);
+    if (wasSubmitted)
+        submit();
 }
 
 void VaultCard::showCase(Case which)
@@ -116,7 +125,6 @@ void VaultCard::showCase(Case which)
 
 void VaultCard::say(Case which)
 {
-    question_->clearButtons();
     question_->setTone(which == Case::Failed || tried_ ? Tone::Warn : Tone::Accent);
     QString go;
     QString without = tr("Go on without secrets");
@@ -145,6 +153,9 @@ void VaultCard::say(Case which)
     case Case::None: return;
     }
     question_->setEvidence(which == Case::Failed ? vault_.error().evidence : QString());
+    if (go_ != nullptr && go_->text() == go && without_->text() == without)
+        return; // new buttons would lose the focus, or a click that has begun
+    question_->clearButtons();
     go_ = question_->addButton(go);
     without_ = question_->addButton(without);
     connect(go_, &QPushButton::clicked, this, &VaultCard::submit);
@@ -172,7 +183,6 @@ void VaultCard::checkTyped()
     if (case_ == Case::Failed)
         complete = true;
     message_->setText(message);
-    message_->setVisible(!message.isEmpty());
     go_->setEnabled(complete);
 }
 
@@ -185,6 +195,10 @@ void VaultCard::submit()
     if (!go_->isEnabled()) {
         if (case_ == Case::NewPassphrase && again_->text().isEmpty())
             again_->setFocus();
+        return;
+    }
+    if (vault_.status() == SecretVault::Status::Busy) {
+        submitted_ = true;
         return;
     }
     const Secret passphrase(passphrase_->text());

@@ -42,7 +42,8 @@ private:
     QPushButton *go_ = nullptr;
     QPushButton *without_ = nullptr;
     Case case_ = Case::None;
-    bool tried_ = false; ///< a passphrase of this card was refused
+    bool submitted_ = false; ///< while the store was busy; the passphrase is tried afterwards
+    bool tried_ = false;     ///< a passphrase of this card was refused
 };
 
 } // namespace howdah::ui

@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include <QAction>
 #include <QTest>
 
 namespace howdah::test {
@@ -99,6 +100,25 @@ TEST(SecretField, KeepsNothingInTheWindow)
     QTest::keyClick(field.edit(), Qt::Key_Return);
     EXPECT_TRUE(field.edit()->text().isEmpty());
     EXPECT_EQ(workspace->vault.secrets().value("backup/s3-key").reveal(), "AKIAEXAMPLE");
+}
+
+TEST(SecretField, TheEyeShowsTheStoredValueUntilThePageIsLeft)
+{
+    for (const auto typing : {ui::SecretField::Typing::Hidden, ui::SecretField::Typing::Shown}) {
+        const auto workspace = workspaceFor(sampleProject());
+        ui::SecretField field(workspace->vault, "backup/s3-key", typing);
+        field.show();
+        EXPECT_EQ(field.edit()->text(), "");
+        field.edit()->actions().first()->trigger();
+        EXPECT_EQ(field.edit()->displayText(), "sample");
+        QTest::keyClick(field.edit(), Qt::Key_F8);
+        EXPECT_EQ(field.edit()->text(), "");
+        QTest::keyClick(field.edit(), Qt::Key_F8);
+        EXPECT_EQ(field.edit()->displayText(), "sample");
+        field.hide();
+        EXPECT_EQ(field.edit()->text(), "");
+        EXPECT_EQ(workspace->vault.status(), ui::SecretVault::Status::Open) << "nothing was written";
+    }
 }
 
 } // namespace

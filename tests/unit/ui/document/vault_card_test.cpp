@@ -189,6 +189,38 @@ TEST_F(VaultCardTest, ANewPassphraseIsTypedTwice)
     EXPECT_EQ(again->load(QStringLiteral("4711")).value().size(), 1);
 }
 
+// Leaving the field of another secret stores that secret, just as the passphrase field gets the focus.
+TEST_F(VaultCardTest, ThePassphraseKeepsFocusAndTextWhileAnotherSecretIsStored)
+{
+    open(sealed());
+    vault_.set("a", Secret(QStringLiteral("1")));
+    settle();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&page_));
+    field(0)->setFocus();
+    vault_.set("b", Secret(QStringLiteral("2")));
+    ASSERT_EQ(vault_.status(), SecretVault::Status::Busy);
+    QTest::keyClicks(field(0), "right horse");
+    settle();
+    EXPECT_TRUE(field(0)->hasFocus());
+    EXPECT_EQ(field(0)->text(), "right horse");
+
+    QTest::keyClicks(field(1), "right horse");
+    vault_.set("c", Secret(QStringLiteral("3")));
+    QTest::keyClick(field(1), Qt::Key_Return);
+    EXPECT_TRUE(waitUntil([this] { return vault_.status() == SecretVault::Status::Open; })) << "Enter is not lost";
+}
+
+TEST_F(VaultCardTest, DoesNotAppearInTheMiddleOfAClick)
+{
+    open(sealed());
+    QTest::mousePress(page_.windowHandle(), Qt::LeftButton);
+    vault_.set("a", Secret(QStringLiteral("1")));
+    settle();
+    EXPECT_FALSE(card_->isVisible());
+    QTest::mouseRelease(page_.windowHandle(), Qt::LeftButton);
+    EXPECT_TRUE(waitUntil([this] { return card_->isVisible(); }));
+}
+
 TEST_F(VaultCardTest, ALockedKeychainIsTriedAgain)
 {
     const auto store = std::make_shared<LockedStore>();
