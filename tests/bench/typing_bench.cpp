@@ -66,7 +66,7 @@ int main(int argc, char **argv)
     window.show();
     window.begin(test::twelveHosts());
     test::answerAll(window.workspace());
-    window.goTo(ui::Step::Postgres);
+    window.goTo(ui::Step::Hosts);
     QTest::qWait(100);
     for (QLineEdit *field : window.findChildren<QLineEdit *>()) {
         if (!field->isVisible() || field->accessibleName() != QLatin1String("Cluster name"))

@@ -3,13 +3,15 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/text.h"
 
 #include <QEvent>
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
-#include <QToolButton>
+
+#include <algorithm>
 
 namespace howdah::ui {
 
@@ -52,11 +54,11 @@ private:
     {
         const Tokens &tokens = tokensOf(palette());
         QPalette own = palette();
-        own.setColor(QPalette::WindowText, quiet_ ? tokens.muted : (problem_ ? tokens.problem : tokens.warn).text);
+        own.setColor(QPalette::WindowText, (problem_ && !quiet_ ? tokens.problem : tokens.warn).text);
         setPalette(own);
     }
     bool problem_ = true;
-    bool quiet_ = false; ///< nobody has had the chance yet to do it right
+    bool quiet_ = false; ///< an empty field that the user has not visited yet is shown as a warning
 };
 
 QWidget *typedInto(QWidget *editor)
@@ -96,16 +98,29 @@ void Form::addSection(const QString &title, const QString &note)
 
 void Form::addField(const QString &field, const QString &label, QWidget *editor, const QString &help)
 {
+    auto *title = new QLabel(label);
+    title->setBuddy(typedInto(editor)); // its key does not follow a focus proxy
+    title->setMinimumHeight(28);
+    editor->setAccessibleName(QString(label).remove(QLatin1Char('&')));
+    labelField(field, label, page_);
+    addRow(field, title, editor, help);
+}
+
+void Form::addWideField(const QString &field, QWidget *editor)
+{
+    addRow(field, nullptr, editor, {});
+}
+
+void Form::addRow(const QString &field, QLabel *label, QWidget *editor, const QString &help)
+{
     Row row;
-    row.label = new QLabel(label);
-    row.label->setBuddy(typedInto(editor)); // its key does not follow a focus proxy
-    row.label->setMinimumHeight(28);
+    row.label = label;
     row.editor = editor;
-    QString name = label;
-    editor->setAccessibleName(name.remove(QLatin1Char('&')));
     const int line = grid_->rowCount();
-    grid_->addWidget(row.label, line, 0, Qt::AlignTop | Qt::AlignLeft);
-    grid_->addWidget(editor, line, 1);
+    const int column = label == nullptr ? 0 : 1;
+    if (label != nullptr)
+        grid_->addWidget(label, line, 0, Qt::AlignTop | Qt::AlignLeft);
+    grid_->addWidget(editor, line, column, 1, 2 - column);
     if (!help.isEmpty()) {
         row.help = mutedLabel(help);
         row.help->setWordWrap(true);
@@ -113,11 +128,10 @@ void Form::addField(const QString &field, const QString &label, QWidget *editor,
         editor->setAccessibleDescription(help);
     }
     row.message = new MessageLabel;
-    grid_->addWidget(row.message, line + 2, 1);
+    grid_->addWidget(row.message, line + 2, column, 1, 2 - column);
     row.fold = fold_;
     typedInto(editor)->installEventFilter(this);
     rows_.insert(field, row);
-    labelField(field, label, page_);
     showRow(field);
 }
 
@@ -128,15 +142,9 @@ void Form::addWide(QWidget *widget)
 
 void Form::addFold(const QString &title)
 {
-    fold_ = new QToolButton;
-    fold_->setText(title);
-    fold_->setCheckable(true);
-    fold_->setAutoRaise(true);
-    fold_->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    fold_->setArrowType(Qt::RightArrow);
+    fold_ = new Fold(title);
     grid_->addWidget(fold_, grid_->rowCount(), 0, 1, 2, Qt::AlignLeft);
-    connect(fold_, &QToolButton::toggled, this, [this, fold = fold_](bool open) {
-        fold->setArrowType(open ? Qt::DownArrow : Qt::RightArrow);
+    connect(fold_, &QToolButton::toggled, this, [this, fold = fold_] {
         for (auto row = rows_.cbegin(); row != rows_.cend(); ++row) {
             if (row->fold == fold)
                 showRow(row.key());
@@ -158,9 +166,20 @@ void Form::setFieldVisible(const QString &field, bool visible)
 
 void Form::showRow(const QString &field)
 {
-    const Row &row = rows_[field];
+    Row &row = rows_[field];
+    // Each reason opens the fold once, so that the user can close it again.
+    const bool hasValue = row.visible && row.customized;
+    const QString message = row.visible ? row.message->text() : QString();
+    const bool isNew = (hasValue && !row.announcedValue) || (!message.isEmpty() && message != row.announcedMessage);
+    row.announcedValue = hasValue;
+    row.announcedMessage = message;
+    if (isNew) {
+        unfold(field);
+        Q_EMIT attentionNeeded();
+    }
     const bool visible = row.visible && (row.fold == nullptr || row.fold->isChecked());
-    row.label->setVisible(visible);
+    if (row.label != nullptr)
+        row.label->setVisible(visible);
     row.editor->setVisible(visible);
     if (row.help != nullptr)
         row.help->setVisible(visible);
@@ -173,11 +192,7 @@ std::vector<std::pair<QString, FieldMessage>> Form::setMessages(
     QMap<QString, std::pair<QStringList, bool>> shown;
     std::vector<std::pair<QString, FieldMessage>> left;
     for (const auto &[field, message] : messages) {
-        QString best;
-        for (auto it = rows_.cbegin(); it != rows_.cend(); ++it) {
-            if (field.startsWith(it.key()) && it.key().size() > best.size())
-                best = it.key();
-        }
+        const QString best = fieldOf(field);
         if (best.isEmpty()) {
             left.emplace_back(field, message);
             continue;
@@ -190,11 +205,41 @@ std::vector<std::pair<QString, FieldMessage>> Form::setMessages(
         const auto [texts, problem] = shown.value(it.key());
         static_cast<MessageLabel *>(it->message)
             ->setMessage(texts.join(QLatin1Char('\n')), problem, !it->left && isEmpty(it->editor));
-        if (!texts.isEmpty())
-            unfold(it.key());
         showRow(it.key());
     }
     return left;
+}
+
+void Form::setCustomized(const QStringList &keys)
+{
+    QStringList fields;
+    for (const QString &key : keys)
+        fields << fieldOf(key);
+    for (auto it = rows_.begin(); it != rows_.end(); ++it) {
+        it->customized = fields.contains(it.key());
+        showRow(it.key());
+    }
+}
+
+QString Form::fieldOf(const QString &key) const
+{
+    QString best;
+    for (auto it = rows_.cbegin(); it != rows_.cend(); ++it) {
+        if (key.startsWith(it.key()) && it.key().size() > best.size())
+            best = it.key();
+    }
+    return best;
+}
+
+bool Form::needsAttention() const
+{
+    return std::any_of(rows_.begin(), rows_.end(),
+                       [](const Row &row) { return row.announcedValue || !row.announcedMessage.isEmpty(); });
+}
+
+bool Form::isFieldVisible(const QString &field) const
+{
+    return rows_.contains(field) && rows_[field].visible;
 }
 
 bool Form::eventFilter(QObject *watched, QEvent *event)

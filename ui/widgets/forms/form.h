@@ -31,27 +31,42 @@ public:
     /// `help` is a muted line below the editor, "" = none. The editor becomes the label's buddy and takes its accessible name.
     void addField(const QString &field, const QString &label, QWidget *editor, const QString &help = {});
     void addWide(QWidget *widget); ///< over both columns
-    /// What few people change: the fields that follow are hidden behind this title until it is clicked, or one of them has something to say.
+    /// A field without a label, over both columns: a table.
+    void addWideField(const QString &field, QWidget *editor);
+    /// The fields that follow are hidden behind this title until it is clicked, or one of them gets a message or a non-default value.
     void addFold(const QString &title);
     void setFieldVisible(const QString &field, bool visible);
     /// Shows the messages of each field; a message belongs to the longest field name that it begins with. Returns those that found none.
     std::vector<std::pair<QString, FieldMessage>> setMessages(
         const std::vector<std::pair<QString, FieldMessage>> &messages);
+    /// `keys`: those of the project file that have a non-default value.
+    void setCustomized(const QStringList &keys);
+    [[nodiscard]] bool needsAttention() const;                     ///< a field has a message or a non-default value
+    [[nodiscard]] bool isFieldVisible(const QString &field) const; ///< as set by setFieldVisible(); it may be folded
     [[nodiscard]] QWidget *editor(const QString &field) const;
     void unfold(const QString &field); ///< makes it seen, wherever it is
+
+Q_SIGNALS:
+    /// A field got a new message or a non-default value, so a fold around the form should open.
+    void attentionNeeded();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    void addRow(const QString &field, QLabel *label, QWidget *editor, const QString &help);
     void showRow(const QString &field);
+    [[nodiscard]] QString fieldOf(const QString &key) const; ///< the longest field name that `key` begins with
 
     struct Row {
-        QLabel *label = nullptr;
+        QLabel *label = nullptr; ///< null for a wide field
         QWidget *editor = nullptr;
         QLabel *help = nullptr;
         QLabel *message = nullptr;
         bool visible = true;
+        bool customized = false;
+        bool announcedValue = false; ///< the fold has opened for the non-default value
+        QString announcedMessage;    ///< the message for which the fold has opened
         bool left = false;           ///< somebody was in it
         QToolButton *fold = nullptr; ///< behind which it is
     };

@@ -1,10 +1,13 @@
 #include "ui/widgets/forms/form_page.h"
 
 #include "ui/widgets/card.h"
+#include "ui/widgets/forms/fold.h"
+#include "ui/widgets/text.h"
 
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QComboBox>
+#include <QCoreApplication>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -14,6 +17,7 @@
 #include <QWheelEvent>
 
 #include <algorithm>
+#include <utility>
 
 namespace howdah::ui {
 
@@ -22,6 +26,28 @@ namespace {
 constexpr int narrow = 900; // page width below which the right goes below
 constexpr int sideWidth = 316;
 constexpr int widest = 760; // of a card with a form
+
+Form *newPageForm(const QString &page)
+{
+    auto *form = new Form(page);
+    // Editors that are kept narrow do not draw their column to the right.
+    qobject_cast<QGridLayout *>(form->layout())
+        ->addItem(new QSpacerItem(0, 0, QSizePolicy::Expanding, QSizePolicy::Fixed), 0, 1);
+    return form;
+}
+
+void alignLabels(const QList<Form *> &forms)
+{
+    int longest = 0;
+    for (const Form *form : forms) {
+        for (const QLabel *label : form->findChildren<QLabel *>(Qt::FindDirectChildrenOnly)) {
+            if (label->buddy() != nullptr)
+                longest = std::max(longest, label->sizeHint().width());
+        }
+    }
+    for (const Form *form : forms)
+        qobject_cast<QGridLayout *>(form->layout())->setColumnMinimumWidth(0, longest);
+}
 
 } // namespace
 
@@ -69,13 +95,9 @@ FormPage::FormPage(const QString &title, const QString &subtitle, QWidget *paren
 
 Form *FormPage::addForm(const QString &title, const QString &note)
 {
-    Card *card = addCard(title, note);
-    auto *form = new Form(title_);
-    card->body()->addWidget(form);
-    // Editors that are kept narrow do not draw their column to the right.
-    qobject_cast<QGridLayout *>(form->layout())
-        ->addItem(new QSpacerItem(0, 0, QSizePolicy::Expanding, QSizePolicy::Fixed), 0, 1);
-    forms_.emplace_back(form, card);
+    Form *form = newPageForm(title_);
+    addCard(title, note)->body()->addWidget(form);
+    forms_ << form;
     return form;
 }
 
@@ -87,9 +109,63 @@ Card *FormPage::addCard(const QString &title, const QString &note)
     return card;
 }
 
-void FormPage::addToColumn(QWidget *widget)
+void FormPage::addAdvancedCard()
 {
-    column_->layout()->addWidget(widget);
+    auto *content = new QWidget;
+    auto *topics = new QVBoxLayout(content);
+    topics->setContentsMargins(14, 0, 6, 4);
+    topics->setSpacing(2);
+    advancedFold_ = new Fold(tr("Advanced settings"), content);
+    topicList_ = new ElidedLabel({}, Qt::ElideRight);
+    topicList_->setForegroundRole(QPalette::PlaceholderText);
+    connect(advancedFold_, &Fold::toggled, topicList_, &QWidget::setHidden);
+    auto *head = new QHBoxLayout;
+    head->addWidget(advancedFold_);
+    head->addWidget(topicList_, 1);
+    head->addStretch(0);
+    advancedCard_ = addCard({});
+    advancedCard_->body()->setContentsMargins(6, 4, 6, 4);
+    advancedCard_->body()->setSpacing(2);
+    advancedCard_->body()->addLayout(head);
+    advancedCard_->body()->addWidget(content);
+}
+
+Form *FormPage::advanced(const QString &topic)
+{
+    if (const qsizetype known = topics_.indexOf(topic); known >= 0)
+        return topicForms_[known];
+    if (advancedCard_ == nullptr)
+        addAdvancedCard();
+    Form *form = newPageForm(title_);
+    form->layout()->setContentsMargins(8, 0, 0, 8);
+    auto *layout = static_cast<QVBoxLayout *>(advancedFold_->content()->layout());
+    layout->addWidget(new Fold(topic, form), 0, Qt::AlignLeft);
+    layout->addWidget(form);
+    connect(form, &Form::attentionNeeded, this, [this, form] {
+        if (isVisible())
+            unfoldAround(form);
+        else
+            toUnfold_.insert(form);
+    });
+    topics_ << topic;
+    topicForms_ << form;
+    topicList_->setText(topics_.join(QStringLiteral(" · ")));
+    advancedFold_->setAccessibleDescription(topics_.join(QStringLiteral(", ")));
+    return form;
+}
+
+void FormPage::setAdvancedVisible(bool visible)
+{
+    if (advancedCard_ != nullptr)
+        advancedCard_->setVisible(visible);
+}
+
+void FormPage::unfoldAround(const QWidget *widget)
+{
+    for (Fold *fold : column_->findChildren<Fold *>()) {
+        if (fold->content() != nullptr && (fold->content() == widget || fold->content()->isAncestorOf(widget)))
+            fold->setChecked(true);
+    }
 }
 
 void FormPage::addSide(QWidget *widget)
@@ -97,27 +173,22 @@ void FormPage::addSide(QWidget *widget)
     side_->layout()->addWidget(widget);
 }
 
-Card *FormPage::cardOf(const Form *form) const
+void FormPage::setFieldStates(const std::vector<std::pair<QString, FieldMessage>> &messages,
+                              const QStringList &customized)
 {
-    const auto found = std::find_if(forms_.begin(), forms_.end(), [&](const auto &one) { return one.first == form; });
-    return found == forms_.end() ? nullptr : found->second;
-}
-
-std::vector<std::pair<QString, FieldMessage>> FormPage::setMessages(
-    std::vector<std::pair<QString, FieldMessage>> messages)
-{
-    for (const auto &[form, card] : forms_)
-        messages = form->setMessages(messages);
-    return messages;
+    for (Form *form : allForms()) {
+        static_cast<void>(form->setMessages(messages));
+        form->setCustomized(customized);
+    }
 }
 
 bool FormPage::reveal(const QString &field)
 {
     for (QString name = field; !name.isEmpty(); name.chop(1)) {
-        for (const auto &[form, card] : forms_) {
-            if (QWidget *editor = form->editor(name)) {
+        for (Form *form : allForms()) {
+            if (form->isFieldVisible(name)) {
                 form->unfold(name);
-                reveal(editor);
+                reveal(form->editor(name));
                 return true;
             }
         }
@@ -127,6 +198,10 @@ bool FormPage::reveal(const QString &field)
 
 void FormPage::reveal(QWidget *editor)
 {
+    unfoldAround(editor);
+    // The position of the editor is known only after the layout request has climbed to the scroll area, one parent a round.
+    for (const QWidget *level = editor; level != nullptr && level != this; level = level->parentWidget())
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     editor->setFocus(Qt::OtherFocusReason);
     scroll_->ensureWidgetVisible(editor, 16, 160); // with what belongs to it
 }
@@ -144,6 +219,10 @@ void FormPage::resizeEvent(QResizeEvent *event)
 void FormPage::showEvent(QShowEvent *event)
 {
     Page::showEvent(event);
+    for (const Form *form : std::exchange(toUnfold_, {})) {
+        if (form->needsAttention())
+            unfoldAround(form);
+    }
     for (QWidget *editor : column_->findChildren<QWidget *>()) {
         if (qobject_cast<QComboBox *>(editor) != nullptr || qobject_cast<QAbstractSpinBox *>(editor) != nullptr) {
             editor->setFocusPolicy(Qt::StrongFocus);
@@ -156,7 +235,8 @@ void FormPage::showEvent(QShowEvent *event)
         table->viewport()->removeEventFilter(this);
         table->viewport()->installEventFilter(this);
     }
-    alignLabels();
+    alignLabels(forms_);
+    alignLabels(topicForms_);
     arrange();
 }
 
@@ -191,20 +271,6 @@ void FormPage::arrange()
     const int left = std::min(widest + bar, room - sideWidth);
     scroll_->setFixedWidth(left);
     sideScroll_->setFixedWidth(std::min(440, room - left));
-}
-
-void FormPage::alignLabels()
-{
-    int longest = 0;
-    const auto gridOf = [](Form *form) { return qobject_cast<QGridLayout *>(form->layout()); };
-    for (const auto &[form, card] : forms_) {
-        for (const QLabel *label : form->findChildren<QLabel *>(Qt::FindDirectChildrenOnly)) {
-            if (label->buddy() != nullptr)
-                longest = std::max(longest, label->sizeHint().width());
-        }
-    }
-    for (const auto &[form, card] : forms_)
-        gridOf(form)->setColumnMinimumWidth(0, longest);
 }
 
 } // namespace howdah::ui

@@ -3,11 +3,15 @@
 #include "ui/widgets/forms/form.h"
 #include "ui/widgets/page.h"
 
+#include <QSet>
+
 class QScrollArea;
 
 namespace howdah::ui {
 
 class Card;
+class ElidedLabel;
+class Fold;
 
 /// A page of cards: forms that scroll at the left, what follows from them at the right. Where it is narrow, the right goes below.
 class FormPage : public Page {
@@ -19,14 +23,15 @@ public:
     /// A card with a form in it, below the ones before. The labels of all forms stand in one line.
     Form *addForm(const QString &title, const QString &note = {});
     Card *addCard(const QString &title, const QString &note = {});
-    /// Any other widget of the left column.
-    void addToColumn(QWidget *widget);
+    /// The form of a topic under "Advanced settings", the fold at the end of the page. The first call creates the topic; add the cards of the
+    /// page before it. A topic opens when one of its fields gets a message or a non-default value, and only the user closes it.
+    Form *advanced(const QString &topic);
+    void setAdvancedVisible(bool visible);
     /// At the right, below what stands there.
     void addSide(QWidget *widget);
-    [[nodiscard]] Card *cardOf(const Form *form) const;
 
-    /// Hands each message to the form that has its field; returns those that found none.
-    std::vector<std::pair<QString, FieldMessage>> setMessages(std::vector<std::pair<QString, FieldMessage>> messages);
+    /// Shows each message at its field. `customized`: the keys of the project file that have a non-default value.
+    void setFieldStates(const std::vector<std::pair<QString, FieldMessage>> &messages, const QStringList &customized);
     /// Scrolls to a field, named as in the project file, and gives it the focus. False: it is not on this page.
     bool reveal(const QString &field);
     void reveal(QWidget *editor);
@@ -39,14 +44,23 @@ protected:
 
 private:
     void arrange();
-    void alignLabels();
+    void addAdvancedCard();
+    void unfoldAround(const QWidget *widget);
+    [[nodiscard]] QList<Form *> allForms() const { return forms_ + topicForms_; }
 
     const QString title_;
     QScrollArea *scroll_;
     QScrollArea *sideScroll_;
     QWidget *column_;
     QWidget *side_;
-    std::vector<std::pair<Form *, Card *>> forms_;
+    QList<Form *> forms_;
+    Card *advancedCard_ = nullptr;
+    Fold *advancedFold_ = nullptr;
+    ElidedLabel *topicList_ = nullptr;
+    QStringList topics_;
+    QList<Form *> topicForms_; ///< in the order of topics_
+    /// Checked when the page is shown: a problem that came and went on another page opens nothing.
+    QSet<const Form *> toUnfold_;
 };
 
 } // namespace howdah::ui

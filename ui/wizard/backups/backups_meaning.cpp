@@ -13,12 +13,6 @@ std::vector<Meaning> withoutBackups()
          BackupsPage::tr("Replicas are no backup: a table that is dropped by mistake is gone on all hosts within a "
                          "second, and so are pages that a fault has damaged."),
          State::Warning},
-        {BackupsPage::tr("Replicas are copied from the leader"),
-         BackupsPage::tr("Each new one reads the whole leader over the network."),
-         {}},
-        {BackupsPage::tr("No rehearsal"),
-         BackupsPage::tr("There is nothing to set up a second cluster from, to try an update or to look at yesterday."),
-         {}},
     };
 }
 
@@ -69,14 +63,7 @@ std::vector<Meaning> backupsMeanings(const Project &project)
     const BackupSettings &backup = project.backup;
     if (backup.type == RepositoryType::None)
         return withoutBackups();
-    return {
-        restorable(backup),
-        {BackupsPage::tr("Storage"),
-         BackupsPage::tr("Unknown until the first backups are made: it hangs on how much is written a day. The page "
-                         "Backups measures it then."),
-         {}},
-        loss(project),
-        secrecy(backup)};
+    return {restorable(backup), loss(project), secrecy(backup)};
 }
 
 } // namespace howdah::ui

@@ -3,8 +3,11 @@
 #include "ui/document/workspace.h"
 #include "ui/widgets/forms/form_page.h"
 
+class QComboBox;
+
 namespace howdah::ui {
 
+class AwsProfileField;
 class BucketCard;
 class FieldBindings;
 class MeaningCard;
@@ -17,18 +20,26 @@ public:
     explicit BackupsPage(Workspace &workspace, QWidget *parent = nullptr);
 
 private:
-    void addRepositoryForm();
-    void addS3Form();
-    void addScheduleForm();
+    void addRepositoryField();
+    void addS3Fields();
+    void addCredentialFields();
+    void addPathField(Form *form, const QString &help);
+    void addScheduleFields(Form *form);
+    void addRestoreFields(Form *form);
+    void chooseRepository();
+    void setRegion(Project &project, const QString &region) const;
     void follow();
 
     Workspace &workspace_;
     FieldBindings *bindings_;
     MeaningCard *meaning_;
-    Form *repository_ = nullptr;
-    Form *s3_ = nullptr;
-    Form *schedule_ = nullptr;
     BucketCard *bucket_;
+    Form *form_;
+    Form *options_ = nullptr;
+    QComboBox *type_ = nullptr;
+    AwsProfileField *profile_ = nullptr;
+    /// The id of the project while "Other S3-compatible storage" is shown. The fields stay even if their values come to match AWS S3.
+    std::optional<QString> otherS3Project_;
 };
 
 } // namespace howdah::ui

@@ -39,17 +39,20 @@ QString sentence(QString text)
 
 BucketCard::BucketCard(Workspace &workspace, QWidget *parent)
     : QWidget(parent),
-      workspace_(workspace),
-      card_(new Card(tr("Does it work?"))),
+      card_(new Card(tr("Bucket test"))),
       start_(new QPushButton),
       state_(new StateIcon),
       sentence_(textLabel()),
       trial_(workspace)
 {
+    // The button comes first and is as wide as its longer text, so that no result moves it.
+    start_->setText(tr("Test cre&dentials"));
+    start_->setMinimumWidth(start_->sizeHint().width());
+    card_->body()->addWidget(start_, 0, Qt::AlignLeft);
     auto *row = new QHBoxLayout;
-    row->addWidget(state_, 0, Qt::AlignVCenter);
+    row->setSpacing(8);
+    row->addWidget(state_, 0, Qt::AlignTop);
     row->addWidget(sentence_, 1);
-    row->addWidget(start_);
     card_->body()->addLayout(row);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -62,7 +65,6 @@ BucketCard::BucketCard(Workspace &workspace, QWidget *parent)
             trial_.start();
     });
     connect(&trial_, &BucketTrial::changed, this, &BucketCard::follow);
-    connect(&workspace_.vault, &SecretVault::changed, this, &BucketCard::follow);
     follow();
 }
 
@@ -90,10 +92,10 @@ void BucketCard::follow()
         say(State::Running, tr("%1 writes, reads, lists and deletes a small object…").arg(host));
     else if (host.isEmpty())
         say(State::Off, tr("There is no PostgreSQL host yet to test from."));
+    else if (trial_.willRepeat())
+        say(State::Waiting, tr("The settings have changed. The test is repeated when you finish editing."));
     else if (!result)
         say(State::Waiting, tr("Not tested yet. %1 would write, read, list and delete one small object.").arg(host));
-    else if (trial_.isStale())
-        say(State::Unknown, tr("The settings are others since the test."));
     else if (result->error)
         say(State::Problem, tr("The bucket was not asked."));
     else {
@@ -118,14 +120,14 @@ void BucketCard::list(const TrialResult &result)
     const auto add = [&](State state, const QString &text, const QString &hint, const QString &evidence) {
         const int row = grid->rowCount();
         grid->addWidget(new StateIcon(state), row, 0, Qt::AlignTop);
-        grid->addWidget(textLabel(sentence(text)), row, 1);
+        grid->addWidget(textLabel(breakable(sentence(text))), row, 1);
         if (!evidence.isEmpty()) {
-            QLabel *line = codeLabel(evidence);
+            QLabel *line = codeLabel(breakable(evidence));
             line->setWordWrap(true);
             grid->addWidget(line, row + 1, 1);
         }
         if (!hint.isEmpty()) {
-            QLabel *line = textLabel(sentence(hint));
+            QLabel *line = textLabel(breakable(sentence(hint)));
             line->setForegroundRole(QPalette::PlaceholderText);
             grid->addWidget(line, row + 2, 1);
         }
@@ -133,8 +135,10 @@ void BucketCard::list(const TrialResult &result)
     };
     if (result.error)
         add(State::Problem, result.error->what, result.error->hint, result.error->evidence);
-    for (const PreflightItem &item : result.items)
-        add(stateOf(item.verdict), item.text, item.hint, {});
+    for (const PreflightItem &item : result.items) {
+        if (item.verdict != Verdict::Ok) // the sentence above covers what works
+            add(stateOf(item.verdict), item.text, item.hint, {});
+    }
     card_->body()->addWidget(items_);
     items_->setVisible(true);
 }
@@ -142,7 +146,7 @@ void BucketCard::list(const TrialResult &result)
 void BucketCard::say(State state, const QString &sentence)
 {
     state_->setState(state);
-    sentence_->setText(sentence);
+    sentence_->setText(breakable(sentence));
 }
 
 } // namespace howdah::ui

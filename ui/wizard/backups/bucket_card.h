@@ -27,7 +27,6 @@ private:
     void list(const TrialResult &result);
     void say(State state, const QString &sentence);
 
-    Workspace &workspace_;
     Card *card_;
     QPushButton *start_;
     StateIcon *state_;

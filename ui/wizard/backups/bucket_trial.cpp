@@ -2,6 +2,11 @@
 
 #include "core/facts/gather.h"
 #include "core/preflight/backup/bucket_probe.h"
+#include "core/project/required_secrets.h"
+
+#include <QAbstractSpinBox>
+#include <QApplication>
+#include <QLineEdit>
 
 #include <algorithm>
 #include <thread>
@@ -54,7 +59,13 @@ BucketTrial::BucketTrial(Workspace &workspace, QObject *parent) : QObject(parent
 {
     connect(workspace_.interaction.get(), &WindowInteraction::questionsChanged, this, &BucketTrial::changed,
             Qt::QueuedConnection);
-    connect(&workspace_.document, &ProjectDocument::changed, this, &BucketTrial::changed);
+    connect(&workspace_.document, &ProjectDocument::changed, this, &BucketTrial::followTyping);
+    connect(&workspace_.document, &ProjectDocument::changed, this, &BucketTrial::followInputs);
+    connect(&workspace_.vault, &SecretVault::changed, this, &BucketTrial::followInputs);
+    // Long enough that a click on the test button, which ends an entry, does not meet a running test and stop it.
+    repeatTimer_.setInterval(700);
+    repeatTimer_.setSingleShot(true);
+    connect(&repeatTimer_, &QTimer::timeout, this, &BucketTrial::repeat);
     connect(&work_, &Background::runningChanged, this, &BucketTrial::changed);
 }
 
@@ -70,7 +81,8 @@ void BucketTrial::start()
     const Host *host = project.findHost(this->host());
     if (work_.isRunning() || host == nullptr)
         return;
-    asked_ = host->name;
+    tested_ = currentInputs();
+    willRepeat_ = false;
     result_.reset();
     work_.start([project, host = *host, address = addressOf(project, *host, workspace_.access().knownHostsFile),
                  secrets = workspace_.vault.secrets(), connect = workspace_.access().connect](
@@ -82,9 +94,9 @@ void BucketTrial::start()
                     if (result_ && !result_->error)
                         workspace_.knowledge.setRepositoryTried(result_->settings, works(result_->items));
                     // As long as it is the same host still; the project may be another by now.
-                    if (found.facts && *found.facts && workspace_.document.project().findHost(asked_) != nullptr)
-                        workspace_.knowledge.setAnswer(asked_, *found.facts);
-                    Q_EMIT changed();
+                    if (found.facts && *found.facts && workspace_.document.project().findHost(tested_.host) != nullptr)
+                        workspace_.knowledge.setAnswer(tested_.host, *found.facts);
+                    followInputs();
                 });
 }
 
@@ -99,15 +111,79 @@ bool BucketTrial::waitsForYou() const
         return false;
     const std::vector<Question> questions = workspace_.interaction->questions();
     return std::any_of(questions.begin(), questions.end(),
-                       [this](const Question &question) { return question.host() == asked_; });
+                       [this](const Question &question) { return question.host() == tested_.host; });
 }
 
-bool BucketTrial::isStale() const
+BucketTrial::Inputs BucketTrial::currentInputs() const
 {
-    if (!result_)
+    const Project &project = workspace_.document.project();
+    const Secrets &secrets = workspace_.vault.secrets();
+    return {project.id,
+            host(),
+            project.backup.type,
+            project.backup.s3,
+            project.backup.path,
+            secrets.value(QLatin1String(secret_name::s3Key)),
+            secrets.value(QLatin1String(secret_name::s3KeySecret))};
+}
+
+bool BucketTrial::hasCompleteInputs() const
+{
+    const Inputs inputs = currentInputs();
+    if (inputs.s3.credentials == S3Credentials::Keys && (inputs.accessKey.isEmpty() || inputs.secretKey.isEmpty()))
         return false;
-    const BackupSettings &now = workspace_.document.project().backup;
-    return !(now.s3 == result_->settings.s3) || now.path != result_->settings.path;
+    const std::vector<Finding> &findings = workspace_.document.findings();
+    return std::none_of(findings.begin(), findings.end(), [](const Finding &finding) {
+        return finding.severity == Severity::Problem
+               && (finding.field.startsWith(QLatin1String("backup.s3"))
+                   || finding.field == QLatin1String("backup.path"));
+    });
+}
+
+void BucketTrial::followInputs()
+{
+    const Inputs inputs = currentInputs();
+    if (result_ && inputs != tested_) {
+        willRepeat_ = result_->error.has_value() || !works(result_->items);
+        const BackupSettings tried = result_->settings;
+        result_.reset();
+        if (workspace_.knowledge.isRefused(tried))
+            workspace_.knowledge.setRepositoryTried(tried, true); // withdraws the refusal
+    }
+    // Only a correction repeats the test. Another project or host is not contacted unasked.
+    if (inputs.projectId != tested_.projectId || inputs.host != tested_.host || inputs.type != RepositoryType::S3)
+        willRepeat_ = false;
+    if (willRepeat_)
+        repeatTimer_.start();
+    Q_EMIT changed();
+}
+
+/// A half-typed endpoint or bucket name may be somebody else's, so no request is sent before the user presses Enter or leaves the field.
+void BucketTrial::followTyping()
+{
+    QWidget *focused = QApplication::focusWidget();
+    const auto finish = [this] {
+        typedInto_.clear();
+        repeatTimer_.start();
+    };
+    disconnect(entryFinished_);
+    typedInto_ = focused;
+    if (const auto *line = qobject_cast<QLineEdit *>(focused))
+        entryFinished_ = connect(line, &QLineEdit::editingFinished, this, finish);
+    else if (const auto *number = qobject_cast<QAbstractSpinBox *>(focused))
+        entryFinished_ = connect(number, &QAbstractSpinBox::editingFinished, this, finish);
+    else
+        typedInto_.clear();
+}
+
+void BucketTrial::repeat()
+{
+    if (!willRepeat_ || !hasCompleteInputs())
+        return;
+    if (typedInto_ && typedInto_->hasFocus())
+        repeatTimer_.start(); // after Undo, leaving the field sends no editingFinished
+    else
+        start();
 }
 
 } // namespace howdah::ui

@@ -3,6 +3,10 @@
 #include "core/preflight/preflight_item.h"
 #include "ui/document/workspace.h"
 
+#include <QPointer>
+#include <QTimer>
+#include <QWidget>
+
 namespace howdah::ui {
 
 /// What came of asking the bucket from one host.
@@ -15,6 +19,7 @@ struct TrialResult {
 };
 
 /// Tries the S3 repository from a PostgreSQL host, in the background: writes, reads, lists and deletes one small object.
+/// A result is discarded when an input changes. After a failure, the test is then repeated as soon as the new input is complete.
 class BucketTrial final : public QObject {
     Q_OBJECT
 
@@ -29,16 +34,36 @@ public:
     /// Running, and a question about the host waits for its answer on the Hosts page.
     [[nodiscard]] bool waitsForYou() const;
     [[nodiscard]] const std::optional<TrialResult> &result() const { return result_; }
-    /// Were other settings tried than the project has now?
-    [[nodiscard]] bool isStale() const;
+    /// The last test failed and its inputs have changed since.
+    [[nodiscard]] bool willRepeat() const { return willRepeat_; }
 
 Q_SIGNALS:
     void changed();
 
 private:
+    struct Inputs {
+        QString projectId;
+        QString host;
+        RepositoryType type = RepositoryType::None;
+        S3Settings s3;
+        QString path;
+        Secret accessKey;
+        Secret secretKey;
+        bool operator==(const Inputs &) const = default;
+    };
+    [[nodiscard]] Inputs currentInputs() const;
+    [[nodiscard]] bool hasCompleteInputs() const;
+    void followInputs();
+    void followTyping();
+    void repeat();
+
     Workspace &workspace_;
-    QString asked_;
+    Inputs tested_; ///< of the running or the last test
     std::optional<TrialResult> result_;
+    bool willRepeat_ = false;
+    QPointer<QWidget> typedInto_; ///< the field whose entry is not finished
+    QMetaObject::Connection entryFinished_;
+    QTimer repeatTimer_;
     Background work_; // last: its thread ends first
 };
 

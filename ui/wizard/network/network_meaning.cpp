@@ -1,6 +1,5 @@
 #include "ui/wizard/network/network_meaning.h"
 
-#include "core/project/network_address.h"
 #include "ui/wizard/network/network_page.h"
 
 namespace howdah::ui {
@@ -58,43 +57,11 @@ Meaning clients(const Project &project)
             networks.isEmpty() ? std::optional(State::Warning) : std::nullopt};
 }
 
-Meaning firewall(const Project &project)
-{
-    QStringList toMembers{QString::number(project.postgres.port), QString::number(project.patroni.restPort)};
-    QStringList toVoters{QString::number(project.etcd.clientPort), QString::number(project.etcd.peerPort)};
-    QStringList toBalancers{QString::number(project.haproxy.primaryPort), QString::number(project.haproxy.replicaPort)};
-    QString text = NetworkPage::tr("Among the hosts %1 and %2 must be open")
-                       .arg(toMembers.join(QStringLiteral(", ")), toVoters.join(QStringLiteral(", ")));
-    text +=
-        project.withRole(Role::Haproxy).empty()
-            ? NetworkPage::tr(", from clients %1.").arg(project.postgres.port)
-            : NetworkPage::tr(", from clients to the load balancers %1.").arg(toBalancers.join(QStringLiteral(", ")));
-    const QString who = project.security.firewall == FirewallSetting::Open
-                            ? NetworkPage::tr("The deployment opens them where a firewall is active on a host; what "
-                                              "stands between the hosts is yours. Check hosts tests them.")
-                            : NetworkPage::tr("Check hosts tests them.");
-    return {NetworkPage::tr("Firewalls"), text + QLatin1Char(' ') + who, {}};
-}
-
-Meaning statistics(const Project &project)
-{
-    const std::optional<QHostAddress> bind = parseIpAddress(project.haproxy.statsBind);
-    const bool local = bind ? bind->isLoopback() : project.haproxy.statsBind == QLatin1String("localhost");
-    return {NetworkPage::tr("Statistics page"),
-            local ? NetworkPage::tr("Seen on the load balancer alone, through an SSH tunnel: ssh -L %1:127.0.0.1:%1.")
-                        .arg(project.haproxy.statsPort)
-                  : NetworkPage::tr("Seen from the network. It travels without TLS, and so does its password."),
-            {}};
-}
-
 } // namespace
 
 std::vector<Meaning> networkMeanings(const Project &project)
 {
-    std::vector<Meaning> meanings{quorum(project), balancer(project), clients(project), firewall(project)};
-    if (!project.withRole(Role::Haproxy).empty())
-        meanings.push_back(statistics(project));
-    return meanings;
+    return {quorum(project), balancer(project), clients(project)};
 }
 
 } // namespace howdah::ui

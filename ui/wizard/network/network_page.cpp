@@ -1,5 +1,6 @@
 #include "ui/wizard/network/network_page.h"
 
+#include "core/project/file/customized_keys.h"
 #include "ui/document/field_bindings.h"
 #include "ui/document/finding_messages.h"
 #include "ui/theme/fonts.h"
@@ -55,7 +56,7 @@ QTextEdit *wholeUri(const ConnectionText &text)
 } // namespace
 
 NetworkPage::NetworkPage(Workspace &workspace, QWidget *parent)
-    : FormPage(tr("Network"), tr("Who talks to whom, and how clients connect."), parent),
+    : FormPage(tr("Network"), {}, parent),
       workspace_(workspace),
       bindings_(new FieldBindings(workspace.document, this)),
       meaning_(new MeaningCard(tr("What this means"))),
@@ -75,7 +76,6 @@ NetworkPage::NetworkPage(Workspace &workspace, QWidget *parent)
 
 void NetworkPage::addPorts()
 {
-    Card *card = addCard(tr("Ports"), tr("the same on every host; F2 changes a number"));
     for (int row = 0; row < ports_->rowCount(); ++row) {
         const QString service = ports_->index(row, PortModel::Service).data().toString();
         labelField(PortModel::fieldOf(row), tr("Port: %1").arg(service), tr("Network"));
@@ -84,6 +84,11 @@ void NetworkPage::addPorts()
     table_->setItemDelegate(new CellDelegate(table_));
     table_->setAccessibleName(tr("Ports of the cluster"));
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
+    table_->setEditTriggers(QAbstractItemView::EditKeyPressed | QAbstractItemView::AnyKeyPressed);
+    connect(table_, &QTableView::clicked, table_, [this](const QModelIndex &cell) {
+        if (cell.column() == PortModel::Port)
+            table_->edit(cell);
+    });
     table_->setTabKeyNavigation(false);
     table_->setShowGrid(false);
     table_->setWordWrap(false);
@@ -99,34 +104,20 @@ void NetworkPage::addPorts()
     header->resizeSection(PortModel::Service, 152);
     header->resizeSection(PortModel::Port, 84);
     header->resizeSection(PortModel::Found, 156);
-    table_->setFixedHeight(28 + ports_->rowCount() * 44);
-    card->fill(table_);
-
-    // A field without an editor: what is wrong with the numbers is said below the table.
-    auto *nothing = new QWidget;
-    nothing->setFixedHeight(0);
-    portMessages_ = new Form;
-    portMessages_->addField(portsField, QString(), nothing);
-    for (QLabel *label : portMessages_->findChildren<QLabel *>()) {
-        if (label->buddy() == nothing)
-            label->setFixedHeight(0);
-    }
-    portMessages_->layout()->setContentsMargins(0, 0, 8, 8);
-    card->body()->addWidget(portMessages_);
+    table_->setFixedHeight(28 + ports_->rowCount() * 44 + 2 * table_->frameWidth());
+    addForm(tr("Ports"), tr("the same on every host; click a number to change it"))->addWideField(portsField, table_);
 }
 
 void NetworkPage::addPlaces()
 {
-    places_ = addForm(tr("Who votes, who balances"));
-    places_->addField(votersField, tr("etcd members"), new RoleField(workspace_.document, Role::Etcd),
-                      tr("They hold the leader’s lock. An odd number: 3, or 5 for two failures."));
-    places_->addField(balancersField, tr("Load balancers"), new RoleField(workspace_.document, Role::Haproxy),
-                      tr("HAProxy leads clients to the leader; best on hosts of their own."));
+    Form *form = advanced(tr("Host roles"));
+    form->addField(votersField, tr("etcd members"), new RoleField(workspace_.document, Role::Etcd));
+    form->addField(balancersField, tr("Load balancers"), new RoleField(workspace_.document, Role::Haproxy));
 }
 
 void NetworkPage::addTls()
 {
-    Form *form = addForm(tr("TLS"), tr("decided when the cluster is made"));
+    Form *form = advanced(tr("TLS"));
     auto *tls = new QCheckBox(tr("Encr&ypt everything"));
     form->addField(QStringLiteral("security.tls"), tr("Connections"), tls,
                    tr("etcd, Patroni, replication and clients, with a CA that Howdah makes for this cluster. A cluster "
@@ -155,7 +146,7 @@ void NetworkPage::addTls()
 
 void NetworkPage::addFirewall()
 {
-    Form *form = addForm(tr("Firewalls of the hosts"));
+    Form *form = advanced(tr("Firewalls"));
     auto *firewall = new QComboBox;
     firewall->addItem(tr("Let in who must come in"), static_cast<int>(FirewallSetting::Open));
     firewall->addItem(tr("Leave them as they are"), static_cast<int>(FirewallSetting::Leave));
@@ -170,11 +161,12 @@ void NetworkPage::addFirewall()
 
 void NetworkPage::addStatistics()
 {
-    Form *form = addForm(tr("Statistics page"), tr("HAProxy"));
+    Form *form = advanced(tr("HAProxy statistics"));
     auto *bind = new QLineEdit;
     bind->setMaximumWidth(220);
-    form->addField(QStringLiteral("haproxy.stats_bind"), tr("&Address"), bind,
-                   tr("127.0.0.1 is seen on the host alone; * is every address."));
+    form->addField(
+        QStringLiteral("haproxy.stats_bind"), tr("&Address"), bind,
+        tr("127.0.0.1 requires an SSH tunnel; * means all addresses. The page and its password are sent without TLS."));
     bindings_->bind(
         bind, QStringLiteral("haproxy.stats_bind"), tr("Change the statistics page’s address"),
         [](auto &project) -> auto & { return project.haproxy.statsBind; });
@@ -189,7 +181,8 @@ void NetworkPage::addStatistics()
 
 void NetworkPage::addConnections()
 {
-    connections_ = addCard(tr("How clients connect"), tr("for psql, libpq and what is built on it"));
+    connections_ = new Card(tr("How clients connect"));
+    addSide(connections_);
 }
 
 void NetworkPage::follow()
@@ -206,10 +199,9 @@ void NetworkPage::follow()
             continue;
         messages.push_back(messagesOf(workspace_.document.project(), {here}).front());
     }
-    const auto left = setMessages(messages);
     std::vector<std::pair<QString, FieldMessage>> ofPorts;
     for (int row = 0; row < ports_->rowCount(); ++row) {
-        for (const auto &[field, message] : left) {
+        for (const auto &[field, message] : messages) {
             if (field != PortModel::fieldOf(row))
                 continue;
             FieldMessage named = message;
@@ -218,8 +210,8 @@ void NetworkPage::follow()
             ofPorts.emplace_back(portsField, named);
         }
     }
-    static_cast<void>(portMessages_->setMessages(ofPorts));
-    portMessages_->setVisible(!ofPorts.empty());
+    messages.insert(messages.end(), ofPorts.begin(), ofPorts.end());
+    setFieldStates(messages, customizedKeys(workspace_.document.project()));
     meaning_->setMeanings(networkMeanings(workspace_.document.project()));
     showConnections();
 }
@@ -240,7 +232,7 @@ void NetworkPage::showConnections()
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(0, 1);
     if (texts.empty())
-        grid->addWidget(mutedLabel(tr("As soon as there is a PostgreSQL host.")), 0, 0);
+        grid->addWidget(textLabel(tr("As soon as there is a PostgreSQL host.")), 0, 0);
     for (const ConnectionText &text : texts) {
         const int row = grid->rowCount();
         QTextEdit *uri = wholeUri(text);
@@ -248,10 +240,9 @@ void NetworkPage::showConnections()
         copy->setAccessibleName(tr("Copy: %1").arg(text.purpose));
         connect(copy, &QPushButton::clicked, this,
                 [value = text.uri] { QGuiApplication::clipboard()->setText(value); });
-        grid->addWidget(mutedLabel(text.purpose), row, 0);
-        grid->addWidget(uri, row + 1, 0);
-        grid->addWidget(copy, row + 1, 1, Qt::AlignTop);
-        grid->setRowMinimumHeight(row + 2, 4);
+        grid->addWidget(textLabel(text.purpose), row, 0);
+        grid->addWidget(copy, row, 1);
+        grid->addWidget(uri, row + 1, 0, 1, 2);
     }
     connections_->body()->addWidget(connectionList_);
 }

@@ -33,8 +33,6 @@ private:
     MeaningCard *meaning_;
     PortModel *ports_;
     QTableView *table_;
-    Form *portMessages_ = nullptr;
-    Form *places_ = nullptr;
     Card *connections_ = nullptr;
     QWidget *connectionList_ = nullptr;
     QStringList shownConnections_;

@@ -126,7 +126,7 @@ QVariant PortModel::data(const QModelIndex &index, int role) const
         if (wrong)
             return QStringLiteral("%1 (%2)").arg(row.finding->text, row.finding->hint);
         return index.column() == Service && !row.allHosts.isEmpty() ? row.allHosts
-               : index.column() == Port                             ? tr("Double-click or F2 to change it")
+               : index.column() == Port                             ? tr("Click or press F2 to change the port")
                                         : QStringLiteral("%1 %2").arg(row.found, row.foundDetail).trimmed();
     case Qt::AccessibleTextRole:
         switch (index.column()) {

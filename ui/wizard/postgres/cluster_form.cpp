@@ -23,17 +23,8 @@ void fillLeaders(QComboBox *combo, const Project &project)
 
 } // namespace
 
-void addClusterForm(FormPage &page, Workspace &workspace, FieldBindings &bindings)
+void addInitializationFields(Form *form, FieldBindings &bindings)
 {
-    Form *form = page.addForm(PostgresPage::tr("Cluster"));
-    auto *name = new QLineEdit;
-    name->setMaximumWidth(320);
-    form->addField(QStringLiteral("cluster"), PostgresPage::tr("Cluster name"), name,
-                   PostgresPage::tr("Patroni’s scope and pgBackRest’s stanza; part of file names on the hosts."));
-    bindings.bind(
-        name, QStringLiteral("cluster"), PostgresPage::tr("Name the cluster"),
-        [](auto &project) -> auto & { return project.cluster; });
-
     auto *leader = new QComboBox;
     leader->setMaximumWidth(440);
     leader->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -46,12 +37,25 @@ void addClusterForm(FormPage &page, Workspace &workspace, FieldBindings &binding
         bindings.edit(leader, PostgresPage::tr("Choose the first leader"), QStringLiteral("postgres.first_leader"),
                       [&](Project &project) { project.postgres.firstLeader = chosen; });
     });
-    static_cast<void>(workspace);
+
+    auto *checksums = new QCheckBox(PostgresPage::tr("Detect damaged pages"));
+    form->addField(QStringLiteral("postgres.data_checksums"), PostgresPage::tr("Checksums"), checksums);
+    bindings.bind(
+        checksums, QStringLiteral("postgres.data_checksums"), PostgresPage::tr("Change the checksums"),
+        [](auto &project) -> auto & { return project.postgres.dataChecksums; });
+
+    auto *locale = new QLineEdit;
+    locale->setMaximumWidth(220);
+    form->addField(QStringLiteral("postgres.locale"), PostgresPage::tr("L&ocale"), locale,
+                   PostgresPage::tr("Order and kinds of characters. C.UTF-8 is on every host and never changes with "
+                                    "an update."));
+    bindings.bind(
+        locale, QStringLiteral("postgres.locale"), PostgresPage::tr("Change the locale"),
+        [](auto &project) -> auto & { return project.postgres.locale; });
 }
 
-void addSystemForm(FormPage &page, Workspace &, FieldBindings &bindings)
+void addSystemFields(Form *form, FieldBindings &bindings)
 {
-    Form *form = page.addForm(PostgresPage::tr("Operating system"), PostgresPage::tr("on every host"));
     auto *upgrade = new QCheckBox(PostgresPage::tr("Install all updates before anything else"));
     form->addField(QStringLiteral("os.upgrade"), PostgresPage::tr("&Updates"), upgrade);
     bindings.bind(

@@ -73,36 +73,10 @@ QWidget *parentEditor(Workspace &workspace, FieldBindings &bindings, const QStri
 
 } // namespace
 
-void addDataForm(FormPage &page, Workspace &workspace, FieldBindings &bindings)
+void addDataDirectoryField(Form *form, Workspace &workspace, FieldBindings &bindings)
 {
-    Form *form = page.addForm(PostgresPage::tr("Data and clients"));
     const auto parent = QStringLiteral("postgres.data_parent");
     form->addField(parent, PostgresPage::tr("&Data in"), parentEditor(workspace, bindings, parent));
-
-    auto *networks = new QPlainTextEdit;
-    networks->setFixedHeight(4 * networks->fontMetrics().lineSpacing() + 14);
-    networks->setPlaceholderText(QStringLiteral("10.2.0.0/16"));
-    form->addField(QStringLiteral("postgres.client_networks"), PostgresPage::tr("Client net&works"), networks,
-                   PostgresPage::tr("Who may connect besides the hosts of the cluster: one network a line."));
-    bindings.bindLines(
-        networks, QStringLiteral("postgres.client_networks"), PostgresPage::tr("Change the client networks"),
-        [](auto &project) -> auto & { return project.postgres.clientNetworks; });
-
-    form->addFold(PostgresPage::tr("Decided when the cluster is made"));
-    auto *checksums = new QCheckBox(PostgresPage::tr("Detect damaged pages"));
-    form->addField(QStringLiteral("postgres.data_checksums"), PostgresPage::tr("Checksums"), checksums);
-    bindings.bind(
-        checksums, QStringLiteral("postgres.data_checksums"), PostgresPage::tr("Change the checksums"),
-        [](auto &project) -> auto & { return project.postgres.dataChecksums; });
-
-    auto *locale = new QLineEdit;
-    locale->setMaximumWidth(220);
-    form->addField(QStringLiteral("postgres.locale"), PostgresPage::tr("L&ocale"), locale,
-                   PostgresPage::tr("Order and kinds of characters. C.UTF-8 is on every host and never changes with "
-                                    "an update."));
-    bindings.bind(
-        locale, QStringLiteral("postgres.locale"), PostgresPage::tr("Change the locale"),
-        [](auto &project) -> auto & { return project.postgres.locale; });
 }
 
 } // namespace howdah::ui

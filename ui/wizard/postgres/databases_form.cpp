@@ -1,10 +1,14 @@
 #include "ui/wizard/postgres/databases_form.h"
 
+#include "core/project/postgis.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegate.h"
+#include "ui/widgets/text.h"
 #include "ui/wizard/postgres/database_model.h"
 #include "ui/wizard/postgres/postgres_page.h"
+#include "ui/wizard/postgres/sections.h"
 
+#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QPushButton>
@@ -20,6 +24,41 @@ const QStringList &usualExtensions()
 {
     static const QStringList names{QStringLiteral("postgis"), QStringLiteral("timescaledb")};
     return names;
+}
+
+/// Debian, Ubuntu and PGDG all package the Apache edition.
+QString timescaleEditionText(const PackageSettings &packages)
+{
+    if (packages.source == PackageSource::Custom || !packages.folder.isEmpty())
+        return ExtensionsField::tr("The TimescaleDB edition depends on your packages.");
+    return ExtensionsField::tr("TimescaleDB Apache 2 Edition: no compression or continuous aggregates.");
+}
+
+QWidget *postgisCompanionBoxes(FieldBindings &bindings)
+{
+    auto *boxes = new QWidget;
+    auto *grid = new QGridLayout(boxes);
+    grid->setContentsMargins(0, 4, 0, 0);
+    grid->setHorizontalSpacing(16);
+    grid->setVerticalSpacing(0);
+    grid->setColumnStretch(2, 1);
+    for (const QString &name : postgisCompanions()) {
+        auto *box = new QCheckBox(name);
+        const int place = grid->count();
+        grid->addWidget(box, place / 2, place % 2);
+        if (place == 0)
+            boxes->setFocusProxy(box);
+        bindings.follow(box, [box, name](const Project &project) {
+            FieldBindings::showTick(box, postgisCompanions(project.postgres.postgisExclude).contains(name));
+        });
+        QObject::connect(box, &QCheckBox::toggled, &bindings, [box, name, &bindings](bool isCreated) {
+            bindings.edit(box, ExtensionsField::tr("Choose the extensions"), {}, [&](Project &project) {
+                QStringList &excluded = project.postgres.postgisExclude;
+                excluded = withPostgisCompanion(excluded, name, isCreated);
+            });
+        });
+    }
+    return boxes;
 }
 
 } // namespace
@@ -44,11 +83,10 @@ ExtensionsField::ExtensionsField(FieldBindings &bindings, QWidget *parent)
             FieldBindings::showTick(box, project.postgres.extensions.contains(name));
         });
     }
-    row->addStretch(1);
+    row->addWidget(further_, 1);
     layout->addLayout(row);
-    further_->setPlaceholderText(QStringLiteral("pg_stat_statements, vector"));
+    further_->setPlaceholderText(tr("Others, e.g. vector"));
     further_->setAccessibleName(tr("Further extensions"));
-    layout->addWidget(further_);
     connect(further_, &QLineEdit::textChanged, this, [this] { change(further_); });
     bindings.follow(further_, [this](const Project &project) {
         QStringList others;
@@ -60,6 +98,13 @@ ExtensionsField::ExtensionsField(FieldBindings &bindings, QWidget *parent)
             return;
         const QSignalBlocker quiet(further_);
         further_->setText(others.join(QStringLiteral(", ")));
+    });
+    QLabel *edition = mutedLabel();
+    edition->setWordWrap(true);
+    layout->addWidget(edition);
+    bindings.follow([edition](const Project &project) {
+        edition->setText(timescaleEditionText(project.packages));
+        edition->setVisible(project.postgres.extensions.contains(QLatin1String("timescaledb")));
     });
     setFocusProxy(usual_.front());
 }
@@ -101,6 +146,7 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
     table_->setAccessibleName(tr("Databases"));
     table_->setSelectionBehavior(QAbstractItemView::SelectRows);
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
+    table_->setEditTriggers(QAbstractItemView::EditKeyPressed | QAbstractItemView::AnyKeyPressed);
     table_->setTabKeyNavigation(false);
     table_->setShowGrid(false);
     table_->setWordWrap(false);
@@ -118,6 +164,7 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
     buttons->addWidget(add_);
     buttons->addWidget(remove_);
     buttons->addStretch(1);
+    remove_->setToolTip(tr("Removes the database from the project. Howdah never drops a database."));
     layout->addWidget(table_);
     layout->addLayout(buttons);
     setFocusProxy(table_);
@@ -128,6 +175,7 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
         table_->setFocus();
         table_->edit(added);
     });
+    connect(table_, &QTableView::clicked, table_, qOverload<const QModelIndex &>(&QTableView::edit));
     connect(remove_, &QPushButton::clicked, this, [this] { model_->remove(table_->currentIndex().row()); });
     const auto current = [this] { remove_->setEnabled(table_->currentIndex().isValid()); };
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, current);
@@ -151,13 +199,22 @@ void DatabasesField::fit()
     table_->setFixedHeight(28 + rows * 28 + 2);
 }
 
-void addDatabasesForm(FormPage &page, ProjectDocument &document, FieldBindings &bindings)
+void addExtensionFields(Form *form, FieldBindings &bindings)
 {
-    Form *form = page.addForm(PostgresPage::tr("Extensions and databases"));
-    form->addField(extensionsField, PostgresPage::tr("E&xtensions"), new ExtensionsField(bindings),
-                   PostgresPage::tr("Their packages are installed; those of PostgreSQL’s contrib are there anyhow."));
-    form->addField(QStringLiteral("postgres.databases"), PostgresPage::tr("Databases"), new DatabasesField(document),
-                   PostgresPage::tr("Made where they are missing, with a role as owner; none is ever dropped."));
+    form->addField(extensionsField, PostgresPage::tr("E&xtensions"), new ExtensionsField(bindings));
+    const auto companions = QStringLiteral("postgres.postgis_exclude");
+    form->addField(
+        companions, PostgresPage::tr("Create with PostGIS"), postgisCompanionBoxes(bindings),
+        PostgresPage::tr("Topology and the geocoder extend search_path. Existing extensions are never dropped."));
+    bindings.follow([form, companions](const Project &project) {
+        form->setFieldVisible(companions, project.postgres.extensions.contains(QLatin1String("postgis"))
+                                              || !project.postgres.postgisExclude.isEmpty());
+    });
+}
+
+void addDatabasesField(Form *form, ProjectDocument &document)
+{
+    form->addField(QStringLiteral("postgres.databases"), PostgresPage::tr("Databases"), new DatabasesField(document));
 }
 
 } // namespace howdah::ui

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "ui/document/field_bindings.h"
-#include "ui/widgets/forms/form_page.h"
 
 #include <QWidget>
 
@@ -42,7 +41,5 @@ private:
     QPushButton *add_;
     QPushButton *remove_;
 };
-
-void addDatabasesForm(FormPage &page, ProjectDocument &document, FieldBindings &bindings);
 
 } // namespace howdah::ui

@@ -1,3 +1,4 @@
+#include "core/platform/platform.h"
 #include "core/project/parameter_table.h"
 #include "ui/widgets/forms/file_field.h"
 #include "ui/wizard/postgres/postgres_page.h"
@@ -42,11 +43,30 @@ QPlainTextEdit *smallText(int lines)
     return edit;
 }
 
-/// Also one that a file names and nobody would choose.
-void fillVersions(QComboBox *combo, int chosen)
+/// The version that the hosts would install if the project names none.
+QString automaticVersionText(const Workspace &workspace)
 {
+    QStringList versions;
+    for (const Host *host : workspace.document.project().withRole(Role::Postgres)) {
+        if (const HostFacts *facts = workspace.knowledge.facts(host->name)) {
+            if (const Result<Platform> platform = platformFor(Project(), facts->os))
+                versions << QString::number(platform->postgresVersion);
+        }
+    }
+    versions.removeDuplicates();
+    if (versions.isEmpty())
+        return PostgresPage::tr("Automatic");
+    return versions.size() == 1
+               ? PostgresPage::tr("%1 (automatic)").arg(versions.first())
+               : PostgresPage::tr("Automatic (hosts differ: %1)").arg(versions.join(QStringLiteral(", ")));
+}
+
+/// Also one that a file names and nobody would choose.
+void fillVersions(QComboBox *combo, const Workspace &workspace)
+{
+    const int chosen = workspace.document.project().postgres.version;
     combo->clear();
-    combo->addItem(PostgresPage::tr("that of the hosts’ system"), 0);
+    combo->addItem(automaticVersionText(workspace), 0);
     for (int version = newestKnownPostgres(); version >= oldestPostgres; --version)
         combo->addItem(QString::number(version), version);
     if (combo->findData(chosen) < 0)
@@ -111,15 +131,15 @@ void addRepositoryFields(Form *form, FieldBindings &bindings)
 
 } // namespace
 
-void addPackagesForm(FormPage &page, Workspace &, FieldBindings &bindings)
+void addVersionFields(Form *form, Workspace &workspace, FieldBindings &bindings)
 {
-    Form *form = page.addForm(PostgresPage::tr("Packages"));
     const auto versionField = QStringLiteral("postgres.version");
     auto *version = new QComboBox;
     version->setMaximumWidth(320);
-    form->addField(versionField, PostgresPage::tr("PostgreSQL version"), version,
-                   PostgresPage::tr("It cannot be changed by Deploy later."));
-    bindings.follow(version, [version](const Project &project) { fillVersions(version, project.postgres.version); });
+    form->addField(versionField, PostgresPage::tr("PostgreSQL version"), version);
+    bindings.follow(version, [version, &workspace](const Project &) { fillVersions(version, workspace); });
+    QObject::connect(&workspace.knowledge, &HostKnowledge::changed, version,
+                     [version, &workspace] { version->setItemText(0, automaticVersionText(workspace)); });
     QObject::connect(version, &QComboBox::activated, &bindings, [version, versionField, &bindings] {
         const int chosen = version->currentData().toInt();
         bindings.edit(version, PostgresPage::tr("Choose the version"), versionField,
@@ -136,14 +156,14 @@ void addPackagesForm(FormPage &page, Workspace &, FieldBindings &bindings)
         source, QStringLiteral("packages.source"), PostgresPage::tr("Choose the package source"),
         [](auto &project) -> auto & { return project.packages.source; });
     addRepositoryFields(form, bindings);
+}
 
-    form->addFold(PostgresPage::tr("Hosts without a way out"));
+void addPackageFields(Form *form, FieldBindings &bindings)
+{
     auto *proxy = new QLineEdit;
     proxy->setPlaceholderText(QStringLiteral("http://proxy.example.net:3128"));
-    form->addField(
-        QStringLiteral("packages.proxy"), PostgresPage::tr("Proxy"), proxy,
-        PostgresPage::tr(
-            "By which they reach the sources that are added here. Those that they have already stay as they are."));
+    form->addField(QStringLiteral("packages.proxy"), PostgresPage::tr("Proxy"), proxy,
+                   PostgresPage::tr("Used only for the package repositories that Howdah adds."));
     bindings.bind(
         proxy, QStringLiteral("packages.proxy"), PostgresPage::tr("Name the proxy for packages"),
         [](auto &project) -> auto & { return project.packages.proxy; });
@@ -151,15 +171,15 @@ void addPackagesForm(FormPage &page, Workspace &, FieldBindings &bindings)
     folder->setPlaceholderText(QStringLiteral("~/packages"));
     form->addField(
         QStringLiteral("packages.folder"), PostgresPage::tr("Folder"), folder,
-        PostgresPage::tr("On this computer, with all packages and those that they need: Howdah brings them over SSH."));
+        PostgresPage::tr(
+            "For hosts without repository access: a local folder with all packages and their dependencies."));
     bindings.bind(
         folder, QStringLiteral("packages.folder"), PostgresPage::tr("Name the folder with packages"),
         [](auto &project) -> auto & { return project.packages.folder; });
 
-    form->addFold(PostgresPage::tr("Further packages"));
     auto *extra = new QLineEdit;
     extra->setPlaceholderText(QStringLiteral("htop, sysstat"));
-    form->addField(QStringLiteral("packages.extra"), PostgresPage::tr("Packages"), extra,
+    form->addField(QStringLiteral("packages.extra"), PostgresPage::tr("Extra packages"), extra,
                    PostgresPage::tr("Installed on every host, by their names there."));
     bindings.bindWords(
         extra, QStringLiteral("packages.extra"), PostgresPage::tr("Name further packages"),

@@ -1,7 +1,6 @@
 #include "ui/wizard/postgres/parameters_card.h"
 
 #include "ui/theme/icons.h"
-#include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/postgres/member_size.h"
@@ -22,12 +21,11 @@ ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
       workspace_(workspace),
       model_(new ParameterModel(workspace, this)),
       filtered_(new QSortFilterProxyModel(this)),
-      card_(new Card(tr("Parameters"))),
+      source_(mutedLabel()),
       filter_(new QLineEdit),
       add_(new QPushButton(icon(QStringLiteral("list-add")), tr("&Set this one"))),
       reset_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("Use the computed"))),
-      table_(new QTableView),
-      messages_(new Form)
+      table_(new QTableView)
 {
     filtered_->setSourceModel(model_);
     filtered_->setFilterCaseSensitivity(Qt::CaseInsensitive);
@@ -56,20 +54,11 @@ ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
     tools->addWidget(filter_, 1);
     tools->addWidget(add_);
     tools->addWidget(reset_);
-    card_->body()->addLayout(tools);
-    card_->body()->addWidget(table_);
-    auto *anchor = new QWidget; // the form's message is all that is to be seen of this field
-    anchor->setFixedHeight(0);
-    messages_->addField(QStringLiteral("postgres.parameters"), QString(), anchor);
-    for (QLabel *label : messages_->findChildren<QLabel *>()) {
-        if (label->buddy() == anchor)
-            label->setMinimumHeight(0);
-    }
-    card_->body()->addWidget(messages_);
-
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(card_);
+    layout->addLayout(tools);
+    layout->addWidget(table_);
+    layout->addWidget(source_);
 
     connect(filter_, &QLineEdit::textChanged, this, [this](const QString &text) {
         filtered_->setFilterFixedString(text.trimmed());
@@ -88,18 +77,6 @@ ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
     showCurrent();
 }
 
-void ParametersCard::setMessages(const std::vector<std::pair<QString, FieldMessage>> &messages)
-{
-    std::vector<std::pair<QString, FieldMessage>> named = messages;
-    for (auto &[field, message] : named) {
-        const QString name = field.section(QLatin1Char('.'), 2);
-        if (!message.text.contains(name))
-            message.text = QStringLiteral("%1: %2").arg(name, message.text);
-    }
-    static_cast<void>(messages_->setMessages(named));
-    messages_->setVisible(!named.empty());
-}
-
 QWidget *ParametersCard::find(const QString &name)
 {
     filter_->setText(name);
@@ -110,13 +87,13 @@ void ParametersCard::showSource()
 {
     const std::optional<MemberSize> size = memberSize(workspace_.document.project(), workspace_.knowledge);
     if (!size) {
-        card_->setNote(tr("no host was checked yet: computed at Deploy"));
+        source_->setText(tr("no host was checked yet: computed at Deploy"));
         return;
     }
     const int checked = static_cast<int>(size->checked.size());
-    card_->setNote(checked == size->members
-                       ? tr("from %n checked host(s)", nullptr, checked)
-                       : tr("from %1 of %n host(s); the smallest decides", nullptr, size->members).arg(checked));
+    source_->setText(checked == size->members
+                         ? tr("from %n checked host(s)", nullptr, checked)
+                         : tr("from %1 of %n host(s); the smallest decides", nullptr, size->members).arg(checked));
 }
 
 void ParametersCard::showCurrent()

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "ui/document/workspace.h"
-#include "ui/widgets/forms/form.h"
 
 #include <QWidget>
 
+class QLabel;
 class QLineEdit;
 class QPushButton;
 class QSortFilterProxyModel;
@@ -12,7 +12,6 @@ class QTableView;
 
 namespace howdah::ui {
 
-class Card;
 class ParameterModel;
 
 /// PostgreSQL's parameters: computed from the hosts' size, each to be overridden.
@@ -22,8 +21,6 @@ class ParametersCard final : public QWidget {
 public:
     explicit ParametersCard(Workspace &workspace, QWidget *parent = nullptr);
 
-    /// Messages of "postgres.parameters…".
-    void setMessages(const std::vector<std::pair<QString, FieldMessage>> &messages);
     /// Shows this one; returns what is to have the focus.
     QWidget *find(const QString &name);
     [[nodiscard]] QTableView *table() const { return table_; }
@@ -36,12 +33,11 @@ private:
     Workspace &workspace_;
     ParameterModel *model_;
     QSortFilterProxyModel *filtered_;
-    Card *card_;
+    QLabel *source_;
     QLineEdit *filter_;
     QPushButton *add_;
     QPushButton *reset_;
     QTableView *table_;
-    Form *messages_;
 };
 
 } // namespace howdah::ui

@@ -1,7 +1,6 @@
 #include "ui/wizard/postgres/passwords_card.h"
 
 #include "ui/theme/icons.h"
-#include "ui/widgets/card.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
@@ -66,14 +65,12 @@ bool sameSecrets(const std::vector<RequiredSecret> &one, const std::vector<Requi
 PasswordsCard::PasswordsCard(Workspace &workspace, QWidget *parent)
     : QWidget(parent),
       workspace_(workspace),
-      card_(new Card(tr("Passwords"))),
       generate_(new QPushButton(tr("&Generate now"))),
       state_(new StateIcon),
       sentence_(textLabel()),
       evidence_(codeLabel()),
       retry_(new QPushButton(tr("Retry")))
 {
-    card_->setNote(tr("made by Howdah"));
     generate_->setAutoDefault(false);
     evidence_->setWordWrap(true);
     auto *store = new QHBoxLayout;
@@ -86,10 +83,9 @@ PasswordsCard::PasswordsCard(Workspace &workspace, QWidget *parent)
     store->addLayout(texts, 1);
     store->addWidget(retry_, 0, Qt::AlignVCenter);
     store->addWidget(generate_, 0, Qt::AlignVCenter);
-    card_->body()->addLayout(store);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(card_);
+    layout->addLayout(store);
 
     hideTimer_.setSingleShot(true);
     hideTimer_.setInterval(revealFor);
@@ -146,7 +142,7 @@ void PasswordsCard::build()
         connect(row.copy, &QPushButton::clicked, this, [this, name = secret.name] { copy(name); });
         rows_.push_back(row);
     }
-    card_->body()->addWidget(list_);
+    layout()->addWidget(list_);
     follow();
 }
 
@@ -177,7 +173,7 @@ void PasswordsCard::followStore()
     const QString store = vault.storeName();
     evidence_->hide();
     retry_->setVisible(vault.status() == SecretVault::Status::Refused || vault.status() == SecretVault::Status::Closed);
-    generate_->setVisible(!retry_->isVisibleTo(card_));
+    generate_->setVisible(!retry_->isVisibleTo(this));
     switch (vault.status()) {
     case SecretVault::Status::Closed:
         state_->setState(State::NeedsYou);

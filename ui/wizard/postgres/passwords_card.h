@@ -12,7 +12,6 @@ class QPushButton;
 
 namespace howdah::ui {
 
-class Card;
 class StateIcon;
 
 /// The passwords that Howdah makes: that they are there and where they are kept. A value is seen only on request, one at a time, and not
@@ -40,7 +39,6 @@ private:
     void copy(const QString &name) const;
 
     Workspace &workspace_;
-    Card *card_;
     QPushButton *generate_;
     StateIcon *state_;
     QLabel *sentence_;

@@ -17,9 +17,8 @@ QSpinBox *secondsField()
 
 } // namespace
 
-void addPatroniForm(FormPage &page, Workspace &, FieldBindings &bindings)
+void addSynchronousModeField(Form *form, FieldBindings &bindings)
 {
-    Form *form = page.addForm(PostgresPage::tr("Availability"), PostgresPage::tr("Patroni"));
     auto *mode = new QComboBox;
     mode->addItem(PostgresPage::tr("Off: the leader does not wait for replicas"),
                   static_cast<int>(SynchronousMode::Off));
@@ -29,8 +28,10 @@ void addPatroniForm(FormPage &page, Workspace &, FieldBindings &bindings)
     bindings.bind(
         mode, QStringLiteral("patroni.synchronous_mode"), PostgresPage::tr("Change the synchronous mode"),
         [](auto &project) -> auto & { return project.patroni.synchronousMode; });
+}
 
-    form->addFold(PostgresPage::tr("When a replica takes over"));
+void addFailoverFields(Form *form, FieldBindings &bindings)
+{
     auto *lag = new SizeField;
     form->addField(QStringLiteral("patroni.maximum_lag_on_failover"), PostgresPage::tr("Lag for failover, at most"),
                    lag, PostgresPage::tr("A replica that is further behind does not become leader by itself."));

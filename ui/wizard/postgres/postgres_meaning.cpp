@@ -89,19 +89,6 @@ Meaning lostWrites(const Project &project)
     return {};
 }
 
-Meaning restarts(const Project &project)
-{
-    const std::size_t members = project.withRole(Role::Postgres).size();
-    QString text = PostgresPage::tr("Restarting a replica ends the reading connections on it and nothing else; no "
-                                    "failover happens.");
-    if (project.patroni.synchronousMode == SynchronousMode::Strict && members == 2)
-        text += QLatin1Char(' ')
-                + PostgresPage::tr("With two members and strict mode, writes wait until the replica is back.");
-    else if (project.patroni.synchronousMode != SynchronousMode::Off && members > 2)
-        text += QLatin1Char(' ') + PostgresPage::tr("Another replica becomes the synchronous one.");
-    return {PostgresPage::tr("If a replica restarts"), text, {}};
-}
-
 Meaning later(const Project &project)
 {
     QStringList fixed{PostgresPage::tr("cluster name"), PostgresPage::tr("major version"),
@@ -122,7 +109,7 @@ Meaning later(const Project &project)
 
 std::vector<Meaning> postgresMeanings(const Project &project, const std::optional<MemberSize> &size)
 {
-    return {leaderDies(project), lostWrites(project), restarts(project), memory(project, size), later(project)};
+    return {leaderDies(project), lostWrites(project), memory(project, size), later(project)};
 }
 
 } // namespace howdah::ui

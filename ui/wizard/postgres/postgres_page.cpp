@@ -1,35 +1,37 @@
 #include "ui/wizard/postgres/postgres_page.h"
 
+#include "core/project/file/customized_keys.h"
 #include "ui/document/field_bindings.h"
 #include "ui/document/finding_messages.h"
 #include "ui/widgets/forms/meaning_card.h"
-#include "ui/wizard/postgres/databases_form.h"
 #include "ui/wizard/postgres/parameters_card.h"
 #include "ui/wizard/postgres/passwords_card.h"
 #include "ui/wizard/postgres/postgres_meaning.h"
 #include "ui/wizard/postgres/sections.h"
 
-#include <QVBoxLayout>
-
 namespace howdah::ui {
 
 PostgresPage::PostgresPage(Workspace &workspace, QWidget *parent)
-    : FormPage(tr("PostgreSQL"), tr("What runs on the database hosts. Nothing is changed on any host before Deploy."),
-               parent),
+    : FormPage(tr("PostgreSQL"), {}, parent),
       workspace_(workspace),
       bindings_(new FieldBindings(workspace.document, this)),
+      parameters_(new ParametersCard(workspace)),
       meaning_(new MeaningCard(tr("What this means")))
 {
-    addClusterForm(*this, workspace, *bindings_);
-    addPackagesForm(*this, workspace, *bindings_);
-    addDataForm(*this, workspace, *bindings_);
-    addDatabasesForm(*this, workspace.document, *bindings_);
-    addPatroniForm(*this, workspace, *bindings_);
-    parameters_ = new ParametersCard(workspace);
-    addToColumn(parameters_);
-    passwords_ = new PasswordsCard(workspace);
-    addToColumn(passwords_);
-    addSystemForm(*this, workspace, *bindings_);
+    Form *form = addForm({});
+    addVersionFields(form, workspace, *bindings_);
+    addDataDirectoryField(form, workspace, *bindings_);
+    addClientNetworksField(form, workspace, *bindings_);
+    addSynchronousModeField(form, *bindings_);
+    addExtensionFields(form, *bindings_);
+    addDatabasesField(form, workspace.document);
+
+    advanced(tr("Parameters"))->addWideField(QStringLiteral("postgres.parameters"), parameters_);
+    advanced(tr("Passwords"))->addWide(new PasswordsCard(workspace));
+    addFailoverFields(advanced(tr("Failover")), *bindings_);
+    addInitializationFields(advanced(tr("Initialization")), *bindings_);
+    addPackageFields(advanced(tr("Packages")), *bindings_);
+    addSystemFields(advanced(tr("Operating system")), *bindings_);
     addSide(meaning_);
 
     connect(&workspace.document, &ProjectDocument::changed, this, [this] {
@@ -48,12 +50,15 @@ void PostgresPage::showParameter(const QString &name)
 
 void PostgresPage::showMessages()
 {
-    std::vector<std::pair<QString, FieldMessage>> parameters;
-    std::vector<std::pair<QString, FieldMessage>> others;
-    for (const auto &message : messagesOf(workspace_.document.project(), workspace_.document.openFindings()))
-        (message.first.startsWith(QLatin1String("postgres.parameters")) ? parameters : others).push_back(message);
-    parameters_->setMessages(parameters);
-    static_cast<void>(setMessages(std::move(others)));
+    const Project &project = workspace_.document.project();
+    auto messages = messagesOf(project, workspace_.document.openFindings());
+    for (auto &[field, message] : messages) {
+        // The messages about all parameters appear together below the table.
+        const QString name = field.section(QLatin1Char('.'), 2);
+        if (field.startsWith(QLatin1String("postgres.parameters")) && !message.text.contains(name))
+            message.text = QStringLiteral("%1: %2").arg(name, message.text);
+    }
+    setFieldStates(messages, customizedKeys(project));
 }
 
 void PostgresPage::showMeaning()

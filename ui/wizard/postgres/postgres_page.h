@@ -5,13 +5,11 @@
 
 namespace howdah::ui {
 
-class DatabasesCard;
 class FieldBindings;
 class MeaningCard;
 class ParametersCard;
-class PasswordsCard;
 
-/// What PostgreSQL and Patroni shall be: names, packages, data, databases, availability, parameters and passwords.
+/// The settings of PostgreSQL and Patroni: packages, data, databases, availability, parameters and passwords.
 class PostgresPage final : public FormPage {
     Q_OBJECT
 
@@ -27,7 +25,6 @@ private:
     Workspace &workspace_;
     FieldBindings *bindings_;
     ParametersCard *parameters_;
-    PasswordsCard *passwords_;
     MeaningCard *meaning_;
 };
 

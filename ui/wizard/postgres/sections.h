@@ -6,12 +6,18 @@
 
 namespace howdah::ui {
 
-/// The plain forms of the PostgreSQL page, each a card; they live as long as the page.
+/// The fields of the PostgreSQL page, in groups; they live as long as the page.
 
-void addClusterForm(FormPage &page, Workspace &workspace, FieldBindings &bindings);
-void addPackagesForm(FormPage &page, Workspace &workspace, FieldBindings &bindings);
-void addDataForm(FormPage &page, Workspace &workspace, FieldBindings &bindings);
-void addPatroniForm(FormPage &page, Workspace &workspace, FieldBindings &bindings);
-void addSystemForm(FormPage &page, Workspace &workspace, FieldBindings &bindings);
+void addVersionFields(Form *form, Workspace &workspace, FieldBindings &bindings);
+void addDataDirectoryField(Form *form, Workspace &workspace, FieldBindings &bindings);
+void addClientNetworksField(Form *form, Workspace &workspace, FieldBindings &bindings);
+void addSynchronousModeField(Form *form, FieldBindings &bindings);
+void addExtensionFields(Form *form, FieldBindings &bindings);
+void addDatabasesField(Form *form, ProjectDocument &document);
+
+void addInitializationFields(Form *form, FieldBindings &bindings);
+void addFailoverFields(Form *form, FieldBindings &bindings);
+void addPackageFields(Form *form, FieldBindings &bindings);
+void addSystemFields(Form *form, FieldBindings &bindings);
 
 } // namespace howdah::ui

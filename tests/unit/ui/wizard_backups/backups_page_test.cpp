@@ -2,6 +2,7 @@
 
 #include "core/project/required_secrets.h"
 #include "core/secrets/memory_secret_store.h"
+#include "tests/support/ui/form_checks.h"
 #include "tests/support/ui/samples.h"
 #include "ui/document/secrets/secret_field.h"
 #include "ui/wizard/backups/backups_meaning.h"
@@ -12,8 +13,10 @@
 
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 #include <QTest>
 
 namespace howdah::test {
@@ -44,6 +47,13 @@ struct Shown {
         }
         return nullptr;
     }
+    void choose(const QString &repository) const
+    {
+        auto *type = qobject_cast<QComboBox *>(editor("backup.type"));
+        type->setCurrentText(repository);
+        Q_EMIT type->activated(type->currentIndex());
+    }
+    [[nodiscard]] QString chosen() const { return qobject_cast<QComboBox *>(editor("backup.type"))->currentText(); }
     [[nodiscard]] bool says(const QString &text) const
     {
         for (const QLabel *label : page->findChildren<QLabel *>()) {
@@ -163,15 +173,137 @@ TEST(BucketTrial, ClosingThePageEndsAWorkerThatWaits)
     EXPECT_TRUE(shown.workspace->interaction->questions().empty());
 }
 
-TEST(BucketTrial, OtherSettingsMakeTheResultOld)
+TEST(BackupsPage, AwsS3AsksOnlyForBucketRegionAndCredentials)
+{
+    const Shown shown(newProject());
+    shown.choose("AWS S3");
+    for (const char *field : {"backup.s3.bucket", "backup.s3.region", "backup.s3.credentials"})
+        EXPECT_TRUE(shown.editor(field)->isVisible()) << field;
+    for (const char *field : {"backup.s3.endpoint", "backup.s3.port", "backup.s3.uri_style", "backup.s3.ca_file"})
+        EXPECT_FALSE(shown.editor(field)->isVisible()) << field;
+    EXPECT_EQ(scrollRange(*shown.page), 0);
+    QTest::keyClicks(shown.editor("backup.s3.bucket"), "backups");
+    QTest::keyClicks(shown.editor("backup.s3.region"), "cn-north-1");
+    EXPECT_EQ(shown.project().backup.s3.endpoint, "s3.cn-north-1.amazonaws.com.cn");
+    EXPECT_EQ(shown.chosen(), "AWS S3");
+    for (const Finding &finding : shown.workspace->document.findings())
+        EXPECT_FALSE(finding.field.startsWith("backup")) << finding.text.toStdString();
+    EXPECT_FALSE(foldTitled(*shown.page, "Advanced settings")->isChecked());
+}
+
+TEST(BackupsPage, OtherStorageRevealsTheEndpointAndKeepsIt)
 {
     const Shown shown(sampleProject());
+    EXPECT_EQ(shown.chosen(), "AWS S3");
+    shown.choose("Other S3-compatible storage");
+    EXPECT_TRUE(shown.editor("backup.s3.endpoint")->isVisible());
+    EXPECT_FALSE(shown.workspace->document.isModified());
+    QTest::keyClicks(shown.editor("backup.s3.region"), "x");
+    EXPECT_EQ(shown.project().backup.s3.endpoint, sampleProject().backup.s3.endpoint);
+    shown.workspace->document.undoStack()->undo();
+    EXPECT_TRUE(shown.editor("backup.s3.endpoint")->isVisible());
+    EXPECT_EQ(scrollRange(*shown.page), 0);
+}
+
+TEST(BackupsPage, AnAwsEndpointWithOtherSettingsHidesNothing)
+{
+    Project project = sampleProject();
+    project.backup.s3.uriStyle = S3UriStyle::Path;
+    const Shown shown(project);
+    EXPECT_EQ(shown.chosen(), "Other S3-compatible storage");
+    shown.choose("AWS S3");
+    EXPECT_TRUE(shown.project() == sampleProject());
+    shown.workspace->document.undoStack()->undo();
+    EXPECT_EQ(shown.chosen(), "Other S3-compatible storage");
+}
+
+TEST(BackupsPage, AResultMovesNoButtonAndFitsBelowThePassphraseCard)
+{
+    const Shown shown(sampleProject());
+    const QSize belowCard = laptopPage - QSize(0, 130);
+    EXPECT_EQ(scrollRange(*shown.page, belowCard), 0);
+    auto *card = shown.page->findChild<BucketCard *>();
+    auto *button = card->findChild<QPushButton *>();
+    const auto place = [&] {
+        settle();
+        return QRect(button->mapTo(shown.page.get(), QPoint()), button->size());
+    };
+    const QRect before = place();
+    button->click();
+    EXPECT_EQ(place(), before);
+    ASSERT_TRUE(waitUntil([&] { return card->trial().result().has_value(); }));
+    EXPECT_EQ(place(), before);
+    EXPECT_EQ(scrollRange(*shown.page, belowCard), 0);
+    shown.workspace->document.edit("Bucket", {}, [](Project &project) { project.backup.s3.bucket = "Not A Name"; });
+    EXPECT_EQ(place(), before);
+}
+
+TEST(BucketTrial, IsNotRepeatedWithAHalfTypedEntry)
+{
+    const Shown shown(sampleProject());
+    ASSERT_TRUE(QTest::qWaitForWindowActive(shown.page.get()));
     auto &trial = shown.page->findChild<BucketCard *>()->trial();
     trial.start();
-    ASSERT_TRUE(waitUntil([&] { return !trial.isRunning(); }));
-    EXPECT_FALSE(trial.isStale());
-    shown.workspace->document.edit("Region", {}, [](Project &project) { project.backup.s3.region = "eu-west-1"; });
-    EXPECT_TRUE(shown.says("The settings are others since the test."));
+    ASSERT_TRUE(waitUntil([&] { return trial.result().has_value(); }));
+    QWidget *bucket = shown.editor("backup.s3.bucket");
+    bucket->setFocus();
+    QTest::keyClicks(bucket, "2");
+    EXPECT_FALSE(shown.says("No answer from pg1"));
+    EXPECT_FALSE(QTest::qWaitFor([&] { return !trial.willRepeat(); }, 1000));
+    QTest::keyClick(bucket, Qt::Key_Return);
+    ASSERT_TRUE(waitUntil([&] { return trial.result().has_value(); }));
+    EXPECT_EQ(trial.result()->settings.s3.bucket, shown.project().backup.s3.bucket);
+}
+
+TEST(BackupsPage, ReadsAnAwsProfileIntoTheVault)
+{
+    const QTemporaryDir folder;
+    QFile file(folder.filePath("config"));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write(
+        "[profile backup]\nregion = eu-west-1\naws_access_key_id = AKIAFAKE\naws_secret_access_key = fake-secret\n"
+        "[profile sso]\nsso_session = corp\n");
+    file.close();
+    qputenv("AWS_CONFIG_FILE", file.fileName().toUtf8());
+    qputenv("AWS_SHARED_CREDENTIALS_FILE", folder.filePath("missing").toUtf8());
+    const Shown shown(newProject());
+    shown.choose("AWS S3");
+    shown.editor("backup.s3.credentials")->findChild<QPushButton *>()->click();
+    qunsetenv("AWS_CONFIG_FILE");
+    qunsetenv("AWS_SHARED_CREDENTIALS_FILE");
+    auto *menu = shown.page->findChild<QMenu *>();
+    ASSERT_NE(menu, nullptr);
+    ASSERT_EQ(menu->actions().size(), 2);
+    const ui::SecretVault &vault = shown.workspace->vault;
+    menu->actions().at(1)->trigger();
+    EXPECT_TRUE(shown.says("single sign-on"));
+    EXPECT_FALSE(vault.has(secret_name::s3Key));
+    menu->actions().at(0)->trigger();
+    menu->close();
+    EXPECT_EQ(vault.secrets().value(secret_name::s3KeySecret).reveal(), "fake-secret");
+    EXPECT_EQ(shown.project().backup.s3.endpoint, "s3.eu-west-1.amazonaws.com");
+    EXPECT_FALSE(formatProject(shown.project()).contains("AKIAFAKE") || shown.says("fake-secret"));
+}
+
+TEST(BackupsPage, EveryKeyIsEditable)
+{
+    const Shown shown(sampleProject());
+    shown.choose("Other S3-compatible storage");
+    expectEditable(
+        *shown.page, shown.workspace->document,
+        QString("backup.path backup.encrypt backup.s3.bucket backup.s3.endpoint backup.s3.port "
+                "backup.s3.region backup.s3.uri_style backup.s3.ca_file backup.s3.credentials "
+                "backup.full_schedule backup.differential_schedule backup.retain_days "
+                "backup.retain_differential backup.replicas_from_backup backup.start_from_backup backup.type")
+            .split(' '));
+    shown.choose("A directory that all hosts share");
+    EXPECT_TRUE(shown.editor("backup.path")->isVisible());
+    expectEditable(*shown.page, shown.workspace->document, {"backup.path"});
+}
+
+TEST(BackupsPage, ShowingAProjectChangesNothing)
+{
+    expectShowingChangesNothing<BackupsPage>();
 }
 
 TEST(BackupsMeaning, TheWindowFollowsFromTheRetention)

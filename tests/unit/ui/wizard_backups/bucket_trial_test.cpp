@@ -90,5 +90,26 @@ TEST(BucketTrial, WithoutADatabaseHostThereIsNoneToTestFrom)
     EXPECT_TRUE(says(card, "no PostgreSQL host yet"));
 }
 
+TEST(BucketTrial, ACorrectedSecretClearsTheFailureAndRepeatsTheTest)
+{
+    Tried tried(refusal("SignatureDoesNotMatch"));
+    const BackupSettings &backup = tried.workspace->document.project().backup;
+    ASSERT_TRUE(tried.workspace->knowledge.isRefused(backup));
+    tried.workspace->vault.set(QLatin1String(secret_name::s3KeySecret), Secret(QByteArray("corrected")));
+    EXPECT_FALSE(tried.workspace->knowledge.isRefused(backup));
+    EXPECT_FALSE(says(tried.card, "does not work"));
+    EXPECT_TRUE(waitUntil([&] { return tried.card.trial().result().has_value(); }));
+    EXPECT_FALSE(tried.card.trial().willRepeat());
+}
+
+TEST(BucketTrial, AnotherProjectIsNotTestedUnasked)
+{
+    Tried tried(refusal("SignatureDoesNotMatch"));
+    Project other = sampleProject();
+    other.id = newProject().id;
+    tried.workspace->document.reset(other, {});
+    EXPECT_FALSE(tried.card.trial().result() || tried.card.trial().willRepeat());
+}
+
 } // namespace
 } // namespace howdah::test

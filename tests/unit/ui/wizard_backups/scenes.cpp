@@ -1,6 +1,8 @@
 #include "tests/unit/ui/wizard_backups/scenes.h"
 
+#include "core/project/aws_s3.h"
 #include "core/project/required_secrets.h"
+#include "tests/support/ui/form_checks.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/wizard_backups/recorded_host.h"
 #include "ui/wizard/backups/backups_page.h"
@@ -41,6 +43,7 @@ Scene pageScene(const QString &name, const std::function<std::shared_ptr<ui::Wor
                 if (also)
                     also(*page);
                 if (scrolled > 0) {
+                    openAllFolds(*page);
                     auto *bar = page->findChild<QScrollArea *>()->verticalScrollBar();
                     QObject::connect(bar, &QScrollBar::rangeChanged, bar, [bar, scrolled](int, int most) {
                         bar->setValue(static_cast<int>(most * scrolled));
@@ -80,6 +83,25 @@ Project sharedDirectory()
     return project;
 }
 
+Project otherStorage()
+{
+    Project project = sampleProject();
+    project.backup.s3.endpoint = "minio.example.net";
+    project.backup.s3.uriStyle = S3UriStyle::Path;
+    return project;
+}
+
+/// AWS S3 was just chosen in a new project.
+std::shared_ptr<ui::Workspace> awsChosen()
+{
+    std::shared_ptr<ui::Workspace> workspace = workspaceFor(newProject());
+    workspace->document.edit("AWS S3", {}, [](Project &project) {
+        project.backup.type = RepositoryType::S3;
+        project.backup.s3 = asAwsS3({});
+    });
+    return workspace;
+}
+
 void tryNow(ui::BackupsPage &page)
 {
     auto &trial = page.findChild<ui::BucketCard *>()->trial();
@@ -96,18 +118,20 @@ std::vector<Scene> backupsScenes()
         pageScene("backups-normal", [] { return plain(sampleProject()); }),
         pageScene(
             "backups-normal-end", [] { return plain(sampleProject()); }, 1),
+        pageScene("backups-aws-new", &awsChosen),
+        pageScene("backups-other-s3", [] { return plain(otherStorage()); }),
         pageScene("backups-shared", [] { return plain(sharedDirectory()); }),
         pageScene("backups-broken", [] { return plain(brokenProject()); }),
         pageScene(
             "backups-broken-end", [] { return plain(brokenProject()); }, 1),
         pageScene(
-            "backups-skewed", [] { return skewed(sampleProject()); }, 0.7, &tryNow),
+            "backups-skewed", [] { return skewed(sampleProject()); }, 0, &tryNow),
         pageScene(
             "backups-twelve", [] { return plain(twelveHosts()); }, 1),
         pageScene(
-            "backups-failed", [] { return plain(sampleProject()); }, 0.7, &tryNow),
+            "backups-failed", [] { return plain(sampleProject()); }, 0, &tryNow),
         pageScene(
-            "backups-waits", [] { return asking(sampleProject()); }, 0.7, &tryNow),
+            "backups-waits", [] { return asking(sampleProject()); }, 0, &tryNow),
     };
 }
 

@@ -1,5 +1,6 @@
 #include "ui/wizard/network/network_page.h"
 
+#include "tests/support/ui/form_checks.h"
 #include "tests/support/ui/samples.h"
 #include "tests/support/ui/scene.h"
 #include "ui/widgets/data_role.h"
@@ -15,6 +16,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>
+#include <QTableView>
 #include <QTest>
 #include <QTextEdit>
 
@@ -92,6 +94,7 @@ TEST(NetworkPage, AnEvenNumberOfVotersIsRefused)
     NetworkPage page(*workspace);
     page.show();
     EXPECT_FALSE(workspace->document.hasProblems());
+    ASSERT_TRUE(page.reveal("hosts.etcd"));
     QCheckBox *pg3 = box(page, "pg3 votes in etcd");
     ASSERT_NE(pg3, nullptr);
     QTest::mouseClick(pg3, Qt::LeftButton, {}, QPoint(8, pg3->height() / 2));
@@ -181,9 +184,53 @@ TEST(NetworkPage, ALoneBalancerIsNotCalledTheOnlyWayIn)
 {
     const auto workspace = workspaceFor(sampleProject());
     const NetworkPage page(*workspace);
+    openAllFolds(page);
     EXPECT_TRUE(says(page, "so does every connection through it"));
     EXPECT_TRUE(says(page, "connect to a member directly"));
     EXPECT_FALSE(says(page, "only way in"));
+}
+
+TEST(NetworkPage, FitsALaptopScreen)
+{
+    Project usual = sampleProject();
+    usual.haproxy = {};
+    Project unfinished = usual;
+    unfinished.hosts.resize(2); // its problems are resolved before the page is visited
+    const auto workspace = workspaceFor(unfinished);
+    NetworkPage page(*workspace);
+    workspace->document.edit("Hosts", {}, [&](Project &project) { project = usual; });
+    answerAll(*workspace);
+    EXPECT_EQ(scrollRange(page), 0);
+    EXPECT_FALSE(foldTitled(page, "Advanced settings")->isChecked());
+}
+
+TEST(NetworkPage, EveryKeyIsEditable)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    NetworkPage page(*workspace);
+    page.resize(laptopPage);
+    page.show();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&page));
+    auto *table = page.findChild<QTableView *>();
+    ASSERT_EQ(table->model()->rowCount(), 7);
+    for (int row = 0; row < 7; ++row) {
+        const QModelIndex cell = table->model()->index(row, PortModel::Port);
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(cell).center());
+        QWidget *editor = table->indexWidget(cell);
+        ASSERT_NE(editor, nullptr) << "one click opens the editor";
+        QTest::keyClicks(editor, QString::number(6000 + row));
+        QTest::keyClick(editor, Qt::Key_Return);
+        settle();
+        EXPECT_EQ(valueInFile(workspace->document.project(), PortModel::fieldOf(row)), QString::number(6000 + row));
+    }
+    expectEditable(page, workspace->document,
+                   {"security.tls", "security.plain_clients", "security.names", "security.firewall",
+                    "haproxy.stats_bind", "haproxy.stats_user"});
+}
+
+TEST(NetworkPage, ShowingAProjectChangesNothing)
+{
+    expectShowingChangesNothing<NetworkPage>();
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "tests/unit/ui/wizard_network/scenes.h"
 
+#include "tests/support/ui/form_checks.h"
 #include "tests/support/ui/samples.h"
 #include "ui/wizard/network/network_page.h"
 
@@ -22,6 +23,7 @@ Scene pageScene(const QString &name, const std::function<Project()> &project, bo
                 keep = workspace;
                 auto *page = new ui::NetworkPage(*workspace);
                 if (scrolled > 0) {
+                    openAllFolds(*page);
                     auto *bar = page->findChild<QScrollArea *>()->verticalScrollBar();
                     QObject::connect(bar, &QScrollBar::rangeChanged, bar, [bar, scrolled](int, int most) {
                         bar->setValue(static_cast<int>(most * scrolled));

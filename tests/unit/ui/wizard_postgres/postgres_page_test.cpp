@@ -1,5 +1,6 @@
 #include "ui/wizard/postgres/postgres_page.h"
 
+#include "tests/support/ui/form_checks.h"
 #include "tests/support/ui/samples.h"
 
 #include <gtest/gtest.h>
@@ -9,7 +10,9 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QSpinBox>
+#include <QTableView>
 #include <QTest>
 #include <QWheelEvent>
 
@@ -34,7 +37,15 @@ struct Shown {
     {
         for (const ui::Form *form : page->findChildren<ui::Form *>()) {
             if (QWidget *found = form->editor(QLatin1String(field)))
-                return qobject_cast<Editor *>(found);
+                return qobject_cast<Editor *>(found->focusProxy() != nullptr ? found->focusProxy() : found);
+        }
+        return nullptr;
+    }
+    template <typename Button> [[nodiscard]] Button *button(const QString &text) const
+    {
+        for (Button *one : page->findChildren<Button *>()) {
+            if (one->text() == text && one->isVisible())
+                return one;
         }
         return nullptr;
     }
@@ -48,40 +59,40 @@ struct Shown {
     }
 };
 
-TEST(PostgresPage, TypingANameIsOneStepOfUndo)
+TEST(PostgresPage, TypingAValueIsOneStepOfUndo)
 {
     const Shown shown(sampleProject());
-    auto *name = shown.editor<QLineEdit>("cluster");
-    ASSERT_NE(name, nullptr);
-    name->selectAll();
-    QTest::keyClicks(name, "orders");
-    EXPECT_EQ(shown.project().cluster, "orders");
+    auto *parent = shown.editor<QLineEdit>("postgres.data_parent");
+    ASSERT_NE(parent, nullptr);
+    parent->selectAll();
+    QTest::keyClicks(parent, "/srv");
+    EXPECT_EQ(shown.project().postgres.dataParent, "/srv");
     shown.workspace->document.undoStack()->undo();
-    EXPECT_EQ(shown.project().cluster, "prod");
-    EXPECT_EQ(name->text(), "prod");
+    EXPECT_EQ(shown.project().postgres.dataParent, "/data1");
+    EXPECT_EQ(parent->text(), "/data1");
 }
 
 TEST(PostgresPage, AChangeElsewhereLeavesTheCursorAlone)
 {
     const Shown shown(sampleProject());
-    auto *name = shown.editor<QLineEdit>("cluster");
-    name->setFocus();
-    name->setText("orders");
-    name->setCursorPosition(3);
+    auto *parent = shown.editor<QLineEdit>("postgres.data_parent");
+    parent->setFocus();
+    parent->setText("/orders");
+    parent->setCursorPosition(4);
     shown.workspace->document.edit("Port", {}, [](Project &project) { project.postgres.port = 5433; });
-    EXPECT_EQ(name->cursorPosition(), 3);
-    QTest::keyClicks(name, "x");
-    EXPECT_EQ(shown.project().cluster, "ordxers");
+    EXPECT_EQ(parent->cursorPosition(), 4);
+    QTest::keyClicks(parent, "x");
+    EXPECT_EQ(shown.project().postgres.dataParent, "/ordxers");
 }
 
 TEST(PostgresPage, ABlankAtTheEndStaysWhileOneTypes)
 {
     const Shown shown(sampleProject());
-    auto *networks = shown.editor<QPlainTextEdit>("postgres.client_networks");
+    auto *networks = shown.editor<QLineEdit>("postgres.client_networks");
     ASSERT_NE(networks, nullptr);
-    networks->moveCursor(QTextCursor::End);
-    QTest::keyClick(networks, Qt::Key_Return);
-    EXPECT_EQ(networks->toPlainText(), "10.2.0.0/16\n");
+    networks->end(false);
+    QTest::keyClicks(networks, ", ");
+    EXPECT_EQ(networks->text(), "10.2.0.0/16, ");
     QTest::keyClicks(networks, "10.3.0.0/16");
     EXPECT_EQ(shown.project().postgres.clientNetworks, (QStringList{"10.2.0.0/16", "10.3.0.0/16"}));
 }
@@ -90,17 +101,17 @@ TEST(PostgresPage, AnotherProjectIsShownWhole)
 {
     const Shown shown(sampleProject());
     Project other = newProject();
-    other.cluster = "other";
+    other.postgres.dataParent = "/other";
     other.patroni.ttl = 45;
     shown.workspace->document.reset(other, {});
-    EXPECT_EQ(shown.editor<QLineEdit>("cluster")->text(), "other");
+    EXPECT_EQ(shown.editor<QLineEdit>("postgres.data_parent")->text(), "/other");
     EXPECT_EQ(shown.editor<QSpinBox>("patroni.ttl")->value(), 45);
 }
 
 TEST(PostgresPage, FindingsStandAtTheirFields)
 {
     const Shown shown(brokenProject());
-    EXPECT_TRUE(shown.says("\"Orders Prod\" is not a cluster name"));
+    EXPECT_TRUE(shown.says("shared_buffers") && foldTitled(*shown.page, "Parameters")->isChecked());
     EXPECT_TRUE(shown.says("\"10.2.0.0/33\" is not a network"));
     EXPECT_TRUE(shown.says("less than Patroni's minimum"));
 }
@@ -140,7 +151,7 @@ TEST(PostgresPage, AFieldIsRevealedByItsName)
     const Shown shown(sampleProject());
     shown.page->activateWindow();
     EXPECT_TRUE(shown.page->reveal("postgres.client_networks[1]"));
-    EXPECT_TRUE(shown.editor<QPlainTextEdit>("postgres.client_networks")->hasFocus());
+    EXPECT_TRUE(shown.editor<QLineEdit>("postgres.client_networks")->hasFocus());
     EXPECT_FALSE(shown.page->reveal("haproxy.stats_bind"));
 }
 
@@ -153,6 +164,136 @@ TEST(PostgresPage, TheWheelChangesNothingThatIsOnlyPassed)
                       Qt::NoScrollPhase, false);
     QApplication::sendEvent(ttl, &wheel);
     EXPECT_EQ(shown.project().patroni.ttl, 30);
+}
+
+TEST(PostgresPage, FitsALaptopScreen)
+{
+    Project usual = sampleProject();
+    usual.postgres.databases.resize(1);
+    const Shown shown(usual);
+    answerAll(*shown.workspace);
+    EXPECT_EQ(scrollRange(*shown.page), 0) << "with PostGIS and TimescaleDB";
+    shown.workspace->document.edit("Empty", {}, [](Project &project) { project.postgres = {}; });
+    EXPECT_EQ(scrollRange(*shown.page), 0) << "with the messages of a new project";
+}
+
+TEST(PostgresPage, AFoldOpensForANonDefaultValueAndOnlyTheUserClosesIt)
+{
+    const Shown shown(sampleProject());
+    ui::ProjectDocument &document = shown.workspace->document;
+    const auto *ttl = shown.editor<QSpinBox>("patroni.ttl");
+    EXPECT_FALSE(foldTitled(*shown.page, "Advanced settings")->isChecked());
+    document.edit("ttl", {}, [](Project &project) { project.patroni.ttl = 45; });
+    EXPECT_TRUE(ttl->isVisible());
+    EXPECT_FALSE(shown.editor<QLineEdit>("packages.proxy")->isVisible()) << "other topics stay closed";
+    document.undoStack()->undo();
+    EXPECT_TRUE(ttl->isVisible());
+    document.undoStack()->redo();
+    foldTitled(*shown.page, "Failover")->click();
+    document.edit("Other", {}, [](Project &project) { project.postgres.dataParent = "/srv"; });
+    EXPECT_FALSE(ttl->isVisible());
+    document.edit("ttl", {}, [](Project &project) { project.patroni.ttl = 5; });
+    EXPECT_TRUE(ttl->isVisible()) << "a problem opens it again";
+}
+
+TEST(PostgresPage, ARevealedFieldIsUnfoldedAndInView)
+{
+    const Shown shown(sampleProject());
+    shown.page->resize(laptopPage);
+    settle();
+    ASSERT_TRUE(shown.page->reveal("os.time_sync"));
+    settle();
+    EXPECT_FALSE(shown.editor<QCheckBox>("os.time_sync")->visibleRegion().isEmpty());
+}
+
+TEST(PostgresPage, ShowsTheVersionThatTheHostsWouldInstall)
+{
+    const Shown shown(sampleProject());
+    const auto *version = shown.editor<QComboBox>("postgres.version");
+    EXPECT_EQ(version->currentText(), "Automatic");
+    answerAll(*shown.workspace);
+    EXPECT_EQ(version->currentText(), "17 (automatic)");
+    HostFacts older = *shown.workspace->knowledge.facts("pg3");
+    older.os.versionId = "12";
+    shown.workspace->knowledge.setAnswer("pg3", older);
+    EXPECT_EQ(version->currentText(), "Automatic (hosts differ: 17, 15)");
+    EXPECT_FALSE(shown.workspace->document.isModified());
+}
+
+TEST(PostgresPage, OffersThePrivateSubnetOfTheHosts)
+{
+    Project project = sampleProject();
+    project.hosts[1].address = "203.0.113.5";
+    const Shown shown(project);
+    for (const char *host : {"pg1", "pg2"}) {
+        HostFacts facts;
+        facts.subnets = {"172.17.0.0/16", "10.1.0.0/24", "203.0.113.0/24"};
+        shown.workspace->knowledge.setAnswer(host, facts);
+    }
+    EXPECT_FALSE(shown.workspace->document.isModified());
+    auto *offer = shown.button<QPushButton>("Add 10.1.0.0/24");
+    ASSERT_NE(offer, nullptr);
+    offer->click();
+    EXPECT_EQ(shown.editor<QLineEdit>("postgres.client_networks")->text(), "10.2.0.0/16, 10.1.0.0/24");
+    EXPECT_FALSE(offer->isEnabled());
+}
+
+TEST(PostgresPage, ShowsWhatPostgisCreatesAndLetsTheUserExcludeIt)
+{
+    const Shown shown(sampleProject());
+    auto *fuzzy = shown.button<QCheckBox>("fuzzystrmatch");
+    auto *geocoder = shown.button<QCheckBox>("postgis_tiger_geocoder");
+    ASSERT_TRUE(fuzzy != nullptr && geocoder != nullptr);
+    EXPECT_TRUE(shown.says("search_path"));
+    fuzzy->click();
+    EXPECT_FALSE(geocoder->isChecked());
+    EXPECT_EQ(shown.project().postgres.postgisExclude, (QStringList{"fuzzystrmatch", "postgis_tiger_geocoder"}));
+    geocoder->click();
+    EXPECT_TRUE(fuzzy->isChecked());
+    EXPECT_TRUE(shown.project() == sampleProject());
+    shown.button<QCheckBox>("PostGIS")->click();
+    EXPECT_FALSE(fuzzy->isVisible());
+}
+
+TEST(PostgresPage, NamesTheTimescaleEdition)
+{
+    const Shown shown(sampleProject());
+    EXPECT_TRUE(shown.says("Apache 2 Edition"));
+    shown.workspace->document.edit("Source", {},
+                                   [](Project &project) { project.packages.source = PackageSource::Custom; });
+    EXPECT_FALSE(shown.says("Apache 2 Edition"));
+}
+
+TEST(PostgresPage, EveryKeyIsEditable)
+{
+    Project project = sampleProject();
+    project.packages.source = PackageSource::Custom;
+    project.os.upgrade = true;
+    const Shown shown(project);
+    expectEditable(*shown.page, shown.workspace->document,
+                   QString("postgres.version postgres.first_leader postgres.data_parent postgres.client_networks "
+                           "postgres.data_checksums postgres.locale postgres.extensions postgres.postgis_exclude "
+                           "packages.source packages.repository.definition packages.repository.key_file "
+                           "packages.repository.names packages.repository.bin_dir packages.repository.user "
+                           "packages.proxy packages.folder packages.extra patroni.synchronous_mode "
+                           "patroni.maximum_lag_on_failover patroni.ttl patroni.loop_wait patroni.retry_timeout "
+                           "os.upgrade os.allow_reboot os.time_sync")
+                       .split(' '));
+
+    auto *databases = shown.editor<QTableView>("postgres.databases");
+    ASSERT_TRUE(shown.page->reveal("postgres.databases"));
+    QTest::mouseClick(databases->viewport(), Qt::LeftButton, {},
+                      databases->visualRect(databases->model()->index(0, 0)).center());
+    ASSERT_NE(databases->findChild<QLineEdit *>(), nullptr) << "one click opens the editor";
+
+    shown.page->showParameter("work_mem");
+    ASSERT_TRUE(shown.page->focusWidget()->isVisible());
+    EXPECT_NE(shown.button<QPushButton>("&Set this one"), nullptr);
+}
+
+TEST(PostgresPage, ShowingAProjectChangesNothing)
+{
+    expectShowingChangesNothing<PostgresPage>();
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "tests/unit/ui/wizard_postgres/scenes.h"
 
+#include "tests/support/ui/form_checks.h"
 #include "tests/support/ui/samples.h"
 #include "ui/wizard/postgres/postgres_page.h"
 
@@ -22,6 +23,7 @@ Scene pageScene(const QString &name, const std::function<Project()> &project, bo
                 keep = workspace;
                 auto *page = new ui::PostgresPage(*workspace);
                 if (scrolled > 0) {
+                    openAllFolds(*page);
                     auto *bar = page->findChild<QScrollArea *>()->verticalScrollBar();
                     QObject::connect(bar, &QScrollBar::rangeChanged, bar, [bar, scrolled](int, int most) {
                         bar->setValue(static_cast<int>(most * scrolled));
@@ -29,6 +31,13 @@ Scene pageScene(const QString &name, const std::function<Project()> &project, bo
                 }
                 return page;
             }};
+}
+
+void reportSubnet(ui::Workspace &workspace)
+{
+    HostFacts facts = *workspace.knowledge.facts("pg1");
+    facts.subnets = {"10.1.0.0/24"};
+    workspace.knowledge.setAnswer("pg1", facts);
 }
 
 Project vendorProject()
@@ -51,7 +60,7 @@ std::vector<Scene> postgresScenes()
     return {
         pageScene(
             "postgres-empty", [] { return newProject(); }, false),
-        pageScene("postgres-normal", &sampleProject, true),
+        pageScene("postgres-normal", &sampleProject, true, 0, &reportSubnet),
         pageScene("postgres-normal-middle", &sampleProject, true, 0.5),
         pageScene("postgres-normal-end", &sampleProject, true, 1),
         pageScene("postgres-vendor", &vendorProject, true),

@@ -23,7 +23,7 @@ const QLabel *labelSaying(const QWidget &form, const QString &text)
     return nullptr;
 }
 
-TEST(Form, AnEmptyFieldIsNotBlamedBeforeSomebodyWasInIt)
+TEST(Form, ARequiredEmptyFieldIsAWarningUntilItWasVisited)
 {
     ui::Form form;
     auto *name = new QLineEdit;
@@ -33,7 +33,7 @@ TEST(Form, AnEmptyFieldIsNotBlamedBeforeSomebodyWasInIt)
     const QLabel *message = labelSaying(form, "no name");
     ASSERT_NE(message, nullptr);
     const ui::Tokens &tokens = ui::tokensOf(form.palette());
-    EXPECT_EQ(message->palette().color(QPalette::WindowText), tokens.muted);
+    EXPECT_EQ(message->palette().color(QPalette::WindowText), tokens.warn.text);
     QFocusEvent left(QEvent::FocusOut);
     QCoreApplication::sendEvent(name, &left);
     EXPECT_EQ(message->palette().color(QPalette::WindowText), tokens.problem.text);
