@@ -20,6 +20,7 @@ struct SecretQuestion {
     QString host;
     QString
         what; ///< "passphrase of ~/.ssh/id_ed25519", "password of admin", "sudo password of admin", or the server's own prompt
+    QString reason{}; ///< why key authentication failed before this question, as a sentence; may be empty
 };
 
 /// The one door for questions to a person. Called from worker threads; blocks until answered, or until whoever asks is to stop: that is

@@ -144,7 +144,8 @@ std::optional<Secret> TerminalInteraction::askSecret(const SecretQuestion &quest
     const std::scoped_lock lock(mutex_);
     if (!mayAsk_)
         return std::nullopt;
-    return promptSecret(QStringLiteral("%1: %2").arg(question.host, question.what), stop);
+    const QString prompt = QStringLiteral("%1: %2").arg(question.host, question.what);
+    return promptSecret(question.reason.isEmpty() ? prompt : question.reason + QLatin1Char('\n') + prompt, stop);
 }
 
 } // namespace howdah::ctl

@@ -70,6 +70,7 @@ Result<> Authentication::run()
         code = tryAll(methods);
         if (code == SSH_AUTH_DENIED)
             break;
+        rejectedKeys_.clear(); // this factor was accepted
     }
     if (code == SSH_AUTH_SUCCESS)
         return {};
@@ -146,7 +147,8 @@ int Authentication::tryUnlocked(Identity &identity)
     if (const int code = tryCertificate(identity); !goesOn(code))
         return code;
     tried_ << QStringLiteral("key %1").arg(shown(identity.path));
-    return drive([&] { return ssh_userauth_publickey(session_.raw(), nullptr, identity.key.get()); });
+    return noteIfRejected(identity,
+                          drive([&] { return ssh_userauth_publickey(session_.raw(), nullptr, identity.key.get()); }));
 }
 
 // A certificate beside the key, as ssh(1) finds it: the server may trust its authority and know no single key.
@@ -170,7 +172,7 @@ int Authentication::tryLocked(Identity &identity)
         const int code = drive([&] { return ssh_userauth_try_publickey(session_.raw(), nullptr, offer.get()); });
         if (code != SSH_AUTH_SUCCESS) {
             tried_ << QStringLiteral("key %1").arg(shown(identity.path));
-            return code;
+            return noteIfRejected(identity, code);
         }
     }
     const QString question = RemoteText::tr("passphrase of %1").arg(shown(identity.path));
@@ -257,7 +259,8 @@ std::optional<Secret> Authentication::ask(const QString &what)
     if (patience_.stopped())
         return std::nullopt;
     const auto before = std::chrono::steady_clock::now();
-    std::optional<Secret> answer = interaction_.askSecret({session_.endpoint().name, what}, patience_.token());
+    std::optional<Secret> answer =
+        interaction_.askSecret({session_.endpoint().name, what, keyFailure()}, patience_.token());
     addTime(before);
     return answer;
 }
@@ -268,11 +271,30 @@ std::optional<Secret> Authentication::askOnce(const QString &key, const QString 
         return std::nullopt;
     const auto before = std::chrono::steady_clock::now();
     std::optional<Secret> answer = answers_.get(key, patience_.token(), [&] {
-        return interaction_.askSecret({session_.endpoint().name, what}, patience_.token());
+        return interaction_.askSecret({session_.endpoint().name, what, keyFailure()}, patience_.token());
     });
     // Also for whoever waits for the answer to another host's question.
     addTime(before);
     return answer;
+}
+
+int Authentication::noteIfRejected(const Identity &identity, int code)
+{
+    if (code == SSH_AUTH_DENIED)
+        rejectedKeys_ << shown(identity.path);
+    return code;
+}
+
+QString Authentication::keyFailure() const
+{
+    const Endpoint &endpoint = session_.endpoint();
+    if (!rejectedKeys_.isEmpty())
+        return RemoteText::tr("%1 rejected the SSH key %2 for user %3.")
+            .arg(endpoint.name, rejectedKeys_.join(QStringLiteral(", ")), endpoint.user);
+    if (identities_.empty() && config_.identityFiles.size() == 1)
+        return RemoteText::tr("The SSH key file %1 is missing or is not a readable private key.")
+            .arg(shown(config_.identityFiles.first()));
+    return {};
 }
 
 // A server does not say why it refuses a key. But one in FIPS mode has also turned down that key's curve for the exchange, which all others take.
@@ -290,8 +312,10 @@ tl::unexpected<Error> Authentication::refused(int methods) const
     const Endpoint &endpoint = session_.endpoint();
     const QString tried =
         tried_.isEmpty() ? RemoteText::tr("nothing, there is no key") : tried_.join(QStringLiteral(", "));
-    const QString what = RemoteText::tr("%1 does not let %2 in; tried: %3; the server offers: %4.")
-                             .arg(endpoint.text(), endpoint.user, tried, methodNames(methods));
+    QString what = RemoteText::tr("%1 does not let %2 in; tried: %3; the server offers: %4.")
+                       .arg(endpoint.text(), endpoint.user, tried, methodNames(methods));
+    if (const QString failure = keyFailure(); !failure.isEmpty())
+        what.prepend(failure + QLatin1Char(' '));
     if (mayBeRefusedByFips())
         return fail(ErrorKind::Auth, what,
                     RemoteText::tr("The host seems to be in FIPS mode, which takes no Ed25519 key. Make another one "

@@ -39,6 +39,8 @@ private:
     std::optional<Secret> ask(const QString &what);
     std::optional<Secret> askOnce(const QString &key, const QString &what); ///< for all hosts that want the same
     template <typename Call> int drive(Call call) { return session_.drive(SSH_AUTH_AGAIN, patience_, call); }
+    int noteIfRejected(const Identity &identity, int code); ///< returns `code`
+    [[nodiscard]] QString keyFailure() const;               ///< one sentence; empty if no key file has failed
     [[nodiscard]] bool mayBeRefusedByFips() const;
     [[nodiscard]] tl::unexpected<Error> refused(int methods) const;
     [[nodiscard]] tl::unexpected<Error> broken(int code) const;
@@ -50,6 +52,7 @@ private:
     Patience &patience_;
     std::vector<Identity> identities_;
     QStringList tried_;
+    QStringList rejectedKeys_;
 };
 
 } // namespace howdah::ssh

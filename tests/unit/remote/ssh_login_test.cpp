@@ -33,6 +33,7 @@ TEST_F(SshLoginTest, aRefusalSaysWhatWasTriedAndWhatIsOffered)
     EXPECT_THAT(text(made), AllOf(HasSubstr("does not let " + sshd().user().toStdString() + " in"),
                                   HasSubstr("tried: key "), HasSubstr("/stranger;"),
                                   HasSubstr("the server offers: publickey"), HasSubstr("authorized_keys")));
+    EXPECT_THAT(text(made), AllOf(HasSubstr("rejected the SSH key "), HasSubstr("/stranger for user ")));
 }
 
 class FipsLoginTest : public SshTest {

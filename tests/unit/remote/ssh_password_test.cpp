@@ -34,6 +34,18 @@ TEST_F(SshPasswordTest, aPasswordIsAskedForAndAWrongOneAskedAgain)
     EXPECT_EQ(interaction->secrets.front().what, QStringLiteral("password of admin"));
 }
 
+TEST_F(SshPasswordTest, thePromptNamesAKeyFileThatIsMissing)
+{
+    const PasswordServer server(PasswordServer::Method::Password, hostKey());
+    HostAddress address = sshd().address();
+    address.port = server.port();
+    address.keyFile = sshd().path(QStringLiteral("mistyped"));
+    interaction->accepts = true;
+    EXPECT_FALSE(connect(address));
+    ASSERT_EQ(interaction->secrets.size(), 1);
+    EXPECT_THAT(interaction->secrets.front().reason.toStdString(), HasSubstr("mistyped is missing"));
+}
+
 TEST_F(SshPasswordTest, reconnectingDoesNotAskForThePasswordAgain)
 {
     const PasswordServer server(PasswordServer::Method::Password, hostKey());

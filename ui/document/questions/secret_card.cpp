@@ -49,7 +49,9 @@ SecretCard::SecretCard(QWidget *parent)
 
 void SecretCard::ask(const SecretQuestion &question, const QString &place)
 {
-    const QString headline = tr("%1 asks for the %2.").arg(question.host, question.what);
+    const QString request = tr("%1 asks for the %2.").arg(question.host, question.what);
+    const QString headline = question.reason.isEmpty() ? request : question.reason + QLatin1Char(' ') + request;
+    card_->setTone(question.reason.isEmpty() ? Tone::Accent : Tone::Warn);
     card_->setHeadline(place.isEmpty() ? headline : tr("%1  ·  question %2").arg(headline, place));
     card_->setDetail(tr("It is kept in memory while this window is open, and never written to the project file."));
     field_->setAccessibleName(question.what);
