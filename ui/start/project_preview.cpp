@@ -80,6 +80,7 @@ ProjectPreview::ProjectPreview(QWidget *parent)
 
     auto *head = new QHBoxLayout;
     head->setSpacing(8);
+    head->addStrut(std::max(20, QFontMetrics(nameFont()).height()));
     head->addWidget(icon_);
     head->addWidget(name_, 1);
     head->addWidget(state_);
@@ -129,7 +130,7 @@ ProjectPreview::ProjectPreview(QWidget *parent)
     buttons->addWidget(readOnly_);
     buttons->addStretch(1);
     buttons->addWidget(more_);
-    body_->addLayout(buttons);
+    body_->insertLayout(1, buttons); // above everything whose height changes when a check finishes
 
     setAccessibleName(tr("The chosen project"));
     connect(open_, &QPushButton::clicked, this, &ProjectPreview::openRequested);
@@ -191,7 +192,7 @@ void ProjectPreview::clearRows()
     grid_->setVerticalSpacing(5);
     grid_->setColumnMinimumWidth(0, labelWidth());
     grid_->setColumnStretch(1, 1);
-    body_->insertWidget(3, rows_);
+    body_->insertWidget(4, rows_);
 }
 
 void ProjectPreview::addRow(const QString &label, QWidget *value)

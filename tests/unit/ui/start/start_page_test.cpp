@@ -81,6 +81,20 @@ protected:
     std::unique_ptr<StartPage> page_;
 };
 
+TEST_F(StartPageTest, OpenStaysInPlaceWhateverThePreviewShows)
+{
+    fixture_.addSamples();
+    const QPushButton *open = button("Open");
+    QTest::qWait(0);
+    const QPoint place = open->mapTo(&page(), QPoint());
+    ASSERT_GT(list()->model()->rowCount(), 1);
+    for (int row = 0; row < list()->model()->rowCount(); ++row) {
+        list()->setCurrentIndex(list()->model()->index(row, 0));
+        QTest::qWait(0);
+        EXPECT_EQ(open->mapTo(&page(), QPoint()), place) << row;
+    }
+}
+
 TEST_F(StartPageTest, CutsNoLineInALowWindow)
 {
     page().resize(1024, 400);
