@@ -1,11 +1,13 @@
 #include "ui/wizard/disks/device_delegate.h"
 
+#include "ui/theme/tokens.h"
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/disks/device_class.h"
 
 #include <QAbstractItemView>
 #include <QComboBox>
+#include <QPainter>
 #include <QStandardItemModel>
 #include <QTimer>
 
@@ -35,6 +37,33 @@ void addDevices(QComboBox *combo, const Project &project, const Host &host, cons
 }
 
 } // namespace
+
+void DeviceDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+{
+    if (!index.flags().testFlag(Qt::ItemIsEditable) || option.widget == nullptr) {
+        CellDelegate::paint(painter, option, index);
+        return;
+    }
+    const bool isList = !index.data(HostRole).toString().isEmpty();
+    const Tokens &tokens = tokensOf(option.palette);
+    const QRect frame = option.rect.adjusted(4, 2, -4, -2);
+    painter->save();
+    painter->setRenderHint(QPainter::Antialiasing);
+    painter->setPen(option.state.testFlag(QStyle::State_Selected) ? tokens.accent.text : tokens.fieldLine);
+    painter->setBrush(tokens.base);
+    painter->drawRoundedRect(QRectF(frame).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
+    if (isList) {
+        const QPointF tip(frame.right() - 11, frame.center().y() + 3);
+        painter->setPen(Qt::NoPen);
+        painter->setBrush(tokens.muted);
+        painter->drawPolygon(QPolygonF({tip, tip + QPointF(-4, -4), tip + QPointF(4, -4)}));
+    }
+    painter->restore();
+    QStyleOptionViewItem inner = option;
+    inner.rect = frame.adjusted(0, 0, isList ? -12 : 0, 0);
+    inner.state &= ~(QStyle::State_Selected | QStyle::State_MouseOver);
+    CellDelegate::paint(painter, inner, index);
+}
 
 QWidget *DeviceDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem &option,
                                       const QModelIndex &index) const

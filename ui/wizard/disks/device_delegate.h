@@ -5,7 +5,7 @@
 
 namespace howdah::ui {
 
-/// Cells of the mount points' table; a host's cell is edited by a list of that host's devices.
+/// Cells of the mount points' table; a host's cell is a drop-down list of that host's devices.
 class DeviceDelegate final : public CellDelegate {
     Q_OBJECT
 
@@ -14,6 +14,7 @@ public:
         : CellDelegate(parent), workspace_(workspace)
     {}
 
+    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override;
     [[nodiscard]] QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &option,
                                         const QModelIndex &index) const override;
     void setEditorData(QWidget *editor, const QModelIndex &index) const override;

@@ -8,6 +8,7 @@
 #include "ui/widgets/text.h"
 #include "ui/wizard/disks/disks_page.h"
 #include "ui/wizard/disks/inside_section.h"
+#include "ui/wizard/disks/use_for_data.h"
 
 #include <QComboBox>
 #include <QGridLayout>
@@ -44,6 +45,8 @@ DeviceInspector::DeviceInspector(Workspace &workspace, QWidget *parent)
       where_(textLabel()),
       inside_(new InsideSection(workspace)),
       decision_(new QWidget),
+      useForData_(new QPushButton(tr("&Use for data"))),
+      offer_(textLabel()),
       points_(new QComboBox),
       state_(new StateIcon),
       verdict_(textLabel()),
@@ -63,6 +66,8 @@ DeviceInspector::DeviceInspector(Workspace &workspace, QWidget *parent)
     decision->setContentsMargins(0, 8, 0, 0);
     decision->setSpacing(8);
     decision->addWidget(question);
+    decision->addWidget(useForData_, 0, Qt::AlignLeft);
+    decision->addWidget(offer_);
     decision->addWidget(points_);
     decision->addLayout(sentence);
     decision->addWidget(guard_);
@@ -90,6 +95,7 @@ DeviceInspector::DeviceInspector(Workspace &workspace, QWidget *parent)
     layout->addWidget(card_);
 
     connect(points_, &QComboBox::activated, this, [this] { choose(points_->currentData().toString()); });
+    connect(useForData_, &QPushButton::clicked, this, &DeviceInspector::useForData);
     connect(leave_, &QPushButton::clicked, this, [this] { choose({}); });
     connect(guard_, &TypeToConfirm::confirmed, this, [this] { allow(true); });
     connect(withdraw_, &QPushButton::clicked, this, [this] { allow(false); });
@@ -132,6 +138,32 @@ void DeviceInspector::follow()
     showFacts(*device, *facts);
     inside_->setDevice(host->name, *device);
     showDecision(*device, classOf(*device, workspace_.document.project(), *host, *facts), *host, *facts);
+    showOffer();
+}
+
+void DeviceInspector::showOffer()
+{
+    const std::optional<DataDiskOffer> offer = dataDiskOffer(workspace_, host_, path_);
+    useForData_->setVisible(offer.has_value());
+    offer_->setVisible(offer.has_value());
+    state_->setVisible(!offer);
+    verdict_->setVisible(!offer);
+    if (!offer)
+        return;
+    const QString comma = QStringLiteral(", ");
+    QStringList lines{tr("Deploy formats these blank disks, mounts them at %1 and stores the data directory there:")
+                          .arg(offer->mountPoint),
+                      offer->devices.join(comma)};
+    if (!offer->unmatched.isEmpty())
+        lines << tr("No matching blank disk was found on %1.").arg(offer->unmatched.join(comma));
+    offer_->setText(lines.join(QLatin1Char('\n')));
+    useForData_->setAccessibleDescription(offer_->text());
+}
+
+void DeviceInspector::useForData()
+{
+    if (const std::optional<DataDiskOffer> offer = dataDiskOffer(workspace_, host_, path_))
+        workspace_.document.edit(tr("Use disks for data"), {}, [&](Project &project) { project = offer->project; });
 }
 
 void DeviceInspector::showFacts(const BlockDevice &device, const HostFacts &facts)

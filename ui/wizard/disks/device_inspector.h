@@ -33,6 +33,8 @@ private:
     void showFacts(const BlockDevice &device, const HostFacts &facts);
     void showDecision(const BlockDevice &device, DeviceClass deviceClass, const Host &host, const HostFacts &facts);
     void fillPoints(const BlockDevice &device, const Host &host, const HostFacts &facts, bool possible);
+    void showOffer();
+    void useForData();
     void choose(const QString &point);
     void allow(bool allowed);
 
@@ -46,6 +48,8 @@ private:
     QWidget *factList_ = nullptr;
     InsideSection *inside_;
     QWidget *decision_;
+    QPushButton *useForData_;
+    QLabel *offer_;
     QComboBox *points_;
     StateIcon *state_;
     QLabel *verdict_;

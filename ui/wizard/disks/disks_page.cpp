@@ -15,11 +15,13 @@
 #include "ui/wizard/disks/device_model.h"
 #include "ui/wizard/disks/mount_model.h"
 #include "ui/wizard/disks/mount_table.h"
+#include "ui/wizard/disks/use_for_data.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
+#include <QShowEvent>
 #include <QSignalBlocker>
 #include <QSplitter>
 #include <QTableView>
@@ -33,6 +35,7 @@ namespace howdah::ui {
 namespace {
 
 const auto messagesField = QStringLiteral("disks");
+constexpr int devicesValidFor = 300; // seconds
 constexpr int inspectorWidth = 340;
 constexpr int narrow = 1080; // page width below which second columns hide
 
@@ -44,9 +47,7 @@ QString keyOf(const QModelIndex &index)
 } // namespace
 
 DisksPage::DisksPage(Workspace &workspace, QWidget *parent)
-    : Page(tr("Disks"),
-           tr("Where the data live on each database host. Reading changes nothing; disks are written only in Deploy."),
-           parent),
+    : Page(tr("Disks"), tr("Disks are formatted only when you deploy."), parent),
       workspace_(workspace),
       bindings_(new FieldBindings(workspace.document, this)),
       readAt_(mutedLabel()),
@@ -207,6 +208,47 @@ void DisksPage::fitMessages()
         messages_->setMinimumHeight(std::max(0, messages_->heightForWidth(mountCard_->width() - 2)));
 }
 
+void DisksPage::selectBlankDisk()
+{
+    if (devices_->indexOf(host_, path_).isValid())
+        return;
+    for (const Host *host : workspace_.document.project().withRole(Role::Postgres)) {
+        const HostFacts *facts = workspace_.knowledge.facts(host->name);
+        if (facts == nullptr)
+            continue;
+        const BlockDevice *largest = nullptr;
+        for (const BlockDevice &device : facts->devices) {
+            if ((largest == nullptr || device.size > largest->size)
+                && devices_->indexOf(host->name, device.path).isValid()
+                && dataDiskOffer(workspace_, host->name, device.path))
+                largest = &device;
+        }
+        if (largest != nullptr) {
+            select(host->name, largest->path);
+            return;
+        }
+    }
+}
+
+void DisksPage::showEvent(QShowEvent *event)
+{
+    Page::showEvent(event);
+    if (event->spontaneous() || !workspace_.knowledge.checkedAt().isValid() || workspace_.isBusy())
+        return;
+    const Project &project = workspace_.document.project();
+    bool isOutdated = false;
+    for (const Host &host : project.hosts) {
+        const HostAnswer answer = workspace_.knowledge.answer(host.name);
+        if (host.address.isEmpty() || answer.error)
+            return; // a failed login is repeated only on request: it may prompt for a password
+        isOutdated = isOutdated
+                     || (host.has(Role::Postgres)
+                         && (!answer.facts || answer.seen.secsTo(QDateTime::currentDateTimeUtc()) > devicesValidFor));
+    }
+    if (isOutdated)
+        workspace_.check.startFacts(project);
+}
+
 void DisksPage::resizeEvent(QResizeEvent *event)
 {
     Page::resizeEvent(event);
@@ -223,6 +265,8 @@ void DisksPage::follow()
     const bool formats = project.disks.mode == DiskMode::FormatAndMount;
     filesystem_->setVisible(formats);
     alike_->setVisible(formats);
+    remove_->setVisible(!project.disks.mountPoints.isEmpty());
+    mounts_->setVisible(!project.disks.mountPoints.isEmpty());
     mountCard_->setNote(project.disks.mode == DiskMode::None ? tr("the data stay on the system disk")
                                                              : tr("the same on every database host"));
     std::vector<std::pair<QString, FieldMessage>> messages;
@@ -257,6 +301,7 @@ void DisksPage::follow()
     readAt_->setText(oldest.isValid() ? tr("read %1").arg(clockText(oldest, QDateTime::currentDateTime()))
                                       : tr("not read yet"));
     alike_->setEnabled(known && !project.disks.mountPoints.isEmpty());
+    selectBlankDisk();
     followCheck();
 }
 
@@ -268,8 +313,10 @@ void DisksPage::followCheck()
         return workspace_.knowledge.facts(host->name) != nullptr;
     });
     read_->setText(running ? tr("&Stop reading") : known ? tr("&Read devices again") : tr("&Read devices"));
-    read_->setEnabled(running || !hosts.empty());
-    read_->setToolTip(hosts.empty() ? tr("There is no database host yet.") : QString());
+    const bool hasAddress =
+        std::any_of(hosts.begin(), hosts.end(), [](const Host *host) { return !host->address.isEmpty(); });
+    read_->setEnabled(running || hasAddress);
+    read_->setToolTip(!hasAddress ? tr("There is no database host yet.") : QString());
 }
 
 void DisksPage::afterRebuild()
@@ -314,11 +361,7 @@ void DisksPage::afterRebuild()
 
 void DisksPage::chooseAlike()
 {
-    ClusterFacts facts;
-    for (const Host *host : workspace_.document.project().withRole(Role::Postgres)) {
-        if (const HostFacts *known = workspace_.knowledge.facts(host->name))
-            facts.insert(host->name, *known);
-    }
+    const ClusterFacts facts = memberFacts(workspace_);
     workspace_.document.edit(tr("Choose alike on all hosts"), {},
                              [&](Project &project) { project.hosts = ui::chooseAlike(project, facts); });
 }

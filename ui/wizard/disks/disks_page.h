@@ -31,6 +31,7 @@ public:
     void select(const QString &host, const QString &path);
 
 protected:
+    void showEvent(QShowEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
@@ -42,6 +43,7 @@ private:
     void afterRebuild();
     void chooseAlike();
     void readAgain();
+    void selectBlankDisk(); ///< the largest that can be used for data, unless a device is selected
 
     Workspace &workspace_;
     FieldBindings *bindings_;

@@ -2,6 +2,7 @@
 
 #include "ui/widgets/data_role.h"
 #include "ui/wizard/disks/device_class.h"
+#include "ui/wizard/disks/use_for_data.h"
 
 #include <algorithm>
 
@@ -165,7 +166,7 @@ int MountModel::add()
         project.disks.mountPoints << point;
         if (project.disks.mode == DiskMode::None)
             project.disks.mode = DiskMode::FormatAndMount;
-        if (project.postgres.dataParent.isEmpty())
+        if (project.postgres.dataParent.isEmpty() && !isDeployed(workspace_))
             project.postgres.dataParent = point;
     });
     return rowCount() - 1;

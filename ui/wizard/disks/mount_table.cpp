@@ -29,8 +29,11 @@ void prepare(QTableView *table, MountModel *model, Workspace &workspace)
     table->setWordWrap(false);
     table->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     table->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
-    table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::SelectedClicked
-                           | QAbstractItemView::EditKeyPressed | QAbstractItemView::AnyKeyPressed);
+    table->setEditTriggers(QAbstractItemView::EditKeyPressed | QAbstractItemView::AnyKeyPressed);
+    QObject::connect(table, &QTableView::clicked, table, [table](const QModelIndex &index) {
+        if (index.flags().testFlag(Qt::ItemIsEditable) && table->indexWidget(index) == nullptr)
+            table->edit(index);
+    });
     table->verticalHeader()->hide();
     table->verticalHeader()->setDefaultSectionSize(rowHeight);
     QHeaderView *header = table->horizontalHeader();

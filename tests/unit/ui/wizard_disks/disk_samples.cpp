@@ -68,6 +68,16 @@ Project diskProject()
     return project;
 }
 
+Project projectWithoutDisks()
+{
+    Project project = sampleProject();
+    project.disks = {};
+    project.postgres.dataParent.clear();
+    for (Host &host : project.hosts)
+        host.devices.clear();
+    return project;
+}
+
 HostFacts diskFacts(const Host &host, int number, bool dataOnSecond)
 {
     HostFacts facts = bareHost(host);

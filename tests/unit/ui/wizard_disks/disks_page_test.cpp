@@ -371,5 +371,81 @@ TEST(DisksPage, ReadingAgainAsksTheHosts)
     EXPECT_TRUE(shown.workspace->knowledge.answer("pg1").error);
 }
 
+TEST(UseForData, IsOneClickAndOneUndoStepForAllHosts)
+{
+    const Shown shown(projectWithoutDisks());
+    ASSERT_NE(shown.button("Use for data"), nullptr) << "offered without selecting a disk";
+    EXPECT_TRUE(shown.says("pg1: nvme1n1, pg2: nvme1n1, pg3: nvme1n1"));
+    shown.button("Use for data")->click();
+    EXPECT_EQ(shown.project().disks.mode, DiskMode::FormatAndMount);
+    EXPECT_EQ(shown.project().disks.mountPoints, QStringList{"/data1"});
+    EXPECT_EQ(shown.project().postgres.dataParent, "/data1");
+    for (const Host *host : shown.project().withRole(Role::Postgres))
+        EXPECT_TRUE(host->devices.value("/data1").contains("Samsung")) << host->name.toStdString();
+    EXPECT_FALSE(shown.workspace->document.hasProblems());
+    EXPECT_EQ(shown.button("Use for data"), nullptr);
+    shown.workspace->document.undoStack()->undo();
+    EXPECT_EQ(shown.project(), projectWithoutDisks());
+}
+
+TEST(UseForData, NeverTakesADiskWithData)
+{
+    const Shown shown(projectWithoutDisks());
+    shown.page->select("pg2", "/dev/nvme2n1");
+    EXPECT_EQ(shown.button("Use for data"), nullptr);
+    shown.page->select("pg1", "/dev/nvme2n1");
+    EXPECT_TRUE(shown.says("No matching blank disk was found on pg2."));
+    ASSERT_NE(shown.button("Use for data"), nullptr);
+    shown.button("Use for data")->click();
+    EXPECT_TRUE(shown.project().findHost("pg2")->devices.isEmpty());
+    EXPECT_EQ(shown.project().findHost("pg3")->devices.size(), 1);
+}
+
+TEST(UseForData, KeepsADataDirectoryThatWasSet)
+{
+    Project project = projectWithoutDisks();
+    project.postgres.dataParent = "/srv/pg";
+    const Shown shown(project);
+    ASSERT_NE(shown.button("Use for data"), nullptr);
+    shown.button("Use for data")->click();
+    EXPECT_EQ(shown.project().postgres.dataParent, "/srv/pg");
+    EXPECT_EQ(shown.project().disks.mountPoints, QStringList{"/srv/pg"});
+}
+
+TEST(UseForData, DoesNotMoveTheDataOfADeployedCluster)
+{
+    const Shown shown(projectWithoutDisks());
+    shown.workspace->setServed(true);
+    shown.page->select("pg3", "/dev/nvme1n1");
+    EXPECT_EQ(shown.button("Use for data"), nullptr);
+    shown.page->findChild<ui::MountTable *>()->model()->add();
+    EXPECT_EQ(shown.project().postgres.dataParent, "");
+}
+
+TEST(DeviceList, OpensWithOneClick)
+{
+    const Shown shown;
+    QTableView *table = shown.page->findChild<ui::MountTable *>()->hosts();
+    const QModelIndex cell = table->model()->index(0, 2);
+    QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(cell).center());
+    EXPECT_NE(qobject_cast<QComboBox *>(table->indexWidget(cell)), nullptr);
+}
+
+TEST(DeviceList, IsReadWhenThePageOpensAfterACheck)
+{
+    const Shown shown;
+    const auto reopen = [&] {
+        shown.page->hide();
+        shown.page->show();
+        return shown.workspace->check.isRunning();
+    };
+    shown.workspace->knowledge.forget({"pg3"});
+    EXPECT_FALSE(reopen()) << "the hosts were never checked";
+    shown.workspace->knowledge.setChecked(shown.project(), {});
+    EXPECT_TRUE(reopen());
+    ASSERT_TRUE(waitUntil([&] { return !shown.workspace->check.isRunning(); }));
+    EXPECT_FALSE(reopen()) << "a failed login is not repeated";
+}
+
 } // namespace
 } // namespace howdah::test

@@ -82,6 +82,7 @@ std::vector<Scene> disksScenes()
     return {
         pageScene("disks-empty", [] { return newProject(); }),
         pageScene("disks-unread", &diskProject),
+        pageScene("disks-blank", &projectWithoutDisks, &answerDisks, "pg1", "/dev/nvme1n1"),
         pageScene("disks-normal", &diskProject, &answerDisks, "pg1", "/dev/nvme1n1"),
         pageScene("disks-holds-data", &diskProject, &answerDisks, "pg2", "/dev/nvme2n1"),
         lookedInside(),
