@@ -2,6 +2,7 @@
 
 #include "ui/theme/appearance.h"
 #include "ui/window/main_window.h"
+#include "ui/wizard/hosts/host_edits.h"
 
 #include <QApplication>
 
@@ -47,7 +48,7 @@ ui::MainWindow *Windows::show(const QString &path, const QString &step)
     connect(window, &ui::MainWindow::clustersWanted, this, &Windows::showClusters);
     connect(window, &ui::MainWindow::newProjectWanted, this, [this](bool import) {
         ui::MainWindow *other = show({});
-        import ? other->importProject() : other->begin(newProject());
+        import ? other->importProject() : other->begin(ui::suggestedProject());
     });
     connect(window, &ui::MainWindow::preferencesChanged, this, [] { ui::applyTheme(ui::Preferences::stored().theme); });
     connect(window, &ui::MainWindow::labReady, this,

@@ -52,7 +52,7 @@ if(HOWDAH_BUILD_DESKTOP)
         start/local_lab.cpp start/project_delegate.cpp start/seen_text.cpp
         widgets/chip.cpp
         window/window_words.cpp
-        wizard/hosts/details/details.cpp wizard/hosts/host_cells.cpp wizard/hosts/host_list.cpp wizard/hosts/host_situation.cpp
+        wizard/hosts/details/details.cpp wizard/hosts/host_list.cpp wizard/hosts/host_situation.cpp
         wizard/hosts/reach/reach_cells.cpp wizard/hosts/reach/reach_header.cpp wizard/hosts/words.cpp
         wizard/review/plan_items.cpp)
 endif()

@@ -12,17 +12,18 @@ HostCheck::HostCheck(HostKnowledge &knowledge, TransportFactory factory, QString
     connect(&work_, &Background::runningChanged, this, &HostCheck::runningChanged);
 }
 
-void HostCheck::start(const Project &project, const PlanInputs &inputs)
+void HostCheck::start(const Project &project, const PlanInputs &inputs, const QMap<QString, Error> &skipped)
 {
-    run(project, inputs);
+    run(project, inputs, skipped);
 }
 
 void HostCheck::startFacts(const Project &project)
 {
-    run(project, std::nullopt);
+    run(project, std::nullopt, {});
 }
 
-void HostCheck::run(const Project &project, const std::optional<PlanInputs> &inputs)
+void HostCheck::run(const Project &project, const std::optional<PlanInputs> &inputs,
+                    const QMap<QString, Error> &skipped)
 {
     QStringList names;
     for (const Host &host : project.hosts)
@@ -34,10 +35,16 @@ void HostCheck::run(const Project &project, const std::optional<PlanInputs> &inp
     const auto answered = [this](const QString &host, const Result<HostFacts> &facts) {
         handOver(this, [this, host, facts] { knowledge_.setAnswer(host, facts); });
     };
+    const TransportFactory factory = [this, skipped](const HostAddress &host,
+                                                     std::stop_token stop) -> Result<std::unique_ptr<Transport>> {
+        if (skipped.contains(host.name))
+            return fail(skipped.value(host.name));
+        return connect_(host, std::move(stop));
+    };
     work_.start(
-        [this, project, inputs, answered](const std::stop_token &stop) {
+        [this, project, inputs, answered, factory](const std::stop_token &stop) {
             Outcome outcome;
-            outcome.found = survey(project, connect_, {}, {inputs.has_value(), knownHostsFile_}, answered, stop);
+            outcome.found = survey(project, factory, {}, {inputs.has_value(), knownHostsFile_}, answered, stop);
             if (!inputs || stop.stop_requested())
                 return outcome;
             const OpenConnection open = [&](const Host &host, std::stop_token token) {

@@ -14,7 +14,8 @@ public:
     HostCheck(HostKnowledge &knowledge, TransportFactory factory, QString knownHostsFile, QObject *parent = nullptr);
 
     /// Facts of every host and the whole preflight. Not while one is running.
-    void start(const Project &project, const PlanInputs &inputs);
+    /// Hosts in `skipped` are not contacted, and report the given error again.
+    void start(const Project &project, const PlanInputs &inputs, const QMap<QString, Error> &skipped = {});
     /// Facts alone: devices read again.
     void startFacts(const Project &project);
     void requestStop() { work_.requestStop(); }
@@ -30,7 +31,7 @@ private:
         Survey found;
         std::optional<PreflightReport> report;
     };
-    void run(const Project &project, const std::optional<PlanInputs> &inputs);
+    void run(const Project &project, const std::optional<PlanInputs> &inputs, const QMap<QString, Error> &skipped);
 
     HostKnowledge &knowledge_;
     TransportFactory connect_;

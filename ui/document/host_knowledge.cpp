@@ -73,6 +73,14 @@ void HostKnowledge::forget(const QStringList &hosts)
     Q_EMIT changed();
 }
 
+bool HostKnowledge::removeItems(const std::function<bool(const PreflightItem &)> &matches)
+{
+    if (std::erase_if(items_, matches) == 0)
+        return false;
+    Q_EMIT changed();
+    return true;
+}
+
 void HostKnowledge::clear()
 {
     answers_.clear();

@@ -7,6 +7,7 @@
 #include <QObject>
 #include <QSet>
 
+#include <functional>
 #include <optional>
 
 namespace howdah::ui {
@@ -48,6 +49,8 @@ public:
     [[nodiscard]] bool isRefused(const BackupSettings &repository) const { return refused_ == repository; }
     /// What was found belongs to another machine: the host was renamed, or is reached elsewhere now.
     void forget(const QStringList &hosts);
+    /// Removes the results that match. Returns whether there were any.
+    bool removeItems(const std::function<bool(const PreflightItem &)> &matches);
     void clear();
 
 Q_SIGNALS:

@@ -12,6 +12,7 @@
 #include "ui/window/project_targets.h"
 #include "ui/window/settings_dialog.h"
 #include "ui/window/status_line.h"
+#include "ui/wizard/hosts/host_edits.h"
 #include "ui/wizard/setup_view.h"
 
 #include <QAction>
@@ -25,7 +26,7 @@ void MainWindow::connectMenu()
         if (hasProject())
             Q_EMIT newProjectWanted();
         else
-            files_->begin(newProject(), false);
+            files_->begin(suggestedProject(), false);
     });
     connect(menu_->file().open, &QAction::triggered, files_, &ProjectFiles::chooseFile);
     connect(files_, &ProjectFiles::fileChosen, this, &MainWindow::openProject);

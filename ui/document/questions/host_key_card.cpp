@@ -19,6 +19,13 @@ namespace howdah::ui {
 
 namespace {
 
+/// The next host's question appears in the same place, so the second half of a double click would answer it unseen.
+class DoubleClickFilter final : public QObject {
+public:
+    using QObject::QObject;
+    bool eventFilter(QObject *, QEvent *event) override { return event->type() == QEvent::MouseButtonDblClick; }
+};
+
 /// "ssh-ed25519" as ssh-keygen prints it: "ED25519".
 QString shortType(const QString &keyType)
 {
@@ -57,6 +64,7 @@ HostKeyCard::HostKeyCard(QWidget *parent)
     for (QPushButton *button : {compareButton_, trust, leaveOut_})
         button->setAutoDefault(true); // Enter presses the one that has the focus
     compareButton_->setObjectName(QStringLiteral("compare"));
+    trust->installEventFilter(new DoubleClickFilter(trust));
     trust->setObjectName(QStringLiteral("trust"));
     leaveOut_->setObjectName(QStringLiteral("leaveOut"));
 

@@ -3,6 +3,8 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <optional>
+#include <utility>
 
 namespace howdah::ui {
 
@@ -24,20 +26,48 @@ bool matches(const QString &name, const char *pattern)
     return QRegularExpression(QLatin1String(pattern), QRegularExpression::CaseInsensitiveOption).match(name).hasMatch();
 }
 
+/// The role that a name such as "lb1" or "prod-db-2" stands for.
+std::optional<Role> roleInName(const QString &name)
+{
+    if (matches(name, R"((^|[-._])(lb|haproxy|proxy|balancer|loadbalancer)[-_]?\d*([-._]|$))"))
+        return Role::Haproxy;
+    if (matches(name, R"((^|[-._])etcd[-_]?\d*([-._]|$))"))
+        return Role::Etcd;
+    if (matches(name, R"((^|[-._])(pg|postgres|postgresql|db|database)[-_]?\d*([-._]|$))"))
+        return Role::Postgres;
+    return std::nullopt;
+}
+
+/// The row without an address that has this name, or else the first one whose role fits the name; -1 if there is none.
+int emptyRowFor(const Project &project, const QString &name)
+{
+    const std::optional<Role> role = roleInName(name);
+    int fitting = -1;
+    for (int row = 0; isRow(project, row); ++row) {
+        const Host &host = project.hosts[static_cast<std::size_t>(row)];
+        if (!host.address.isEmpty())
+            continue;
+        if (host.name == name)
+            return row;
+        if (fitting < 0 && (!role || (!host.roles.empty() && *host.roles.begin() == *role)))
+            fitting = row;
+    }
+    return fitting;
+}
+
 } // namespace
 
 std::set<Role> likelyRoles(const Project &project, const QString &name)
 {
     const std::set<Role> database = {Role::Postgres, Role::Etcd};
-    if (matches(name, R"((^|[-._])(lb|haproxy|proxy|balancer|loadbalancer)[-_]?\d*([-._]|$))"))
-        return {Role::Haproxy};
-    if (matches(name, R"((^|[-._])etcd[-_]?\d*([-._]|$))"))
-        return {Role::Etcd};
+    const std::optional<Role> named = roleInName(name);
+    if (named && *named != Role::Postgres)
+        return {*named};
     const std::size_t members = project.withRole(Role::Postgres).size();
     const std::size_t voters = project.withRole(Role::Etcd).size();
     if (members < 3)
         return voters < 3 ? database : std::set<Role>{Role::Postgres};
-    if (matches(name, R"((^|[-._])(pg|postgres|postgresql|db|database)[-_]?\d*([-._]|$))"))
+    if (named)
         return {Role::Postgres};
     return project.withRole(Role::Haproxy).size() < 2 ? std::set<Role>{Role::Haproxy} : std::set<Role>{Role::Postgres};
 }
@@ -56,14 +86,43 @@ QString freeName(const Project &project, const std::set<Role> &roles)
 
 int addHost(Project &project, const ListedHost &listed)
 {
-    Host host;
-    host.roles = likelyRoles(project, listed.name);
-    host.name = listed.name.isEmpty() ? freeName(project, host.roles) : listed.name;
+    int row = listed.address.isEmpty() ? -1 : emptyRowFor(project, listed.name);
+    if (row < 0) {
+        Host added;
+        added.roles = likelyRoles(project, listed.name);
+        added.name = listed.name.isEmpty() ? freeName(project, added.roles) : listed.name;
+        row = static_cast<int>(project.hosts.size());
+        project.hosts.push_back(added);
+    } else if (!listed.name.isEmpty()) {
+        renameHost(project, row, listed.name);
+    }
+    Host &host = project.hosts[static_cast<std::size_t>(row)];
     host.address = listed.address;
-    host.ssh.user = listed.user == project.ssh.user ? QString() : listed.user;
-    host.ssh.port = listed.port == project.ssh.port ? 0 : listed.port;
-    project.hosts.push_back(host);
-    return static_cast<int>(project.hosts.size()) - 1;
+    if (!listed.user.isEmpty() && listed.user != project.ssh.user)
+        host.ssh.user = listed.user;
+    if (listed.port != 0 && listed.port != project.ssh.port)
+        host.ssh.port = listed.port;
+    return row;
+}
+
+void addEmptyMember(Project &project)
+{
+    addHost(project, {freeName(project, {Role::Postgres}), {}, {}, 0});
+}
+
+Project suggestedProject()
+{
+    Project project = newProject();
+    for (const char *name : {"pg1", "pg2", "pg3", "lb1"})
+        addHost(project, {QLatin1String(name), {}, {}, 0});
+    return project;
+}
+
+int firstEmptyRow(const Project &project)
+{
+    const auto empty = std::find_if(project.hosts.begin(), project.hosts.end(),
+                                    [](const Host &host) { return host.address.isEmpty(); });
+    return empty == project.hosts.end() ? -1 : static_cast<int>(empty - project.hosts.begin());
 }
 
 void removeHosts(Project &project, const QList<int> &rows)

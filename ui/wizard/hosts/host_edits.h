@@ -15,8 +15,14 @@ namespace howdah::ui {
 /// "pg4", "lb2": the first such name that is free.
 [[nodiscard]] QString freeName(const Project &project, const std::set<Role> &roles);
 
-/// Returns its row. Without a name it gets a free one.
+/// Fills a suitable row that has no address yet, or appends one, and returns the row. Without a name the host gets a free one.
 int addHost(Project &project, const ListedHost &listed);
+/// Appends a PostgreSQL host with a free name and no address.
+void addEmptyMember(Project &project);
+/// A new project with the usual layout and no addresses: pg1, pg2, pg3 and lb1.
+[[nodiscard]] Project suggestedProject();
+/// The first row without an address; -1 if there is none.
+[[nodiscard]] int firstEmptyRow(const Project &project);
 void removeHosts(Project &project, const QList<int> &rows);
 void renameHost(Project &project, int row, const QString &name);
 void setRole(Project &project, int row, Role role, bool has);

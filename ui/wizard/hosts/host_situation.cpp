@@ -49,11 +49,14 @@ std::vector<HostItem> itemsOf(const Workspace &workspace, int row, const Host &h
     std::vector<HostItem> items;
     if (isFailure(answer))
         items.push_back({State::Problem, said(answer.error->what), answer.error->hint, answer.error->evidence});
-    for (const Finding &finding : findingsOf(workspace.document, row))
+    for (const Finding &finding : findingsOf(workspace.document, row)) {
+        if (host.address.isEmpty() && finding.field.endsWith(QLatin1String(".address")))
+            continue; // not typed yet
         items.push_back({finding.severity == Severity::Problem ? State::Problem : State::Warning,
                          said(finding.text),
                          finding.hint,
                          {}});
+    }
     bool clockSaid = false;
     for (const PreflightItem &item : workspace.knowledge.itemsOf(host.name)) {
         if (isFailure(answer) && item.check == QLatin1String("login"))
@@ -107,7 +110,8 @@ std::vector<Finding> findingsOf(const ProjectDocument &document, int row)
     const QString own = QStringLiteral("hosts[%1]").arg(row);
     std::vector<Finding> found;
     for (const Finding &finding : document.openFindings()) {
-        const bool isOfAll = finding.field == QLatin1String("hosts") || finding.field == QLatin1String("ssh")
+        const bool isOfAll = finding.field == QLatin1String("cluster") || finding.field == QLatin1String("hosts")
+                             || finding.field == QLatin1String("ssh")
                              || finding.field.startsWith(QLatin1String("ssh."));
         // Devices are chosen on the page of the disks, and told of there.
         const bool isOfHost = (finding.field == own || finding.field.startsWith(own + QLatin1Char('.')))
@@ -145,7 +149,7 @@ HostSituation situationOf(const Workspace &workspace, int row)
     } else if (answer.error) {
         situation.text = Tr::tr("Stopped");
     } else if (!answer.facts) {
-        situation.text = Tr::tr("Not checked");
+        situation.text = host.address.isEmpty() ? Tr::tr("No address yet") : Tr::tr("Not checked");
     } else if (workspace.knowledge.itemsOf(host.name).empty()) {
         situation.state = workspace.check.isRunning() ? State::Running : State::Waiting;
         situation.text = workspace.check.isRunning()

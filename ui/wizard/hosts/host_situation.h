@@ -28,7 +28,7 @@ constexpr qint64 clockLimit = 500; // milliseconds
 /// From the project's rules, the last check, and what is being asked right now.
 [[nodiscard]] HostSituation situationOf(const Workspace &workspace, int row);
 
-/// Findings about one host, or with `row` -1 those about the hosts as a whole and SSH in general; accepted warnings are left out.
+/// Findings about one host, or with `row` -1 those about the cluster name, the hosts as a whole and SSH in general; accepted warnings are left out.
 [[nodiscard]] std::vector<Finding> findingsOf(const ProjectDocument &document, int row);
 
 /// "pg2's clock is 3.10 s ahead; the limit is 0.50 s"; "" while it is within.

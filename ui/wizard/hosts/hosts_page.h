@@ -5,23 +5,21 @@
 #include "ui/wizard/hosts/host_list.h"
 
 #include <QPointer>
-#include <QTimer>
 
 class QPushButton;
-class QSplitter;
 
 namespace howdah::ui {
 
+class AccessForm;
+class AutomaticCheck;
 class ChangedKeyCard;
-class DesignLine;
 class DetailsCard;
-class HostModel;
-class HostsView;
+class HostTable;
 class Popover;
 class QuestionStack;
 class ReachCard;
 
-/// Who is in the cluster, how it is reached, and what was found there. Changes nothing on any host.
+/// The cluster name, the hosts and their roles, how they are reached, and what the check found. Changes nothing on any host.
 class HostsPage final : public Page {
     Q_OBJECT
 
@@ -37,9 +35,8 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent *event) override;
-    void hideEvent(QHideEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     enum class Shown { Host, Cell };
@@ -50,36 +47,27 @@ private:
     void followCheck();
     void addHost();
     void addHosts(const std::vector<ListedHost> &hosts);
-    void removeHosts(const QList<int> &rows);
     void pasteHosts();
     void openPasteDialog(const QString &text);
-    void openForm(const QModelIndex &index);
-    void openAccess(const QString &name); ///< user, key and port of this host
+    void openOptions(int row);
+    void openAccess(const QString &name); ///< the user and key that this host uses
     void showDetails();
-    void showAge();
-    void shareHeight();
-    void showAskedHost(); ///< its row is seen while a card is about it
+    void showFirstProblem();
+    void fitTable();
+    [[nodiscard]] int rowOf(const QString &name) const; ///< -1 if there is no such host
 
     Workspace &workspace_;
-    HostModel *model_;
-    DesignLine *design_;
-    HostsView *view_;
+    AutomaticCheck *automatic_;
+    AccessForm *access_;
+    HostTable *table_;
     QuestionStack *questions_;
     ChangedKeyCard *changedKey_;
     ReachCard *reach_;
     DetailsCard *details_;
-    QSplitter *halves_; ///< the table with its questions above, the rest below
-    QPushButton *add_;
-    QPushButton *paste_;
-    QPushButton *remove_;
-    QPushButton *import_;
     QPushButton *check_;
     QPointer<Popover> form_;
-    QTimer age_;
     Shown shown_ = Shown::Host;
     std::size_t hosts_ = 0;
-    bool heightsAreTheirs_ = false;
-    bool sharing_ = false;
 };
 
 } // namespace howdah::ui

@@ -5,14 +5,18 @@
 #include <QWidget>
 
 class QLineEdit;
-class QTabBar;
 
 namespace howdah::ui {
 
 class Form;
 
-/// How one host is logged in to, or all that do not say otherwise. What is empty is as ~/.ssh/config says; for one host, as it is for
-/// all. What is typed holds at once.
+/// The field with a button that selects a private key file.
+[[nodiscard]] QWidget *withKeyBrowser(QLineEdit *line);
+/// Empty for 0, which means the default port.
+[[nodiscard]] QString sshPortText(int port);
+
+/// The SSH settings that one host overrides, its cluster address, and whether it can be the leader. An empty field uses the setting
+/// for all hosts. Edits apply at once.
 class SshForm final : public QWidget {
     Q_OBJECT
 
@@ -25,10 +29,7 @@ public:
 private:
     QLineEdit *addLine(const QString &field, const QString &label, const std::function<QString(const Project &)> &value,
                        const std::function<void(Project &, const QString &)> &change);
-    QWidget *withBrowse(QLineEdit *line);
-    void browse(QLineEdit *line);
     void follow();
-    [[nodiscard]] bool isForAll() const;
     [[nodiscard]] const SshAccess &access(const Project &project) const;
     [[nodiscard]] SshAccess &access(Project &project) const;
     [[nodiscard]] QString placeholder(const QString &field) const;
@@ -41,7 +42,6 @@ private:
 
     ProjectDocument &document_;
     int row_;
-    QTabBar *scope_;
     Form *form_;
     std::vector<Line> lines_;
 };

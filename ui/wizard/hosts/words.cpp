@@ -34,18 +34,6 @@ QString portsText(int count)
     return counted(count, Tr::tr("1 port"), Tr::tr("%n ports", nullptr, count));
 }
 
-QString agoText(const QDateTime &utc, const QDateTime &now)
-{
-    const qint64 seconds = std::max<qint64>(0, utc.secsTo(now));
-    if (seconds < 60)
-        return Tr::tr("%1 s ago").arg(seconds);
-    if (seconds < 3600)
-        return Tr::tr("%1 min ago").arg(seconds / 60);
-    if (seconds < 48 * 3600)
-        return Tr::tr("%1 h ago").arg(seconds / 3600);
-    return Tr::tr("%1 d ago").arg(seconds / 86400);
-}
-
 QStringList shortNames(const QStringList &names)
 {
     if (names.size() < 2)

@@ -2,7 +2,6 @@
 
 #include "core/project/project.h"
 
-#include <QDateTime>
 #include <QString>
 
 namespace howdah::ui {
@@ -13,9 +12,6 @@ namespace howdah::ui {
 [[nodiscard]] QString problemsText(int count);
 [[nodiscard]] QString warningsText(int count);
 [[nodiscard]] QString portsText(int count);
-
-/// "28 s ago", "3 min ago".
-[[nodiscard]] QString agoText(const QDateTime &utc, const QDateTime &now);
 
 /// Names without what all of them begin with, for narrow columns: "…-01". Unchanged where that would not help.
 [[nodiscard]] QStringList shortNames(const QStringList &names);

@@ -1,7 +1,6 @@
 #include "ui/wizard/hosts/host_edits.h"
 
 #include "tests/support/ui/samples.h"
-#include "ui/wizard/hosts/design/design_chips.h"
 
 #include <gtest/gtest.h>
 
@@ -97,46 +96,25 @@ TEST(HostEdits, WhoNeverLeadsIsNotTheFirstLeader)
     EXPECT_EQ(project.hosts[2].tags, MemberTags()) << "a load balancer has none";
 }
 
-Chip chipAt(const Project &project, int place)
+TEST(HostEdits, AListFillsTheSuggestedRowsByNameAndRole)
 {
-    return designChips(project).at(place);
+    Project project = suggestedProject();
+    EXPECT_EQ(addHost(project, {"haproxy1", "10.1.0.20", {}, 0}), 3);
+    EXPECT_EQ(addHost(project, {"pg3", "10.1.0.13", {}, 0}), 2);
+    EXPECT_EQ(addHost(project, {"etcd1", "10.1.0.31", {}, 0}), 4);
+    EXPECT_EQ(addHost(project, {{}, "10.1.0.11", {}, 0}), 0);
+    EXPECT_EQ(firstEmptyRow(project), 1);
+    EXPECT_EQ(project.hosts[3].name, "haproxy1");
+    EXPECT_EQ(project.hosts[0].roles, (std::set<Role>{Role::Postgres, Role::Etcd}));
 }
 
-TEST(DesignChips, CountWhatTheDesignSurvives)
+TEST(HostEdits, AFourthMemberDoesNotTakeTheRowOfTheLoadBalancer)
 {
-    EXPECT_EQ(chipAt(sampleProject(), 0).text, "3 database hosts");
-    EXPECT_EQ(chipAt(sampleProject(), 1).text, "3 etcd members, survive 1 failure");
-    EXPECT_EQ(chipAt(twelveHosts(), 1).text, "5 etcd members, survive 2 failures");
-    EXPECT_EQ(chipAt(twelveHosts(), 2).state, State::Ok);
-}
-
-TEST(DesignChips, WarnOfAnOnlyLoadBalancer)
-{
-    const Chip chip = chipAt(sampleProject(), 2);
-    EXPECT_EQ(chip.state, State::Warning);
-    EXPECT_TRUE(chip.text.contains("lb1"));
-}
-
-TEST(DesignChips, CallAnEvenNumberOfVotersAProblem)
-{
-    const Chip chip = chipAt(brokenProject(), 1);
-    EXPECT_EQ(chip.state, State::Problem);
-    EXPECT_EQ(chip.text, "2 etcd members survive no failure; use 3");
-}
-
-TEST(DesignChips, SayThatAWarningWasAccepted)
-{
-    Project project = sampleProject();
-    project.hosts.pop_back();
-    EXPECT_FALSE(chipAt(project, 2).text.contains("accepted"));
-    project.acceptedWarnings << "no-haproxy";
-    EXPECT_TRUE(chipAt(project, 2).text.contains("accepted"));
-    EXPECT_EQ(chipAt(project, 2).state, State::Warning);
-}
-
-TEST(DesignChips, AreOneForAnEmptyProject)
-{
-    EXPECT_EQ(designChips(newProject()).size(), 1);
+    Project project = suggestedProject();
+    for (const char *name : {"db1", "db2", "db3", "db4"})
+        addHost(project, {name, name, {}, 0});
+    EXPECT_EQ(project.findHost("db4")->roles, std::set<Role>{Role::Postgres});
+    EXPECT_EQ(firstEmptyRow(project), 3);
 }
 
 } // namespace

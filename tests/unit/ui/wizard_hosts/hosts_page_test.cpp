@@ -1,10 +1,10 @@
 #include "ui/wizard/hosts/hosts_page.h"
 
 #include "tests/unit/ui/wizard_hosts/situations.h"
-#include "ui/wizard/hosts/design/findings_line.h"
 #include "ui/wizard/hosts/details/details_card.h"
-#include "ui/wizard/hosts/group_header.h"
-#include "ui/wizard/hosts/host_cells.h"
+#include "ui/wizard/hosts/findings_line.h"
+#include "ui/wizard/hosts/host_edits.h"
+#include "ui/wizard/hosts/host_table.h"
 #include "ui/wizard/hosts/paste_hosts_dialog.h"
 #include "ui/wizard/hosts/popover.h"
 
@@ -20,6 +20,7 @@
 #include <QSignalSpy>
 #include <QTableView>
 #include <QTest>
+#include <QToolButton>
 
 namespace howdah::test {
 namespace {
@@ -29,16 +30,15 @@ using namespace ui;
 struct HostsPageTest : testing::Test {
     std::unique_ptr<Workspace> workspace = workspaceFor(sampleProject());
     std::unique_ptr<HostsPage> page = std::make_unique<HostsPage>(*workspace);
-    QTableView *table = page->findChild<QTableView *>("hosts");
+    HostTable *table = page->findChild<HostTable *>();
     QTableView *reach = page->findChild<QTableView *>("reach");
 
     HostsPageTest()
     {
-        page->resize(1200, 780);
+        page->resize(1170, 620);
         page->show();
         page->activateWindow();
         static_cast<void>(QTest::qWaitForWindowActive(page.get()));
-        table->setFocus();
     }
     ~HostsPageTest() override
     {
@@ -51,78 +51,126 @@ struct HostsPageTest : testing::Test {
         return page->findChild<T *>(QLatin1String(name));
     }
     void click(const char *name) const { QTest::mouseClick(child<QPushButton>(name), Qt::LeftButton); }
-    void choose(int row, HostColumn column) const
+    template <typename T = QWidget> [[nodiscard]] T *named(const QString &name) const
     {
-        table->setCurrentIndex(table->model()->index(row, static_cast<int>(column)));
+        for (T *one : page->findChildren<T *>()) {
+            if (one->accessibleName() == name)
+                return one;
+        }
+        ADD_FAILURE() << "nothing is named " << name.toStdString();
+        return nullptr;
+    }
+    [[nodiscard]] QLineEdit *option(const char *name) const
+    {
+        return page->findChild<Popover *>()->findChild<QLineEdit *>(QLatin1String(name));
+    }
+    void openOptions(const QString &host) const { named<QPushButton>("SSH and options of " + host)->click(); }
+    void paste(const QString &text) const
+    {
+        QApplication::clipboard()->setText(text);
+        table->focusAddress(0);
+        QTest::keyClick(editor(), Qt::Key_V, Qt::ControlModifier);
     }
     [[nodiscard]] const Project &project() const { return workspace->document.project(); }
     [[nodiscard]] QLineEdit *editor() const { return qobject_cast<QLineEdit *>(QApplication::focusWidget()); }
     void undo() const { workspace->document.undoStack()->undo(); }
 };
 
-TEST_F(HostsPageTest, KeepsAnAddressThatWasChosenFromTheList)
+TEST_F(HostsPageTest, ANewClusterNeedsOnlyANameAUserAndFourAddresses)
 {
-    choose(1, HostColumn::Address);
-    table->edit(table->currentIndex());
-    ASSERT_NE(editor(), nullptr);
-    editor()->setText("db2.example.net"); // as a completer does
-    QTest::keyClick(editor(), Qt::Key_Return);
-    EXPECT_TRUE(waitUntil([&] { return project().hosts[1].address == "db2.example.net"; }));
+    workspace->document.reset(suggestedProject(), {});
+    page->setFocus();
+    EXPECT_EQ(page->findChild<FindingsLine *>()->text(), "");
+    EXPECT_TRUE(named("Status of lb1: No address yet")->isVisible());
+    const auto type = [](const QString &text, Qt::Key then) {
+        ASSERT_NE(QApplication::focusWidget(), nullptr);
+        QTest::keyClicks(QApplication::focusWidget(), text);
+        QTest::keyClick(QApplication::focusWidget(), then);
+    };
+    type("shop", Qt::Key_Tab);
+    type("admin", Qt::Key_Tab);
+    for (int skipped = 0; skipped < 4; ++skipped) // key file, Browse, port, jump host
+        type({}, Qt::Key_Tab);
+    type("10.1.0.11", Qt::Key_Return);
+    type("10.1.0.12", Qt::Key_Tab);
+    type("10.1.0.13", Qt::Key_Tab);
+    type("10.1.0.20", Qt::Key_Return);
+    EXPECT_TRUE(child<QPushButton>("check")->hasFocus());
+    EXPECT_EQ(project().cluster, "shop");
+    EXPECT_EQ(project().ssh.user, "admin");
+    EXPECT_EQ(project().findHost("pg2")->address, "10.1.0.12");
+    EXPECT_EQ(project().findHost("lb1")->address, "10.1.0.20");
+    EXPECT_FALSE(workspace->document.hasProblems());
 }
 
-TEST_F(HostsPageTest, AddsAHostAndAsksForItsNameAndAddress)
+TEST_F(HostsPageTest, CheckGoesToAMissingAddressFirst)
+{
+    workspace->document.reset(suggestedProject(), {});
+    table->focusAddress(0);
+    QTest::keyClicks(editor(), "10.1.0.11");
+    page->toggleCheck();
+    EXPECT_EQ(project().hosts[0].address, "10.1.0.11");
+    EXPECT_FALSE(workspace->check.isRunning());
+    EXPECT_EQ(editor(), named("Address of pg2"));
+}
+
+TEST_F(HostsPageTest, AddHostAddsAReplicaAndAsksForItsAddress)
 {
     click("add");
     ASSERT_EQ(project().hosts.size(), 5U);
-    EXPECT_EQ(project().hosts[4].name, "lb2");
-    ASSERT_NE(editor(), nullptr);
-    QTest::keyClicks(editor(), "proxy2\t");
-    EXPECT_EQ(project().hosts[4].name, "proxy2");
-    ASSERT_NE(editor(), nullptr);
-    QTest::keyClicks(editor(), "192.0.2.21");
+    EXPECT_EQ(project().hosts[4].roles, std::set<Role>{Role::Postgres});
+    ASSERT_EQ(editor(), named("Address of pg4"));
+    QTest::keyClicks(editor(), "10.1.0.14");
+    EXPECT_EQ(project().hosts[4].address, "") << "not while it is being typed";
     QTest::keyClick(editor(), Qt::Key_Return);
-    EXPECT_TRUE(waitUntil([&] { return project().hosts[4].address == "192.0.2.21"; }));
+    EXPECT_EQ(project().hosts[4].address, "10.1.0.14");
 }
 
-TEST_F(HostsPageTest, DeleteRemovesAndUndoBringsBack)
+TEST_F(HostsPageTest, RemovingARowKeepsWhatIsBeingTypedInAnother)
 {
-    choose(1, HostColumn::Name);
-    QTest::keyClick(table, Qt::Key_Delete);
+    table->focusAddress(3);
+    QTest::keyClicks(editor(), "10.1.0.99");
+    named<QToolButton>("Remove pg2")->click();
     ASSERT_EQ(project().hosts.size(), 3U);
     EXPECT_EQ(project().hosts[1].name, "pg3");
+    EXPECT_EQ(named<QLineEdit>("Address of lb1")->text(), "10.1.0.99");
+    undo();
     undo();
     EXPECT_EQ(project(), sampleProject());
 }
 
-TEST_F(HostsPageTest, TheMouseRemovesAHostToo)
+TEST_F(HostsPageTest, ResultsDisturbNoTypingAndMoveNoControl)
 {
-    choose(1, HostColumn::Name);
-    click("remove");
-    ASSERT_EQ(project().hosts.size(), 3U);
-    EXPECT_EQ(project().hosts[1].name, "pg3");
-    ASSERT_EQ(table->actions().size(), 1);
-    table->actions().first()->trigger(); // of the context menu
-    EXPECT_EQ(project().hosts.size(), 2U);
+    auto *name = named<QLineEdit>("Name of host 1");
+    const QWidget *remove = named("Remove lb1");
+    const QPoint place = remove->mapTo(page.get(), QPoint());
+    name->setFocus();
+    name->selectAll();
+    QTest::keyClicks(name, "half");
+    answerMixed(*workspace);
+    workspace->document.edit("x", {}, [](Project &p) { p.hosts[1].roles.erase(Role::Etcd); });
+    QTest::qWait(0);
+    EXPECT_NE(page->findChild<FindingsLine *>()->text(), "");
+    EXPECT_EQ(remove->mapTo(page.get(), QPoint()), place);
+    EXPECT_EQ(editor(), name);
+    EXPECT_EQ(name->text(), "half");
+    QTest::keyClick(name, Qt::Key_Escape);
+    QTest::keyClick(name, Qt::Key_Return);
+    EXPECT_EQ(project().hosts[0].name, "pg1");
 }
 
-TEST_F(HostsPageTest, NewsFromAHostDoNotDisturbTyping)
+TEST_F(HostsPageTest, FourHostsAndTheirResultsNeedNoScrolling)
 {
-    choose(0, HostColumn::Name);
-    QTest::keyClick(table, Qt::Key_F2);
-    ASSERT_NE(editor(), nullptr);
-    QTest::keyClicks(editor(), "half a na");
-    QLineEdit *typing = editor();
     answerMixed(*workspace);
-    EXPECT_EQ(editor(), typing);
-    EXPECT_EQ(typing->text(), "half a na");
-    QTest::keyClick(typing, Qt::Key_Escape);
-    EXPECT_EQ(project(), sampleProject());
+    QTest::qWait(0);
+    EXPECT_EQ(page->size(), QSize(1170, 620));
+    EXPECT_EQ(table->verticalScrollBar()->maximum(), 0);
+    EXPECT_EQ(reach->verticalScrollBar()->maximum(), 0);
 }
 
 TEST_F(HostsPageTest, PastesAListAtOnce)
 {
-    QApplication::clipboard()->setText("pg4 192.0.2.14\nlb2 192.0.2.22\n");
-    QTest::keyClick(table, Qt::Key_V, Qt::ControlModifier);
+    paste("pg4 192.0.2.14\nlb2 192.0.2.22\n");
     ASSERT_EQ(project().hosts.size(), 6U);
     EXPECT_EQ(project().hosts[5].roles, std::set<Role>{Role::Haproxy});
     undo();
@@ -131,11 +179,9 @@ TEST_F(HostsPageTest, PastesAListAtOnce)
 
 TEST_F(HostsPageTest, AListWithErrorsIsShownBeforeAnythingIsAdded)
 {
-    QApplication::clipboard()->setText("pg4 192.0.2.14\npg5 not/one\n");
-    QTest::keyClick(table, Qt::Key_V, Qt::ControlModifier);
+    paste("pg4 192.0.2.14\npg5 not/one\n");
     auto *dialog = page->findChild<PasteHostsDialog *>();
     ASSERT_NE(dialog, nullptr);
-    EXPECT_EQ(project().hosts.size(), 4U);
     const auto *preview = dialog->findChild<QListWidget *>();
     ASSERT_EQ(preview->count(), 2);
     EXPECT_TRUE(preview->item(0)->text().startsWith("Line 2:"));
@@ -143,25 +189,26 @@ TEST_F(HostsPageTest, AListWithErrorsIsShownBeforeAnythingIsAdded)
     EXPECT_EQ(project(), sampleProject());
 }
 
-TEST_F(HostsPageTest, RolesAreTickedInAPopover)
+TEST_F(HostsPageTest, ARoleIsOneClick)
 {
-    choose(3, HostColumn::Roles);
-    QTest::keyClick(table, Qt::Key_Return);
-    auto *etcd = child<QCheckBox>("etcd");
-    ASSERT_NE(etcd, nullptr);
+    auto *etcd = named<QCheckBox>("etcd on lb1");
+    ASSERT_TRUE(etcd->isVisible());
     etcd->click();
     EXPECT_TRUE(project().hosts[3].has(Role::Etcd));
     undo();
     EXPECT_FALSE(etcd->isChecked());
-    EXPECT_FALSE(child<QCheckBox>("leader")->isEnabled()) << "lb1 has no database";
-    QTest::keyClick(etcd, Qt::Key_Escape);
-    EXPECT_EQ(QApplication::focusWidget(), table);
+}
+
+TEST_F(HostsPageTest, TheJumpHostUnfoldsWhenItIsSet)
+{
+    EXPECT_FALSE(child<QLineEdit>("ssh.jump_host")->isVisible());
+    workspace->document.edit("x", {}, [](Project &p) { p.ssh.jumpHost = "bastion"; });
+    EXPECT_TRUE(child<QLineEdit>("ssh.jump_host")->isVisible());
 }
 
 TEST_F(HostsPageTest, TheFirstLeaderIsChosenAmongDatabaseHosts)
 {
-    choose(1, HostColumn::Roles);
-    QTest::keyClick(table, Qt::Key_F2);
+    openOptions("pg2");
     auto *leader = child<QCheckBox>("leader");
     ASSERT_NE(leader, nullptr);
     leader->click();
@@ -170,53 +217,33 @@ TEST_F(HostsPageTest, TheFirstLeaderIsChosenAmongDatabaseHosts)
     child<QCheckBox>("never")->click();
     EXPECT_TRUE(project().hosts[1].tags.noFailover);
     EXPECT_EQ(project().firstLeader()->name, "pg1");
-    EXPECT_FALSE(leader->isEnabled()) << "it never leads";
     undo();
     EXPECT_FALSE(child<QCheckBox>("never")->isChecked());
 }
 
-TEST_F(HostsPageTest, TheFirstSshUserIsThatOfAllHosts)
-{
-    choose(1, HostColumn::Ssh);
-    QTest::keyClick(table, Qt::Key_Return);
-    QTest::keyClicks(child<QLineEdit>("ssh.user"), "deploy");
-    EXPECT_EQ(project().ssh.user, "deploy");
-    EXPECT_TRUE(project().hosts[1].ssh.user.isEmpty());
-}
-
 TEST_F(HostsPageTest, SshOfOneHostIsTypedAndUndoneInOneStep)
 {
-    workspace->document.edit("x", {}, [](Project &p) { p.ssh.key = "~/.ssh/of_all"; });
-    choose(1, HostColumn::Ssh);
-    QTest::keyClick(table, Qt::Key_Return);
-    auto *user = child<QLineEdit>("ssh.user");
-    ASSERT_NE(user, nullptr);
+    workspace->document.edit("x", {}, [](Project &p) { p.ssh.user = "admin"; });
+    openOptions("pg2");
+    QLineEdit *user = option("ssh.user");
     EXPECT_EQ(QApplication::focusWidget(), user);
+    EXPECT_EQ(user->placeholderText(), "admin, as all hosts");
+    EXPECT_EQ(option("cluster_address")->placeholderText(), "10.1.0.12");
     QTest::keyClicks(user, "deploy");
-    QTest::keyClicks(child<QLineEdit>("ssh.port"), "2222");
+    QTest::keyClicks(option("ssh.port"), "2222");
     EXPECT_EQ(project().hosts[1].ssh.user, "deploy");
     EXPECT_EQ(project().hosts[1].ssh.port, 2222);
-    EXPECT_TRUE(project().ssh.user.isEmpty());
+    EXPECT_EQ(project().ssh.user, "admin");
+    EXPECT_EQ(named<QPushButton>("SSH and options of pg2")->text(), "Custom…");
     undo();
-    EXPECT_EQ(project().hosts[1].ssh.port, 0);
-    EXPECT_EQ(child<QLineEdit>("ssh.port")->text(), "");
+    EXPECT_EQ(option("ssh.port")->text(), "");
     undo();
     EXPECT_EQ(user->text(), "");
 }
 
-TEST_F(HostsPageTest, SshDefaultsStandBehindEmptyFields)
-{
-    workspace->document.edit("x", {}, [](Project &p) { p.ssh.user = "deploy"; });
-    choose(1, HostColumn::Ssh);
-    QTest::keyClick(table, Qt::Key_Return);
-    EXPECT_EQ(child<QLineEdit>("ssh.user")->placeholderText(), "deploy, as all hosts");
-    EXPECT_EQ(child<QLineEdit>("cluster_address")->placeholderText(), "10.1.0.12");
-}
-
 TEST_F(HostsPageTest, AFormClosesWhenItsRowMayBeAnother)
 {
-    choose(1, HostColumn::Ssh);
-    QTest::keyClick(table, Qt::Key_Return);
+    openOptions("pg2");
     ASSERT_NE(page->findChild<Popover *>(), nullptr);
     workspace->document.reset(twelveHosts(), {});
     EXPECT_FALSE(page->findChild<Popover *>()->isVisible());
@@ -230,7 +257,7 @@ TEST_F(HostsPageTest, CheckFillsInWhatComesAndTurnsBack)
     EXPECT_TRUE(child<QPushButton>("check")->text().contains("St"));
     ASSERT_TRUE(waitUntil([&] { return finished.count() == 1; }));
     EXPECT_TRUE(child<QPushButton>("check")->text().contains("Check"));
-    EXPECT_EQ(table->model()->index(0, static_cast<int>(HostColumn::State)).data().toString(), "Not reached");
+    EXPECT_TRUE(named("Status of pg1: Not reached")->isVisible());
     EXPECT_TRUE(child<DetailsCard>("details")->details().items.front().text.contains("No answer from pg1"));
 }
 
@@ -258,47 +285,8 @@ TEST_F(HostsPageTest, DetailsFollowTheCellOrTheHost)
     reach->setCurrentIndex(reach->model()->index(4, 0));
     QTest::keyClick(reach, Qt::Key_Right);
     EXPECT_EQ(details->details().title, "lb1 → pg2: 1 of 2 ports blocked");
-    table->setFocus();
-    choose(1, HostColumn::Name);
+    table->focusAddress(1);
     EXPECT_EQ(details->details().title, "pg2: 1 warning");
-}
-
-/// Beside the rail of a window of 1024, 1280 and 1440 pixels, and wherever a column comes or goes.
-TEST_F(HostsPageTest, TheTableNeverScrollsSideways)
-{
-    for (int width = 968; width <= 1208; width += 12) {
-        page->resize(width, 700);
-        QTest::qWait(0);
-        EXPECT_EQ(table->horizontalScrollBar()->maximum(), 0) << width;
-    }
-}
-
-TEST_F(HostsPageTest, CopiesTheTableAsText)
-{
-    table->selectAll();
-    QTest::keyClick(table, Qt::Key_C, Qt::ControlModifier);
-    EXPECT_TRUE(QApplication::clipboard()->text().startsWith("pg1\t10.1.0.11\tFirst leader, etcd\t"));
-}
-
-TEST_F(HostsPageTest, AWarningOfTheWholeIsSaidOnce)
-{
-    const auto *lines = page->findChild<ui::FindingsLine *>();
-    workspace->document.edit("x", {}, [](Project &p) { p.hosts.resize(1); });
-    EXPECT_FALSE(lines->isVisible());
-    workspace->document.edit("x", {}, [](Project &p) { p.hosts.front().roles.erase(Role::Etcd); });
-    EXPECT_TRUE(lines->isVisible());
-}
-
-TEST_F(HostsPageTest, TheClockAndWhenAHostWasSeenAreWholeInTheSmallestWindow)
-{
-    answerMixed(*workspace);
-    page->resize(968, 560);
-    QTest::qWait(0);
-    for (const HostColumn kind : {HostColumn::System, HostColumn::Clock}) {
-        const int column = static_cast<int>(kind);
-        const QModelIndex lost = table->model()->index(2, column);
-        EXPECT_GE(table->columnWidth(column), table->sizeHintForIndex(lost).width()) << column;
-    }
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "ui/document/questions/host_key_card.h"
 #include "ui/document/questions/secret_card.h"
 #include "ui/wizard/hosts/details/changed_key_card.h"
+#include "ui/wizard/hosts/host_table.h"
 #include "ui/wizard/hosts/hosts_page.h"
 
 #include <gtest/gtest.h>
@@ -13,7 +14,6 @@
 #include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
-#include <QTableView>
 #include <QTest>
 
 namespace howdah::test {
@@ -95,12 +95,12 @@ TEST_F(QuestionsTest, EnterPressesTheFocusedButton)
     EXPECT_EQ(QApplication::focusWidget(), child<QLineEdit>("pasted"));
 }
 
-TEST_F(QuestionsTest, TheLastAnswerGivesTheFocusToTheTable)
+TEST_F(QuestionsTest, TheLastAnswerGivesTheFocusToTheCheckButton)
 {
     askHostKey();
     QTest::keyClick(child<QPushButton>("trust"), Qt::Key_Space);
     EXPECT_TRUE(waitUntil([&] { return !stack->isVisible(); }));
-    EXPECT_EQ(QApplication::focusWidget(), child<QTableView>("hosts"));
+    EXPECT_EQ(QApplication::focusWidget(), child<QPushButton>("check"));
 }
 
 TEST_F(QuestionsTest, TheSameFingerprintIsTrusted)
@@ -215,14 +215,55 @@ TEST_F(QuestionsTest, AChangedKeyCannotBeAccepted)
 
 TEST_F(QuestionsTest, AQuestionTakesNoFocusFromTyping)
 {
-    auto *table = child<QTableView>("hosts");
-    table->setFocus();
-    table->setCurrentIndex(table->model()->index(0, 0));
-    QTest::keyClick(table, Qt::Key_F2);
+    page->findChild<HostTable *>()->focusAddress(0);
     const QPointer<QWidget> typing = QApplication::focusWidget();
     ASSERT_NE(qobject_cast<QLineEdit *>(typing), nullptr);
     askHostKey();
     EXPECT_EQ(QApplication::focusWidget(), typing);
+}
+
+TEST_F(QuestionsTest, TheTrustButtonStaysInPlaceAndADoubleClickTrustsOneKey)
+{
+    questions.hostKey("pg1", "a-much-longer-name.eu-central-1.compute.internal.example.net");
+    questions.hostKey("pg2", "pg2");
+    ASSERT_TRUE(waitUntil([&] { return stack->isVisible(); }));
+    QTest::qWait(0);
+    auto *trust = child<QPushButton>("trust");
+    const QPoint place = trust->mapTo(page.get(), trust->rect().center());
+    QTest::mouseClick(trust, Qt::LeftButton);
+    EXPECT_EQ(questions.trusted(0), true);
+    ASSERT_TRUE(waitUntil([&] { return stack->host() == "pg2"; }));
+    answerMixed(*workspace);
+    QTest::qWait(0);
+    EXPECT_EQ(trust->mapTo(page.get(), trust->rect().center()), place);
+    QMouseEvent second(QEvent::MouseButtonDblClick, trust->rect().center(), place, Qt::LeftButton, Qt::LeftButton,
+                       Qt::NoModifier);
+    QApplication::sendEvent(trust, &second);
+    QTest::mouseRelease(trust, Qt::LeftButton);
+    EXPECT_EQ(workspace->interaction->questions().size(), 1U);
+    QTest::mouseClick(trust, Qt::LeftButton);
+    EXPECT_EQ(questions.trusted(1), true);
+}
+
+TEST_F(QuestionsTest, APasswordPromptNamesTheRejectedKey)
+{
+    auto *card = page->findChild<SecretCard *>();
+    card->ask({"pg1", "password of admin", "pg1 rejected the SSH key ~/.ssh/old for user admin."}, {});
+    EXPECT_TRUE(card->findChild<QFrame *>()->accessibleName().startsWith("pg1 rejected the SSH key ~/.ssh/old"));
+}
+
+TEST_F(QuestionsTest, AnotherKeyLeadsToTheSettingThatTheHostUses)
+{
+    workspace->document.edit("x", {}, [](Project &project) {
+        project.ssh.key = "~/.ssh/shared";
+        project.hosts[1].ssh.key = "~/.ssh/own";
+    });
+    for (const auto &[host, key] : {std::pair{"pg1", "~/.ssh/shared"}, std::pair{"pg2", "~/.ssh/own"}}) {
+        Q_EMIT stack->otherAccessWanted(host);
+        const auto *field = qobject_cast<QLineEdit *>(QApplication::focusWidget());
+        ASSERT_NE(field, nullptr);
+        EXPECT_EQ(field->text(), key);
+    }
 }
 
 } // namespace

@@ -1,7 +1,8 @@
 #include "tests/unit/ui/wizard_hosts/scenes.h"
 
 #include "tests/unit/ui/wizard_hosts/situations.h"
-#include "ui/wizard/hosts/host_cells.h"
+#include "ui/wizard/hosts/host_edits.h"
+#include "ui/wizard/hosts/host_table.h"
 #include "ui/wizard/hosts/hosts_page.h"
 #include "ui/wizard/hosts/paste_hosts_dialog.h"
 
@@ -63,14 +64,9 @@ void chooseReach(ui::HostsPage &page, int row, int column)
 }
 
 /// The form belongs to what is laid out: it comes when the page has its size.
-void openLater(ui::HostsPage &page, ui::HostColumn column)
+void openOptionsLater(Stage &, ui::HostsPage &page)
 {
-    QTimer::singleShot(10, &page, [&page, column] {
-        QTableView *hosts = table(page, "hosts");
-        const QModelIndex index = hosts->model()->index(1, static_cast<int>(column));
-        hosts->setCurrentIndex(index);
-        Q_EMIT hosts->doubleClicked(index);
-    });
+    QTimer::singleShot(10, &page, [&page] { Q_EMIT page.findChild<ui::HostTable *>()->optionsRequested(1); });
 }
 
 } // namespace
@@ -90,7 +86,7 @@ std::vector<Scene> hostsScenes()
         scene("unreached", sample,
               [](Stage &stage, ui::HostsPage &page) {
                   answerMixed(*stage.workspace);
-                  table(page, "hosts")->setCurrentIndex(table(page, "hosts")->model()->index(2, 0));
+                  page.findChild<ui::HostTable *>()->setCurrentRow(2);
               }),
         scene("running", sample,
               [](Stage &stage, ui::HostsPage &) {
@@ -120,8 +116,8 @@ std::vector<Scene> hostsScenes()
                        {}});
               }),
         scene("broken", brokenProject, [](Stage &, ui::HostsPage &) {}),
-        scene("roles", sample, [](Stage &, ui::HostsPage &page) { openLater(page, ui::HostColumn::Roles); }),
-        scene("ssh", sample, [](Stage &, ui::HostsPage &page) { openLater(page, ui::HostColumn::Ssh); }),
+        scene("suggested", ui::suggestedProject, [](Stage &, ui::HostsPage &) {}),
+        scene("ssh", sample, openOptionsLater),
         scene("twelve", twelveHosts, [](Stage &, ui::HostsPage &) {}),
         scene("twelve-ready", twelveHosts,
               [](Stage &stage, ui::HostsPage &page) {

@@ -1,11 +1,8 @@
 #include "ui/document/questions/fingerprint.h"
-#include "ui/wizard/hosts/column_widths.h"
 #include "ui/wizard/hosts/ssh_aliases.h"
 #include "ui/wizard/hosts/words.h"
 
 #include <gtest/gtest.h>
-
-#include <numeric>
 
 namespace howdah::test {
 namespace {
@@ -45,23 +42,6 @@ TEST(Fingerprint, CannotBeComparedWithSomethingElse)
     for (const QString &text : {QString(), QString("yes"), shown.left(30), shown + "AAAA",
                                 QString("MD5:16:27:ac:a5:76:28:2d:36:63:1b:56:4d:eb:df:a6:48")})
         EXPECT_EQ(matchFingerprint(text, shown), FingerprintMatch::Unreadable) << text.toStdString();
-}
-
-TEST(ColumnWidths, FillTheTable)
-{
-    const std::vector<ColumnWish> wishes = {{100, 60}, {200, 80}, {50, 50}};
-    for (const int available : {190, 250, 350, 351, 1000}) {
-        const std::vector<int> widths = columnWidths(wishes, available);
-        EXPECT_EQ(std::accumulate(widths.begin(), widths.end(), 0), available);
-        for (std::size_t i = 0; i < widths.size(); ++i)
-            EXPECT_GE(widths[i], wishes[i].minimum) << available;
-    }
-}
-
-TEST(ColumnWidths, NeverFallBelowTheirMinimum)
-{
-    EXPECT_EQ(columnWidths({{100, 60}, {200, 80}}, 40), (std::vector<int>{60, 80}));
-    EXPECT_TRUE(columnWidths({}, 100).empty());
 }
 
 TEST(ShortNames, LoseWhatTheyShareAtABorderOfWords)

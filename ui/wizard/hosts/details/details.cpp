@@ -86,8 +86,10 @@ Details hostDetails(const Workspace &workspace, int row)
         situation.state};
     details.items = situation.items;
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    if (answer.error && answer.seen.isValid())
-        details.note = Tr::tr("What the table shows was seen %1.").arg(clockText(answer.seen, now));
+    if (host.address.isEmpty())
+        details.note = Tr::tr("Enter the address of this host, or remove its row. You can also paste a list of hosts.");
+    else if (answer.error && answer.seen.isValid())
+        details.note = Tr::tr("Last successful connection: %1.").arg(clockText(answer.seen, now));
     else if (!answer.facts && !answer.error)
         details.note = Tr::tr("Nothing is known of this host yet. “Check hosts” asks it; nothing is changed there.");
     return details;

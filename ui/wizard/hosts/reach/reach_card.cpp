@@ -151,7 +151,7 @@ void ReachCard::arrange()
     view_->viewport()->update();
     onlyProblems_->setVisible(model_->isCompact());
     card_->setNote(model_->isCompact() && width() < 700 ? QString() : tr("ports open / ports needed"));
-    legend_->setVisible(height() >= 220 && legend_->minimumSizeHint().width() <= width());
+    legend_->setVisible(height() >= 240 && legend_->minimumSizeHint().width() <= width());
     filter();
     placeCorner();
 }

@@ -4,24 +4,25 @@
 
 #include <QWidget>
 
-class QVBoxLayout;
-
 namespace howdah::ui {
 
-/// The problems of the hosts as a whole, a line each: the sentence, and what to do. Warnings are chips above, and accepted in Review.
+class ElidedLabel;
+class StateIcon;
+
+/// The worst finding about the cluster name, the shared SSH settings or the roles. Always one line high, so that nothing below it moves.
 class FindingsLine final : public QWidget {
     Q_OBJECT
 
 public:
     explicit FindingsLine(ProjectDocument &document, QWidget *parent = nullptr);
+    [[nodiscard]] QString text() const;
 
 private:
     void follow();
-    [[nodiscard]] QWidget *lineOf(const Finding &finding);
 
     ProjectDocument &document_;
-    std::vector<Finding> shown_;
-    QVBoxLayout *lines_;
+    StateIcon *icon_;
+    ElidedLabel *text_;
 };
 
 } // namespace howdah::ui
