@@ -2,6 +2,7 @@
 
 #include "ui/document/field_bindings.h"
 #include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/forms/fold.h"
 #include "ui/wizard/hosts/ssh_form.h"
 
 #include <QGridLayout>
@@ -19,7 +20,7 @@ AccessForm::AccessForm(ProjectDocument &document, QWidget *parent)
       user_(new QLineEdit),
       key_(new QLineEdit),
       jumpHost_(new QLineEdit),
-      fold_(new QToolButton)
+      fold_(new Fold(tr("&Jump host"), jumpHost_))
 {
     grid_->setContentsMargins(0, 0, 0, 0);
     grid_->setHorizontalSpacing(12);
@@ -79,12 +80,7 @@ void AccessForm::addColumn(const QString &field, const QString &label, QLineEdit
 
 void AccessForm::addJumpHost()
 {
-    const QString label = tr("&Jump host");
-    fold_->setText(label);
-    fold_->setCheckable(true);
-    fold_->setAutoRaise(true);
-    fold_->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    fold_->setArrowType(Qt::RightArrow);
+    const QString label = fold_->text();
     fold_->setFixedHeight(fontMetrics().height() + 6);
     jumpHost_->setObjectName(QStringLiteral("ssh.jump_host"));
     jumpHost_->setAccessibleName(QString(label).remove(QLatin1Char('&')));
@@ -96,11 +92,6 @@ void AccessForm::addJumpHost()
     grid_->addWidget(fold_, 0, columns_, Qt::AlignLeft);
     grid_->addWidget(jumpHost_, 1, columns_);
     grid_->setColumnStretch(columns_++, 3);
-    jumpHost_->hide();
-    connect(fold_, &QToolButton::toggled, this, [this](bool open) {
-        fold_->setArrowType(open ? Qt::DownArrow : Qt::RightArrow);
-        jumpHost_->setVisible(open);
-    });
     connect(fold_, &QToolButton::clicked, this, [this](bool open) {
         if (open)
             jumpHost_->setFocus();
