@@ -19,10 +19,16 @@ int widestName(const Project &project)
     return static_cast<int>(width);
 }
 
-int showDryRun(const CommonOptions &common, const Plan &plan)
+int showDryRun(const CommonOptions &common, const Prepared &prepared, bool hasSummary)
 {
-    print(common.json ? QString::fromUtf8(QJsonDocument(planJson(plan)).toJson()).trimmed()
-                      : planText(plan, true).trimmed());
+    const Plan &plan = prepared.plan;
+    if (common.json) {
+        const QJsonObject json = hasSummary ? deploymentJson(prepared.project, prepared.facts, plan) : planJson(plan);
+        print(QString::fromUtf8(QJsonDocument(json).toJson()).trimmed());
+    } else {
+        print((hasSummary ? deploymentText(prepared.project, prepared.facts, plan, true) : planText(plan, true))
+                  .trimmed());
+    }
     if (!plan.blocked.empty())
         return exitCodeOf(plan.blocked.front().kind);
     return plan.isEmpty() ? Success : Pending;
@@ -59,7 +65,7 @@ int runWorkflowCommand(const Session &session, Workflow &workflow, const Workflo
     if (!prepared)
         return report(prepared.error());
     if (common.dryRun)
-        return showDryRun(common, prepared->plan);
+        return showDryRun(common, *prepared, command.hasSummary);
     if (const std::optional<int> code = command.preview(*prepared))
         return *code;
     // Only now: an unreachable cluster and a refused operation have exit codes of their own.

@@ -24,6 +24,7 @@ struct WorkflowCommand {
     bool asks = true; ///< for confirmation, unless --yes is given
     Secrets secrets = Secrets::Mask;
     MaintenanceWindow window{};
+    bool hasSummary = false; ///< --dry-run starts with the summary of a deployment
 };
 
 /// Plans, shows the preview, asks for consent, and runs with progress on stderr. Returns the exit code.

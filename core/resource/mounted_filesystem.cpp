@@ -270,6 +270,12 @@ Check MountedFilesystem::check(const HostFacts &facts) const
     return change;
 }
 
+const BlockDevice *MountedFilesystem::deviceToFormat(const HostFacts &facts) const
+{
+    const BlockDevice *found = deviceFor(*this, facts);
+    return found != nullptr && !isOurs(*this, *found) && std::holds_alternative<Change>(check(facts)) ? found : nullptr;
+}
+
 void MountedFilesystem::addToFstab(HostFacts &facts) const
 {
     const ManagedFile fstab = fstabFor(*this, facts);

@@ -50,12 +50,13 @@ int concludeDeployment(const Prepared &prepared, const Outcome &outcome, const D
     return report(error);
 }
 
-std::optional<int> previewDeployment(const CommonOptions &common, const Plan &plan)
+std::optional<int> previewDeployment(const CommonOptions &common, const Prepared &prepared)
 {
+    const Plan &plan = prepared.plan;
     if (plan.isEmpty())
         print(QStringLiteral("Nothing to do: every host is as the project wants it. Nothing was changed."));
     else if (!common.assumeYes || !plan.blocked.empty())
-        tell(planText(plan, false).trimmed());
+        tell(deploymentText(prepared.project, prepared.facts, plan, false).trimmed());
     else if (const QString notes = notesText(plan); !notes.isEmpty())
         tell(notes.trimmed());
     return plan.blocked.empty() ? std::nullopt : std::optional<int>(BlockedPlan);
@@ -94,11 +95,11 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options)
             print(workflow.nextStep());
         return code;
     };
-    return runWorkflowCommand(
-        *session, workflow,
-        {.preview = [&](const Prepared &prepared) { return previewDeployment(common, prepared.plan); },
-         .conclude = conclude,
-         .secrets = WorkflowCommand::Secrets::Complete});
+    return runWorkflowCommand(*session, workflow,
+                              {.preview = [&](const Prepared &prepared) { return previewDeployment(common, prepared); },
+                               .conclude = conclude,
+                               .secrets = WorkflowCommand::Secrets::Complete,
+                               .hasSummary = true});
 }
 
 int runUpdate(const CommonOptions &common, const UpdateOptions &options)

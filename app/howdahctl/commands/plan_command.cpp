@@ -26,9 +26,11 @@ int runPlan(const CommonOptions &common, const PlanOptions &options)
     lookIntoDisksToWipe(session->project(), *found, session->stop());
     const Plan wanted = plan(session->project(), found->facts, *inputs);
     if (common.json)
-        print(QString::fromUtf8(QJsonDocument(planJson(wanted)).toJson(QJsonDocument::Indented)).trimmed());
+        print(QString::fromUtf8(QJsonDocument(deploymentJson(session->project(), found->facts, wanted)).toJson())
+                  .trimmed());
     else
-        print((planText(wanted, options.diff).trimmed() + QLatin1Char('\n') + settingsText(settingsSeen(found->facts)))
+        print((deploymentText(session->project(), found->facts, wanted, options.diff)
+               + settingsText(settingsSeen(found->facts)))
                   .trimmed());
     if (!wanted.blocked.empty())
         return BlockedPlan;

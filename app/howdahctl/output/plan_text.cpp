@@ -80,6 +80,40 @@ QString changeText(const Change &change, bool withDiffs)
     return text + waitText(change.until);
 }
 
+QJsonObject summaryJson(const Project &project, const PlanSummary &summary)
+{
+    QJsonArray hosts;
+    for (const Host &host : project.hosts) {
+        QJsonArray roles;
+        for (const Role role : host.roles)
+            roles.append(name(role));
+        hosts.append(QJsonObject{{QStringLiteral("name"), host.name},
+                                 {QStringLiteral("address"), host.address},
+                                 {QStringLiteral("roles"), roles}});
+    }
+    QJsonArray disks;
+    for (const DiskToFormat &disk : summary.disks)
+        disks.append(QJsonObject{{QStringLiteral("host"), disk.host},
+                                 {QStringLiteral("device"), disk.device},
+                                 {QStringLiteral("size_bytes"), disk.size},
+                                 {QStringLiteral("filesystem"), disk.filesystem},
+                                 {QStringLiteral("mount_point"), disk.mountPoint},
+                                 {QStringLiteral("has_data"), disk.hasData}});
+    QJsonArray warnings;
+    for (const PlanWarning &warning : summary.warnings)
+        warnings.append(QJsonObject{{QStringLiteral("what"), warning.text}, {QStringLiteral("hint"), warning.hint}});
+    return {{QStringLiteral("headline"), summary.headline},
+            {QStringLiteral("changes"), QJsonArray::fromStringList(summary.changes)},
+            {QStringLiteral("postgres_version"), summary.postgresVersion},
+            {QStringLiteral("hosts"), hosts},
+            {QStringLiteral("disks_to_format"), disks},
+            {QStringLiteral("endpoints"), QJsonArray::fromStringList(summary.endpoints)},
+            {QStringLiteral("backups"), QJsonArray::fromStringList(summary.backups)},
+            {QStringLiteral("restarts"), QJsonArray::fromStringList(summary.restarts)},
+            {QStringLiteral("downtime"), QJsonArray::fromStringList(summary.downtime)},
+            {QStringLiteral("warnings"), warnings}};
+}
+
 } // namespace
 
 QString planText(const Plan &plan, bool withDiffs)
@@ -142,6 +176,18 @@ QJsonObject planJson(const Plan &plan)
     for (const Error &error : plan.blocked)
         blocked.append(QJsonObject{{QStringLiteral("what"), error.what}, {QStringLiteral("hint"), error.hint}});
     return QJsonObject{{QStringLiteral("steps"), steps}, {QStringLiteral("blocked"), blocked}};
+}
+
+QString deploymentText(const Project &project, const ClusterFacts &facts, const Plan &plan, bool withDiffs)
+{
+    return summaryText(summarizePlan(project, facts, plan)) + QLatin1Char('\n') + planText(plan, withDiffs);
+}
+
+QJsonObject deploymentJson(const Project &project, const ClusterFacts &facts, const Plan &plan)
+{
+    QJsonObject json = planJson(plan);
+    json.insert(QStringLiteral("summary"), summaryJson(project, summarizePlan(project, facts, plan)));
+    return json;
 }
 
 } // namespace howdah::ctl

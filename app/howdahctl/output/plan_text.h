@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/plan/plan.h"
+#include "core/plan/summary/plan_summary.h"
 
 #include <QJsonObject>
 #include <QString>
@@ -12,5 +12,11 @@ namespace howdah::ctl {
 /// What somebody should know who runs it without reading it; "" = nothing.
 [[nodiscard]] QString notesText(const Plan &plan);
 [[nodiscard]] QJsonObject planJson(const Plan &plan);
+
+/// A deployment plan: its summary, then planText().
+[[nodiscard]] QString deploymentText(const Project &project, const ClusterFacts &facts, const Plan &plan,
+                                     bool withDiffs);
+/// planJson() with the field "summary".
+[[nodiscard]] QJsonObject deploymentJson(const Project &project, const ClusterFacts &facts, const Plan &plan);
 
 } // namespace howdah::ctl

@@ -178,6 +178,13 @@ TEST_F(PlanCommand, prints_every_step_with_its_differences)
     EXPECT_TRUE(ended.out.contains("$ apt-get")) << "the command of a step";
 }
 
+TEST_F(PlanCommand, starts_with_the_summary)
+{
+    const QByteArray text = plan({}).out;
+    EXPECT_TRUE(text.startsWith("Create cluster shop\n")) << text.toStdString();
+    EXPECT_TRUE(text.left(text.indexOf("pg1/")).contains("Read/write: 10.1.0.14:5000")) << text.toStdString();
+}
+
 TEST_F(PlanCommand, prints_the_same_steps_as_json)
 {
     const Ended ended = plan({"-o", "json", "--check"});

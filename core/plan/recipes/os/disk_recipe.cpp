@@ -1,10 +1,10 @@
-#include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/os/disk_recipe.h"
 
 #include "core/plan/filesystem_id.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/recipes.h"
 #include "core/resource/act.h"
 #include "core/resource/directory.h"
-#include "core/resource/mounted_filesystem.h"
 #include "core/tools/host_script.h"
 
 #include <algorithm>
@@ -50,6 +50,18 @@ void addLabel(StepBuilder &step, const PlanContext &context, const Host &host)
 
 } // namespace
 
+MountedFilesystem wantedFilesystem(const Project &project, const Host &host, const HostFacts &facts,
+                                   const QString &mountPoint)
+{
+    const QString device = host.devices.value(mountPoint);
+    return {device,
+            mountPoint,
+            project.disks.filesystem == Filesystem::Xfs ? QStringLiteral("xfs") : QStringLiteral("ext4"),
+            filesystemUuid(project, host, mountPoint),
+            mayWipe(project, host, facts, device),
+            QStringLiteral("postgres")};
+}
+
 void planDisks(const PlanContext &context, PlanBuilder &plan)
 {
     const Project &project = context.project;
@@ -75,13 +87,7 @@ void planDisks(const PlanContext &context, PlanBuilder &plan)
                                       {}});
                 used.insert(found->path, mountPoint);
             }
-            const MountedFilesystem wanted{device,
-                                           mountPoint,
-                                           project.disks.filesystem == Filesystem::Xfs ? QStringLiteral("xfs")
-                                                                                       : QStringLiteral("ext4"),
-                                           filesystemUuid(project, *host, mountPoint),
-                                           mayWipe(project, *host, facts, device),
-                                           QStringLiteral("postgres")};
+            const MountedFilesystem wanted = wantedFilesystem(project, *host, facts, mountPoint);
             step.add(wanted);
             wanted.addToFstab(facts);
         }

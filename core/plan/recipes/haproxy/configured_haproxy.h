@@ -1,0 +1,10 @@
+#pragma once
+
+#include "core/plan/context.h"
+
+namespace howdah {
+
+/// The members in the host's present haproxy.cfg. Empty unless Howdah wrote the file for this cluster.
+[[nodiscard]] QStringList configuredServers(const PlanContext &context, const Host &host);
+
+} // namespace howdah

@@ -1,0 +1,230 @@
+#include "core/plan/summary/plan_summary.h"
+
+#include "core/base/amount.h"
+#include "core/plan/plan_builder.h"
+#include "core/plan/recipes/os/disk_recipe.h"
+#include "core/plan/summary/summary_parts.h"
+#include "core/plan/verified_restore.h"
+#include "core/project/validation.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+QString productOf(Role role)
+{
+    switch (role) {
+    case Role::Postgres: return QStringLiteral("PostgreSQL");
+    case Role::Etcd: return QStringLiteral("etcd");
+    case Role::Haproxy: break;
+    }
+    return QStringLiteral("HAProxy");
+}
+
+QStringList hostLines(const Project &project)
+{
+    LinesByHost byRoles;
+    for (const Host &host : project.hosts) {
+        QStringList roles;
+        for (const Role role : host.roles)
+            roles << productOf(role);
+        byRoles.add(roles.isEmpty() ? SummaryText::tr("No role") : commaList(roles),
+                    QStringLiteral("%1 (%2)").arg(host.name, host.address));
+    }
+    return byRoles.lines(QStringLiteral("%1: %2"));
+}
+
+QStringList databaseNames(const Project &project)
+{
+    QStringList names;
+    for (const Database &database : project.postgres.databases)
+        names << (database.extensions.isEmpty()
+                      ? database.name
+                      : QStringLiteral("%1 (%2)").arg(database.name, commaList(database.extensions)));
+    return names;
+}
+
+QStringList endpointLines(const Project &project)
+{
+    const auto addresses = [&](Role role, int port) {
+        QStringList all;
+        for (const Host *host : project.withRole(role))
+            all << QStringLiteral("%1:%2").arg(inUrl(host->memberAddress())).arg(port);
+        return commaList(all);
+    };
+    QStringList lines;
+    if (project.withRole(Role::Haproxy).empty())
+        lines << SummaryText::tr("No load balancer: %1").arg(addresses(Role::Postgres, project.postgres.port));
+    else
+        lines << SummaryText::tr("Read/write: %1").arg(addresses(Role::Haproxy, project.haproxy.primaryPort))
+              << SummaryText::tr("Read-only: %1").arg(addresses(Role::Haproxy, project.haproxy.replicaPort));
+    const QString tls = !project.security.tls           ? SummaryText::tr("TLS is off")
+                        : project.security.plainClients ? SummaryText::tr("TLS is optional")
+                                                        : SummaryText::tr("TLS is required");
+    const QStringList &networks = project.postgres.clientNetworks;
+    lines << (networks.isEmpty() ? tls : SummaryText::tr("Client networks: %1; %2").arg(commaList(networks), tls));
+    return lines;
+}
+
+QStringList backupLines(const BackupSettings &backup)
+{
+    if (backup.type == RepositoryType::None)
+        return {SummaryText::tr("None")};
+    const QString place = backup.type == RepositoryType::S3
+                              ? SummaryText::tr("S3 bucket %1 at %2").arg(backup.s3.bucket, backup.s3.endpoint)
+                              : SummaryText::tr("Directory %1").arg(backup.path);
+    const auto when = [](QString schedule) {
+        return schedule.isEmpty() ? SummaryText::tr("not scheduled") : schedule.remove(QStringLiteral(" *-*-*"));
+    };
+    return {(backup.encrypt ? SummaryText::tr("%1, encrypted") : SummaryText::tr("%1, not encrypted")).arg(place),
+            SummaryText::tr("Full: %1; differential: %2; retention in days: %3")
+                .arg(when(backup.fullSchedule), when(backup.differentialSchedule), QString::number(backup.retainDays))};
+}
+
+std::vector<DiskToFormat> disksToFormat(const PlanContext &context)
+{
+    const Project &project = context.project;
+    std::vector<DiskToFormat> disks;
+    if (project.disks.mode != DiskMode::FormatAndMount)
+        return disks;
+    for (const Host *host : project.withRole(Role::Postgres)) {
+        const HostFacts &facts = context.factsOf(*host);
+        for (const QString &mountPoint : project.disks.mountPoints) {
+            const MountedFilesystem wanted = wantedFilesystem(project, *host, facts, mountPoint);
+            if (const BlockDevice *device = wanted.deviceToFormat(facts))
+                disks.push_back({host->name, device->path, device->size, wanted.type, mountPoint, !device->isBlank()});
+        }
+    }
+    return disks;
+}
+
+QStringList diskLines(const std::vector<DiskToFormat> &disks)
+{
+    LinesByHost lines;
+    for (const DiskToFormat &disk : disks)
+        lines.add((disk.hasData ? SummaryText::tr("%1 (%2, contains data that will be erased) as %3, mounted at %4")
+                                : SummaryText::tr("%1 (%2, blank) as %3, mounted at %4"))
+                      .arg(disk.device, bytesText(disk.size), disk.filesystem, disk.mountPoint),
+                  disk.host);
+    return lines.lines(QStringLiteral("%2: %1"));
+}
+
+/// With %1 for the cluster.
+QString headlinePattern(const Plan &plan, bool exists)
+{
+    if (!plan.blocked.empty())
+        return SummaryText::tr("Cluster %1 cannot be deployed until the blockers are resolved");
+    if (plan.steps.empty())
+        return SummaryText::tr("No changes: cluster %1 matches the project");
+    if (std::ranges::any_of(plan.steps, [](const Step &step) { return kindOfStep(step) == u"take-over"; }))
+        return SummaryText::tr("Adopt the existing servers as cluster %1");
+    if (std::ranges::any_of(plan.steps, restoresFromBackup))
+        return SummaryText::tr("Create cluster %1 from the latest backup");
+    return exists ? SummaryText::tr("Change cluster %1") : SummaryText::tr("Create cluster %1");
+}
+
+} // namespace
+
+int postgresVersionOn(const Project &project, const OsFacts &os)
+{
+    if (project.postgres.version != 0)
+        return project.postgres.version;
+    const Result<Platform> platform = platformFor(project, os);
+    return platform ? platform->postgresVersion : 0;
+}
+
+std::vector<PlanWarning> planWarnings(const Project &project, const Plan &plan)
+{
+    std::vector<PlanWarning> warnings;
+    for (const Step &step : plan.steps) {
+        for (const Note &note : step.notes())
+            warnings.push_back({SummaryText::tr("%1: the deployment %2").arg(step.host, note.what), note.hint});
+    }
+    const std::vector<const Host *> balancers = project.withRole(Role::Haproxy);
+    if (balancers.size() == 1 && project.withRole(Role::Postgres).size() > 1)
+        warnings.push_back({SummaryText::tr("%1 is the only load balancer").arg(balancers.front()->name),
+                            SummaryText::tr("If it fails, its clients cannot connect. Give the HAProxy role to a "
+                                            "second host, and list both in the connection string.")});
+    return warnings;
+}
+
+PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, const Plan &plan)
+{
+    PlanSummary summary;
+    summary.isBlocked = !plan.blocked.empty();
+    summary.postgresVersion = project.postgres.version;
+    summary.databases = databaseNames(project);
+    summary.hosts = hostLines(project);
+    summary.endpoints = endpointLines(project);
+    summary.backups = backupLines(project.backup);
+    for (const Finding &finding : validate(project)) {
+        if (finding.severity == Severity::Warning)
+            summary.warnings.push_back({finding.text, finding.hint});
+    }
+    for (const PlanWarning &warning : planWarnings(project, plan))
+        summary.warnings.push_back(warning);
+
+    const PlanInputs noInputs;
+    PlanBuilder refusals; // the plan already has them
+    const std::optional<PlanContext> context = learnContext(project, facts, noInputs, refusals);
+    summary.headline = headlinePattern(plan, context && context->initialized).arg(project.cluster);
+    if (!context || context->leader == nullptr)
+        return summary;
+    summary.postgresVersion = context->platformOf(*context->leader).postgresVersion;
+    summary.disks = disksToFormat(*context);
+    summarizeChanges(*context, plan, summary);
+    summarizeInterruptions(*context, plan, summary);
+    return summary;
+}
+
+std::vector<SummarySection> sectionsOf(const PlanSummary &summary)
+{
+    const auto orNone = [&](const QStringList &lines) {
+        return lines.isEmpty() && !summary.isBlocked ? QStringList{SummaryText::tr("None")} : lines;
+    };
+    QStringList postgres;
+    if (summary.postgresVersion != 0)
+        postgres << SummaryText::tr("Version %1").arg(summary.postgresVersion);
+    if (!summary.databases.isEmpty())
+        postgres << SummaryText::tr("Databases: %1").arg(commaList(summary.databases));
+    std::vector<SummarySection> sections{{SummaryText::tr("Changes"), summary.changes},
+                                         {QStringLiteral("PostgreSQL"), postgres},
+                                         {SummaryText::tr("Hosts"), summary.hosts},
+                                         {SummaryText::tr("Disks to format"), orNone(diskLines(summary.disks)), true},
+                                         {SummaryText::tr("Endpoints"), summary.endpoints},
+                                         {SummaryText::tr("Backups"), summary.backups},
+                                         {SummaryText::tr("Restarts"), orNone(summary.restarts), true},
+                                         {SummaryText::tr("Downtime"), summary.downtime, true}};
+    // What a change costs is read together with it, before the settings that stay as they are.
+    if (!summary.changes.isEmpty())
+        std::stable_partition(sections.begin() + 1, sections.end(),
+                              [](const SummarySection &section) { return section.needsConfirmation; });
+    std::erase_if(sections, [](const SummarySection &section) { return section.lines.isEmpty(); });
+    return sections;
+}
+
+QString summaryText(const PlanSummary &summary)
+{
+    std::vector<SummarySection> sections = sectionsOf(summary);
+    QStringList warnings;
+    for (const PlanWarning &warning : summary.warnings) {
+        warnings << warning.text;
+        if (!warning.hint.isEmpty())
+            warnings << QStringLiteral("  ") + warning.hint;
+    }
+    sections.push_back({SummaryText::tr("Warnings"), warnings});
+    qsizetype width = 0;
+    for (const SummarySection &section : sections)
+        width = std::max(width, section.title.size());
+    QString text = summary.headline + QLatin1Char('\n');
+    for (const SummarySection &section : sections) {
+        for (qsizetype i = 0; i < section.lines.size(); ++i)
+            text += QStringLiteral("  %1  %2\n")
+                        .arg((i == 0 ? section.title : QString()).leftJustified(width), section.lines.at(i));
+    }
+    return text;
+}
+
+} // namespace howdah

@@ -1,0 +1,80 @@
+#include "core/plan/summary/summary_parts.h"
+
+namespace howdah {
+
+namespace {
+
+/// The hosts on which a plan interrupts a service.
+struct InterruptedHosts {
+    QStringList postgres;
+    QStringList etcd;
+    QStringList upgraded; ///< an OS upgrade or a reboot, which may or may not restart anything
+    QStringList otherServers;
+};
+
+InterruptedHosts interruptedHosts(const Plan &plan)
+{
+    static const QStringList ofPostgres{QStringLiteral("patroni"), QStringLiteral("address"),
+                                        QStringLiteral("libraries"), QStringLiteral("take-over")};
+    InterruptedHosts hosts;
+    for (const Step &step : plan.steps) {
+        const QString kind = kindOfStep(step);
+        if (kind == u"os" || kind == u"reboot")
+            hosts.upgraded << step.host;
+        else if (step.restarts().isEmpty())
+            continue;
+        else if (ofPostgres.contains(kind))
+            hosts.postgres << step.host;
+        else if (kind.startsWith(u"etcd") && kind != u"etcd-stop")
+            hosts.etcd << step.host;
+        else if (kind == u"other-servers")
+            hosts.otherServers << step.host;
+    }
+    hosts.postgres.removeDuplicates();
+    hosts.upgraded.removeDuplicates();
+    return hosts;
+}
+
+QStringList downtimeLines(const PlanContext &context, const PlanSummary &summary, InterruptedHosts hosts)
+{
+    QStringList lines;
+    if (nobodyLeads(context) && hosts.postgres.isEmpty())
+        lines << SummaryText::tr("The cluster has no leader now, and accepts no writes until it has one");
+    if (hosts.postgres.removeOne(context.leader->name))
+        lines << SummaryText::tr("Writes are interrupted while PostgreSQL restarts on the primary, %1")
+                     .arg(context.leader->name);
+    if (!hosts.postgres.isEmpty())
+        lines << SummaryText::tr("Sessions on %1 are disconnected when PostgreSQL restarts there")
+                     .arg(commaList(hosts.postgres));
+    if (context.initialized && !hosts.etcd.isEmpty() && context.project.withRole(Role::Etcd).size() < 3)
+        lines << SummaryText::tr("Writes may be interrupted while the only etcd member restarts");
+    hosts.upgraded.removeIf([&](const QString &host) { return summary.addedHosts.contains(host); });
+    if (!summary.changes.isEmpty() && !hosts.upgraded.isEmpty())
+        lines << SummaryText::tr("The operating system upgrade may interrupt connections to %1")
+                     .arg(commaList(hosts.upgraded));
+    if (!hosts.otherServers.isEmpty())
+        lines << SummaryText::tr("Another PostgreSQL server is stopped on %1").arg(commaList(hosts.otherServers));
+    if (lines.isEmpty())
+        lines << (context.initialized ? SummaryText::tr("None expected") : SummaryText::tr("None: the cluster is new"));
+    return lines;
+}
+
+} // namespace
+
+void summarizeInterruptions(const PlanContext &context, const Plan &plan, PlanSummary &summary)
+{
+    LinesByHost restarts;
+    for (const Step &step : plan.steps) {
+        const QString kind = kindOfStep(step);
+        for (const QString &restart : step.restarts())
+            restarts.add(kind == u"haproxy"  ? SummaryText::tr("HAProxy reload; open sessions are closed after 1 hour")
+                         : kind == u"reboot" ? SummaryText::tr("reboot, if the upgrade requires it")
+                                             : restart,
+                         step.host);
+    }
+    summary.restarts = restarts.lines(QStringLiteral("%2: %1"));
+    if (!summary.isBlocked)
+        summary.downtime = downtimeLines(context, summary, interruptedHosts(plan));
+}
+
+} // namespace howdah

@@ -1,0 +1,57 @@
+#pragma once
+
+#include "core/plan/context.h"
+#include "core/plan/summary/plan_summary.h"
+
+#include <QCoreApplication>
+
+namespace howdah {
+
+/// howdahctl installs no translator, so these texts cannot use %n.
+struct SummaryText {
+    Q_DECLARE_TR_FUNCTIONS(howdah::PlanSummary)
+};
+
+/// The part of a step's id after the host: "patroni".
+[[nodiscard]] inline QString kindOfStep(const Step &step)
+{
+    return step.id.section(QLatin1Char('/'), 1);
+}
+
+[[nodiscard]] inline QString commaList(const QStringList &items)
+{
+    return items.join(QStringLiteral(", "));
+}
+
+/// Merges what is the same on several hosts into one line, in the order of first appearance.
+class LinesByHost {
+public:
+    void add(const QString &text, const QString &host)
+    {
+        if (!hosts_.contains(text))
+            texts_ << text;
+        if (QStringList &hosts = hosts_[text]; !hosts.contains(host))
+            hosts << host;
+    }
+
+    /// In `pattern`, %1 is the text and %2 its hosts.
+    [[nodiscard]] QStringList lines(const QString &pattern) const
+    {
+        QStringList all;
+        for (const QString &text : texts_)
+            all << pattern.arg(text, commaList(hosts_.value(text)));
+        return all;
+    }
+
+private:
+    QStringList texts_;
+    QMap<QString, QStringList> hosts_;
+};
+
+/// Sets `changes` and `addedHosts`.
+void summarizeChanges(const PlanContext &context, const Plan &plan, PlanSummary &summary);
+
+/// Sets `restarts` and `downtime`.
+void summarizeInterruptions(const PlanContext &context, const Plan &plan, PlanSummary &summary);
+
+} // namespace howdah

@@ -1,0 +1,165 @@
+#include "core/plan/summary/plan_summary.h"
+
+#include "tests/unit/plan/scenarios.h"
+
+#include <gmock/gmock.h>
+
+#include <algorithm>
+
+namespace howdah::test::plan_summary_test {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+PlanSummary summaryOf(const Simulation &simulation)
+{
+    return summarizePlan(simulation.project, simulation.facts, simulation.plan());
+}
+
+std::string joined(const QStringList &lines)
+{
+    return lines.join('\n').toStdString();
+}
+
+Simulation scenarioNamed(const std::string &name)
+{
+    return std::ranges::find(scenarios(), name, &Scenario::name)->make();
+}
+
+void addHost(Simulation &simulation, Host host)
+{
+    if (!simulation.project.disks.mountPoints.isEmpty())
+        host.devices.insert("/data1", "/dev/vdb");
+    simulation.project.hosts.push_back(host);
+    simulation.facts.insert(host.name, bareHost(host));
+    simulation.inputs = markedInputs(simulation.project);
+}
+
+TEST(PlanSummary, DescribesANewCluster)
+{
+    EXPECT_THAT(summaryText(summaryOf(Simulation(fullProject()))).toStdString(),
+                testing::StartsWith(R"(Create cluster prod
+  PostgreSQL       Version 17
+                   Databases: app (postgis, timescaledb), plain
+  Hosts            PostgreSQL, etcd: pg1 (10.1.0.11), pg2 (10.1.0.12), pg3 (10.1.0.13)
+                   HAProxy: lb1 (10.1.0.20)
+  Disks to format  pg1, pg2, pg3: /dev/vdb (100 GiB, blank) as xfs, mounted at /data1
+  Endpoints        Read/write: 10.1.0.20:5000
+                   Read-only: 10.1.0.20:5001
+                   Client networks: 10.2.0.0/16; TLS is required
+  Backups          S3 bucket prod-backups at s3.eu-central-1.amazonaws.com, not encrypted
+                   Full: Sun 01:00:00; differential: Mon..Sat 01:00:00; retention in days: 7
+  Restarts         None
+  Downtime         None: the cluster is new
+  Warnings         lb1 is the only load balancer
+)"));
+}
+
+TEST(PlanSummary, ReportsThatNothingChanges)
+{
+    const PlanSummary summary = summaryOf(converged(fullProject()));
+    EXPECT_EQ(summary.headline, "No changes: cluster prod matches the project");
+    EXPECT_EQ(joined(summary.changes + summary.restarts), "");
+    EXPECT_TRUE(summary.disks.empty());
+}
+
+TEST(PlanSummary, NamesANewReplicaAndOnlyItsDisk)
+{
+    Simulation simulation = converged(fullProject());
+    addHost(simulation, planHost("pg4", "10.1.0.14", {Role::Postgres}));
+    const PlanSummary summary = summaryOf(simulation);
+    EXPECT_EQ(joined(summary.changes), "Add replica pg4\n"
+                                       "Update the access rules in pg_hba.conf\n"
+                                       "Update patroni_prod.yml, hba_proto.txt (pg1, pg2, pg3)\n"
+                                       "Update haproxy.cfg (lb1)");
+    ASSERT_EQ(summary.disks.size(), 1U);
+    EXPECT_EQ(summary.disks.front().host, "pg4");
+    EXPECT_EQ(joined(summary.downtime), "None expected");
+}
+
+TEST(PlanSummary, NamesBothHostsOfAReplacement)
+{
+    Simulation simulation = converged(plainProject());
+    std::erase_if(simulation.project.hosts, [](const Host &host) { return host.name == "pg2"; });
+    simulation.facts.remove("pg2");
+    for (HostFacts &facts : simulation.facts)
+        facts.patroniCluster.reset(); // pg2 has stopped
+    addHost(simulation, planHost("pg4", "10.1.0.14", {Role::Postgres, Role::Etcd}));
+    EXPECT_EQ(joined(summaryOf(simulation).changes.mid(0, 4)),
+              "Remove member pg2\nAdd replica pg4\nRemove etcd member pg2\nAdd etcd member pg4");
+}
+
+TEST(PlanSummary, ShowsOldAndNewValues)
+{
+    Project project = plainProject();
+    project.postgres.parameters["work_mem"] = "4MB";
+    Simulation simulation = converged(project);
+    simulation.project.postgres.parameters["work_mem"] = "8MB";
+    simulation.project.patroni.ttl = 40;
+    const std::string changes = joined(summaryOf(simulation).changes);
+    EXPECT_THAT(changes, HasSubstr("Change work_mem from 4MB to 8MB"));
+    EXPECT_THAT(changes, HasSubstr("Change ttl from 30 to 40"));
+}
+
+TEST(PlanSummary, ARestartOfThePrimaryIsDowntime)
+{
+    Simulation simulation = converged(plainProject());
+    simulation.project.postgres.extensions << "timescaledb";
+    for (const char *member : {"pg1", "pg2", "pg3"})
+        simulation.facts[member].settings.emplace().inForce["shared_preload_libraries"] = {};
+    const PlanSummary summary = summaryOf(simulation);
+    EXPECT_EQ(joined(summary.restarts), "pg2, pg3, pg1: PostgreSQL");
+    EXPECT_EQ(joined(summary.downtime), "Writes are interrupted while PostgreSQL restarts on the primary, pg1\n"
+                                        "Sessions on pg2, pg3 are disconnected when PostgreSQL restarts there");
+}
+
+TEST(PlanSummary, NamesAnAdoption)
+{
+    Simulation simulation(plainProject());
+    simulation.project.hosts[0].adopt = "/var/lib/postgresql/17/main";
+    Plan plan;
+    plan.steps.emplace_back();
+    plan.steps[0].id = "pg1/take-over";
+    plan.steps[0].host = "pg1";
+    plan.steps[0].changes = {Change{"Adopt", {}, {}, {"PostgreSQL"}, {}}};
+    const PlanSummary summary = summarizePlan(simulation.project, simulation.facts, plan);
+    EXPECT_EQ(summary.headline, "Adopt the existing servers as cluster prod");
+    EXPECT_EQ(joined(summary.changes), "Adopt the server in /var/lib/postgresql/17/main on pg1");
+    EXPECT_THAT(joined(summary.downtime), HasSubstr("Writes are interrupted"));
+}
+
+TEST(PlanSummary, MarksADiskThatContainsData)
+{
+    EXPECT_THAT(summaryText(summaryOf(scenarioNamed("a_permitted_wipe"))).toStdString(),
+                testing::ContainsRegex("pg2: /dev/vdb [^\n]*contains data that will be erased"));
+}
+
+TEST(PlanSummary, ABlockedPlanPromisesNothing)
+{
+    Simulation simulation(fullProject());
+    simulation.facts.remove("pg2");
+    const std::string text = summaryText(summaryOf(simulation)).toStdString();
+    EXPECT_THAT(text, HasSubstr("cannot be deployed"));
+    EXPECT_THAT(text, Not(HasSubstr("None")));
+}
+
+TEST(PlanSummary, ListsTheDisksThatThePlanFormatsAndNoSecret)
+{
+    for (const Scenario &scenario : scenarios()) {
+        const Simulation simulation = scenario.make();
+        const Plan plan = simulation.plan();
+        const PlanSummary summary = summarizePlan(simulation.project, simulation.facts, plan);
+        std::size_t formats = 0;
+        for (const Step &step : plan.steps) {
+            for (const Change &change : step.changes)
+                formats += static_cast<std::size_t>(std::ranges::count_if(
+                    change.commands, [](const Command &command) { return command.display().contains("mkfs."); }));
+        }
+        EXPECT_EQ(summary.disks.size(), formats) << scenario.name;
+        EXPECT_FALSE(summaryText(summary).contains(secretMarker)) << scenario.name;
+    }
+}
+
+} // namespace
+} // namespace howdah::test::plan_summary_test
