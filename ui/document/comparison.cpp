@@ -25,6 +25,7 @@ void Comparison::start(const Project &project, const Secrets &secrets, std::shar
             auto made = std::make_shared<ComparedPlan>();
             made->project = project;
             made->workflow = workflow;
+            made->when = QDateTime::currentDateTimeUtc(); // of an error
             Secrets complete = secrets;
             if (const Result<bool> certified = completeCertificates(project, complete, QDateTime::currentDateTimeUtc());
                 !certified) {

@@ -15,6 +15,8 @@ struct ComparedPlan : Prepared {
     MaintenanceWindow window{};
 
     [[nodiscard]] bool isComplete() const { return failures.isEmpty() && !error; }
+    /// After 15 minutes the facts are too old to deploy from.
+    [[nodiscard]] bool hasExpired(const QDateTime &now) const { return when.secsTo(now) > 15 * 60; }
 };
 
 /// Plans a deployment in the background. It gathers the facts itself, to report each host as it answers and to keep the facts of the others

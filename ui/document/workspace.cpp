@@ -8,6 +8,8 @@
 
 #include <QDateTime>
 
+#include <algorithm>
+
 namespace howdah::ui {
 
 namespace {
@@ -65,6 +67,13 @@ Workspace::Workspace(Access access, QObject *parent)
     connect(&deployment, &Deployment::finished, this, [this] {
         if (!monitor.isWatching())
             seenFault_.reset();
+        const std::optional<DeploymentEnd> &end = deployment.end();
+        if (end && !end->error && end->left && end->left->isEmpty()) {
+            deployed_ = changedHosts_;
+            const std::shared_ptr<const ComparedPlan> deployed = deployment.compared();
+            if (deployed && knowledge.isRefused(deployed->project.backup))
+                knowledge.setRepositoryTried(deployed->project.backup, true);
+        }
         vault.open(document.project().id); // the workflow may have changed the store
     });
     connect(&operations, &Operations::ended, this, changed);
@@ -114,14 +123,19 @@ void Workspace::reset(const Project &project, const QString &path, bool modified
     comparison.clear();
     deployment.clear();
     monitor.clear();
+    bucketTest_ = {};
+    comparedSecrets_.clear();
     changedHosts_ = {};
+    deployed_ = {};
     served_ = false;
     seenFault_.reset();
     document.reset(project, path, modified);
-    if (path.isEmpty() && !modified && project.hosts.empty())
+    const auto isSuggested = [](const Host &host) { return host.address.isEmpty(); };
+    if (path.isEmpty() && !modified && std::ranges::all_of(project.hosts, isSuggested))
         vault.begin(project.id);
     else
         vault.open(project.id);
+    Q_EMIT wasReset();
 }
 
 Secrets Workspace::completedSecrets()
@@ -145,8 +159,19 @@ Secrets Workspace::completedSecrets()
 
 void Workspace::compare()
 {
-    comparison.start(document.project(), completedSecrets(), vault.store());
+    comparedSecrets_ = completedSecrets();
+    comparison.start(document.project(), comparedSecrets_, vault.store());
     vault.open(document.project().id);
+}
+
+bool Workspace::needsComparison() const
+{
+    const std::shared_ptr<const ComparedPlan> latest = comparison.latest();
+    if (!latest || hasChangedHostsSince(latest->when) || hasChangedDesignSince(latest->project)
+        || latest->hasExpired(QDateTime::currentDateTimeUtc()))
+        return true;
+    // A comparison may renew a certificate in its own copy of the secrets; that must not start the next one.
+    return vault.secrets() != comparedSecrets_ && (latest->error || !vault.agreesWith(latest->inputs.secrets));
 }
 
 QStringList Workspace::missingSecrets() const

@@ -26,6 +26,13 @@ struct SeenFault {
     QString verdict;        ///< "needs attention"
 };
 
+/// The result of the last test on the Backups page.
+struct BucketTest {
+    BackupSettings settings;
+    std::vector<PreflightItem> items;
+    QDateTime when; ///< UTC; invalid = there was none
+};
+
 /// Everything that the pages of one window share: the project, its secrets, what is known of its hosts, and the work under way.
 /// A page is handed a Workspace, reads values from it, follows their signals, and edits through the document.
 class Workspace final : public QObject {
@@ -59,10 +66,14 @@ public:
     /// Compares the project with its hosts. Beside that the store is read again: where another program changed the secrets meanwhile, the
     /// vault no longer agrees with what was compared.
     void compare();
+    /// Whether compare() is due: there is no comparison, or the project, the secrets or the hosts have changed since, or it has expired.
+    [[nodiscard]] bool needsComparison() const;
     /// Labels of secrets that only the DBA knows and that are missing: without them nothing can be planned.
     [[nodiscard]] QStringList missingSecrets() const;
     /// Has a deployment or an operation of this window ended since? What was seen of the hosts before is old.
     [[nodiscard]] bool hasChangedHostsSince(const QDateTime &then) const;
+    /// Whether a deployment of this window has since succeeded and left nothing to do.
+    [[nodiscard]] bool hasDeployedSince(const QDateTime &then) const { return deployed_.isValid() && then < deployed_; }
     /// Does the project ask anything else of its hosts than this one did?
     [[nodiscard]] bool hasChangedDesignSince(Project then) const;
     /// Was this cluster ever seen with a leader, by this window or an earlier one?
@@ -71,15 +82,21 @@ public:
     /// At Monitor's last look, unless a deployment has ended since.
     [[nodiscard]] const std::optional<SeenFault> &seenFault() const { return seenFault_; }
     void setSeenFault(std::optional<SeenFault> fault);
+    [[nodiscard]] const BucketTest &bucketTest() const { return bucketTest_; }
+    void setBucketTest(BucketTest test) { bucketTest_ = std::move(test); }
     /// Is any work under way that a closing window would end, or would no longer look at?
     [[nodiscard]] bool isBusy() const;
 
 Q_SIGNALS:
     void seenFaultChanged();
+    void wasReset(); ///< it holds another project
 
 private:
     std::optional<SeenFault> seenFault_;
+    BucketTest bucketTest_;
+    Secrets comparedSecrets_; ///< those of the last compare()
     QDateTime changedHosts_;
+    QDateTime deployed_;
     bool served_ = false;
 };
 

@@ -124,14 +124,11 @@ void MainWindow::saveBeforeDeploy(const std::function<void()> &deploy)
 
 void MainWindow::maybeCompare()
 {
-    // Whoever comes to Review for the first time wants to see what is there; later it is asked for.
-    const bool ready = hasProject() && setup_->step() == Step::Review
+    const bool ready = hasProject() && stack_->currentWidget() == setup_ && setup_->step() == Step::Review
                        && workspace_->vault.status() == SecretVault::Status::Open
                        && !workspace_->document.project().hosts.empty() && !workspace_->document.hasProblems()
                        && workspace_->missingSecrets().isEmpty();
-    const std::shared_ptr<const ComparedPlan> latest = workspace_->comparison.latest();
-    const bool isOld = !latest || workspace_->hasChangedHostsSince(latest->when);
-    if (ready && isOld && !workspace_->isBusy())
+    if (ready && !workspace_->isBusy() && workspace_->needsComparison())
         workspace_->compare();
 }
 

@@ -30,6 +30,11 @@ void MainWindow::connectWork()
     connect(&workspace_->vault, &SecretVault::statusChanged, this, &MainWindow::updateTitles);
     connect(&workspace_->vault, &SecretVault::statusChanged, this, &MainWindow::maybeCompare);
     connect(setup_, &SetupView::stepChanged, this, &MainWindow::maybeCompare);
+    // Queued, so that the rest of the action that caused the signal comes first.
+    connect(stack_, &QStackedWidget::currentChanged, this, &MainWindow::maybeCompare, Qt::QueuedConnection);
+    connect(&workspace_->document, &ProjectDocument::changed, this, &MainWindow::maybeCompare, Qt::QueuedConnection);
+    connect(&workspace_->check, &HostCheck::finished, this, &MainWindow::maybeCompare, Qt::QueuedConnection);
+    connect(&workspace_->comparison, &Comparison::changed, this, &MainWindow::maybeCompare, Qt::QueuedConnection);
     connect(setup_, &SetupView::stepChanged, this, &MainWindow::placeQuestions);
     connect(&workspace_->operations, &Operations::changed, this,
             [this] { status_->setWork(workLine(workspace_->operations.titles())); });

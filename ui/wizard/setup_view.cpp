@@ -93,8 +93,9 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
     footerLayout->setContentsMargins(16, 10, 16, 10);
     footerLayout->addWidget(state_);
     footerLayout->addWidget(sentence_, 1);
-    footerLayout->addWidget(back_);
-    footerLayout->addWidget(next_);
+    // At the bottom, so that a sentence of two lines does not move them.
+    footerLayout->addWidget(back_, 0, Qt::AlignBottom);
+    footerLayout->addWidget(next_, 0, Qt::AlignBottom);
     next_->setDefault(true);
 
     auto *right = new QVBoxLayout;
@@ -112,14 +113,44 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
     connect(rail_, &StepRail::stepChosen, this, &SetupView::goTo);
     connect(back_, &QPushButton::clicked, this, [this] { goTo(static_cast<Step>(static_cast<int>(step_) - 1)); });
     connect(next_, &QPushButton::clicked, this, [this] { goTo(static_cast<Step>(static_cast<int>(step_) + 1)); });
-    connect(&workspace.document, &ProjectDocument::changed, this, &SetupView::update);
-    connect(&workspace.knowledge, &HostKnowledge::changed, this, &SetupView::update);
-    connect(&workspace.vault, &SecretVault::changed, this, &SetupView::update);
-    connect(&workspace.vault, &SecretVault::statusChanged, this, &SetupView::update);
-    connect(workspace.interaction.get(), &WindowInteraction::questionsChanged, this, &SetupView::update,
-            Qt::QueuedConnection);
+    connect(&workspace, &Workspace::wasReset, this, &SetupView::resetVisited);
+    followStatus(workspace, this, [this] { update(); });
     rail_->setStep(step_);
+    sizeButtons();
+    resetVisited();
+}
+
+void SetupView::resetVisited()
+{
+    // An opened, imported or recovered project was filled in before.
+    const ProjectDocument &document = workspace_.document;
+    visited_ = document.path().isEmpty() && !document.isModified() ? VisitedSteps() : VisitedSteps::all();
+    visited_.add(Step::Hosts);
+    rail_->setVisited(visited_);
     update();
+}
+
+/// Every step has buttons of the same size, so that they stay under the pointer.
+void SetupView::sizeButtons()
+{
+    QSize size;
+    for (const Step step : allSteps) {
+        back_->setText(tr("Bac&k: %1").arg(title(step)));
+        next_->setText(tr("&Next: %1").arg(title(step)));
+        size = size.expandedTo(back_->sizeHint()).expandedTo(next_->sizeHint());
+    }
+    back_->setFixedSize(size);
+    next_->setFixedSize(size);
+    for (QPushButton *button : std::as_const(footerButtons_))
+        button->setFixedSize(size);
+    update();
+}
+
+void SetupView::changeEvent(QEvent *event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
+        sizeButtons();
 }
 
 void SetupView::setPage(Step step, QWidget *page)
@@ -133,8 +164,8 @@ void SetupView::setPage(Step step, QWidget *page)
 void SetupView::setFooterButton(Step step, QPushButton *button)
 {
     footerButtons_.insert(step, button);
-    static_cast<QHBoxLayout *>(back_->parentWidget()->layout())->addWidget(button);
-    update();
+    static_cast<QHBoxLayout *>(back_->parentWidget()->layout())->addWidget(button, 0, Qt::AlignBottom);
+    sizeButtons();
 }
 
 void SetupView::goTo(Step step)
@@ -143,6 +174,8 @@ void SetupView::goTo(Step step)
         stack_->setCurrentWidget(page);
     const bool moved = step != step_;
     step_ = step;
+    visited_.add(step);
+    rail_->setVisited(visited_);
     rail_->setStep(step);
     update();
     if (moved)
@@ -169,17 +202,16 @@ void SetupView::resizeEvent(QResizeEvent *event)
 
 void SetupView::update()
 {
-    const StepStatus status = overall(workspace_);
+    const StepStatus status = overall(workspace_, visited_);
     state_->setState(status.state);
     sentence_->setText(status.line);
     const bool first = step_ == Step::Hosts;
     const bool last = step_ == Step::Deploy;
     back_->setEnabled(!first);
     back_->setText(first ? tr("Bac&k") : tr("Bac&k: %1").arg(title(static_cast<Step>(static_cast<int>(step_) - 1))));
-    const bool own = footerButtons_.contains(step_);
-    next_->setVisible(!last && !own);
-    if (!last)
-        next_->setText(tr("&Next: %1").arg(title(static_cast<Step>(static_cast<int>(step_) + 1))));
+    next_->setVisible(!footerButtons_.contains(step_));
+    next_->setEnabled(!last);
+    next_->setText(last ? tr("&Next") : tr("&Next: %1").arg(title(static_cast<Step>(static_cast<int>(step_) + 1))));
     for (auto it = footerButtons_.cbegin(); it != footerButtons_.cend(); ++it)
         it.value()->setVisible(it.key() == step_);
 }

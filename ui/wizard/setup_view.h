@@ -35,12 +35,16 @@ Q_SIGNALS:
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
+    void changeEvent(QEvent *event) override;
 
 private:
+    void resetVisited();
+    void sizeButtons();
     void update();
 
     Workspace &workspace_;
     Step step_ = Step::Hosts;
+    VisitedSteps visited_;
     QMap<Step, QWidget *> pages_;
     QMap<Step, QPushButton *> footerButtons_;
     StepRail *rail_;

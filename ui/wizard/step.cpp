@@ -1,8 +1,11 @@
 #include "ui/wizard/step.h"
 
-#include "ui/widgets/text.h"
+#include "core/plan/summary/plan_summary.h"
+#include "core/project/required_secrets.h"
+#include "ui/document/open_checks.h"
 
 #include <QCoreApplication>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -19,170 +22,200 @@ struct Counts {
     int warnings = 0;
 };
 
-Counts countFindings(Step step, const Workspace &workspace)
+/// A required field that is still empty is a prompt, not a problem.
+bool isUnfilled(const Finding &finding, const Project &project)
+{
+    if (finding.field == u"cluster")
+        return project.cluster.isEmpty();
+    for (std::size_t i = 0; i < project.hosts.size(); ++i) {
+        if (project.hosts[i].address.isEmpty() && finding.field == QStringLiteral("hosts[%1].address").arg(i))
+            return true;
+    }
+    return project.hosts.empty() && finding.field == u"hosts";
+}
+
+Counts countFindings(const Workspace &workspace, const std::function<bool(const Finding &)> &isCounted)
 {
     Counts counts;
     for (const Finding &finding : workspace.document.openFindings()) {
-        // The etcd members are chosen on two pages.
-        if (stepOf(finding.field) == step || (step == Step::Network && finding.rule == QLatin1String("etcd-voters")))
+        if (isCounted(finding) && !isUnfilled(finding, workspace.document.project()))
             ++(finding.severity == Severity::Problem ? counts.problems : counts.warnings);
     }
     return counts;
 }
 
-/// Checks of the hosts that failed.
-int failedChecks(const Workspace &workspace)
+StepStatus withFindings(Step step, const Workspace &workspace, const StepStatus &otherwise)
 {
-    const auto &items = workspace.knowledge.items();
-    return static_cast<int>(std::count_if(items.begin(), items.end(),
-                                          [](const PreflightItem &item) { return item.verdict == Verdict::Problem; }));
+    const Counts counts = countFindings(workspace, [step](const Finding &finding) {
+        // The etcd members are chosen on two pages.
+        return stepOf(finding.field) == step || (step == Step::Network && finding.rule == u"etcd-voters");
+    });
+    if (counts.problems > 0)
+        return {State::Problem, Text::tr("%n problem(s)", nullptr, counts.problems)};
+    if (counts.warnings > 0 && worse(State::Warning, otherwise.state) != otherwise.state)
+        return {State::Warning, Text::tr("%n warning(s)", nullptr, counts.warnings)};
+    return otherwise;
 }
 
-int lostHosts(const Workspace &workspace)
+/// Nothing while the store is open or at work.
+std::optional<StepStatus> storeStatus(const SecretVault &vault)
+{
+    if (vault.status() == SecretVault::Status::Open || vault.status() == SecretVault::Status::Busy)
+        return std::nullopt;
+    return StepStatus{State::NeedsYou, vault.needs() == StoreNeed::Passphrase ? Text::tr("secrets are locked")
+                                                                              : Text::tr("secrets not stored yet")};
+}
+
+/// Considers the secrets that the user enters on the step's page.
+StepStatus withSecrets(Step step, const Workspace &workspace, const StepStatus &otherwise)
+{
+    const SecretVault &vault = workspace.vault;
+    int needed = 0;
+    int missing = 0;
+    for (const RequiredSecret &secret : requiredSecrets(workspace.document.project())) {
+        if (secret.generated || stepOf(secret.name) != step) // a secret's name starts with its section of the project
+            continue;
+        ++needed;
+        missing += vault.has(secret.name) ? 0 : 1;
+    }
+    const std::optional<StepStatus> store = storeStatus(vault);
+    const bool mayBeLockedAway = store && vault.needs() == StoreNeed::Passphrase;
+    if (missing > 0 && !mayBeLockedAway)
+        return {vault.status() == SecretVault::Status::Busy ? State::Waiting : State::NeedsYou,
+                Text::tr("%n secret(s) missing", nullptr, missing)};
+    return needed > 0 && store ? *store : otherwise;
+}
+
+/// What the Hosts page still asks for; "" = nothing.
+QString hostsPrompt(const Project &project)
+{
+    if (project.hosts.empty())
+        return Text::tr("add the hosts");
+    if (std::ranges::any_of(project.hosts, [](const Host &host) { return host.address.isEmpty(); }))
+        return Text::tr("enter the addresses");
+    return project.cluster.isEmpty() ? Text::tr("enter the cluster name") : QString();
+}
+
+StepStatus checkStatus(const Workspace &workspace)
 {
     const std::vector<Host> &hosts = workspace.document.project().hosts;
-    return static_cast<int>(std::count_if(hosts.begin(), hosts.end(), [&](const Host &host) {
-        const std::optional<Error> error = workspace.knowledge.answer(host.name).error;
-        return error && error->kind != ErrorKind::Cancelled;
-    }));
-}
-
-/// What a check found wrong may have been put right since, in the project or on the hosts.
-bool isCheckOfBefore(const Workspace &workspace)
-{
-    return workspace.hasChangedDesignSince(workspace.knowledge.checkedProject())
-           || workspace.hasChangedHostsSince(workspace.knowledge.checkedAt());
-}
-
-/// What findings make of a step that is otherwise `fine`.
-StepStatus withFindings(Step step, const Workspace &workspace, const StepStatus &fine)
-{
-    const Counts counts = countFindings(step, workspace);
-    if (counts.problems > 0)
-        return {State::Problem, Text::tr("%n problem(s) to settle", nullptr, counts.problems)};
-    if (counts.warnings > 0)
-        return {worse(State::Warning, fine.state), Text::tr("%n warning(s)", nullptr, counts.warnings)};
-    return fine;
+    int answered = 0;
+    int lost = 0;
+    for (const Host &host : hosts) {
+        const HostAnswer answer = workspace.knowledge.answer(host.name);
+        answered += answer.facts && !answer.error ? 1 : 0;
+        lost += answer.error && answer.error->kind != ErrorKind::Cancelled ? 1 : 0;
+    }
+    if (lost > 0)
+        return {State::Problem, Text::tr("%n host(s) not reached", nullptr, lost)};
+    const std::vector<OpenCheck> failed = openChecks(workspace, Verdict::Problem);
+    if (const auto current = static_cast<int>(std::ranges::count(failed, false, &OpenCheck::isOutdated)); current > 0)
+        return {State::Problem, Text::tr("%n check(s) failed", nullptr, current)};
+    if (!failed.empty())
+        return {State::Warning, Text::tr("check the hosts again")};
+    const auto count = static_cast<int>(hosts.size());
+    return answered < count ? StepStatus{State::Waiting, Text::tr("%n host(s), not checked", nullptr, count)}
+                            : StepStatus{State::Ok, Text::tr("%n host(s), all reached", nullptr, count)};
 }
 
 StepStatus hostsStatus(const Workspace &workspace)
 {
     const Project &project = workspace.document.project();
-    if (project.hosts.empty())
-        return {State::Waiting, Text::tr("no hosts yet")};
-    if (!workspace.interaction->questions().empty())
-        return {State::NeedsYou, Text::tr("%n question(s) for you", nullptr,
-                                          static_cast<int>(workspace.interaction->questions().size()))};
+    if (const auto questions = static_cast<int>(workspace.interaction->questions().size()); questions > 0)
+        return {State::NeedsYou, Text::tr("%n question(s) to answer", nullptr, questions)};
     if (workspace.check.isRunning())
-        return {State::Running, Text::tr("asking %n host(s)", nullptr, static_cast<int>(project.hosts.size()))};
-    const StepStatus own = withFindings(Step::Hosts, workspace, {State::Ok, {}});
-    if (own.state == State::Problem)
-        return own;
+        return {State::Running, Text::tr("checking %n host(s)", nullptr, static_cast<int>(project.hosts.size()))};
+    const QString prompt = hostsPrompt(project);
+    if (prompt.isEmpty())
+        return withFindings(Step::Hosts, workspace, checkStatus(workspace));
+    const StepStatus status = withFindings(Step::Hosts, workspace, {State::Waiting, prompt});
+    return status.state == State::Problem ? status : StepStatus{State::Waiting, prompt};
+}
 
-    int answered = 0;
-    for (const Host &host : project.hosts) {
-        const HostAnswer answer = workspace.knowledge.answer(host.name);
-        answered += answer.facts && !answer.error ? 1 : 0;
+QString versionLine(const Workspace &workspace)
+{
+    const Project &project = workspace.document.project();
+    int version = project.postgres.version;
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        if (const HostFacts *facts = workspace.knowledge.facts(member->name); version == 0 && facts != nullptr)
+            version = postgresVersionOn(project, facts->os);
     }
-    const auto hosts = static_cast<int>(project.hosts.size());
-    if (const int lost = lostHosts(workspace); lost > 0)
-        return {State::Problem, Text::tr("%n host(s) not reached", nullptr, lost)};
-    if (const int problems = failedChecks(workspace); problems > 0)
-        return isCheckOfBefore(workspace)
-                   ? StepStatus{State::Warning, Text::tr("to be checked again")}
-                   : StepStatus{State::Problem, Text::tr("%n check(s) failed", nullptr, problems)};
-    if (answered < hosts)
-        return {own.state == State::Warning ? own.state : State::Waiting,
-                Text::tr("%n host(s), not checked", nullptr, hosts)};
-    if (own.state == State::Warning)
-        return own;
-    return {State::Ok, Text::tr("%n host(s), all reached", nullptr, hosts)};
+    return version == 0 ? Text::tr("automatic version") : Text::tr("version %1").arg(version);
 }
 
-StepStatus disksStatus(const Workspace &workspace)
+QString backupsLine(const BackupSettings &backup)
 {
-    const Project &project = workspace.document.project();
-    if (project.hosts.empty())
-        return {State::Waiting, Text::tr("not started")};
-    const auto mounts = static_cast<int>(project.disks.mountPoints.size());
-    const QString line = project.disks.mode == DiskMode::None ? Text::tr("no extra disks")
-                                                              : Text::tr("%n mount point(s) a host", nullptr, mounts);
-    return withFindings(Step::Disks, workspace, {State::Ok, line});
-}
-
-StepStatus postgresStatus(const Workspace &workspace)
-{
-    const Project &project = workspace.document.project();
-    if (project.cluster.isEmpty() && project.hosts.empty())
-        return {State::Waiting, Text::tr("no name yet")};
-    const QString version =
-        project.postgres.version == 0 ? Text::tr("the system’s version") : QString::number(project.postgres.version);
-    return withFindings(Step::Postgres, workspace,
-                        {State::Ok, QStringLiteral("%1 · %2").arg(project.cluster, version)});
-}
-
-StepStatus backupsStatus(const Workspace &workspace)
-{
-    const BackupSettings &backup = workspace.document.project().backup;
-    QString line = Text::tr("none");
     if (backup.type == RepositoryType::S3)
-        line = backup.s3.bucket.isEmpty() ? Text::tr("S3, no bucket yet") : Text::tr("S3: %1").arg(backup.s3.bucket);
-    else if (backup.type == RepositoryType::Posix)
-        line = backup.path;
-    const StepStatus status = withFindings(Step::Backups, workspace, {State::Ok, line});
-    if (status.state != State::Problem && workspace.knowledge.isRefused(backup))
-        return {State::Problem, Text::tr("the bucket refuses")};
-    if (workspace.document.project().hosts.empty() && status.state == State::Warning)
-        return {State::Waiting, Text::tr("not started")};
-    // Until the secrets are open nobody knows which are there.
-    const bool open = workspace.vault.status() == SecretVault::Status::Open;
-    const auto missing = static_cast<int>(open ? workspace.missingSecrets().size() : 0);
-    if (status.state != State::Problem && missing > 0)
-        return {State::NeedsYou, Text::tr("%n secret(s) missing", nullptr, missing)};
-    return status;
+        return backup.s3.bucket.isEmpty() ? Text::tr("S3, no bucket yet") : Text::tr("S3: %1").arg(backup.s3.bucket);
+    return backup.type == RepositoryType::Posix ? backup.path : Text::tr("not configured");
 }
 
-StepStatus networkStatus(const Workspace &workspace)
+/// What is chosen on a page between Hosts and Review.
+QString settingsLine(Step step, const Workspace &workspace)
 {
     const Project &project = workspace.document.project();
+    if (step == Step::Postgres)
+        return versionLine(workspace);
+    if (step == Step::Backups)
+        return backupsLine(project.backup);
     if (project.hosts.empty())
-        return {State::Waiting, Text::tr("not started")};
-    const auto voters = static_cast<int>(project.withRole(Role::Etcd).size());
-    return withFindings(Step::Network, workspace,
-                        {State::Ok, Text::tr("etcd survives %n failure(s)", nullptr, (voters - 1) / 2)});
+        return Text::tr("not started");
+    if (step == Step::Network)
+        return Text::tr("etcd tolerates %n failure(s)", nullptr,
+                        (static_cast<int>(project.withRole(Role::Etcd).size()) - 1) / 2);
+    return project.disks.mode == DiskMode::None
+               ? Text::tr("no data disk")
+               : Text::tr("%n disk(s) per member", nullptr, static_cast<int>(project.disks.mountPoints.size()));
 }
 
-StepStatus reviewStatus(const Workspace &workspace)
+StepStatus settingsStatus(Step step, const Workspace &workspace, const VisitedSteps &visited)
+{
+    const Project &project = workspace.document.project();
+    const QString line = settingsLine(step, workspace);
+    if (!visited.contains(step) || project.hosts.empty())
+        return {State::Waiting, line};
+    if (step == Step::Backups && workspace.knowledge.isRefused(project.backup))
+        return withFindings(step, workspace, {State::Problem, Text::tr("bucket test failed")});
+    return withFindings(step, workspace, withSecrets(step, workspace, {State::Ok, line}));
+}
+
+StepStatus planStatus(const Workspace &workspace, const ComparedPlan &compared)
+{
+    if (!compared.failures.isEmpty())
+        return {State::Problem,
+                Text::tr("%n host(s) not reached", nullptr, static_cast<int>(compared.failures.size()))};
+    if (const int blockers = static_cast<int>(compared.plan.blocked.size()) + (compared.error ? 1 : 0); blockers > 0)
+        return {State::Problem, Text::tr("%n blocker(s)", nullptr, blockers)};
+    if (const auto open = static_cast<int>(workspace.document.openFindings().size()); open > 0)
+        return {State::Warning, Text::tr("%n warning(s) to accept", nullptr, open)};
+    if (compared.plan.steps.empty())
+        return {State::Ok, Text::tr("no changes")};
+    const QString steps = Text::tr("%n step(s)", nullptr, static_cast<int>(compared.plan.steps.size()));
+    return compared.plan.losses().empty() ? StepStatus{State::Ok, steps}
+                                          : StepStatus{State::Warning, Text::tr("%1, data is erased").arg(steps)};
+}
+
+StepStatus reviewStatus(const Workspace &workspace, const VisitedSteps &visited)
 {
     if (workspace.comparison.isRunning())
         return {State::Running, Text::tr("comparing")};
+    if (const std::optional<StepStatus> store = storeStatus(workspace.vault); store && visited.contains(Step::Review))
+        return *store;
     const std::shared_ptr<const ComparedPlan> compared = workspace.comparison.latest();
     if (!compared)
-        return {State::Waiting, Text::tr("nothing to review yet")};
-    if (workspace.hasChangedHostsSince(compared->when))
-        return {State::Waiting, Text::tr("to be compared again")};
-    if (!compared->failures.isEmpty())
-        return {State::Problem,
-                Text::tr("%n host(s) not reached", nullptr, static_cast<int>(compared->failures.size()))};
-    if (compared->error || !compared->plan.blocked.empty())
-        return {State::Problem, Text::tr("something is in the way")};
-    if (workspace.hasChangedDesignSince(compared->project))
-        return {State::Warning, Text::tr("changed since it was compared")};
-    if (compared->plan.steps.empty())
-        return {State::Ok, Text::tr("nothing to do")};
-    const bool destroys = std::any_of(compared->plan.steps.begin(), compared->plan.steps.end(),
-                                      [](const howdah::Step &step) { return !step.losses().empty(); });
-    const QString steps = Text::tr("%n step(s)", nullptr, static_cast<int>(compared->plan.steps.size()));
-    return destroys ? StepStatus{State::Warning, Text::tr("%1, some destructive").arg(steps)}
-                    : StepStatus{State::Ok, steps};
+        return {State::Waiting, Text::tr("not compared yet")};
+    if (workspace.needsComparison() || !workspace.vault.agreesWith(compared->inputs.secrets)
+        || !workspace.missingSecrets().isEmpty())
+        return {State::Waiting, Text::tr("needs a new comparison")};
+    return planStatus(workspace, *compared);
 }
 
-/// What was well once is told only while Monitor has not seen otherwise.
-StepStatus unlessSeenOtherwise(const QString &well, const Workspace &workspace)
+/// A past success is reported only while Monitor has not seen a fault.
+StepStatus unlessSeenOtherwise(const QString &success, const Workspace &workspace)
 {
     const std::optional<SeenFault> &fault = workspace.seenFault();
     if (!fault)
-        return {State::Ok, well};
+        return {State::Ok, success};
     return {fault->isProblem ? State::Problem : State::Warning, Text::tr("last seen: %1").arg(fault->verdict)};
 }
 
@@ -204,10 +237,24 @@ StepStatus deployStatus(const Workspace &workspace)
     if (end->run && end->run->outcome == RunOutcome::Failed)
         return {State::Problem, Text::tr("%n step(s) failed", nullptr, end->run->failed)};
     if (end->isProven())
-        return unlessSeenOtherwise(Text::tr("healthy, proven"), workspace);
+        return unlessSeenOtherwise(Text::tr("healthy, verified"), workspace);
     if (end->hasSucceeded())
         return {State::Ok, Text::tr("completed")};
-    return {State::Problem, Text::tr("not proven")};
+    return {State::Problem, Text::tr("verification failed")};
+}
+
+/// The footer when no visited step needs attention.
+StepStatus quietStatus(const Workspace &workspace, const StepStatus &review)
+{
+    if (!hostsPrompt(workspace.document.project()).isEmpty())
+        return {State::Waiting, Text::tr("Enter the cluster name and the address of each host.")};
+    if (workspace.deployment.isRunning())
+        return {State::Running, workspace.deployment.isScheduled() ? Text::tr("A deployment is scheduled.")
+                                                                   : Text::tr("A deployment is running.")};
+    if (review.state != State::Ok)
+        return {State::Waiting, Text::tr("Review shows every change before it is made.")};
+    return {State::Ok, workspace.comparison.latest()->plan.steps.empty() ? Text::tr("The hosts match the project.")
+                                                                         : Text::tr("Ready to deploy.")};
 }
 
 } // namespace
@@ -244,7 +291,8 @@ Step stepOf(const QString &field)
 {
     if (field.contains(QLatin1String(".devices")) || field.startsWith(QLatin1String("disks")))
         return Step::Disks;
-    if (field.startsWith(QLatin1String("hosts")) || field.startsWith(QLatin1String("ssh")))
+    if (field.startsWith(QLatin1String("hosts")) || field.startsWith(QLatin1String("ssh"))
+        || field == QLatin1String("cluster"))
         return Step::Hosts;
     if (field.startsWith(QLatin1String("backup")))
         return Step::Backups;
@@ -255,63 +303,62 @@ Step stepOf(const QString &field)
     return Step::Postgres;
 }
 
-StepStatus statusOf(Step step, const Workspace &workspace)
+StepStatus statusOf(Step step, const Workspace &workspace, const VisitedSteps &visited)
 {
     switch (step) {
     case Step::Hosts: return hostsStatus(workspace);
-    case Step::Disks: return disksStatus(workspace);
-    case Step::Postgres: return postgresStatus(workspace);
-    case Step::Backups: return backupsStatus(workspace);
-    case Step::Network: return networkStatus(workspace);
-    case Step::Review: return reviewStatus(workspace);
-    case Step::Deploy: break;
+    case Step::Review: return reviewStatus(workspace, visited);
+    case Step::Deploy: return deployStatus(workspace);
+    default: return settingsStatus(step, workspace, visited);
     }
-    return deployStatus(workspace);
 }
 
-StepStatus overall(const Workspace &workspace)
+StepStatus overall(const Workspace &workspace, const VisitedSteps &visited)
 {
-    Counts counts;
-    for (const Finding &finding : workspace.document.openFindings())
-        ++(finding.severity == Severity::Problem ? counts.problems : counts.warnings);
-    const auto questions = static_cast<int>(workspace.interaction->questions().size());
-    if (workspace.document.project().hosts.empty())
-        return {State::Waiting, Text::tr("A cluster takes three database hosts, and better a load balancer or two.")};
-    const int failed = failedChecks(workspace);
-    const bool failsNow = failed > 0 && !isCheckOfBefore(workspace);
-    QStringList parts;
-    if (counts.problems > 0)
-        parts << Text::tr("%n problem(s)", nullptr, counts.problems);
-    if (failsNow)
-        parts << Text::tr("%n check(s) failed", nullptr, failed);
-    if (questions > 0)
-        parts << Text::tr("%n question(s)", nullptr, questions);
-    if (counts.warnings > 0)
-        parts << Text::tr("%n warning(s)", nullptr, counts.warnings);
-    if (counts.problems > 0)
-        return {State::Problem,
-                Text::tr("%1. You can go on designing; Deploy stays locked until the problems are settled.")
-                    .arg(parts.join(QStringLiteral(", ")))};
-    if (failsNow)
-        return {State::Problem,
-                Text::tr("The last check of the hosts found %n problem(s). Deploying would fail.", nullptr, failed)};
-    if (workspace.knowledge.isRefused(workspace.document.project().backup))
-        return {State::Problem,
-                Text::tr("The bucket refused the last test: see Backups. Deploying would fail at the first backup.")};
-    if (questions > 0)
-        return {State::NeedsYou, Text::tr("%1. A host waits for your answer.").arg(parts.join(QStringLiteral(", ")))};
-    if (const StepStatus backups = backupsStatus(workspace); backups.state == State::NeedsYou)
-        return {State::NeedsYou, Text::tr("%1: enter what only you know on the page Backups.").arg(backups.line)};
-    if (failed > 0)
-        return {State::Warning,
-                Text::tr("Things have changed since the check that found %n problem(s). Check the hosts again.",
-                         nullptr, failed)};
-    if (const int lost = lostHosts(workspace); lost > 0)
-        return {State::Problem, Text::tr("%1: see Hosts.").arg(Text::tr("%n host(s) not reached", nullptr, lost))};
-    if (counts.warnings > 0)
-        return {State::Warning,
-                Text::tr("%1 to settle, or to accept in Review.").arg(parts.join(QStringLiteral(", ")))};
-    return {State::Ok, Text::tr("The design is complete. Review shows every change before it is made.")};
+    QMap<Step, StepStatus> statuses;
+    for (const Step step : allSteps) {
+        if (step != Step::Deploy) // its page reports the run
+            statuses.insert(step, statusOf(step, workspace, visited));
+    }
+    const Counts open =
+        countFindings(workspace, [&](const Finding &finding) { return visited.contains(stepOf(finding.field)); });
+    for (const State state : {State::Problem, State::NeedsYou, State::Warning}) {
+        if (state == State::Warning && open.warnings > 0 && hostsPrompt(workspace.document.project()).isEmpty())
+            return {state, Text::tr("%n warning(s) to fix, or to accept in Review.", nullptr, open.warnings)};
+        QStringList parts;
+        QStringList lines;
+        for (auto it = statuses.cbegin(); it != statuses.cend(); ++it) {
+            const bool repeats = it.key() == Step::Review && lines.contains(it->line);
+            if (it->state == state && !repeats) {
+                parts << QStringLiteral("%1: %2").arg(title(it.key()), it->line);
+                lines << it->line;
+            }
+        }
+        if (!parts.isEmpty())
+            return {state, parts.join(QStringLiteral("; ")) + QLatin1Char('.')};
+    }
+    return quietStatus(workspace, statuses.value(Step::Review));
+}
+
+void followStatus(Workspace &workspace, QObject *receiver, const std::function<void()> &update)
+{
+    const auto on = [&](const auto *sender, auto signal) { QObject::connect(sender, signal, receiver, update); };
+    on(&workspace.document, &ProjectDocument::changed);
+    on(&workspace.knowledge, &HostKnowledge::changed);
+    on(&workspace.vault, &SecretVault::changed);
+    on(&workspace.vault, &SecretVault::statusChanged);
+    on(&workspace.check, &HostCheck::runningChanged);
+    on(&workspace.comparison, &Comparison::runningChanged);
+    on(&workspace.comparison, &Comparison::changed);
+    on(&workspace.deployment, &Deployment::started);
+    on(&workspace.deployment, &Deployment::finished);
+    on(&workspace.operations, &Operations::ended);
+    on(&workspace, &Workspace::seenFaultChanged);
+    QObject::connect(workspace.interaction.get(), &WindowInteraction::questionsChanged, receiver, update,
+                     Qt::QueuedConnection);
+    auto *expiry = new QTimer(receiver); // of the comparison
+    on(expiry, &QTimer::timeout);
+    expiry->start(20'000);
 }
 
 } // namespace howdah::ui

@@ -4,6 +4,8 @@
 #include "ui/widgets/state.h"
 
 #include <array>
+#include <bitset>
+#include <functional>
 
 namespace howdah::ui {
 
@@ -13,22 +15,46 @@ enum class Step { Hosts, Disks, Postgres, Backups, Network, Review, Deploy };
 inline constexpr std::array<Step, 7> allSteps = {Step::Hosts,   Step::Disks,  Step::Postgres, Step::Backups,
                                                  Step::Network, Step::Review, Step::Deploy};
 
+/// The steps whose status is reported. Visiting Review counts as visiting every step.
+class VisitedSteps {
+public:
+    [[nodiscard]] static VisitedSteps all()
+    {
+        VisitedSteps steps;
+        steps.add(Step::Review);
+        return steps;
+    }
+
+    void add(Step step) { steps_.set(static_cast<std::size_t>(step)); }
+    [[nodiscard]] bool contains(Step step) const
+    {
+        return steps_.test(static_cast<std::size_t>(step)) || steps_.test(static_cast<std::size_t>(Step::Review));
+    }
+
+private:
+    std::bitset<allSteps.size()> steps_;
+};
+
 struct StepStatus {
     State state = State::Waiting;
-    QString line; ///< one line: "3 hosts, 1 to settle"
+    QString line; ///< one line: "4 hosts, all reached"
     bool operator==(const StepStatus &) const = default;
 };
 
 [[nodiscard]] QString title(Step step); ///< translated
 [[nodiscard]] QString iconName(Step step);
 
-/// On whose page a finding is settled, by its field.
+/// The step whose page edits this field of the project file.
 [[nodiscard]] Step stepOf(const QString &field);
 
-/// How far a step is, from what the workspace holds now. Pure.
-[[nodiscard]] StepStatus statusOf(Step step, const Workspace &workspace);
+/// The status of a step for the rail. A page of settings that was not visited is neutral.
+[[nodiscard]] StepStatus statusOf(Step step, const Workspace &workspace,
+                                  const VisitedSteps &visited = VisitedSteps::all());
 
-/// Everything that keeps Deploy locked or wants attention, in one sentence for the footer.
-[[nodiscard]] StepStatus overall(const Workspace &workspace);
+/// The most urgent statuses of the visited steps, as one sentence for the footer.
+[[nodiscard]] StepStatus overall(const Workspace &workspace, const VisitedSteps &visited = VisitedSteps::all());
+
+/// Calls `update` whenever a status may have changed, as long as `receiver` exists.
+void followStatus(Workspace &workspace, QObject *receiver, const std::function<void()> &update);
 
 } // namespace howdah::ui

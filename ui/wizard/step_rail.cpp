@@ -83,20 +83,14 @@ private:
 
 StepModel::StepModel(Workspace &workspace, QObject *parent) : QAbstractListModel(parent), workspace_(workspace)
 {
-    connect(&workspace.document, &ProjectDocument::changed, this, &StepModel::update);
-    connect(&workspace.knowledge, &HostKnowledge::changed, this, &StepModel::update);
-    connect(&workspace.vault, &SecretVault::changed, this, &StepModel::update);
-    connect(&workspace.vault, &SecretVault::statusChanged, this, &StepModel::update);
-    connect(workspace.interaction.get(), &WindowInteraction::questionsChanged, this, &StepModel::update,
-            Qt::QueuedConnection);
-    connect(&workspace.check, &HostCheck::runningChanged, this, &StepModel::update);
-    connect(&workspace.comparison, &Comparison::runningChanged, this, &StepModel::update);
-    connect(&workspace.comparison, &Comparison::changed, this, &StepModel::update);
-    connect(&workspace.deployment, &Deployment::started, this, &StepModel::update);
+    followStatus(workspace, this, [this] { update(); });
     connect(&workspace.deployment, &Deployment::events, this, &StepModel::update);
-    connect(&workspace.deployment, &Deployment::finished, this, &StepModel::update);
-    connect(&workspace.operations, &Operations::ended, this, &StepModel::update);
-    connect(&workspace, &Workspace::seenFaultChanged, this, &StepModel::update);
+    update();
+}
+
+void StepModel::setVisited(const VisitedSteps &visited)
+{
+    visited_ = visited;
     update();
 }
 
@@ -125,7 +119,7 @@ QVariant StepModel::data(const QModelIndex &index, int role) const
 void StepModel::update()
 {
     for (std::size_t i = 0; i < allSteps.size(); ++i) {
-        StepStatus now = statusOf(allSteps.at(i), workspace_);
+        StepStatus now = statusOf(allSteps.at(i), workspace_, visited_);
         if (now == shown_.at(i))
             continue;
         shown_.at(i) = std::move(now);
@@ -134,9 +128,9 @@ void StepModel::update()
     }
 }
 
-StepRail::StepRail(Workspace &workspace, QWidget *parent) : QListView(parent)
+StepRail::StepRail(Workspace &workspace, QWidget *parent) : QListView(parent), steps_(new StepModel(workspace, this))
 {
-    setModel(new StepModel(workspace, this));
+    setModel(steps_);
     setItemDelegate(new StepDelegate(this));
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

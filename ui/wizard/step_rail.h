@@ -14,6 +14,8 @@ class StepModel final : public QAbstractListModel {
 public:
     explicit StepModel(Workspace &workspace, QObject *parent = nullptr);
 
+    void setVisited(const VisitedSteps &visited);
+
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
 
@@ -21,6 +23,7 @@ private:
     void update();
 
     Workspace &workspace_;
+    VisitedSteps visited_ = VisitedSteps::all();
     std::array<StepStatus, allSteps.size()> shown_;
 };
 
@@ -34,11 +37,13 @@ public:
     void setNarrow(bool narrow);
     [[nodiscard]] bool isNarrow() const { return narrow_; }
     void setStep(Step step);
+    void setVisited(const VisitedSteps &visited) { steps_->setVisited(visited); }
 
 Q_SIGNALS:
     void stepChosen(howdah::ui::Step step);
 
 private:
+    StepModel *steps_;
     bool narrow_ = false;
 };
 

@@ -91,8 +91,10 @@ void BucketTrial::start()
                     found.result.when = QDateTime::currentDateTimeUtc();
                     if (!found.result.error || found.result.error->kind != ErrorKind::Cancelled)
                         result_ = std::move(found.result);
-                    if (result_ && !result_->error)
+                    if (result_ && !result_->error) {
+                        workspace_.setBucketTest({result_->settings, result_->items, result_->when});
                         workspace_.knowledge.setRepositoryTried(result_->settings, works(result_->items));
+                    }
                     // As long as it is the same host still; the project may be another by now.
                     if (found.facts && *found.facts && workspace_.document.project().findHost(tested_.host) != nullptr)
                         workspace_.knowledge.setAnswer(tested_.host, *found.facts);

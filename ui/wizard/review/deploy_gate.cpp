@@ -2,7 +2,9 @@
 
 #include "core/cluster/config/setting_text.h"
 #include "core/facts/postgres/unmet_settings.h"
+#include "core/plan/summary/plan_summary.h"
 #include "core/plan/verified_restore.h"
+#include "ui/document/open_checks.h"
 #include "ui/document/sentence.h"
 #include "ui/widgets/forms/field_labels.h"
 #include "ui/wizard/review/plan_items.h"
@@ -71,12 +73,32 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
                                       : Words::tr("You allowed it on the Disks page. It cannot be undone."),
                                   {},
                                   false});
-        for (const Note &note : step.notes())
-            gate.items.push_back({State::Warning,
-                                  Words::tr("%1: Deploy %2").arg(step.host, note.what),
-                                  withFieldLabels(note.hint),
-                                  {},
-                                  false});
+    }
+    for (const PlanWarning &warning : planWarnings(compared.project, compared.plan))
+        gate.items.push_back({State::Warning, warning.text, withFieldLabels(warning.hint), {}, false});
+}
+
+/// A warning that several hosts have is listed once.
+void addCheckWarnings(DeployGate &gate, const Workspace &workspace)
+{
+    const Project &project = workspace.document.project();
+    std::vector<PreflightItem> warnings;
+    QMap<QString, QStringList> hosts;
+    for (const OpenCheck &open : openChecks(workspace, Verdict::Warning)) {
+        if (!hosts.contains(open.item.text))
+            warnings.push_back(open.item);
+        QStringList &names = hosts[open.item.text];
+        if (open.item.check != u"bucket" && !open.item.text.contains(open.item.host))
+            names << open.item.host;
+    }
+    for (const PreflightItem &warning : warnings) {
+        const QString names = hosts.value(warning.text).join(QStringLiteral(", "));
+        gate.items.push_back(
+            {State::Warning,
+             names.isEmpty() ? sentence(project, warning.text) : QStringLiteral("%1: %2").arg(names, warning.text),
+             sentence(project, warning.hint),
+             {},
+             false});
     }
 }
 
@@ -92,11 +114,9 @@ void addFailedChecks(DeployGate &gate, const Workspace &workspace)
                                         "test again there."),
                               {},
                               false});
-    const bool isOld = workspace.hasChangedDesignSince(knowledge.checkedProject())
-                       || workspace.hasChangedHostsSince(knowledge.checkedAt());
-    for (const PreflightItem &check : knowledge.items()) {
-        if (check.verdict != Verdict::Problem)
-            continue;
+    for (const OpenCheck &open : openChecks(workspace, Verdict::Problem)) {
+        const PreflightItem &check = open.item;
+        const bool isOld = open.isOutdated;
         const QString text = sentence(project, check.text);
         const auto isSame = [&](const GateItem &item) { return item.text == text || item.text == check.text; };
         const bool isUnreached =
@@ -117,8 +137,7 @@ void addFailedChecks(DeployGate &gate, const Workspace &workspace)
 
 QString staleBecause(const Workspace &workspace, const ComparedPlan &compared, const QDateTime &now)
 {
-    constexpr qint64 staleAfterSeconds = 15 * 60;
-    if (compared.when.secsTo(now) > staleAfterSeconds)
+    if (compared.hasExpired(now))
         return Words::tr("The hosts were compared more than 15 minutes ago; they may be others by now.");
     if (workspace.hasChangedHostsSince(compared.when))
         return Words::tr("Something was done on the hosts since they were compared.");
@@ -180,6 +199,7 @@ DeployGate deployGate(const Workspace &workspace, const QDateTime &now)
     }
     addFindings(gate, workspace.document);
     addFailedChecks(gate, workspace);
+    addCheckWarnings(gate, workspace);
     for (const QString &label : workspace.missingSecrets())
         gate.items.push_back({State::NeedsYou,
                               Words::tr("Missing: %1").arg(label),

@@ -72,7 +72,7 @@ void GateList::setItems(const std::vector<GateItem> &items)
     if (items_.empty()) {
         GateItem fine;
         fine.state = State::Ok;
-        fine.text = tr("Nothing stands in the way");
+        fine.text = tr("No blockers or warnings");
         rows_->addWidget(rowOf(fine));
     }
     rows_->addStretch(1);

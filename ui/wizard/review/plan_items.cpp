@@ -187,28 +187,6 @@ std::vector<PlanGroup> planGroups(const Project &project, const Plan &plan)
     return groups;
 }
 
-std::vector<HostCounts> hostCounts(const Project &project, const Plan &plan)
-{
-    std::vector<HostCounts> all;
-    for (const QString &host : hostOrder(project)) {
-        HostCounts counts;
-        counts.host = host;
-        for (const howdah::Step &step : plan.steps) {
-            if (step.host != host)
-                continue;
-            ++counts.steps;
-            counts.restarts += static_cast<int>(step.restarts().size());
-            counts.destroys += static_cast<int>(step.losses().size());
-            for (const howdah::Change &change : step.changes) {
-                for (const FileDiff &diff : change.diffs)
-                    ++(diff.before.isEmpty() ? counts.created : counts.changed);
-            }
-        }
-        all.push_back(counts);
-    }
-    return all;
-}
-
 QString planText(const Project &project, const Plan &plan, const QDateTime &compared)
 {
     QStringList lines;

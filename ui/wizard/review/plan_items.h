@@ -40,17 +40,6 @@ struct PlanGroup {
 /// The plan as it is read: by host, in the window's order; with many hosts, what is the same on several of them comes first, once.
 [[nodiscard]] std::vector<PlanGroup> planGroups(const Project &project, const Plan &plan);
 
-/// What a deployment does to a host, in numbers.
-struct HostCounts {
-    QString host;
-    int created = 0;
-    int changed = 0;
-    int steps = 0;
-    int restarts = 0;
-    int destroys = 0;
-};
-[[nodiscard]] std::vector<HostCounts> hostCounts(const Project &project, const Plan &plan);
-
 /// The whole plan to be read elsewhere: files with their diffs, commands as they run.
 [[nodiscard]] QString planText(const Project &project, const Plan &plan, const QDateTime &compared);
 

@@ -9,18 +9,18 @@
 #include "ui/widgets/inline_question.h"
 #include "ui/widgets/save_file.h"
 #include "ui/widgets/text.h"
-#include "ui/wizard/review/count_model.h"
 #include "ui/wizard/review/gate_list.h"
 #include "ui/wizard/review/item_view.h"
 #include "ui/wizard/review/plan_model.h"
+#include "ui/wizard/review/plan_summary_view.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QShortcut>
+#include <QShowEvent>
 #include <QSortFilterProxyModel>
-#include <QSplitter>
 #include <QTabWidget>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -39,39 +39,22 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
       notice_(new InlineQuestion(Tone::Warn)),
       question_(new InlineQuestion(Tone::Accent)),
       erase_(new TypeToConfirm({}, {})),
-      splitter_(new QSplitter),
-      left_(new QWidget),
       tabs_(new QTabWidget),
-      side_(new QWidget),
       filter_(new QLineEdit),
       tree_(new QTreeView),
       plan_(new PlanModel(this)),
       filtered_(new QSortFilterProxyModel(this)),
       first_(new ItemView),
       second_(new ItemView),
-      counts_(new CountModel(this)),
+      summaryView_(new PlanSummaryView),
       list_(new GateList),
-      facts_{new QLabel, new QLabel, new QLabel, new QLabel},
       reason_(textLabel())
 {
     makeHead();
-    makeTree();
-    makeSide();
     makeShortcuts();
-
-    auto *views = new QSplitter(Qt::Vertical);
-    views->setChildrenCollapsible(false);
-    views->addWidget(first_);
-    views->addWidget(second_);
-    second_->setVisible(false);
-    second_->leaveKeysToAnother();
     tabs_->setDocumentMode(true);
-    tabs_->addTab(views, tr("Changes"));
-    splitter_->setChildrenCollapsible(false);
-    splitter_->addWidget(left_);
-    splitter_->addWidget(tabs_);
-    splitter_->addWidget(side_);
-    splitter_->setStretchFactor(1, 1);
+    tabs_->addTab(makeSummaryTab(), tr("S&ummary"));
+    tabs_->addTab(makeFilesTab(), tr("F&iles and commands"));
     running_->setHeadline(tr("A deployment is running."));
     running_->setDetail(tr("The page Deploy shows how far it has come, and can stop it."));
     connect(running_->addButton(tr("Go to Deploy")), &QPushButton::clicked, this, &ReviewPage::runRequested);
@@ -81,9 +64,9 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
     question_->addContent(erase_);
     erase_->setProperty("changesHosts", true);
     connect(erase_, &TypeToConfirm::confirmed, this, &ReviewPage::goOn);
-    body()->addWidget(splitter_, 1);
+    body()->addWidget(tabs_, 1);
     notice_->setVisible(false);
-    showQuestion(false);
+    question_->setVisible(false);
 
     connect(list_, &GateList::acceptRequested, &workspace_.document, &ProjectDocument::acceptWarning);
     connect(&workspace_.document, &ProjectDocument::changed, this, &ReviewPage::refresh);
@@ -96,7 +79,7 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
         refresh();
     });
     connect(&workspace_.knowledge, &HostKnowledge::changed, this, &ReviewPage::refresh);
-    connect(&history_, &RunHistory::changed, this, &ReviewPage::refreshFacts);
+    connect(&history_, &RunHistory::changed, this, &ReviewPage::refreshSummary);
     connect(&workspace_.deployment, &Deployment::started, this, &ReviewPage::refresh);
     connect(&workspace_.deployment, &Deployment::finished, this, &ReviewPage::refresh);
     connect(&workspace_.operations, &Operations::ended, this, &ReviewPage::refresh);
@@ -123,10 +106,10 @@ void ReviewPage::makeHead()
     connect(deploy_, &QPushButton::clicked, this, &ReviewPage::deploy);
 }
 
-void ReviewPage::makeTree()
+QWidget *ReviewPage::makeTree()
 {
     filter_->setPlaceholderText(tr("Filter"));
-    filter_->setAccessibleName(tr("Filter files and actions"));
+    filter_->setAccessibleName(tr("Filter files and commands"));
     filter_->setClearButtonEnabled(true);
     filter_->addAction(icon(QStringLiteral("view-filter")), QLineEdit::LeadingPosition);
     filtered_->setSourceModel(plan_);
@@ -140,10 +123,10 @@ void ReviewPage::makeTree()
     tree_->setIndentation(14);
     tree_->setSelectionMode(QAbstractItemView::ExtendedSelection);
     tree_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    tree_->setAccessibleName(tr("Files and actions"));
+    tree_->setAccessibleName(tr("Files and commands"));
     tree_->setFrameShape(QFrame::NoFrame);
     nothing_ = new EmptyText(tree_);
-    auto *card = new Card(tr("Files and actions"));
+    auto *card = new Card;
     auto *search = new QWidget;
     auto *row = new QHBoxLayout(search);
     row->setContentsMargins(8, 8, 8, 8);
@@ -151,10 +134,7 @@ void ReviewPage::makeTree()
     card->body()->setSpacing(0);
     card->body()->addWidget(search);
     card->fill(tree_);
-    auto *layout = new QVBoxLayout(left_);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(card);
-    left_->setMinimumWidth(190);
+    card->setMinimumWidth(190);
 
     connect(filter_, &QLineEdit::textChanged, this, [this](const QString &text) {
         filtered_->setFilterFixedString(text);
@@ -165,6 +145,7 @@ void ReviewPage::makeTree()
         if (plan_->item(filtered_->mapToSource(index)) != nullptr)
             first_->view()->setFocus();
     });
+    return card;
 }
 
 void ReviewPage::makeShortcuts()
@@ -172,7 +153,10 @@ void ReviewPage::makeShortcuts()
     const auto on = [this](const QKeySequence &keys, auto action) {
         auto *shortcut = new QShortcut(keys, this);
         shortcut->setContext(Qt::WidgetWithChildrenShortcut);
-        connect(shortcut, &QShortcut::activated, this, action);
+        connect(shortcut, &QShortcut::activated, this, [this, action] {
+            tabs_->setCurrentIndex(1); // they all act on the files
+            action();
+        });
     };
     on(QKeySequence(Qt::Key_F7), [this] { first_->view()->goToChange(false); });
     on(QKeySequence(Qt::SHIFT | Qt::Key_F7), [this] { first_->view()->goToChange(true); });
@@ -182,47 +166,18 @@ void ReviewPage::makeShortcuts()
     });
 }
 
-void ReviewPage::resizeEvent(QResizeEvent *event)
+void ReviewPage::showEvent(QShowEvent *event)
 {
-    Page::resizeEvent(event);
-    arrange();
-    sizeTable();
-}
-
-void ReviewPage::arrange()
-{
-    constexpr int narrowBelow = 1060;
-    const bool narrow = width() < narrowBelow;
-    const bool inTab = tabs_->indexOf(side_) >= 0;
-    if (narrow && !inTab)
-        tabs_->addTab(side_, tr("Before you deploy"));
-    else if (!narrow && inTab)
-        splitter_->addWidget(side_);
-    if (narrow != inTab) {
-        refreshButtons();
-        showWhatMatters();
-    }
-    side_->setVisible(true);
-    tabs_->tabBar()->setVisible(narrow);
-    if (!splitter_->property("sized").toBool() || inTab != narrow) {
-        splitter_->setProperty("sized", true);
-        splitter_->setSizes(narrow ? QList<int>{280, width() - 320} : QList<int>{300, width() - 640, 300});
-    }
-}
-
-void ReviewPage::showWhatMatters()
-{
-    // Without a plan, what stands in the way is all there is to read.
-    const bool plan = shown_ && shown_->isComplete() && !shown_->plan.steps.empty();
-    if (tabs_->indexOf(side_) >= 0)
-        tabs_->setCurrentIndex(plan ? 0 : tabs_->indexOf(side_));
+    Page::showEvent(event);
+    if (!event->spontaneous())
+        tabs_->setCurrentIndex(0);
 }
 
 void ReviewPage::compare()
 {
     if (workspace_.comparison.isRunning() || !cannotCompare().isEmpty())
         return;
-    showQuestion(false);
+    question_->setVisible(false);
     workspace_.compare();
 }
 
@@ -248,19 +203,18 @@ void ReviewPage::refresh()
         shown_ = gate_.compared;
         if (shown_)
             history_.read(shown_->project.cluster);
-        showQuestion(false);
+        question_->setVisible(false);
         showPlan();
-        showWhatMatters();
     }
     if (!gate_.open)
-        showQuestion(false);
-    // An empty list says that nothing stands in the way.
+        question_->setVisible(false);
+    // An empty list would report that there are no blockers.
     if (gate_.items.empty() && !gate_.open)
         list_->setItems({{State::Waiting, gate_.reason, {}, {}, false}});
     else
         list_->setItems(gate_.items);
     refreshButtons();
-    refreshFacts();
+    refreshSummary();
     refreshNotice();
 }
 
@@ -283,11 +237,9 @@ void ReviewPage::refreshButtons()
                                               : icon(QStringLiteral("view-refresh")));
     deploy_->setDefault(gate_.open && gate_.losses == 0);
     reason_->setText(gate_.reason);
-    if (const int tab = tabs_->indexOf(side_); tab >= 0) {
-        const auto open =
-            std::count_if(gate_.items.begin(), gate_.items.end(), [](const GateItem &item) { return !item.accepted; });
-        tabs_->setTabText(tab, open == 0 ? tr("Before you deploy") : tr("Before you deploy (%1)").arg(open));
-    }
+    const bool isBlocked =
+        std::ranges::any_of(gate_.items, [](const GateItem &item) { return item.state == State::Problem; });
+    notes_->setTone(isBlocked ? std::optional(Tone::Problem) : std::nullopt);
 }
 
 QString ReviewPage::progressText() const
@@ -323,7 +275,7 @@ void ReviewPage::refreshNotice()
     else if (gate_.nothingToDo)
         setSubtitle(tr("Nothing to do: %1 hosts match the design.").arg(shown_->project.hosts.size()));
     else
-        setSubtitle(tr("Every file and command, compared with the hosts. Nothing has been changed yet."));
+        setSubtitle(tr("This is what Deploy will do. Nothing has been changed yet."));
     running_->setVisible(running);
     notice_->setVisible(!gate_.stale.isEmpty() && !comparing && !running);
     notice_->setHeadline(tr("Compare again before you deploy."));
@@ -333,12 +285,9 @@ void ReviewPage::refreshNotice()
                       : plan_->rowCount() > 0 ? tr("Nothing matches the filter.")
                       : gate_.nothingToDo     ? tr("Nothing to do.")
                                               : tr("There is no plan."));
-    first_->setNothing(comparing ? tr("The hosts are being compared.")
-                       : !shown_ ? cannotCompare().isEmpty() ? tr("Nothing is compared yet.") : cannotCompare()
-                       : gate_.nothingToDo     ? tr("Nothing to do.")
-                       : !shown_->isComplete() ? tr("There is no plan: not every host was reached.")
+    first_->setNothing(!whyNoPlan().isEmpty() ? whyNoPlan()
                        : shown_->plan.steps.empty()
-                           ? tr("There is no plan: something stands in the way.")
+                           ? summary_.headline
                            : tr("Choose an entry at the left. Ctrl and a click shows a second one below."));
 }
 
@@ -346,7 +295,8 @@ void ReviewPage::exportPlan()
 {
     if (!shown_)
         return;
-    const QString text = planText(shown_->project, shown_->plan, shown_->when);
+    const QString text =
+        summaryText(summary_) + QLatin1Char('\n') + planText(shown_->project, shown_->plan, shown_->when);
     askWhereToSave(this, tr("Export the plan"), QStringLiteral("%1-plan.txt").arg(shown_->project.cluster),
                    tr("Text (*.txt)"), [this, text](const QString &path) {
                        const QString problem = writeText(path, text);
@@ -366,10 +316,19 @@ void ReviewPage::deploy()
         ask();
 }
 
-void ReviewPage::showQuestion(bool shown)
+QString ReviewPage::consequences() const
 {
-    question_->setVisible(shown);
-    sizeTable();
+    constexpr qsizetype most = 4; // lines of a section; the summary below has them all
+    QStringList lines;
+    for (const SummarySection &section : sectionsOf(summary_)) {
+        if (!section.needsConfirmation)
+            continue;
+        QStringList shown = section.lines.mid(0, most);
+        if (section.lines.size() > most)
+            shown << tr("%n more in the summary", nullptr, static_cast<int>(section.lines.size() - most));
+        lines << QStringLiteral("%1 – %2").arg(section.title, breakable(shown.join(QStringLiteral("; "))));
+    }
+    return lines.join(QLatin1Char('\n'));
 }
 
 void ReviewPage::ask()
@@ -378,10 +337,7 @@ void ReviewPage::ask()
     const int losses = gate_.losses;
     question_->clearButtons();
     question_->setTone(losses > 0 ? Tone::Problem : Tone::Accent);
-    const HostCounts &sum = counts_->sum();
-    const QString work =
-        tr("Steps: %1, on %2 hosts. Restarts: %3.").arg(sum.steps).arg(shown_->project.hosts.size()).arg(sum.restarts);
-    const QString later = tr("You can stop at any time and resume later.");
+    const QString work = consequences() + QLatin1Char('\n') + tr("You can stop at any time and resume later.");
     QPushButton *go = nullptr;
     QPushButton *cancel = nullptr;
     if (losses > 0) {
@@ -399,8 +355,7 @@ void ReviewPage::ask()
         }
         facts.removeAll(QString());
         question_->setHeadline(tr("This cannot be undone. It erases %1").arg(lost.join(QStringLiteral("; "))));
-        facts << work + QLatin1Char(' ') + later;
-        question_->setDetail(facts.join(QStringLiteral(". ")));
+        question_->setDetail((facts << work).join(QLatin1Char('\n')));
         cancel = question_->addButton(tr("Cancel"));
         cancel->setDefault(true);
         erase_->setPrompt(tr("Type %1 to allow this:").arg(peril.name));
@@ -408,14 +363,14 @@ void ReviewPage::ask()
         erase_->setExpected(peril.name);
     } else {
         question_->setHeadline(tr("Deploy %1 now?").arg(shown_->project.cluster));
-        question_->setDetail(work + QLatin1Char(' ') + later);
+        question_->setDetail(work);
         go = question_->addButton(tr("Deplo&y now"));
         cancel = question_->addButton(tr("Cancel"));
         go->setDefault(true);
     }
     erase_->setVisible(losses > 0);
     connect(cancel, &QPushButton::clicked, this, [this] {
-        showQuestion(false);
+        question_->setVisible(false);
         refreshButtons();
         deploy_->setFocus();
     });
@@ -423,14 +378,14 @@ void ReviewPage::ask()
         go->setProperty("changesHosts", true);
         connect(go, &QPushButton::clicked, this, &ReviewPage::goOn);
     }
-    showQuestion(true);
+    question_->setVisible(true);
     (go == nullptr ? cancel : go)->setFocus();
     refreshButtons();
 }
 
 void ReviewPage::goOn()
 {
-    showQuestion(false);
+    question_->setVisible(false);
     const Result<Consent> consent = Consent::typed({shown_->project.cluster, shown_->plan.losses()}, erase_->typed());
     // What was agreed to is what is shown; if anything moved meanwhile, it is asked again.
     if (consent && deployGate(workspace_, QDateTime::currentDateTimeUtc()).open

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/plan/summary/plan_summary.h"
 #include "ui/document/run_history.h"
 #include "ui/document/workspace.h"
 #include "ui/widgets/page.h"
@@ -11,23 +12,21 @@ class QLabel;
 class QLineEdit;
 class QPushButton;
 class QSortFilterProxyModel;
-class QSplitter;
 class QTabWidget;
-class QTableView;
 class QTreeView;
 
 namespace howdah::ui {
 
 class Card;
-class CountModel;
 class EmptyText;
 class GateList;
 class InlineQuestion;
 class TypeToConfirm;
 class ItemView;
 class PlanModel;
+class PlanSummaryView;
 
-/// Everything that a deployment would do, to be read before it happens; and the button that starts it.
+/// The summary of a deployment, its files and commands, and the button that starts it.
 class ReviewPage final : public Page {
     Q_OBJECT
 
@@ -50,32 +49,31 @@ Q_SIGNALS:
     void runRequested();
 
 protected:
-    void resizeEvent(QResizeEvent *event) override;
+    void showEvent(QShowEvent *event) override;
 
 private:
     void makeHead();
-    void makeTree();
-    void makeSide();
+    [[nodiscard]] QWidget *makeSummaryTab();
+    [[nodiscard]] QWidget *makeFilesTab();
+    [[nodiscard]] QWidget *makeTree();
     void makeShortcuts();
-    void arrange();
-    void showWhatMatters();
     void refresh();
     void showPlan();
-    void sizeTable();
     void refreshButtons();
-    void refreshFacts();
-    void refreshTime();
+    void refreshSummary();
     void refreshNotice();
     void showItems();
     [[nodiscard]] QString progressText() const;
     [[nodiscard]] QString cannotCompare() const;
-    void showQuestion(bool shown);
+    [[nodiscard]] QString whyNoPlan() const; ///< "" = there is one
+    [[nodiscard]] QString consequences() const;
     void ask();
     void goOn();
 
     Workspace &workspace_;
     DeployGate gate_;
     std::shared_ptr<const ComparedPlan> shown_;
+    PlanSummary summary_; ///< of shown_
     QDateTime comparingSince_;
 
     QPushButton *compare_;
@@ -85,22 +83,17 @@ private:
     InlineQuestion *notice_;
     InlineQuestion *question_;
     TypeToConfirm *erase_;
-    QSplitter *splitter_;
-    QWidget *left_;
     QTabWidget *tabs_;
-    QWidget *side_;
     QLineEdit *filter_;
     QTreeView *tree_;
     EmptyText *nothing_ = nullptr; ///< in the tree
-    Card *numbers_ = nullptr;
+    Card *notes_ = nullptr;
     PlanModel *plan_;
     QSortFilterProxyModel *filtered_;
     ItemView *first_;
     ItemView *second_;
-    CountModel *counts_;
-    QTableView *table_;
+    PlanSummaryView *summaryView_;
     GateList *list_;
-    QLabel *facts_[4];
     QLabel *reason_;
     QTimer age_;
     RunHistory history_;

@@ -81,6 +81,28 @@ TEST_F(CurrentState, ARunningClusterStaysMonitoredInSetUp)
     EXPECT_THAT(statusBar(), HasSubstr("not monitored since"));
 }
 
+TEST_F(CurrentState, ReviewComparesAgainAfterAChange)
+{
+    ui::Workspace &workspace = window_.workspace();
+    const auto hasCompared = [&] { return !workspace.isBusy() && !workspace.needsComparison(); };
+    window_.goTo(ui::Step::Backups);
+    ASSERT_TRUE(waitUntil([&] { return workspace.vault.status() == ui::SecretVault::Status::Open; }));
+    workspace.vault.set(
+        Secrets{{"backup/s3-key", Secret(QByteArray("fake"))}, {"backup/s3-key-secret", Secret(QByteArray("fake"))}});
+    window_.goTo(ui::Step::Review);
+    ASSERT_TRUE(waitUntil(hasCompared));
+
+    window_.goTo(ui::Step::Network);
+    workspace.document.edit("Port", {}, [](Project &project) { project.postgres.port = 5444; });
+    window_.goTo(ui::Step::Review);
+    ASSERT_TRUE(waitUntil(hasCompared));
+    EXPECT_EQ(workspace.comparison.latest()->project.postgres.port, 5444);
+
+    workspace.vault.set("backup/s3-key", Secret(QByteArray("fake-corrected")));
+    ASSERT_TRUE(waitUntil(hasCompared));
+    EXPECT_EQ(workspace.comparison.latest()->inputs.secrets.value("backup/s3-key").reveal(), "fake-corrected");
+}
+
 class InterruptedRotation : public testing::Test {
 protected:
     void SetUp() override

@@ -1,6 +1,7 @@
 #include "ui/wizard/step.h"
 
 #include "core/project/required_secrets.h"
+#include "core/secrets/sealed_secret_store.h"
 #include "tests/support/ui/samples.h"
 #include "ui/widgets/data_role.h"
 #include "ui/wizard/setup_view.h"
@@ -10,6 +11,7 @@
 
 #include <QAbstractItemModelTester>
 #include <QPushButton>
+#include <QTemporaryDir>
 #include <QTest>
 
 namespace howdah::test {
@@ -18,12 +20,27 @@ namespace {
 using ui::State;
 using WizardStep = ui::Step;
 
+std::shared_ptr<ui::ComparedPlan> comparisonOf(const ui::Workspace &workspace)
+{
+    auto compared = std::make_shared<ui::ComparedPlan>();
+    compared->project = workspace.document.project();
+    compared->inputs.secrets = workspace.vault.secrets();
+    compared->plan.steps.emplace_back();
+    compared->when = QDateTime::currentDateTimeUtc();
+    return compared;
+}
+
+State railState(const ui::SetupView &view, WizardStep step)
+{
+    return view.findChild<ui::StepModel *>()->index(static_cast<int>(step)).data(ui::StateRole).value<State>();
+}
+
 TEST(Step, EveryFindingHasAPage)
 {
     EXPECT_EQ(ui::stepOf("hosts[1].address"), WizardStep::Hosts);
     EXPECT_EQ(ui::stepOf("hosts[1].devices"), WizardStep::Disks);
     EXPECT_EQ(ui::stepOf("disks.mount_points"), WizardStep::Disks);
-    EXPECT_EQ(ui::stepOf("cluster"), WizardStep::Postgres);
+    EXPECT_EQ(ui::stepOf("cluster"), WizardStep::Hosts);
     EXPECT_EQ(ui::stepOf("postgres.parameters.shared_buffers"), WizardStep::Postgres);
     EXPECT_EQ(ui::stepOf("postgres.port"), WizardStep::Network);
     EXPECT_EQ(ui::stepOf("backup.s3.bucket"), WizardStep::Backups);
@@ -52,7 +69,7 @@ TEST(Step, AMissingSecretIsNoCompleteDesign)
 {
     const auto workspace = workspaceFor(sampleProject());
     answerAll(*workspace);
-    EXPECT_EQ(ui::overall(*workspace).state, State::Ok) << ui::overall(*workspace).line.toStdString();
+    EXPECT_EQ(ui::statusOf(WizardStep::Backups, *workspace).state, State::Ok);
     workspace->vault.set(QLatin1String(secret_name::s3Key), Secret());
     ASSERT_TRUE(waitUntil([&] { return workspace->vault.status() == ui::SecretVault::Status::Open; }));
     EXPECT_EQ(ui::statusOf(WizardStep::Backups, *workspace).state, State::NeedsYou);
@@ -71,7 +88,7 @@ TEST(Step, AFailedCheckIsSaidOnEveryPage)
     EXPECT_EQ(ui::overall(*workspace).state, State::Problem) << "that frees no port";
     workspace->document.edit("Port", {}, [](Project &project) { project.postgres.port = 5433; });
     EXPECT_EQ(ui::overall(*workspace).state, State::Warning);
-    EXPECT_EQ(ui::statusOf(WizardStep::Hosts, *workspace).line, "to be checked again");
+    EXPECT_EQ(ui::statusOf(WizardStep::Hosts, *workspace).line, "check the hosts again");
 }
 
 TEST(Step, AProblemOfTheDesignHidesNoFailedCheck)
@@ -79,7 +96,7 @@ TEST(Step, AProblemOfTheDesignHidesNoFailedCheck)
     const auto workspace = workspaceFor(twelveHosts());
     answerAll(*workspace);
     const QString line = ui::overall(*workspace).line;
-    EXPECT_TRUE(line.startsWith("1 problem")) << line.toStdString();
+    EXPECT_TRUE(line.contains("1 problem")) << line.toStdString();
     EXPECT_TRUE(line.contains(ui::statusOf(WizardStep::Hosts, *workspace).line)) << line.toStdString();
 }
 
@@ -105,6 +122,120 @@ TEST(Step, ProblemsShowOnTheirPages)
          {WizardStep::Hosts, WizardStep::Disks, WizardStep::Postgres, WizardStep::Backups, WizardStep::Network})
         EXPECT_EQ(ui::statusOf(step, *workspace).state, State::Problem) << ui::title(step).toStdString();
     EXPECT_EQ(ui::overall(*workspace).state, State::Problem);
+}
+
+TEST(Step, SuggestedHostsAskForTheirAddresses)
+{
+    Project project = sampleProject();
+    project.cluster.clear();
+    for (Host &host : project.hosts)
+        host.address.clear();
+    const auto workspace = workspaceFor(project);
+    EXPECT_EQ(ui::statusOf(WizardStep::Hosts, *workspace), (ui::StepStatus{State::Waiting, "enter the addresses"}));
+    EXPECT_EQ(ui::overall(*workspace, {}).state, State::Waiting);
+}
+
+TEST(Step, TheVersionIsANumberOnceTheHostsHaveAnswered)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    EXPECT_EQ(ui::statusOf(WizardStep::Postgres, *workspace, {}).line, "automatic version");
+    answerAll(*workspace);
+    EXPECT_EQ(ui::statusOf(WizardStep::Postgres, *workspace, {}).line, "version 17");
+}
+
+TEST(Step, BackupsAreNotGreenWhileTheSecretsHaveNoStore)
+{
+    const QTemporaryDir folder;
+    const auto workspace = workspaceFor(sampleProject());
+    ui::SecretVault &vault = workspace->vault;
+    vault.setStore(std::make_shared<SealedSecretStore>(folder.filePath("secrets"), SealCost::leastForTests()));
+    vault.begin(workspace->document.project().id);
+    const auto enter = [&](const char *name) {
+        vault.set(QLatin1String(name), Secret(QByteArray("fake")));
+        EXPECT_TRUE(waitUntil([&] { return vault.status() == ui::SecretVault::Status::Refused; }));
+        EXPECT_EQ(ui::overall(*workspace).state, State::NeedsYou);
+        return ui::statusOf(WizardStep::Backups, *workspace).line;
+    };
+    EXPECT_TRUE(enter(secret_name::s3Key).startsWith("1 secret"));
+    EXPECT_EQ(enter(secret_name::s3KeySecret), "secrets not stored yet");
+}
+
+TEST(Step, TheFooterIsGreenOnlyWhenReviewCanDeploy)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    answerAll(*workspace);
+    EXPECT_EQ(ui::overall(*workspace).state, State::Waiting);
+    const auto blocked = comparisonOf(*workspace);
+    blocked->plan.blocked.push_back({ErrorKind::Blocked, "a disk of pg2 holds data", {}, {}});
+    workspace->comparison.show(blocked);
+    EXPECT_EQ(ui::overall(*workspace).state, State::Problem);
+    workspace->comparison.show(comparisonOf(*workspace));
+    EXPECT_EQ(ui::overall(*workspace), (ui::StepStatus{State::Ok, "Ready to deploy."}));
+    workspace->document.edit("Port", {}, [](Project &project) { project.postgres.port = 5433; });
+    EXPECT_EQ(ui::overall(*workspace).state, State::Waiting);
+}
+
+TEST(Step, ASuccessfulDeploymentClearsFailedChecks)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    answerAll(*workspace);
+    PreflightReport report;
+    report.items.push_back({"pg3", "pg1", "reach", Verdict::Problem, "pg3 cannot reach pg1", {}});
+    workspace->knowledge.setChecked(workspace->document.project(), report);
+    workspace->knowledge.setRepositoryTried(workspace->document.project().backup, false);
+    ASSERT_TRUE(waitUntil([&] { return QDateTime::currentDateTimeUtc() > workspace->knowledge.checkedAt(); }));
+    ui::DeploymentEnd end;
+    end.summary = "deployed";
+    end.left = Plan();
+    workspace->deployment.replay(comparisonOf(*workspace), {}, end);
+    EXPECT_EQ(ui::statusOf(WizardStep::Hosts, *workspace).state, State::Ok);
+    EXPECT_EQ(ui::overall(*workspace).state, State::Waiting) << ui::overall(*workspace).line.toStdString();
+}
+
+TEST(SetupView, ReportsOnlyVisitedStepsUntilReview)
+{
+    Project project = sampleProject();
+    project.postgres.port = 70000;
+    project.backup.retainDays = 0;
+    const auto workspace = workspaceFor(project);
+    ui::SetupView view(*workspace);
+    for (const WizardStep step : ui::allSteps)
+        EXPECT_EQ(railState(view, step), State::Waiting) << ui::title(step).toStdString();
+    EXPECT_EQ(ui::overall(*workspace, {}).state, State::Waiting);
+    view.goTo(WizardStep::Backups);
+    EXPECT_EQ(railState(view, WizardStep::Backups), State::Problem);
+    EXPECT_EQ(railState(view, WizardStep::Network), State::Waiting);
+    view.goTo(WizardStep::Review);
+    EXPECT_EQ(railState(view, WizardStep::Network), State::Problem);
+    EXPECT_EQ(railState(view, WizardStep::Disks), State::Ok);
+
+    workspace->reset(project, {}, false);
+    EXPECT_EQ(railState(view, WizardStep::Network), State::Waiting) << "a new project";
+    workspace->reset(project, "prod.howdah", false);
+    EXPECT_EQ(railState(view, WizardStep::Network), State::Problem) << "an opened project";
+}
+
+TEST(SetupView, BackAndNextStayInPlace)
+{
+    const auto workspace = workspaceFor(brokenProject());
+    ui::SetupView view(*workspace);
+    view.setFooterButton(WizardStep::Review, new QPushButton("Deploy"));
+    view.resize(1024, 600);
+    view.show();
+    QList<QRect> first;
+    for (const WizardStep step : ui::allSteps) {
+        view.goTo(step);
+        QCoreApplication::processEvents();
+        QList<QRect> places;
+        for (const QPushButton *button : view.findChildren<QPushButton *>()) {
+            if (button->isVisible())
+                places << QRect(button->mapTo(&view, QPoint()), button->size());
+        }
+        ASSERT_EQ(places.size(), 2);
+        if (first.isEmpty())
+            first = places;
+        EXPECT_TRUE(places == first) << ui::title(step).toStdString();
+    }
 }
 
 TEST(StepModel, FollowsTheProject)

@@ -31,6 +31,16 @@ std::shared_ptr<ui::ComparedPlan> changedCluster(const ui::Workspace &workspace)
     return compared;
 }
 
+std::shared_ptr<ui::ComparedPlan> withNewReplica(ui::Workspace &workspace)
+{
+    ClusterFacts facts = converged(workspace.document.project()).facts;
+    Host host = planHost("pg4", "10.1.0.14", {Role::Postgres});
+    host.devices.insert("/data1", "/dev/vdb");
+    facts.insert(host.name, bareHost(host));
+    workspace.document.edit("Add replica", {}, [&](Project &project) { project.hosts.push_back(host); });
+    return comparedWith(workspace, facts);
+}
+
 ui::ComparedPlan offeringPostgres(const char *version)
 {
     static const Simulation cluster = converged(plainProject());

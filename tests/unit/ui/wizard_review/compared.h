@@ -11,6 +11,8 @@ namespace howdah::test {
                                                              const QDateTime &when = QDateTime::currentDateTimeUtc());
 /// Hosts that are all as the project wants them, but for a changed Patroni setting and a disk with data that may be erased.
 [[nodiscard]] std::shared_ptr<ui::ComparedPlan> changedCluster(const ui::Workspace &workspace);
+/// Adds pg4 to the project, and compares that with the cluster as it ran before.
+[[nodiscard]] std::shared_ptr<ui::ComparedPlan> withNewReplica(ui::Workspace &workspace);
 /// The hosts of plainProject(), deployed, whose repositories have that version of PostgreSQL.
 [[nodiscard]] ui::ComparedPlan offeringPostgres(const char *version);
 /// The sample project, deployed with a real CA and real certificates.

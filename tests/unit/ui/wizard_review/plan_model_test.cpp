@@ -5,7 +5,6 @@
 #include "tests/unit/ui/wizard_review/compared.h"
 #include "tests/unit/ui/wizard_review/dialogs/dialog_fixture.h"
 #include "ui/widgets/data_role.h"
-#include "ui/wizard/review/count_model.h"
 #include "ui/wizard/review/item_view.h"
 
 #include <gtest/gtest.h>
@@ -63,9 +62,6 @@ TEST(PlanItems, WhatDestroysComesFirst)
     const std::vector<PlanGroup> groups = planGroups(project, made);
     EXPECT_EQ(groups[1].items.front().change, ItemChange::Destroy);
     EXPECT_EQ(made.losses().size(), 1U);
-    const std::vector<HostCounts> counts = hostCounts(project, made);
-    EXPECT_EQ(counts[1].destroys, 1);
-    EXPECT_EQ(counts[0].destroys, 0);
 }
 
 TEST(PlanItems, ManyHostsAreFoldedWhereTheyAreTheSame)
@@ -136,21 +132,6 @@ TEST(PlanModel, KeepsTheRulesOfItemModels)
     EXPECT_EQ(entry.data(Qt::AccessibleTextRole).toString(), "howdah.conf on pg1, new, 3 added, 0 removed");
     model.setGroups({});
     EXPECT_EQ(model.rowCount(), 0);
-}
-
-TEST(CountModel, KeepsTheRulesAndSums)
-{
-    CountModel model;
-    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-    const Project project = sampleProject();
-    model.setCounts(hostCounts(project, barePlan(project)));
-    ASSERT_EQ(model.rowCount(), 5);
-    int created = 0;
-    for (int row = 0; row < 4; ++row)
-        created += model.index(row, CountModel::NewColumn).data().toInt();
-    EXPECT_GT(created, 0);
-    EXPECT_EQ(model.index(4, CountModel::NewColumn).data().toInt(), created);
-    EXPECT_TRUE(model.index(4, CountModel::HostColumn).data(StrongRole).toBool());
 }
 
 } // namespace

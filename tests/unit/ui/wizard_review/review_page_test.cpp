@@ -6,8 +6,10 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"
+#include "ui/widgets/data_role.h"
 #include "ui/widgets/forms/type_to_confirm.h"
 #include "ui/wizard/review/plan_model.h"
+#include "ui/wizard/review/plan_summary_view.h"
 
 #include <gtest/gtest.h>
 
@@ -15,8 +17,11 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QSignalSpy>
+#include <QTabWidget>
 #include <QTest>
+#include <QTreeView>
 
 namespace howdah::test {
 namespace {
@@ -64,7 +69,7 @@ TEST_F(ReviewPages, DeployWaitsForAComparison)
     EXPECT_FALSE(page.canDeploy());
     EXPECT_EQ(page.deployReason(), "Compare with the hosts first.");
     EXPECT_FALSE(button("Deploy")->isEnabled());
-    EXPECT_FALSE(says("Nothing stands in the way"));
+    EXPECT_FALSE(says("No blockers or warnings"));
 }
 
 TEST_F(ReviewPages, ASettingThatWillWaitForARestartIsNamedBeforehand)
@@ -211,7 +216,7 @@ TEST_F(ReviewPages, AnOldComparisonIsNotDeployed)
                                             QDateTime::currentDateTimeUtc().addSecs(-16 * 60)));
     EXPECT_FALSE(page.canDeploy());
     EXPECT_TRUE(says("more than 15 minutes ago"));
-    EXPECT_FALSE(says("Nothing stands in the way"));
+    EXPECT_FALSE(says("No blockers or warnings"));
 }
 
 TEST_F(ReviewPages, UnreachedHostsLockDeploy)
@@ -278,7 +283,7 @@ TEST_F(ReviewPages, ABucketThatRefusedIsListedUntilItWorks)
     workspace->comparison.show(comparedWith(*workspace, bareFacts(project)));
     workspace->knowledge.setRepositoryTried(project.backup, false);
     EXPECT_TRUE(says("The bucket refused the last test"));
-    EXPECT_FALSE(says("Nothing stands in the way"));
+    EXPECT_FALSE(says("No blockers or warnings"));
     workspace->knowledge.setRepositoryTried(project.backup, true);
     EXPECT_FALSE(says("The bucket refused the last test"));
 }
@@ -338,6 +343,70 @@ TEST_F(ReviewPages, MissingSecretsAreNamed)
     EXPECT_FALSE(page.canDeploy());
     EXPECT_TRUE(says("Missing: "));
     EXPECT_FALSE(button("Compare")->isEnabled());
+}
+
+TEST_F(ReviewPages, OpensOnASummaryThatFitsALaptopScreen)
+{
+    page.resize(1134, 620);
+    page.findChild<QTabWidget *>()->setCurrentIndex(1);
+    page.hide();
+    page.show();
+    workspace->comparison.show(comparedWith(*workspace, bareFacts(workspace->document.project())));
+    for (const char *text : {"Create cluster prod", "Version 17", "pg1, pg2, pg3: /dev/vdb", "Read/write: "})
+        EXPECT_TRUE(says(text)) << text;
+    EXPECT_FALSE(page.findChild<QTreeView *>()->isVisible());
+    EXPECT_TRUE(waitUntil([&] { return page.findChild<PlanSummaryView *>()->verticalScrollBar()->maximum() == 0; }));
+}
+
+TEST_F(ReviewPages, TheConfirmationNamesDisksRestartsAndDowntime)
+{
+    workspace->comparison.show(comparedWith(*workspace, bareFacts(workspace->document.project())));
+    page.deploy();
+    for (const char *text : {"Disks to format – pg1, pg2, pg3: /dev/vdb", "Restarts – ", "Downtime – None"})
+        EXPECT_TRUE(says(text)) << text;
+}
+
+TEST_F(ReviewPages, ANewReplicaIsNamedAndItsConfigurationSelected)
+{
+    workspace->comparison.show(withNewReplica(*workspace));
+    EXPECT_TRUE(says("Add replica pg4"));
+    const QModelIndex current = page.findChild<QTreeView *>()->currentIndex();
+    EXPECT_EQ(current.data().toString(), "patroni_prod.yml");
+    EXPECT_EQ(current.data(HostRole).toString(), "pg4");
+}
+
+TEST_F(ReviewPages, WarningsThatNeedNoAcceptanceAreListed)
+{
+    const Project project = workspace->document.project();
+    workspace->setBucketTest({project.backup,
+                              {{"pg1", {}, "bucket", Verdict::Warning, "versioning is off", {}}},
+                              QDateTime::currentDateTimeUtc()});
+    workspace->comparison.show(comparedWith(*workspace, bareFacts(project)));
+    EXPECT_TRUE(says("lb1 is the only load balancer"));
+    EXPECT_TRUE(says("Versioning is off"));
+    EXPECT_FALSE(says("No blockers or warnings"));
+    EXPECT_TRUE(page.canDeploy());
+    workspace->document.edit("Bucket", {}, [](Project &edited) { edited.backup.s3.bucket = "another"; });
+    EXPECT_FALSE(says("Versioning is off"));
+}
+
+TEST_F(ReviewPages, AComparisonSupersedesOnlyWhatItChecksAgain)
+{
+    const Project project = workspace->document.project();
+    PreflightReport report;
+    report.items = {{"pg2", {}, "plan", Verdict::Problem, "pg2 has no block device", {}},
+                    {"pg1", {}, "ports", Verdict::Problem, "port 5432 is taken", {}},
+                    {"pg3", {}, "ports", Verdict::Problem, "port 8008 is taken", {}},
+                    {"pg3", "pg1", "reach", Verdict::Problem, "pg3 cannot reach pg1", {}}};
+    workspace->knowledge.setChecked(project, report);
+    ASSERT_TRUE(says("has no block device"));
+    ClusterFacts facts = bareFacts(project);
+    facts["pg3"].listeners.push_back({"0.0.0.0", 8008, "squatter"});
+    workspace->comparison.show(comparedWith(*workspace, facts, QDateTime::currentDateTimeUtc().addSecs(1)));
+    EXPECT_FALSE(says("has no block device"));
+    EXPECT_FALSE(says("port 5432 is taken"));
+    EXPECT_TRUE(says("squatter"));
+    EXPECT_TRUE(says("pg3 cannot reach pg1"));
 }
 
 class BrokenReview : public ReviewPages {

@@ -11,6 +11,7 @@
 #include "ui/wizard/review/review_page.h"
 
 #include <QPushButton>
+#include <QTabWidget>
 #include <QTreeView>
 
 namespace howdah::test {
@@ -32,6 +33,10 @@ Scene scene(const QString &name, const std::function<Project()> &project, const 
 
 void choose(const ui::ReviewPage &page, const QString &title, bool also = false)
 {
+    // Queued: the page opens on the summary when it is shown.
+    auto *tabs = page.findChild<QTabWidget *>();
+    QMetaObject::invokeMethod(
+        tabs, [tabs] { tabs->setCurrentIndex(1); }, Qt::QueuedConnection);
     auto *tree = page.findChild<QTreeView *>();
     const QModelIndexList found = tree->model()->match(tree->model()->index(0, 0), Qt::DisplayRole, title, 1,
                                                        Qt::MatchContains | Qt::MatchRecursive);
@@ -83,6 +88,15 @@ std::vector<Scene> reviewScenes()
 {
     return {
         scene("review-nothing", sampleProject, [](ui::Workspace &, ui::ReviewPage &) {}),
+        scene("review-summary", sampleProject,
+              [](ui::Workspace &workspace, ui::ReviewPage &) {
+                  workspace.comparison.show(comparedWith(workspace, bareFacts(workspace.document.project())));
+              }),
+        scene("review-add-replica", sampleProject,
+              [](ui::Workspace &workspace, ui::ReviewPage &page) {
+                  workspace.comparison.show(withNewReplica(workspace));
+                  page.deploy();
+              }),
         scene("review-bare", sampleProject,
               [](ui::Workspace &workspace, ui::ReviewPage &page) {
                   workspace.comparison.show(comparedWith(workspace, bareFacts(workspace.document.project())));
@@ -99,7 +113,6 @@ std::vector<Scene> reviewScenes()
                   workspace.comparison.show(comparedWith(workspace, withOldDisk(workspace.document.project())));
                   for (const Finding &finding : workspace.document.openFindings())
                       workspace.document.acceptWarning(finding.rule, true);
-                  choose(page, "Format");
                   page.deploy();
               }),
         scene("review-empty-plan", sampleProject,
@@ -124,9 +137,8 @@ std::vector<Scene> reviewScenes()
               }),
         scene("review-problems", brokenProject, [](ui::Workspace &, ui::ReviewPage &) {}),
         scene("review-twelve", twelveHosts,
-              [](ui::Workspace &workspace, ui::ReviewPage &page) {
+              [](ui::Workspace &workspace, ui::ReviewPage &) {
                   workspace.comparison.show(comparedWith(workspace, bareFacts(workspace.document.project())));
-                  choose(page, "haproxy.cfg");
               }),
         scene("review-script", sampleProject,
               [](ui::Workspace &workspace, ui::ReviewPage &page) {

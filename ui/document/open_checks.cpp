@@ -1,0 +1,94 @@
+#include "ui/document/open_checks.h"
+
+#include <algorithm>
+
+namespace howdah::ui {
+
+namespace {
+
+/// The checks that need only what a comparison gathers.
+bool isRepeatable(const PreflightItem &item)
+{
+    static const QStringList checks =
+        QStringLiteral("os memory reboot package-manager sorting clock time-service machine address ports disk "
+                       "backup-path firewall")
+            .split(QLatin1Char(' '));
+    return checks.contains(item.check);
+}
+
+std::vector<PreflightItem> repeatChecks(const ComparedPlan &compared)
+{
+    PreflightItems items;
+    for (const auto check : {fact_check::system, fact_check::clocks, fact_check::identity, fact_check::ports,
+                             fact_check::space, fact_check::backupPath, fact_check::firewalls})
+        check({compared.project, compared.facts, compared.failures, compared.inputs}, items);
+    return items.take();
+}
+
+bool describesSameBucket(const BackupSettings &one, const BackupSettings &other)
+{
+    return one.type == other.type && one.s3 == other.s3 && one.path == other.path;
+}
+
+bool isSuperseded(const PreflightItem &item, const Workspace &workspace, bool isComparedSince)
+{
+    const HostKnowledge &knowledge = workspace.knowledge;
+    const bool isWarning = item.verdict == Verdict::Warning;
+    if (item.check == u"bucket") {
+        const BackupSettings &backup = workspace.document.project().backup;
+        const BucketTest &test = workspace.bucketTest();
+        if (!describesSameBucket(knowledge.checkedProject().backup, backup)
+            || (test.when > knowledge.checkedAt() && describesSameBucket(test.settings, backup)))
+            return true;
+        if (isWarning) // a deployment does not change the bucket's settings
+            return false;
+    }
+    // A comparison reports these itself.
+    if (item.check == u"plan" || item.check == u"wipe" || item.check == u"login")
+        return isWarning || isComparedSince || workspace.hasDeployedSince(knowledge.checkedAt());
+    return workspace.hasDeployedSince(knowledge.checkedAt());
+}
+
+/// A failed test is HostKnowledge::isRefused().
+void addBucketTestWarnings(std::vector<OpenCheck> &open, const Workspace &workspace)
+{
+    const BucketTest &test = workspace.bucketTest();
+    if (!describesSameBucket(test.settings, workspace.document.project().backup))
+        return;
+    for (const PreflightItem &item : test.items) {
+        if (item.verdict == Verdict::Warning)
+            open.push_back({item, false});
+    }
+}
+
+} // namespace
+
+std::vector<OpenCheck> openChecks(const Workspace &workspace, Verdict verdict)
+{
+    const HostKnowledge &knowledge = workspace.knowledge;
+    const std::shared_ptr<const ComparedPlan> compared = workspace.comparison.latest();
+    const bool isComparedSince = compared && compared->isComplete() && compared->when > knowledge.checkedAt();
+    const auto hasChangedSince = [&](const Project &project, const QDateTime &when) {
+        return workspace.hasChangedDesignSince(project) || workspace.hasChangedHostsSince(when);
+    };
+    std::vector<OpenCheck> open;
+    std::vector<PreflightItem> toRepeat;
+    for (const PreflightItem &item : knowledge.items()) {
+        if (item.verdict != verdict || isSuperseded(item, workspace, isComparedSince))
+            continue;
+        if (isComparedSince && isRepeatable(item))
+            toRepeat.push_back(item);
+        else
+            open.push_back({item, hasChangedSince(knowledge.checkedProject(), knowledge.checkedAt())});
+    }
+    for (const PreflightItem &item : toRepeat.empty() ? toRepeat : repeatChecks(*compared)) {
+        const auto isSame = [&](const PreflightItem &old) { return old.host == item.host && old.check == item.check; };
+        if (item.verdict == verdict && std::ranges::any_of(toRepeat, isSame))
+            open.push_back({item, hasChangedSince(compared->project, compared->when)});
+    }
+    if (verdict == Verdict::Warning)
+        addBucketTestWarnings(open, workspace);
+    return open;
+}
+
+} // namespace howdah::ui

@@ -1,0 +1,17 @@
+#pragma once
+
+#include "ui/document/workspace.h"
+
+namespace howdah::ui {
+
+struct OpenCheck {
+    PreflightItem item;
+    bool isOutdated = false; ///< the project or the hosts have changed since, so it may be fixed
+    bool operator==(const OpenCheck &) const = default;
+};
+
+/// The problems or the warnings of the last host check and bucket test, without those that a later comparison or a successful deployment
+/// has superseded.
+[[nodiscard]] std::vector<OpenCheck> openChecks(const Workspace &workspace, Verdict verdict);
+
+} // namespace howdah::ui
