@@ -77,6 +77,7 @@ void HostLog::refresh(const RunTimeline &timeline)
         return;
     const LaneText text = laneText(timeline, *lane);
     state_ = text.state;
+    failed_ = lane->failed > 0;
     icon_->setState(state_);
     step_->setText(text.now);
     const LogBuffer &buffer = view_->buffer();

@@ -27,6 +27,7 @@ public:
     /// State and step in the head, counts of warnings and errors.
     void refresh(const RunTimeline &timeline);
     [[nodiscard]] State state() const { return state_; }
+    [[nodiscard]] bool hasFailed() const { return failed_; }
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -34,6 +35,7 @@ protected:
 private:
     QString host_;
     State state_ = State::Waiting;
+    bool failed_ = false;
     StateIcon *icon_;
     ElidedLabel *name_;
     ElidedLabel *step_;

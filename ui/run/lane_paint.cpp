@@ -227,9 +227,9 @@ void LaneView::paintHatch(QPainter &painter, const QRectF &where, const QString 
     painter.drawRoundedRect(where.adjusted(0.5, 0.5, -0.5, -0.5), 2, 2);
     painter.setFont(captionFont());
     const QFontMetrics metrics(captionFont());
-    if (text.isEmpty() || where.width() < 40)
+    const QString shown = barLabel(text, metrics, static_cast<int>(where.width()) - 12);
+    if (shown.isEmpty())
         return;
-    const QString shown = metrics.elidedText(text, Qt::ElideRight, static_cast<int>(where.width()) - 12);
     painter.fillRect(
         QRectF(where.left() + 3, where.top() + 3, metrics.horizontalAdvance(shown) + 6, where.height() - 6),
         tokens.base);
@@ -288,7 +288,8 @@ void LaneView::paintTitle(QPainter &painter, const LaneBlock &block, const QRect
     }
     painter.setFont(font);
     painter.setPen(colors.text);
-    drawElided(painter, inside, block.title);
+    painter.drawText(inside, Qt::AlignLeft | Qt::AlignVCenter,
+                     barLabel(block.title, painter.fontMetrics(), static_cast<int>(inside.width())));
 }
 
 } // namespace howdah::ui

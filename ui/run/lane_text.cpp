@@ -3,6 +3,7 @@
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>
+#include <QFontMetrics>
 
 namespace howdah::ui {
 
@@ -82,6 +83,13 @@ QString laneSentence(const RunTimeline &timeline, const Lane &lane)
 {
     const LaneText text = laneText(timeline, lane);
     return Words::tr("%1: %2, %3, %4").arg(lane.host, word(text.state), text.count, text.now);
+}
+
+QString barLabel(const QString &text, const QFontMetrics &metrics, int width)
+{
+    constexpr qsizetype shortestElided = 20;
+    const QString shown = metrics.elidedText(text, Qt::ElideRight, width);
+    return shown == text || shown.size() > shortestElided ? shown : QString();
 }
 
 } // namespace howdah::ui

@@ -10,13 +10,13 @@
 #include <QAction>
 #include <QButtonGroup>
 #include <QCheckBox>
+#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSaveFile>
-#include <QSplitter>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QTabWidget>
@@ -24,13 +24,15 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace howdah::ui {
 
 namespace {
 
-constexpr int narrowest = 225; ///< pixels of a log beside others
-constexpr std::size_t mostBesides = 6;
+constexpr int minimumColumns = 80; ///< of a pane in the grid
+constexpr int minimumRows = 12;    ///< including its header
+constexpr int gridSpacing = 4;
 
 /// Returns why it could not, "" = it is there.
 QString writeLogs(const QString &path, const std::vector<std::pair<QString, LogBuffer>> &logs,
@@ -61,17 +63,17 @@ LogArea::LogArea(QWidget *parent)
       modes_(new QButtonGroup(this)),
       search_(new QLineEdit),
       filter_(new QCheckBox(tr("Only &warnings and errors"))),
+      wrap_(new QCheckBox(tr("Wrap lines"))),
       note_(mutedLabel()),
-      splitter_(new QSplitter),
+      grid_(new QGridLayout),
       tabs_(new QTabWidget),
       stack_(new QStackedWidget)
 {
     auto *bar = new QHBoxLayout;
     bar->setSpacing(8);
-    bar->addWidget(boldLabel(tr("Logs")));
     auto *segments = new QHBoxLayout;
     segments->setSpacing(0);
-    for (const auto &[mode, text] : {std::pair{Mode::SideBySide, tr("Side by side")}, std::pair{Mode::Tabs, tr("Tabs")},
+    for (const auto &[mode, text] : {std::pair{Mode::Grid, tr("Grid")}, std::pair{Mode::Tabs, tr("Tabs")},
                                      std::pair{Mode::Merged, tr("Merged by time")}}) {
         auto *button = new QPushButton(text);
         button->setCheckable(true);
@@ -89,17 +91,21 @@ LogArea::LogArea(QWidget *parent)
     search_->setMaximumWidth(240);
     bar->addWidget(search_, 1);
     bar->addWidget(filter_);
+    bar->addWidget(wrap_);
     bar->addStretch(1);
     bar->addWidget(note_);
     auto *save = new QPushButton(icon(QStringLiteral("document-save")), tr("Save lo&gs…"));
     bar->addWidget(save);
 
-    splitter_->setChildrenCollapsible(false);
-    splitter_->setHandleWidth(4);
+    auto *gridPage = new QWidget;
+    gridPage->setLayout(grid_);
+    grid_->setContentsMargins(0, 0, 0, 0);
+    grid_->setSpacing(gridSpacing);
     tabs_->setDocumentMode(true);
     tabs_->tabBar()->setAccessibleName(tr("Hosts"));
     merged_->setAccessibleName(tr("Logs of all hosts, merged by time"));
-    stack_->addWidget(splitter_);
+    merged_->setWrapping(false);
+    stack_->addWidget(gridPage);
     stack_->addWidget(tabs_);
     stack_->addWidget(merged_);
 
@@ -109,7 +115,7 @@ LogArea::LogArea(QWidget *parent)
     layout->addLayout(bar);
     layout->addWidget(stack_, 1);
 
-    // Not clicked: a screen reader toggles without a click. What apply() checks is the mode already.
+    // Not clicked: a screen reader toggles without a click. What arrange() checks is the mode already.
     connect(modes_, &QButtonGroup::idToggled, this, [this](int mode, bool on) {
         if (on && static_cast<Mode>(mode) != mode_)
             setMode(static_cast<Mode>(mode));
@@ -128,14 +134,22 @@ LogArea::LogArea(QWidget *parent)
             log->view()->setMinimumLevel(level);
         merged_->setMinimumLevel(level);
     });
+    connect(wrap_, &QCheckBox::toggled, this, [this](bool on) {
+        for (HostLog *log : logs_)
+            log->view()->setWrapping(on);
+        merged_->setWrapping(on);
+    });
     connect(merged_, &LogView::findRequested, this, &LogArea::focusSearch);
     connect(merged_, &LogView::searchEnded, this, &LogArea::searchEnded);
-    apply(Mode::SideBySide);
+    arrange();
 }
 
 void LogArea::setHosts(const QStringList &hosts)
 {
     searching_ = nullptr;
+    firstFailed_ = nullptr;
+    columns_ = 0;
+    tabs_->clear();
     for (HostLog *log : logs_)
         delete log;
     logs_.clear();
@@ -144,12 +158,13 @@ void LogArea::setHosts(const QStringList &hosts)
     for (const QString &host : hosts) {
         auto *log = new HostLog(host);
         log->view()->setSearch(search_->text());
+        log->view()->setWrapping(wrap_->isChecked());
         log->view()->setMinimumLevel(filter_->isChecked() ? LineLevel::Warning : LineLevel::Normal);
         connect(log->view(), &LogView::findRequested, this, &LogArea::focusSearch);
         connect(log->view(), &LogView::searchEnded, this, &LogArea::searchEnded);
         logs_.push_back(log);
     }
-    apply(chosen_ ? mode_ : fittingMode());
+    arrange();
 }
 
 void LogArea::append(const QString &host, std::span<const LogLine> lines)
@@ -168,51 +183,97 @@ void LogArea::refresh(const RunTimeline &timeline)
 {
     for (HostLog *log : logs_) {
         log->refresh(timeline);
-        if (const int tab = tabs_->indexOf(log); tab >= 0) {
-            tabs_->setTabIcon(tab, stateIcon(log->state()));
-            tabs_->setTabToolTip(tab, QStringLiteral("%1: %2").arg(log->host(), word(log->state())));
+        updateTab(log);
+        // Only once: later failures often follow from the first, and the user may be reading another log by then.
+        if (firstFailed_ == nullptr && log->hasFailed()) {
+            firstFailed_ = log;
+            tabs_->setCurrentIndex(tabs_->indexOf(log));
         }
     }
 }
 
-LogArea::Mode LogArea::fittingMode() const
+void LogArea::updateTab(HostLog *log)
 {
-    const bool fits = logs_.size() <= mostBesides && width() >= static_cast<int>(logs_.size()) * narrowest;
-    return fits ? Mode::SideBySide : Mode::Tabs;
+    const int tab = tabs_->indexOf(log);
+    if (tab < 0)
+        return;
+    const QString name = QString(log->host()).replace(QLatin1Char('&'), QStringLiteral("&&"));
+    tabs_->setTabText(tab, log->hasFailed() ? tr("%1 (failed)").arg(name) : name);
+    tabs_->setTabIcon(tab, stateIcon(log->state()));
+    tabs_->setTabToolTip(tab, QStringLiteral("%1: %2").arg(log->host(), word(log->state())));
+}
+
+int LogArea::gridColumns() const
+{
+    const int panes = static_cast<int>(logs_.size());
+    if (panes == 0)
+        return 0;
+    const int paneWidth = logs_.front()->view()->widthForColumns(minimumColumns) + 2;
+    const int across = std::min(panes, (width() + gridSpacing) / (paneWidth + gridSpacing));
+    if (across == 0)
+        return 0;
+    const int rows = (panes + across - 1) / across;
+    const int paneHeight = minimumRows * QFontMetrics(codeFont()).height();
+    if (rows > 1 && (across == 1 || rows * paneHeight > stack_->height()))
+        return 0;
+    return (panes + rows - 1) / rows; // four panes as 2 + 2, not 3 + 1
 }
 
 void LogArea::setMode(Mode mode)
 {
-    chosen_ = true;
-    apply(mode);
+    chosen_ = mode;
+    arrange();
 }
 
-void LogArea::apply(Mode mode)
+void LogArea::arrange()
 {
-    mode_ = mode;
-    modes_->button(static_cast<int>(mode))->setChecked(true);
-    if (mode == Mode::SideBySide) {
-        for (HostLog *log : logs_) {
-            if (log->parentWidget() == splitter_)
-                continue;
-            splitter_->addWidget(log);
-            log->setVisible(true);
-        }
-    } else if (mode == Mode::Tabs) {
-        for (HostLog *log : logs_) {
-            if (tabs_->indexOf(log) < 0)
-                tabs_->addTab(log, stateIcon(log->state()),
-                              QString(log->host()).replace(QLatin1Char('&'), QStringLiteral("&&")));
-        }
+    const int columns = gridColumns();
+    mode_ = chosen_ == Mode::Grid && columns == 0 ? Mode::Tabs : chosen_;
+    modes_->button(static_cast<int>(mode_))->setChecked(true);
+    QAbstractButton *grid = modes_->button(static_cast<int>(Mode::Grid));
+    grid->setEnabled(columns > 0);
+    grid->setToolTip(columns > 0 ? QString() : tr("The window is too small to show all logs with 80 columns each"));
+    if (mode_ == Mode::Grid)
+        fillGrid(columns);
+    else
+        fillTabs();
+    stack_->setCurrentIndex(static_cast<int>(mode_));
+}
+
+void LogArea::fillGrid(int columns)
+{
+    if (std::exchange(columns_, columns) == columns)
+        return;
+    tabs_->clear();
+    int place = 0;
+    for (HostLog *log : logs_) {
+        grid_->removeWidget(log);
+        grid_->addWidget(log, place / columns, place % columns);
+        log->setVisible(true);
+        ++place;
     }
-    stack_->setCurrentIndex(static_cast<int>(mode));
+    for (int column = 0; column < grid_->columnCount(); ++column)
+        grid_->setColumnStretch(column, column < columns ? 1 : 0);
+}
+
+void LogArea::fillTabs()
+{
+    columns_ = 0;
+    if (tabs_->count() > 0)
+        return;
+    for (HostLog *log : logs_) {
+        grid_->removeWidget(log);
+        tabs_->addTab(log, QString());
+        updateTab(log);
+    }
+    if (firstFailed_ != nullptr)
+        tabs_->setCurrentWidget(firstFailed_);
 }
 
 void LogArea::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    if (!chosen_ && fittingMode() != mode_)
-        apply(fittingMode());
+    arrange();
 }
 
 HostLog *LogArea::log(const QString &host) const
@@ -228,7 +289,7 @@ void LogArea::showHost(const QString &host)
     if (wanted == nullptr)
         return;
     if (mode_ == Mode::Merged)
-        setMode(fittingMode());
+        setMode(Mode::Grid);
     if (mode_ == Mode::Tabs)
         tabs_->setCurrentWidget(wanted);
     wanted->view()->setFocus();

@@ -9,9 +9,9 @@
 class QAbstractButton;
 class QButtonGroup;
 class QCheckBox;
+class QGridLayout;
 class QLabel;
 class QLineEdit;
-class QSplitter;
 class QStackedWidget;
 class QTabWidget;
 
@@ -19,12 +19,12 @@ namespace howdah::ui {
 
 class HostLog;
 
-/// The logs of all hosts of a run: side by side, in tabs, or merged by time; with one search, one filter, and saving for all of them.
+/// The logs of all hosts of a run: in a grid, in tabs, or merged by time; with one search, one filter, and saving for all of them.
 class LogArea final : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Mode { SideBySide, Tabs, Merged };
+    enum class Mode { Grid, Tabs, Merged };
 
     explicit LogArea(QWidget *parent = nullptr);
 
@@ -33,9 +33,9 @@ public:
     void append(const QString &host, std::span<const LogLine> lines);
     void refresh(const RunTimeline &timeline);
 
-    /// The one that the person chose; until then by width and number of hosts.
+    /// The default is Grid. Tabs take its place while a pane would have fewer than 80 columns, or too few rows.
     void setMode(Mode mode);
-    [[nodiscard]] Mode mode() const { return mode_; }
+    [[nodiscard]] Mode mode() const { return mode_; } ///< as shown
     [[nodiscard]] HostLog *log(const QString &host) const;
     [[nodiscard]] LogView *merged() const { return merged_; }
     void showHost(const QString &host);
@@ -52,8 +52,11 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    [[nodiscard]] Mode fittingMode() const;
-    void apply(Mode mode);
+    [[nodiscard]] int gridColumns() const; ///< 0 = the grid does not fit
+    void arrange();
+    void fillGrid(int columns);
+    void fillTabs();
+    void updateTab(HostLog *log);
     [[nodiscard]] std::vector<LogView *> views() const; ///< of the mode, in reading order
     [[nodiscard]] LogView *currentView() const;
     void searchEnded(bool found);
@@ -63,12 +66,15 @@ private:
     QButtonGroup *modes_;
     QLineEdit *search_;
     QCheckBox *filter_;
+    QCheckBox *wrap_;
     QLabel *note_;
-    QSplitter *splitter_;
+    QGridLayout *grid_;
     QTabWidget *tabs_;
     QStackedWidget *stack_;
-    Mode mode_ = Mode::SideBySide;
-    bool chosen_ = false;
+    Mode mode_ = Mode::Tabs;
+    Mode chosen_ = Mode::Grid;
+    int columns_ = 0; ///< of the grid; 0 = the logs are not in it
+    HostLog *firstFailed_ = nullptr;
     LogView *searching_ = nullptr;
     int searchTries_ = 0;
     bool backwards_ = false;

@@ -35,6 +35,12 @@ void LogLayout::setWidth(int width)
     forget();
 }
 
+void LogLayout::setWrapping(bool wrapping)
+{
+    wrapping_ = wrapping;
+    forget();
+}
+
 const LaidOutLine &LogLayout::of(const LogBuffer &buffer, qint64 line)
 {
     if (LaidOutLine *found = cache_.object(line))
@@ -43,7 +49,7 @@ const LaidOutLine &LogLayout::of(const LogBuffer &buffer, qint64 line)
     made->line = buffer.at(line);
     made->shown = shownText(made->line);
     QTextOption option;
-    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    option.setWrapMode(wrapping_ ? QTextOption::WrapAtWordBoundaryOrAnywhere : QTextOption::NoWrap);
     option.setTextDirection(Qt::LeftToRight);
     QTextLayout &layout = made->layout;
     layout.setFont(font_);

@@ -24,6 +24,8 @@ public:
 
     void setFont(const QFont &font);
     void setWidth(int width); ///< of the text, without gutter
+    void setWrapping(bool wrapping);
+    [[nodiscard]] bool isWrapping() const { return wrapping_; }
     void setRowHeight(int height) { rowHeight_ = height; }
     void forget() { cache_.clear(); }
     /// Valid until the next call.
@@ -32,6 +34,7 @@ public:
 private:
     QFont font_;
     int width_ = 0;
+    bool wrapping_ = true;
     int rowHeight_ = 16;
     QCache<qint64, LaidOutLine> cache_;
 };

@@ -7,16 +7,19 @@
 #include <QGuiApplication>
 #include <QMenu>
 #include <QScrollBar>
+#include <QStyle>
 #include <QTimerEvent>
 #include <QWheelEvent>
 
 #include <algorithm>
+#include <cmath>
 
 namespace howdah::ui {
 
 namespace {
 
 constexpr int frameMilliseconds = 16;
+constexpr int textMargins = 10;
 constexpr qint64 searchSlice = 100'000; ///< lines a time slice, a few milliseconds
 
 } // namespace
@@ -25,7 +28,6 @@ LogView::LogView(QWidget *parent) : QAbstractScrollArea(parent)
 {
     installLogAccessible();
     setFocusPolicy(Qt::StrongFocus);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollBarPolicy(Qt::ScrollBarAsNeeded);
     setLayoutDirection(Qt::LeftToRight); // logs stay left to right in every language
     viewport()->setCursor(Qt::IBeamCursor);
@@ -53,6 +55,7 @@ void LogView::clear()
     topRow_ = 0;
     anchor_ = caret_ = {};
     found_ = -1;
+    widest_ = 0;
     refresh();
 }
 
@@ -71,6 +74,47 @@ void LogView::setSources(const QStringList &names)
     sources_ = names;
     measure();
     refresh();
+}
+
+void LogView::setWrapping(bool wrapping)
+{
+    layout_.setWrapping(wrapping);
+    topRow_ = 0;
+    widest_ = 0;
+    refresh();
+}
+
+int LogView::widthForColumns(int columns) const
+{
+    return QFontMetrics(codeFont()).horizontalAdvance(QString(columns, QLatin1Char('0'))) + textMargins + timeWidth_
+           + sourceWidth_ + style()->pixelMetric(QStyle::PM_ScrollBarExtent) + 2 * frameWidth();
+}
+
+int LogView::textAreaWidth() const
+{
+    return viewport()->width() - textMargins - timeWidth_ - sourceWidth_;
+}
+
+void LogView::updateHorizontalRange()
+{
+    const qint64 first = top().index;
+    const qint64 end = isWrapping() ? first : std::min(shownLines(), first + rowsVisible() + 1);
+    for (qint64 index = first; index < end; ++index) {
+        if (const QTextLayout &text = laidOut(index).layout; text.lineCount() > 0)
+            widest_ = std::max(widest_, static_cast<int>(std::ceil(text.lineAt(0).naturalTextWidth())));
+    }
+    horizontalScrollBar()->setRange(0, isWrapping() ? 0 : std::max(0, widest_ - textAreaWidth()));
+    horizontalScrollBar()->setPageStep(std::max(1, textAreaWidth()));
+}
+
+void LogView::scrollToMatch()
+{
+    const LaidOutLine &line = layout_.of(buffer_, found_);
+    const qsizetype at = line.shown.indexOf(search_, 0, Qt::CaseInsensitive);
+    if (isWrapping() || at < 0)
+        return;
+    const int end = static_cast<int>(line.layout.lineAt(0).cursorToX(static_cast<int>(at + search_.size())));
+    horizontalScrollBar()->setValue(end <= textAreaWidth() ? 0 : end - textAreaWidth() * 2 / 3);
 }
 
 void LogView::setFollowing(bool following)
@@ -133,6 +177,7 @@ void LogView::setTop(Top top)
     // The end is the bar's end, wherever its first line begins.
     verticalScrollBar()->setValue(top >= endTop() ? verticalScrollBar()->maximum() : static_cast<int>(top.index));
     setting_ = false;
+    updateHorizontalRange();
     viewport()->update();
 }
 
@@ -162,13 +207,14 @@ void LogView::measure()
         sourceWidth_ = std::max(sourceWidth_, metrics.horizontalAdvance(name) + 10);
     sourceWidth_ = std::min(sourceWidth_, metrics.averageCharWidth() * 18);
     verticalScrollBar()->setSingleStep(1);
+    horizontalScrollBar()->setSingleStep(metrics.averageCharWidth() * 4);
 }
 
 void LogView::refresh()
 {
     frame_.stop();
     takeNew();
-    layout_.setWidth(viewport()->width() - 10 - timeWidth_ - sourceWidth_);
+    layout_.setWidth(textAreaWidth());
     const Top end = endTop();
     setting_ = true;
     // One more than the end's index where that line begins above the view: else its rows could not be scrolled to.
@@ -202,9 +248,11 @@ void LogView::moveBy(int rows)
     setFollowing(now >= end);
 }
 
-void LogView::scrollContentsBy(int, int)
+void LogView::scrollContentsBy(int dx, int dy)
 {
-    if (setting_)
+    if (dx != 0)
+        viewport()->update();
+    if (setting_ || dy == 0)
         return;
     const QScrollBar *bar = verticalScrollBar();
     const bool atEnd = bar->value() == bar->maximum();
@@ -273,6 +321,7 @@ void LogView::searchOn(qint64 atMost)
         searching_.stop();
         found_ = *hit;
         showLine(found_);
+        scrollToMatch();
         Q_EMIT searchEnded(true);
         return;
     }
@@ -329,6 +378,10 @@ void LogView::timerEvent(QTimerEvent *event)
 
 void LogView::wheelEvent(QWheelEvent *event)
 {
+    if (std::abs(event->angleDelta().x()) > std::abs(event->angleDelta().y())) {
+        QAbstractScrollArea::wheelEvent(event);
+        return;
+    }
     const int pixels = event->pixelDelta().y();
     const int rows = pixels != 0 ? pixels / rowHeight_ : event->angleDelta().y() * 3 / 120;
     if (rows != 0)

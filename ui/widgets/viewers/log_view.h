@@ -9,7 +9,7 @@ namespace howdah::ui {
 
 struct Tokens;
 
-/// A log that grows: a million lines as smoothly as a hundred. Lines wrap; only what is visible is laid out and painted.
+/// A log that grows: a million lines as smoothly as a hundred. Only what is visible is laid out and painted.
 ///
 /// It follows the newest line until somebody scrolls up, and again after End. Space holds it still. Ctrl+F asks for a search (the page
 /// has the field), F3 and Shift+F3 go on with it. Text can be selected with mouse or Shift and the arrow keys, and copied.
@@ -29,6 +29,12 @@ public:
     [[nodiscard]] LineLevel minimumLevel() const { return minimum_; }
     /// Names of LogLine::source, shown in a column of their own. Empty = one source, no column.
     void setSources(const QStringList &names);
+
+    /// On by default. Without wrapping, long lines scroll sideways and the time column stays in place.
+    void setWrapping(bool wrapping);
+    [[nodiscard]] bool isWrapping() const { return layout_.isWrapping(); }
+    /// The width of a view that shows this many characters of each line.
+    [[nodiscard]] int widthForColumns(int columns) const;
 
     void setFollowing(bool following);
     [[nodiscard]] bool isFollowing() const { return following_; }
@@ -90,6 +96,9 @@ private:
     /// The first line to paint, and in `y` where it begins: at the log's end its last row sits on the view's bottom edge.
     [[nodiscard]] Top firstPainted(int &y);
     void setTop(Top top);
+    [[nodiscard]] int textAreaWidth() const;
+    void updateHorizontalRange();
+    void scrollToMatch();
     void moveBy(int rows);
     void takeNew();
     void measure();
@@ -117,6 +126,7 @@ private:
     int rowHeight_ = 16;
     int timeWidth_ = 0;
     int sourceWidth_ = 0;
+    int widest_ = 0; ///< of the lines that have been visible; measuring every line would be too slow
 
     Spot anchor_;
     Spot caret_;

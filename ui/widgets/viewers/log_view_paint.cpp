@@ -4,6 +4,7 @@
 
 #include <QDateTime>
 #include <QPainter>
+#include <QScrollBar>
 
 #include <algorithm>
 
@@ -91,7 +92,12 @@ void LogView::paintLine(QPainter &painter, const LaidOutLine &line, qint64 numbe
             painter.fontMetrics().elidedText(sources_.at(line.line.source), Qt::ElideMiddle, where.width()));
     }
     painter.setPen(look.text);
-    line.layout.draw(&painter, QPointF(left + timeWidth_ + sourceWidth_, y), decorations(line, number, tokens));
+    const int textLeft = left + timeWidth_ + sourceWidth_;
+    painter.save();
+    painter.setClipRect(row.adjusted(textLeft - 1, 0, 0, 0));
+    line.layout.draw(&painter, QPointF(textLeft - horizontalScrollBar()->value(), y),
+                     decorations(line, number, tokens));
+    painter.restore();
 }
 
 QList<QTextLayout::FormatRange> LogView::decorations(const LaidOutLine &line, qint64 number, const Tokens &tokens) const
@@ -135,7 +141,8 @@ LogView::Spot LogView::spotAt(const QPoint &position)
             if (line.layout.lineCount() == 0)
                 return {lineAt(index), 0};
             const QTextLine text = line.layout.lineAt(row);
-            return {lineAt(index), text.xToCursor(position.x() - left - timeWidth_ - sourceWidth_)};
+            return {lineAt(index),
+                    text.xToCursor(position.x() + horizontalScrollBar()->value() - left - timeWidth_ - sourceWidth_)};
         }
         y += height;
     }

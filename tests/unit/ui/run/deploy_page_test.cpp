@@ -6,10 +6,12 @@
 #include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/support/source_path.h"
 #include "tests/support/ui/samples.h"
+#include "tests/support/ui/scene.h"
 #include "tests/unit/plan/plan_fixture.h"
 #include "tests/unit/ui/run/run_sample.h"
 #include "ui/run/failure_card.h"
 #include "ui/run/host_log.h"
+#include "ui/run/lane_text.h"
 #include "ui/run/lane_view.h"
 #include "ui/run/log_area.h"
 #include "ui/run/result_card.h"
@@ -17,11 +19,13 @@
 #include <gtest/gtest.h>
 
 #include <QAccessible>
+#include <QCheckBox>
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTabWidget>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -336,6 +340,60 @@ TEST_F(DeployPages, TwelveHostsGetTabsAndLowLanes)
     workspace->deployment.replay(run.compared, run.events, {});
     EXPECT_EQ(page.logs()->mode(), LogArea::Mode::Tabs);
     EXPECT_TRUE(page.findChild<LaneView *>()->isDense());
+}
+
+TEST_F(DeployPages, EveryVisibleLogHasEightyColumnsAndDoesNotWrap)
+{
+    SampleRun run(workspace->document.project());
+    run.runSteps(20);
+    workspace->deployment.replay(run.compared, run.events, {});
+    for (const auto &[size, panes] : {std::pair{QSize(1134, 600), 1},
+                                      {QSize(1690, 960), 4},
+                                      {QSize(1200, 780), 1},
+                                      {QSize(3200, 700), 4},
+                                      {QSize(1690, 560), 1}}) {
+        page.resize(size);
+        settle();
+        int visible = 0;
+        for (const HostLog *log : page.findChildren<HostLog *>()) {
+            if (!log->isVisible())
+                continue;
+            ++visible;
+            EXPECT_GE(log->view()->width(), log->view()->widthForColumns(80)) << size.width();
+            EXPECT_FALSE(log->view()->isWrapping());
+        }
+        EXPECT_EQ(visible, panes) << size.width();
+    }
+    page.logs()->findChildren<QCheckBox *>().last()->click();
+    EXPECT_TRUE(page.logs()->log("pg2")->view()->isWrapping());
+}
+
+TEST_F(DeployPages, TheFirstFailedHostComesToTheFrontAndAllAreMarked)
+{
+    SampleRun run(workspace->document.project());
+    run.runSteps(3);
+    run.fail("lb1/packages", {ErrorKind::RemoteExit, "No package", {}, {}});
+    workspace->deployment.replay(run.compared, run.events, {});
+    EXPECT_TRUE(page.logs()->log("lb1")->isVisible());
+
+    run.events.clear();
+    run.runSteps(17);
+    run.fail("pg2/patroni", {ErrorKind::RemoteExit, "No memory", {}, {}});
+    Q_EMIT workspace->deployment.events(run.events);
+    EXPECT_TRUE(page.logs()->log("lb1")->isVisible());
+    const auto *tabs = page.logs()->findChild<QTabWidget *>();
+    EXPECT_EQ(tabs->tabText(0), "pg1");
+    EXPECT_EQ(tabs->tabText(1), "pg2 (failed)");
+    EXPECT_EQ(tabs->tabText(3), "lb1 (failed)");
+}
+
+TEST_F(DeployPages, ATimelineBarShowsNoStub)
+{
+    const QFontMetrics metrics = page.fontMetrics();
+    const QString title = "Configure and start Patroni as the first leader";
+    EXPECT_EQ(barLabel(title, metrics, metrics.horizontalAdvance("Configure a")), "");
+    EXPECT_TRUE(barLabel(title, metrics, metrics.horizontalAdvance(title) - 20).startsWith("Configure and start"));
+    EXPECT_EQ(barLabel("waits", metrics, 100), "waits");
 }
 
 TEST_F(DeployPages, TheStepsLogIsOneKeyAway)

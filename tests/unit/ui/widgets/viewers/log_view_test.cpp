@@ -105,6 +105,24 @@ TEST_F(LogViews, AVeryLongLineCanBeScrolledToItsEnd)
     EXPECT_TRUE(view.isFollowing());
 }
 
+TEST_F(LogViews, WithoutWrappingALongLineScrollsSideways)
+{
+    view.setWrapping(false);
+    add(100);
+    view.append(
+        std::vector<LogLine>{{1, QString(400, QLatin1Char('x')) + "end", LineLevel::Normal, LineMark::None, 0}});
+    EXPECT_GT(view.visibleText().count('\n'), 10);
+    const QScrollBar *bar = view.horizontalScrollBar();
+    QTest::keyClick(&view, Qt::Key_Right);
+    EXPECT_EQ(bar->value(), bar->singleStep());
+    EXPECT_TRUE(view.isFollowing());
+    view.setSearch("end");
+    view.findNext();
+    EXPECT_EQ(bar->value(), bar->maximum());
+    view.setWrapping(true);
+    EXPECT_EQ(bar->maximum(), 0);
+}
+
 TEST_F(LogViews, ShowsOnlyWarningsAndErrors)
 {
     add(500);
