@@ -151,6 +151,7 @@ constexpr Part parts[] = {
     besideRail("deploy", test::deployScenes),
     withoutRail("monitor", test::monitorScenes),
     withoutRail("monitor", test::monitorDialogScenes),
+    withoutRail("monitor", test::scalingScenes),
     besideRail("window", test::windowScenes),
 };
 

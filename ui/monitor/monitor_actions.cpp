@@ -2,6 +2,7 @@
 
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/operation/leader_lock.h"
+#include "core/plan/context.h"
 #include "ui/document/connection_dialog.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/recovery_dialog.h"
@@ -16,6 +17,7 @@
 #include "ui/monitor/operations/restart_dialog.h"
 #include "ui/monitor/operations/service_dialog.h"
 #include "ui/monitor/operations/switchover_dialog.h"
+#include "ui/monitor/scaling/new_host_dialog.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/text.h"
 
@@ -63,6 +65,8 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
         open(dialog);
         dialog->look();
     });
+    addReplica = make(QStringLiteral("list-add"), tr("Add repl&ica…"), [this] { askForNewHost(false); });
+    replaceHost = make(QStringLiteral("server-database"), tr("Replace h&ost…"), [this] { askForNewHost(true); });
     recover->setProperty("changesHosts", false);
     recover->setToolTip(
         tr("After a loss of power, or of etcd’s quorum: what every host has left, and what brings it back"));
@@ -116,7 +120,7 @@ QList<QAction *> MonitorActions::fill(QToolBar *bar)
         return bar->addWidget(label);
     };
     QAction *cluster = group(mutedLabel(tr("Cluster")));
-    bar->addActions({switchover, cancelSwitchover, failover, pause, configure, drift});
+    bar->addActions({switchover, cancelSwitchover, failover, pause, configure, drift, addReplica});
     bar->addSeparator();
     memberTitle_ = mutedLabel(tr("Member"));
     group(memberTitle_);
@@ -223,6 +227,13 @@ void MonitorActions::updateCluster()
     if (!dynamicConfigOf(workspace_.monitor))
         config.refused = Error{ErrorKind::Blocked, tr("No member tells the configuration"), {}, {}};
     judge(configure, config);
+    const std::optional<Error> foreign = refusalOfForeign(workspace_.monitor.project());
+    for (const auto &[action, title] : {std::pair{addReplica, tr("Add a PostgreSQL host to the cluster")},
+                                        std::pair{replaceHost, tr("Move the roles of a host to a new host")}}) {
+        OperationForecast scaling{title, {}};
+        scaling.refused = foreign;
+        judge(action, scaling);
+    }
     for (QAction *action : {recover, charts, allLogs, report})
         action->setEnabled(watching_);
     drift->setEnabled(dynamicConfigOf(workspace_.monitor).has_value());
@@ -319,6 +330,15 @@ void MonitorActions::pauseFailover()
         else
             pauseKeeper_.forget();
     });
+    open(dialog);
+}
+
+void MonitorActions::askForNewHost(bool replaces)
+{
+    using Task = NewHostDialog::Task;
+    auto *dialog = new NewHostDialog(workspace_, replaces ? Task::ReplaceHost : Task::AddReplica, member_, window_);
+    connect(dialog, &NewHostDialog::reviewRequested, this, &MonitorActions::reviewRequested);
+    connect(dialog, &NewHostDialog::switchoverRequested, switchover, &QAction::trigger);
     open(dialog);
 }
 

@@ -33,6 +33,8 @@ public:
     QAction *files;
     QAction *activity; ///< of the selected member's sessions
     QAction *recover;
+    QAction *addReplica;
+    QAction *replaceHost;
     QAction *backUp;
     QAction *restore;
     QAction *logs;          ///< changes nothing, as the next
@@ -81,6 +83,7 @@ private:
     void open(QDialog *dialog);
     void ask(const Operation &operation);
     void pauseFailover();
+    void askForNewHost(bool replaces);
     void openShell(QStringList (*commandFor)(const Project &, const Host &, const QString &knownHostsFile));
 
     Workspace &workspace_;

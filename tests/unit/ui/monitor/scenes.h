@@ -9,6 +9,8 @@ namespace howdah::test {
 [[nodiscard]] std::vector<Scene> monitorScenes();
 /// Its dialogs, which have a size of their own.
 [[nodiscard]] std::vector<Scene> monitorDialogScenes();
+/// Add replica and Replace host.
+[[nodiscard]] std::vector<Scene> scalingScenes();
 
 /// Five members and two load balancers.
 [[nodiscard]] Project fiveMembers();
