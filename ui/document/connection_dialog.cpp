@@ -46,6 +46,7 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, QWidget *parent)
       password_(new QPushButton(icon(QStringLiteral("edit-copy")), tr("Copy the &password"))),
       certificate_(new QPushButton(icon(QStringLiteral("document-save")), tr("&Save the certificate…")))
 {
+    setProperty("helpTopic", QStringLiteral("connecting.md"));
     setWindowTitle(tr("Connect to %1").arg(project_.cluster));
     setWindowModality(Qt::WindowModal);
     setAttribute(Qt::WA_DeleteOnClose);

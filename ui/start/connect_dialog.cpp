@@ -122,6 +122,7 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
       balancers_(new InlineQuestion(Tone::Accent)),
       summary_(new SummaryView(tr("What was found"), tr("What to know")))
 {
+    setProperty("helpTopic", aim == Aim::Watch ? QStringLiteral("import.md") : QStringLiteral("take-over.md"));
     setWindowTitle(takesOver_ ? tr("Take over PostgreSQL") : tr("Connect to a running cluster"));
     setWindowModality(Qt::WindowModal);
     resizeWithinScreen(*this, 860, 680);

@@ -73,6 +73,7 @@ ImportDialog::ImportDialog(QWidget *parent)
       summary_(new SummaryView(tr("What was taken"), tr("What to know"))),
       preview_(new ImportPreview)
 {
+    setProperty("helpTopic", QStringLiteral("import.md"));
     setWindowTitle(tr("Import an inventory or patroni.yml"));
     setWindowModality(Qt::WindowModal);
     setAcceptDrops(true);

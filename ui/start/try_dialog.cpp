@@ -46,6 +46,7 @@ TryDialog::TryDialog(const QString &lab, const QString &folder, QWidget *parent)
       failure_(new InlineQuestion(Tone::Problem)),
       output_(new QPlainTextEdit)
 {
+    setProperty("helpTopic", QStringLiteral("quickstart.md"));
     setWindowTitle(tr("Try on this computer"));
     setWindowModality(Qt::WindowModal);
     resize(820, 600);

@@ -3,8 +3,9 @@
 #include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/theme/icons.h"
-#include "ui/window/help_window.h"
+#include "ui/window/context_help.h"
 #include "ui/window/locator.h"
+#include "ui/window/manual.h"
 
 #include <QMenuBar>
 #include <QUndoStack>
@@ -15,14 +16,13 @@
 namespace howdah::ui {
 
 MainMenu::MainMenu(QMenuBar &bar, Workspace &workspace, MonitorActions &actions, QWidget *window)
-    : QObject(window), bar_(bar)
+    : QObject(window), bar_(bar), help_(new ContextHelp(window, [this] { return helpPage_ ? helpPage_() : QString(); }))
 {
     fillFile(*bar_.addMenu(tr("&File")));
     fillEdit(*bar_.addMenu(tr("&Edit")), workspace);
     fillView(*bar_.addMenu(tr("&View")));
     fillOperations(workspace, actions);
-    openHelp_ = fillHelpMenu(*bar_.addMenu(tr("&Help")), window,
-                             [this] { return helpPage_ ? helpPage_() : QStringLiteral("index"); });
+    help_->fillMenu(*bar_.addMenu(tr("&Help")));
 }
 
 void MainMenu::setHasProject(bool hasProject)
@@ -54,9 +54,8 @@ std::vector<Target> MainMenu::targets() const
                              action->shortcut().toString(QKeySequence::NativeText), [action] { action->trigger(); }});
         }
     }
-    for (const HelpPage &page : helpPages())
-        found.push_back(
-            {titleOf(page), tr("in the manual"), [this, name = QString::fromLatin1(page.name)] { openHelp_(name); }});
+    for (const QString &page : manualPages())
+        found.push_back({manualTitle(page), tr("in the manual"), [this, page] { help_->open(page); }});
     return found;
 }
 
@@ -174,6 +173,8 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
     cluster->addSeparator();
     cluster->addActions({actions.pause, actions.configure, actions.drift});
     cluster->addAction(actions.recover);
+    cluster->addSeparator();
+    cluster->addActions({actions.addReplica, actions.replaceHost});
     cluster->addSeparator();
     fillMaintenance(*cluster, workspace.document);
     cluster->addSeparator();

@@ -14,6 +14,7 @@ class QMenuBar;
 
 namespace howdah::ui {
 
+class ContextHelp;
 class MonitorActions;
 class RecentProjects;
 struct Target;
@@ -41,7 +42,7 @@ public:
     /// Entries that make sense with a project alone are off without one.
     void setHasProject(bool hasProject);
     void setRecent(const RecentProjects &recent); ///< the last ten
-    /// Which page of the manual fits what is looked at now.
+    /// The page of the manual for F1 when no focused widget has a topic of its own (context_help.h).
     void setHelpPage(std::function<QString()> page) { helpPage_ = std::move(page); }
     /// Every entry that can be chosen now, and every page of the manual.
     [[nodiscard]] std::vector<Target> targets() const;
@@ -70,7 +71,7 @@ private:
 
     QMenuBar &bar_;
     std::function<QString()> helpPage_;
-    std::function<void(const QString &)> openHelp_;
+    ContextHelp *help_;
     FileActions file_;
     QList<QAction *> ofProject_; ///< make sense with a project alone
 };

@@ -46,6 +46,7 @@ SettingsDialog::SettingsDialog(QWidget *parent)
       times_(comboOf({{tr("This computer’s time"), false}, {tr("UTC"), true}}, before_.utc)),
       notifications_(new QCheckBox(tr("Tell of &problems and ended work while I look elsewhere")))
 {
+    setProperty("helpTopic", QStringLiteral("index.md"));
     setWindowTitle(tr("Settings"));
     setAttribute(Qt::WA_DeleteOnClose);
     notifications_->setChecked(before_.notifications);

@@ -53,13 +53,15 @@ enum class Around { Menus, MenusAndFooter };
 [[nodiscard]] inline QStringList faultsOf(const QWidget &widget, QSize given, Around around)
 {
     QStringList found = clippedTexts(widget) + overflows(widget) + sharedKeys(widget, textsAround(widget, around));
+    if (qobject_cast<const QDialog *>(&widget) != nullptr && widget.property("helpTopic").toString().isEmpty())
+        found << QStringLiteral("has no helpTopic for F1");
     if (takesTooMuch(widget, given))
         found << QStringLiteral("takes %1×%2").arg(widget.width()).arg(widget.height());
     return found;
 }
 
 /// Renders every scene light in English and dark in German, in the sizes, of which the smallest stands last and is what each page begins with.
-/// Returns what is cut, wants more room or shares its key, with the scene's name. With HOWDAH_SCENES_DIR set, the pictures are saved there;
+/// Returns what is cut, wants more room, shares its key or lacks help, with the scene's name. With HOWDAH_SCENES_DIR set, the pictures are saved there;
 /// HOWDAH_SCENES_IN_ONE_THEME leaves the dark ones out.
 [[nodiscard]] inline QStringList checkScenes(const std::vector<Scene> &scenes, std::span<const QSize> sizes = pageSizes,
                                              Around around = Around::MenusAndFooter)

@@ -28,6 +28,7 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
       cancel_(new QPushButton(tr("Cancel"))),
       action_(new QPushButton(tr("Back &up")))
 {
+    setProperty("helpTopic", QStringLiteral("backups.md"));
     setWindowModality(Qt::WindowModal);
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(560);

@@ -51,6 +51,7 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
       cancel_(new QPushButton(tr("Cancel"))),
       action_(new QPushButton(action))
 {
+    setProperty("helpTopic", QStringLiteral("recovery.md"));
     setWindowModality(Qt::WindowModal);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(title);

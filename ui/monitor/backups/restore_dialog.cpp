@@ -33,6 +33,7 @@ RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTim
       on_(new QComboBox),
       onlyCopy_(new QCheckBox(tr("&Only a copy beside the data; the cluster stays as it is")))
 {
+    setProperty("helpTopic", QStringLiteral("restore.md"));
     resizeWithinScreen(*this, 760, 680); // the form takes room from the steps
     const QDateTime now = QDateTime::currentDateTimeUtc();
     to_->setMoment(moment.isValid() ? moment

@@ -23,6 +23,7 @@ ReportWindow::ReportWindow(Workspace &workspace, QWidget *parent)
       html_(new QPushButton(tr("Save as &HTML…"))),
       pdf_(new QPushButton(tr("Save as &PDF…")))
 {
+    setProperty("helpTopic", QStringLiteral("monitor.md"));
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Report on %1").arg(project_.cluster));
     resizeWithinScreen(*this, 860, 660);

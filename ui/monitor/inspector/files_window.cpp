@@ -28,6 +28,7 @@ FilesWindow::FilesWindow(Workspace &workspace, const QString &host, QWidget *par
       again_(new QPushButton(icon(QStringLiteral("view-refresh")), tr("&Read again"))),
       text_(new CodeView(CodeView::Gutter::After))
 {
+    setProperty("helpTopic", QStringLiteral("host-layout.md"));
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Configuration files of %1").arg(host));
     resizeWithinScreen(*this, 960, 620);

@@ -32,6 +32,7 @@ DriftDialog::DriftDialog(Workspace &workspace, bool readOnly, QWidget *parent)
       adopt_(new QPushButton(tr("&Adopt into the project"))),
       apply_(new QPushButton(tr("A&pply to the cluster…")))
 {
+    setProperty("helpTopic", QStringLiteral("maintenance.md"));
     setWindowTitle(tr("Drift: %1").arg(workspace.monitor.project().cluster));
     setWindowModality(Qt::WindowModal);
     setAttribute(Qt::WA_DeleteOnClose);

@@ -17,6 +17,7 @@ FailoverDialog::FailoverDialog(Workspace &workspace, const QString &candidate, Q
       loss_(textLabel()),
       fenced_(new QCheckBox)
 {
+    setProperty("helpTopic", QStringLiteral("high-availability.md"));
     const ClusterMonitor &monitor = workspace.monitor;
     setWindowTitle(tr("Failover: %1").arg(monitor.project().cluster));
     resize(740, 0);

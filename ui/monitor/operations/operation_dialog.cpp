@@ -56,6 +56,7 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
       cancel_(new QPushButton(tr("Cancel"))),
       action_(new QPushButton(actionText))
 {
+    setProperty("helpTopic", QStringLiteral("maintenance.md"));
     setWindowModality(Qt::WindowModal);
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(560);

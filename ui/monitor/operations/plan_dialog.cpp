@@ -41,6 +41,7 @@ std::vector<PlanGroup> groupsInRunOrder(const Project &project, const Plan &plan
 
 PlanDialog::PlanDialog(const Prepared &prepared, QWidget *parent) : QDialog(parent)
 {
+    setProperty("helpTopic", QStringLiteral("deploy.md"));
     const Plan &plan = prepared.plan;
     setWindowModality(Qt::WindowModal);
     setWindowTitle(tr("Commands"));

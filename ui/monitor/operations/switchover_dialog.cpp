@@ -18,6 +18,7 @@ SwitchoverDialog::SwitchoverDialog(Workspace &workspace, QWidget *parent)
       facts_(new FactGrid),
       when_(new WhenField(tr("Time of the switchover")))
 {
+    setProperty("helpTopic", QStringLiteral("high-availability.md"));
     setWindowTitle(tr("Switchover: %1").arg(workspace.monitor.project().cluster));
     resize(780, 0);
     above()->addWidget(table_);

@@ -36,6 +36,7 @@ PasteHostsDialog::PasteHostsDialog(Project project, QWidget *parent)
       preview_(new QListWidget),
       add_(new QPushButton)
 {
+    setProperty("helpTopic", QStringLiteral("hosts.md"));
     setWindowTitle(tr("Add several hosts"));
     setAttribute(Qt::WA_DeleteOnClose);
     QLabel *what = textLabel(

@@ -20,7 +20,7 @@ std::vector<Scene> windowScenes()
         {"help",
          [](std::shared_ptr<void> &) -> QWidget * {
              auto *help = new ui::HelpWindow;
-             help->show(QStringLiteral("hosts"));
+             help->showTopic(QStringLiteral("hosts"));
              return help;
          }},
     };

@@ -12,6 +12,7 @@ GiveBackDialog::GiveBackDialog(Workspace &workspace, QWidget *parent)
                         tr("&Give back now"), tr("No server is adopted")},
                        parent)
 {
+    setProperty("helpTopic", QStringLiteral("take-over.md"));
     refresh();
 }
 

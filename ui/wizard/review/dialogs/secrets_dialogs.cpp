@@ -56,6 +56,7 @@ PasswordsDialog::PasswordsDialog(Workspace &workspace, QWidget *parent)
                      tr("&Rotate now"), tr("The hosts already use these values")},
                     parent)
 {
+    setProperty("helpTopic", QStringLiteral("secrets.md"));
     const Project &project = workspace.document.project();
     const QStringList byDefault = secretsToRotate(project, {}).value_or(QStringList());
     auto *list = new QWidget;
@@ -126,6 +127,7 @@ CertificatesDialog::CertificatesDialog(Workspace &workspace, QWidget *parent)
                      tr("&Renew now"), tr("No host has a certificate")},
                     parent)
 {
+    setProperty("helpTopic", QStringLiteral("tls.md"));
     refresh();
 }
 
@@ -143,6 +145,7 @@ AuthorityDialog::AuthorityDialog(Workspace &workspace, QWidget *parent)
                      tr("&Run this step"), tr("No host has a certificate")},
                     parent)
 {
+    setProperty("helpTopic", QStringLiteral("tls.md"));
     refresh();
 }
 

@@ -33,6 +33,7 @@ UpdateDialog::UpdateDialog(Workspace &workspace, QWidget *parent)
       until_(new QLineEdit),
       reading_(textLabel())
 {
+    setProperty("helpTopic", QStringLiteral("updates.md"));
     if (const std::shared_ptr<const ComparedPlan> last = workspace.deployment.compared()) {
         const auto *update = dynamic_cast<const UpdateWorkflow *>(last->workflow.get());
         system_->setChecked(update != nullptr && update->includesSystem());

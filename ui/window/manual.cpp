@@ -1,0 +1,42 @@
+#include "ui/window/manual.h"
+
+#include <QCoreApplication>
+#include <QFile>
+
+namespace howdah::ui {
+
+namespace {
+
+QString manualFile(const QString &page)
+{
+    const QString translated = QStringLiteral(":/help/%1/%2.md").arg(QCoreApplication::translate("Help", "en"), page);
+    return QFile::exists(translated) ? translated : QStringLiteral(":/help/%1.md").arg(page);
+}
+
+} // namespace
+
+QStringList manualPages()
+{
+    QStringList pages = QStringLiteral("index requirements install quickstart concepts "
+                                       "hosts disks packages postgresql network deploy connecting import take-over "
+                                       "monitor high-availability maintenance scaling updates "
+                                       "backups restore recovery tls secrets aws "
+                                       "cli project-file alerts host-layout troubleshooting performance keyboard")
+                            .split(QLatin1Char(' '));
+    pages.removeIf([](const QString &page) { return !QFile::exists(manualFile(page)); });
+    return pages;
+}
+
+QString manualText(const QString &page)
+{
+    QFile file(manualFile(page));
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+QString manualTitle(const QString &page)
+{
+    const QString text = QLatin1Char('\n') + manualText(page);
+    return text.section(QLatin1String("\n# "), 1, 1).section(QLatin1Char('\n'), 0, 0).remove(QLatin1Char('`'));
+}
+
+} // namespace howdah::ui

@@ -1,0 +1,16 @@
+#pragma once
+
+#include <QStringList>
+
+namespace howdah::ui {
+
+// The pages of the manual, resources/help/NAME.md. A translation is in the subfolder of its language; a page without one is shown in English.
+
+/// The names of the pages, in the order of the contents: "index", "hosts".
+[[nodiscard]] QStringList manualPages();
+/// Markdown; empty if there is no such page.
+[[nodiscard]] QString manualText(const QString &page);
+/// The first heading.
+[[nodiscard]] QString manualTitle(const QString &page);
+
+} // namespace howdah::ui
