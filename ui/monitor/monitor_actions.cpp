@@ -120,11 +120,11 @@ QList<QAction *> MonitorActions::fill(QToolBar *bar)
         return bar->addWidget(label);
     };
     QAction *cluster = group(mutedLabel(tr("Cluster")));
-    bar->addActions({switchover, cancelSwitchover, failover, pause, configure, drift, addReplica});
+    bar->addActions({switchover, cancelSwitchover, failover, pause, configure, addReplica});
     bar->addSeparator();
     memberTitle_ = mutedLabel(tr("Member"));
     group(memberTitle_);
-    bar->addActions({restart, cancelRestart, reload, reinitialize});
+    bar->addActions({restart, cancelRestart, reinitialize});
     bar->addSeparator();
     QAction *backups = group(mutedLabel(tr("Backups")));
     bar->addAction(backUp);

@@ -98,7 +98,7 @@ class Steering:
     def reload(self, member):
         before = self.witness.on(member, "sudo -u postgres psql -X -A -t -c 'select pg_conf_load_time()'").strip()
         self.board.select(member)
-        self.board.begin("Reload…")
+        self.person.menu("Member", "Reload…")
         said = self.board.carry_out("Reload")
         limit = time.monotonic() + 30
         while self.witness.on(member, "sudo -u postgres psql -X -A -t -c 'select pg_conf_load_time()'").strip() == before:
