@@ -3,9 +3,9 @@
 #include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/theme/icons.h"
-#include "ui/window/context_help.h"
+#include "ui/window/help/context_help.h"
+#include "ui/window/help/manual.h"
 #include "ui/window/locator.h"
-#include "ui/window/manual.h"
 
 #include <QMenuBar>
 #include <QUndoStack>

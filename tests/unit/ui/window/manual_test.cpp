@@ -1,13 +1,13 @@
-#include "ui/window/manual.h"
+#include "ui/window/help/manual.h"
 
 #include "tests/support/ui/samples.h"
 #include "tests/support/ui/scene.h"
 #include "tests/unit/ui/monitor/live_sample.h"
 #include "ui/document/files/recent_projects.h"
-#include "ui/window/context_help.h"
-#include "ui/window/help_window.h"
+#include "ui/window/help/context_help.h"
+#include "ui/window/help/help_window.h"
+#include "ui/window/help/manual_view.h"
 #include "ui/window/main_window.h"
-#include "ui/window/manual_view.h"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 
 #include "tests/support/ui/samples.h"
 #include "ui/document/connection_dialog.h"
-#include "ui/window/help_window.h"
+#include "ui/window/help/help_window.h"
 #include "ui/window/settings_dialog.h"
 
 namespace howdah::test {

@@ -1,8 +1,8 @@
-#include "ui/window/context_help.h"
+#include "ui/window/help/context_help.h"
 
 #include "core/remote/ssh/ssh_transport.h"
 #include "ui/theme/icons.h"
-#include "ui/window/help_window.h"
+#include "ui/window/help/help_window.h"
 
 #include <QApplication>
 #include <QKeyEvent>

@@ -1,9 +1,9 @@
-#include "ui/window/help_window.h"
+#include "ui/window/help/help_window.h"
 
 #include "ui/theme/icons.h"
 #include "ui/widgets/screen_room.h"
-#include "ui/window/manual.h"
-#include "ui/window/manual_view.h"
+#include "ui/window/help/manual.h"
+#include "ui/window/help/manual_view.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>
