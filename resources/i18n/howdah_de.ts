@@ -2,327 +2,10 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de" sourcelanguage="en">
 <context>
-    <name>DesignChips</name>
-    <message>
-        <source>%1 (accepted)</source>
-        <translation>%1 (akzeptiert)</translation>
-    </message>
-    <message>
-        <source>no database host</source>
-        <translation>kein Datenbank-Host</translation>
-    </message>
-    <message>
-        <source>1 database host, no replica</source>
-        <translation>1 Datenbank-Host, keine Replika</translation>
-    </message>
-    <message>
-        <source>2 database hosts, no spare replica</source>
-        <translation>2 Datenbank-Hosts, keine Reserve-Replika</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n database hosts</source>
-        <translation>
-            <numerusform>%n Datenbank-Host</numerusform>
-            <numerusform>%n Datenbank-Hosts</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>1 etcd member</source>
-        <translation>1 etcd-Mitglied</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n etcd members</source>
-        <translation>
-            <numerusform>%n etcd-Mitglied</numerusform>
-            <numerusform>%n etcd-Mitglieder</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>survive no failure</source>
-        <translation>überstehen keinen Ausfall</translation>
-    </message>
-    <message>
-        <source>survive 1 failure</source>
-        <translation>überstehen 1 Ausfall</translation>
-    </message>
-    <message numerus="yes">
-        <source>survive %n failures</source>
-        <translation>
-            <numerusform>überstehen %n Ausfall</numerusform>
-            <numerusform>überstehen %n Ausfälle</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no etcd member</source>
-        <translation>kein etcd-Mitglied</translation>
-    </message>
-    <message>
-        <source>1 etcd member, survives no failure</source>
-        <translation>1 etcd-Mitglied, übersteht keinen Ausfall</translation>
-    </message>
-    <message>
-        <source>%1: use 3 or 5</source>
-        <translation>%1: besser 3 oder 5</translation>
-    </message>
-    <message>
-        <source>%1 %2; use %3</source>
-        <translation>%1 %2; besser %3</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>no load balancer: clients find the leader alone</source>
-        <translation>kein Load-Balancer: Clients finden den Leader selbst</translation>
-    </message>
-    <message>
-        <source>1 load balancer, no spare: if %1 fails, clients cannot connect</source>
-        <translation>1 Load-Balancer, keine Reserve: fällt %1 aus, kommt kein Client mehr durch</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n load balancers</source>
-        <translation>
-            <numerusform>%n Load-Balancer</numerusform>
-            <numerusform>%n Load-Balancer</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no hosts yet</source>
-        <translation>noch keine Hosts</translation>
-    </message>
-</context>
-<context>
     <name>Help</name>
-    <message>
-        <source>What Howdah does</source>
-        <translation>Was Howdah tut</translation>
-    </message>
-    <message>
-        <source>Hosts and SSH</source>
-        <translation>Hosts und SSH</translation>
-    </message>
-    <message>
-        <source>Disks</source>
-        <translation>Platten</translation>
-    </message>
-    <message>
-        <source>PostgreSQL and Patroni</source>
-        <translation>PostgreSQL und Patroni</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Backups</translation>
-    </message>
-    <message>
-        <source>Network, etcd, load balancers</source>
-        <translation>Netzwerk, etcd, Load-Balancer</translation>
-    </message>
-    <message>
-        <source>Review, deploy, resume</source>
-        <translation>Prüfen, Ausrollen, Fortsetzen</translation>
-    </message>
-    <message>
-        <source>Passwords and project files</source>
-        <translation>Passwörter und Projektdateien</translation>
-    </message>
-    <message>
-        <source>Keyboard</source>
-        <translation>Tastatur</translation>
-    </message>
-    <message>
-        <source>Monitor</source>
-        <translation>Monitor</translation>
-    </message>
-    <message>
-        <source>When the whole cluster is down</source>
-        <translation>Wenn der ganze Cluster steht</translation>
-    </message>
-    <message>
-        <source>The project file</source>
-        <translation>Die Projektdatei</translation>
-    </message>
     <message>
         <source>en</source>
         <translation>de</translation>
-    </message>
-    <message>
-        <source>Updates</source>
-        <translation>Updates</translation>
-    </message>
-    <message>
-        <source>Taking over a PostgreSQL</source>
-        <translation>Ein PostgreSQL übernehmen</translation>
-    </message>
-    <message>
-        <source>Requirements and limitations</source>
-        <translation>Voraussetzungen und Einschränkungen</translation>
-    </message>
-    <message>
-        <source>Installation</source>
-        <translation>Installation</translation>
-    </message>
-    <message>
-        <source>Quick start</source>
-        <translation>Schnellstart</translation>
-    </message>
-    <message>
-        <source>Connecting applications</source>
-        <translation>Anwendungen verbinden</translation>
-    </message>
-    <message>
-        <source>Command line</source>
-        <translation>Kommandozeile</translation>
-    </message>
-    <message>
-        <source>Host layout</source>
-        <translation>Dateien auf den Hosts</translation>
-    </message>
-    <message>
-        <source>Performance</source>
-        <translation>Leistung</translation>
-    </message>
-</context>
-<context>
-    <name>HostCells</name>
-    <message>
-        <source>limit is %1 s</source>
-        <translation>Grenze: %1 s</translation>
-    </message>
-    <message>
-        <source>its machine&apos;s</source>
-        <translation>vom Rechner</translation>
-    </message>
-    <message>
-        <source>no time service</source>
-        <translation>kein Zeitdienst</translation>
-    </message>
-    <message>
-        <source>%1%2 s</source>
-        <translation>%1%2 s</translation>
-    </message>
-    <message>
-        <source>port taken</source>
-        <translation>Port belegt</translation>
-    </message>
-    <message>
-        <source>port %1 taken</source>
-        <translation>Port %1 belegt</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Port %1 (%2) is taken by another process.</source>
-        <translation>Port %1 (%2) ist von einem anderen Prozess belegt.</translation>
-    </message>
-    <message>
-        <source>absent</source>
-        <translation>fehlt</translation>
-    </message>
-    <message>
-        <source>serves %1</source>
-        <translation>bedient %1</translation>
-    </message>
-    <message>
-        <source>port %1 free</source>
-        <translation>Port %1 frei</translation>
-    </message>
-    <message>
-        <source>%1 free</source>
-        <translation>%1 frei</translation>
-    </message>
-    <message>
-        <source>1 core</source>
-        <translation>1 Kern</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n cores</source>
-        <translation>
-            <numerusform>%n Kern</numerusform>
-            <numerusform>%n Kerne</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 RAM</source>
-        <translation>%1 RAM</translation>
-    </message>
-    <message>
-        <source>yes</source>
-        <translation>ja</translation>
-    </message>
-    <message>
-        <source>runs as root</source>
-        <translation>läuft als root</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>nein</translation>
-    </message>
-    <message>
-        <source>see details</source>
-        <translation>siehe Details</translation>
-    </message>
-    <message>
-        <source>asking…</source>
-        <translation>wird gefragt…</translation>
-    </message>
-    <message>
-        <source>not checked</source>
-        <translation>nicht geprüft</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>gestoppt</translation>
-    </message>
-    <message>
-        <source>never seen</source>
-        <translation>nie gesehen</translation>
-    </message>
-    <message>
-        <source>last seen %1</source>
-        <translation>zuletzt gesehen %1</translation>
-    </message>
-    <message>
-        <source>port %1</source>
-        <translation>Port %1</translation>
-    </message>
-    <message>
-        <source>via %1</source>
-        <translation>über %1</translation>
-    </message>
-    <message>
-        <source>rest: ~/.ssh/config</source>
-        <translation>Rest: ~/.ssh/config</translation>
-    </message>
-    <message>
-        <source>as in ~/.ssh/config</source>
-        <translation>wie in ~/.ssh/config</translation>
-    </message>
-    <message>
-        <source>First leader</source>
-        <translation>Erster Leader</translation>
-    </message>
-    <message>
-        <source>Replica</source>
-        <translation>Replika</translation>
-    </message>
-    <message>
-        <source>no role</source>
-        <translation>keine Rolle</translation>
-    </message>
-    <message>
-        <source>synced</source>
-        <translation>synchron</translation>
-    </message>
-    <message>
-        <source>not synced</source>
-        <translation>nicht synchron</translation>
-    </message>
-    <message>
-        <source>seen %1</source>
-        <translation>Stand %1</translation>
     </message>
 </context>
 <context>
@@ -405,16 +88,20 @@
         <translation>Host ohne Namen</translation>
     </message>
     <message>
-        <source>What the table shows was seen %1.</source>
-        <translation>Die Tabelle zeigt den Stand: %1.</translation>
-    </message>
-    <message>
         <source>Nothing is known of this host yet. “Check hosts” asks it; nothing is changed there.</source>
         <translation>Über diesen Host ist noch nichts bekannt. „Hosts prüfen“ fragt ihn; geändert wird dort nichts.</translation>
     </message>
     <message>
         <source>%1: the same host</source>
         <translation>%1: derselbe Host</translation>
+    </message>
+    <message>
+        <source>Enter the address of this host, or remove its row. You can also paste a list of hosts.</source>
+        <translation>Geben Sie die Adresse dieses Hosts ein oder entfernen Sie seine Zeile. Sie können auch eine Liste von Hosts einfügen.</translation>
+    </message>
+    <message>
+        <source>Last successful connection: %1.</source>
+        <translation>Letzte erfolgreiche Verbindung: %1.</translation>
     </message>
 </context>
 <context>
@@ -514,6 +201,10 @@
         <source>Answered %1</source>
         <translation>Antwort um %1</translation>
     </message>
+    <message>
+        <source>No address yet</source>
+        <translation>Noch keine Adresse</translation>
+    </message>
 </context>
 <context>
     <name>HostWords</name>
@@ -549,22 +240,6 @@
             <numerusform>%n Port</numerusform>
             <numerusform>%n Ports</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <translation>vor %1 s</translation>
-    </message>
-    <message>
-        <source>%1 min ago</source>
-        <translation>vor %1 min</translation>
-    </message>
-    <message>
-        <source>%1 h ago</source>
-        <translation>vor %1 h</translation>
-    </message>
-    <message>
-        <source>%1 d ago</source>
-        <translation>vor %1 Tagen</translation>
     </message>
     <message>
         <source>Load balancer</source>
@@ -975,35 +650,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>zuletzt gesehen: %1</translation>
     </message>
     <message numerus="yes">
-        <source>%n problem(s) to settle</source>
-        <translation>
-            <numerusform>%n Problem zu lösen</numerusform>
-            <numerusform>%n Probleme zu lösen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n warning(s)</source>
         <translation>
             <numerusform>%n Warnung</numerusform>
             <numerusform>%n Warnungen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no hosts yet</source>
-        <translation>noch keine Hosts</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n question(s) for you</source>
-        <translation>
-            <numerusform>%n Frage an Sie</numerusform>
-            <numerusform>%n Fragen an Sie</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>asking %n host(s)</source>
-        <translation>
-            <numerusform>fragt %n Host</numerusform>
-            <numerusform>fragt %n Hosts</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1039,25 +689,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>nicht begonnen</translation>
     </message>
     <message>
-        <source>no extra disks</source>
-        <translation>keine Zusatzplatten</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n mount point(s) a host</source>
-        <translation>
-            <numerusform>%n Einhängepunkt je Host</numerusform>
-            <numerusform>%n Einhängepunkte je Host</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no name yet</source>
-        <translation>noch kein Name</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>keine</translation>
-    </message>
-    <message>
         <source>S3, no bucket yet</source>
         <translation>S3, noch kein Bucket</translation>
     </message>
@@ -1065,32 +696,9 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>S3: %1</source>
         <translation>S3: %1</translation>
     </message>
-    <message numerus="yes">
-        <source>etcd survives %n failure(s)</source>
-        <translation>
-            <numerusform>etcd übersteht %n Ausfall</numerusform>
-            <numerusform>etcd übersteht %n Ausfälle</numerusform>
-        </translation>
-    </message>
     <message>
         <source>comparing</source>
         <translation>vergleicht</translation>
-    </message>
-    <message>
-        <source>nothing to review yet</source>
-        <translation>noch nichts zu prüfen</translation>
-    </message>
-    <message>
-        <source>something is in the way</source>
-        <translation>etwas steht im Weg</translation>
-    </message>
-    <message>
-        <source>changed since it was compared</source>
-        <translation>seit dem Vergleich geändert</translation>
-    </message>
-    <message>
-        <source>nothing to do</source>
-        <translation>nichts zu tun</translation>
     </message>
     <message numerus="yes">
         <source>%n step(s)</source>
@@ -1098,10 +706,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
             <numerusform>%n Schritt</numerusform>
             <numerusform>%n Schritte</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, some destructive</source>
-        <translation>%1, teils zerstörend</translation>
     </message>
     <message>
         <source>%1 of %2 steps</source>
@@ -1121,14 +725,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
             <numerusform>%n Schritt fehlgeschlagen</numerusform>
             <numerusform>%n Schritte fehlgeschlagen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>healthy, proven</source>
-        <translation>gesund, nachgewiesen</translation>
-    </message>
-    <message>
-        <source>not proven</source>
-        <translation>nicht nachgewiesen</translation>
     </message>
     <message>
         <source>Hosts</source>
@@ -1158,10 +754,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Deploy</source>
         <translation>Ausrollen</translation>
     </message>
-    <message>
-        <source>A cluster takes three database hosts, and better a load balancer or two.</source>
-        <translation>Ein Cluster braucht drei Datenbank-Hosts, besser noch ein oder zwei Load-Balancer dazu.</translation>
-    </message>
     <message numerus="yes">
         <source>%n problem(s)</source>
         <translation>
@@ -1170,80 +762,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n question(s)</source>
-        <translation>
-            <numerusform>%n Frage</numerusform>
-            <numerusform>%n Fragen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. You can go on designing; Deploy stays locked until the problems are settled.</source>
-        <translation>%1. Der Entwurf kann weitergehen; „Ausrollen“ bleibt gesperrt, bis die Probleme gelöst sind.</translation>
-    </message>
-    <message>
-        <source>%1. A host waits for your answer.</source>
-        <translation>%1. Ein Host wartet auf Ihre Antwort.</translation>
-    </message>
-    <message>
-        <source>%1 to settle, or to accept in Review.</source>
-        <translation>%1. Unter „Prüfen“ akzeptieren oder beheben.</translation>
-    </message>
-    <message>
-        <source>The design is complete. Review shows every change before it is made.</source>
-        <translation>Der Entwurf ist vollständig. „Prüfen“ zeigt jede Änderung, bevor sie geschieht.</translation>
-    </message>
-    <message numerus="yes">
         <source>%n secret(s) missing</source>
         <translation>
             <numerusform>%n Geheimnis fehlt</numerusform>
             <numerusform>%n Geheimnisse fehlen</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The last check of the hosts found %n problem(s). Deploying would fail.</source>
-        <translation>
-            <numerusform>Die letzte Prüfung der Hosts fand %n Problem. Ausrollen würde scheitern.</numerusform>
-            <numerusform>Die letzte Prüfung der Hosts fand %n Probleme. Ausrollen würde scheitern.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: enter what only you know on the page Backups.</source>
-        <translation>%1: auf der Seite Backups eingeben, was nur Sie wissen.</translation>
-    </message>
-    <message>
-        <source>the system’s version</source>
-        <translation>die Version des Systems</translation>
-    </message>
-    <message>
-        <source>the bucket refuses</source>
-        <translation>das Bucket lehnt ab</translation>
-    </message>
     <message>
         <source>deployed earlier</source>
         <translation>früher ausgerollt</translation>
-    </message>
-    <message>
-        <source>The bucket refused the last test: see Backups. Deploying would fail at the first backup.</source>
-        <translation>Das Bucket hat den letzten Test abgelehnt: siehe Backups. Das Ausrollen würde am ersten Backup scheitern.</translation>
-    </message>
-    <message>
-        <source>to be checked again</source>
-        <translation>erneut zu prüfen</translation>
-    </message>
-    <message>
-        <source>to be compared again</source>
-        <translation>erneut zu vergleichen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Things have changed since the check that found %n problem(s). Check the hosts again.</source>
-        <translation>
-            <numerusform>Seit der Prüfung, die %n Problem fand, hat sich etwas geändert. Prüfen Sie die Hosts erneut.</numerusform>
-            <numerusform>Seit der Prüfung, die %n Probleme fand, hat sich etwas geändert. Prüfen Sie die Hosts erneut.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: see Hosts.</source>
-        <translation>%1: siehe „Hosts“.</translation>
     </message>
     <message>
         <source>scheduled</source>
@@ -1252,6 +779,147 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>completed</source>
         <translation>abgeschlossen</translation>
+    </message>
+    <message>
+        <source>secrets are locked</source>
+        <translation>Geheimnisse gesperrt</translation>
+    </message>
+    <message>
+        <source>secrets not stored yet</source>
+        <translation>Geheimnisse ungespeichert</translation>
+    </message>
+    <message>
+        <source>add the hosts</source>
+        <translation>Hosts hinzufügen</translation>
+    </message>
+    <message>
+        <source>enter the addresses</source>
+        <translation>Adressen eingeben</translation>
+    </message>
+    <message>
+        <source>enter the cluster name</source>
+        <translation>Clusternamen eingeben</translation>
+    </message>
+    <message>
+        <source>check the hosts again</source>
+        <translation>Hosts erneut prüfen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n question(s) to answer</source>
+        <translation>
+            <numerusform>%n offene Frage</numerusform>
+            <numerusform>%n offene Fragen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>checking %n host(s)</source>
+        <translation>
+            <numerusform>prüft %n Host</numerusform>
+            <numerusform>prüft %n Hosts</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>automatic version</source>
+        <translation>automatische Version</translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>not configured</source>
+        <translation>nicht eingerichtet</translation>
+    </message>
+    <message numerus="yes">
+        <source>etcd tolerates %n failure(s)</source>
+        <translation>
+            <numerusform>etcd verkraftet %n Ausfall</numerusform>
+            <numerusform>etcd verkraftet %n Ausfälle</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no data disk</source>
+        <translation>keine Datenplatte</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n disk(s) per member</source>
+        <translation>
+            <numerusform>%n Platte je Mitglied</numerusform>
+            <numerusform>%n Platten je Mitglied</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>bucket test failed</source>
+        <translation>Bucket-Test fehlgeschlagen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n blocker(s)</source>
+        <translation>
+            <numerusform>%n Hindernis</numerusform>
+            <numerusform>%n Hindernisse</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warning(s) to accept</source>
+        <translation>
+            <numerusform>%n offene Warnung</numerusform>
+            <numerusform>%n offene Warnungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no changes</source>
+        <translation>keine Änderungen</translation>
+    </message>
+    <message>
+        <source>%1, data is erased</source>
+        <translation>%1, löscht Daten</translation>
+    </message>
+    <message>
+        <source>not compared yet</source>
+        <translation>noch nicht verglichen</translation>
+    </message>
+    <message>
+        <source>needs a new comparison</source>
+        <translation>neuer Vergleich nötig</translation>
+    </message>
+    <message>
+        <source>healthy, verified</source>
+        <translation>gesund, verifiziert</translation>
+    </message>
+    <message>
+        <source>verification failed</source>
+        <translation>Verifikation fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Enter the cluster name and the address of each host.</source>
+        <translation>Geben Sie den Clusternamen und die Adresse jedes Hosts ein.</translation>
+    </message>
+    <message>
+        <source>A deployment is scheduled.</source>
+        <translation>Ein Ausrollen ist geplant.</translation>
+    </message>
+    <message>
+        <source>A deployment is running.</source>
+        <translation>Ein Ausrollen läuft.</translation>
+    </message>
+    <message>
+        <source>Review shows every change before it is made.</source>
+        <translation>„Prüfen“ zeigt jede Änderung, bevor sie ausgeführt wird.</translation>
+    </message>
+    <message>
+        <source>The hosts match the project.</source>
+        <translation>Die Hosts entsprechen dem Projekt.</translation>
+    </message>
+    <message>
+        <source>Ready to deploy.</source>
+        <translation>Bereit zum Ausrollen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warning(s) to fix, or to accept in Review.</source>
+        <translation>
+            <numerusform>%n Warnung: beheben oder unter „Prüfen“ akzeptieren.</numerusform>
+            <numerusform>%n Warnungen: beheben oder unter „Prüfen“ akzeptieren.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5643,6 +5311,42 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>cannot import the cluster: the members %1 and %2 are both on %3, and Howdah supports one member per host</source>
         <translation>der Cluster kann nicht importiert werden: Die Mitglieder %1 und %2 liegen beide auf %3, und Howdah unterstützt ein Mitglied je Host</translation>
     </message>
+    <message>
+        <source>The AWS profile &quot;%1&quot; assumes a role, so its credentials expire.</source>
+        <translation>Das AWS-Profil „%1“ übernimmt eine Rolle; seine Zugangsdaten laufen daher ab.</translation>
+    </message>
+    <message>
+        <source>The AWS profile &quot;%1&quot; uses single sign-on (SSO), so its credentials expire.</source>
+        <translation>Das AWS-Profil „%1“ verwendet Single Sign-on (SSO); seine Zugangsdaten laufen daher ab.</translation>
+    </message>
+    <message>
+        <source>The AWS profile &quot;%1&quot; has a session token, so its credentials expire.</source>
+        <translation>Das AWS-Profil „%1“ hat ein Session-Token; seine Zugangsdaten laufen daher ab.</translation>
+    </message>
+    <message>
+        <source>The AWS profile &quot;%1&quot; does not contain both an access key and a secret key.</source>
+        <translation>Im AWS-Profil „%1“ fehlt der Access Key oder der Secret Key.</translation>
+    </message>
+    <message>
+        <source>Cannot read the AWS profiles in %1: %2</source>
+        <translation>Die AWS-Profile in %1 können nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>Check the file, or enter the keys below.</source>
+        <translation>Prüfen Sie die Datei, oder geben Sie die Schlüssel unten ein.</translation>
+    </message>
+    <message>
+        <source>Backups need the long-term keys of an IAM user, or the instance role on EC2.</source>
+        <translation>Backups benötigen die dauerhaften Schlüssel eines IAM-Benutzers oder auf EC2 die Instanzrolle.</translation>
+    </message>
+    <message>
+        <source>No AWS profile was found in %1 or %2.</source>
+        <translation>In %1 und %2 wurde kein AWS-Profil gefunden.</translation>
+    </message>
+    <message>
+        <source>Enter the keys below.</source>
+        <translation>Geben Sie die Schlüssel unten ein.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Operation</name>
@@ -8489,6 +8193,241 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     </message>
 </context>
 <context>
+    <name>howdah::PlanSummary</name>
+    <message>
+        <source>No role</source>
+        <translation>Keine Rolle</translation>
+    </message>
+    <message>
+        <source>No load balancer: %1</source>
+        <translation>Kein Load-Balancer: %1</translation>
+    </message>
+    <message>
+        <source>Read/write: %1</source>
+        <translation>Lesen und Schreiben: %1</translation>
+    </message>
+    <message>
+        <source>Read-only: %1</source>
+        <translation>Nur Lesen: %1</translation>
+    </message>
+    <message>
+        <source>TLS is off</source>
+        <translation>TLS ist aus</translation>
+    </message>
+    <message>
+        <source>TLS is optional</source>
+        <translation>TLS ist optional</translation>
+    </message>
+    <message>
+        <source>TLS is required</source>
+        <translation>TLS ist erforderlich</translation>
+    </message>
+    <message>
+        <source>Client networks: %1; %2</source>
+        <translation>Client-Netze: %1; %2</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>S3 bucket %1 at %2</source>
+        <translation>S3-Bucket %1 bei %2</translation>
+    </message>
+    <message>
+        <source>Directory %1</source>
+        <translation>Verzeichnis %1</translation>
+    </message>
+    <message>
+        <source>not scheduled</source>
+        <translation>nicht geplant</translation>
+    </message>
+    <message>
+        <source>%1, encrypted</source>
+        <translation>%1, verschlüsselt</translation>
+    </message>
+    <message>
+        <source>%1, not encrypted</source>
+        <translation>%1, nicht verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Full: %1; differential: %2; retention in days: %3</source>
+        <translation>Voll: %1; differenziell: %2; Aufbewahrung in Tagen: %3</translation>
+    </message>
+    <message>
+        <source>%1 (%2, contains data that will be erased) as %3, mounted at %4</source>
+        <translation>%1 (%2, enthält Daten, die gelöscht werden) als %3, eingehängt unter %4</translation>
+    </message>
+    <message>
+        <source>%1 (%2, blank) as %3, mounted at %4</source>
+        <translation>%1 (%2, leer) als %3, eingehängt unter %4</translation>
+    </message>
+    <message>
+        <source>Cluster %1 cannot be deployed until the blockers are resolved</source>
+        <translation>Cluster %1 kann erst ausgerollt werden, wenn die Hindernisse beseitigt sind</translation>
+    </message>
+    <message>
+        <source>No changes: cluster %1 matches the project</source>
+        <translation>Keine Änderungen: Cluster %1 entspricht dem Projekt</translation>
+    </message>
+    <message>
+        <source>Adopt the existing servers as cluster %1</source>
+        <translation>Vorhandene Server als Cluster %1 übernehmen</translation>
+    </message>
+    <message>
+        <source>Create cluster %1 from the latest backup</source>
+        <translation>Cluster %1 aus dem neuesten Backup erstellen</translation>
+    </message>
+    <message>
+        <source>Change cluster %1</source>
+        <translation>Cluster %1 ändern</translation>
+    </message>
+    <message>
+        <source>Create cluster %1</source>
+        <translation>Cluster %1 erstellen</translation>
+    </message>
+    <message>
+        <source>%1: the deployment %2</source>
+        <translation>%1: Das Ausrollen %2</translation>
+    </message>
+    <message>
+        <source>%1 is the only load balancer</source>
+        <translation>%1 ist der einzige Load-Balancer</translation>
+    </message>
+    <message>
+        <source>If it fails, its clients cannot connect. Give the HAProxy role to a second host, and list both in the connection string.</source>
+        <translation>Fällt er aus, können sich seine Clients nicht verbinden. Geben Sie einem zweiten Host die Rolle HAProxy und nennen Sie beide im Verbindungsstring.</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>Databases: %1</source>
+        <translation>Datenbanken: %1</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation>Hosts</translation>
+    </message>
+    <message>
+        <source>Disks to format</source>
+        <translation>Zu formatieren</translation>
+    </message>
+    <message>
+        <source>Endpoints</source>
+        <translation>Endpunkte</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Backups</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>Neustarts</translation>
+    </message>
+    <message>
+        <source>Downtime</source>
+        <translation>Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Remove member %1</source>
+        <translation>Mitglied %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Adopt the server in %1 on %2</source>
+        <translation>Server in %1 auf %2 übernehmen</translation>
+    </message>
+    <message>
+        <source>Add replica %1</source>
+        <translation>Replika %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add load balancer %1</source>
+        <translation>Load-Balancer %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove etcd member %1</source>
+        <translation>etcd-Mitglied %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Add etcd member %1</source>
+        <translation>etcd-Mitglied %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Update the access rules in pg_hba.conf</source>
+        <translation>Zugriffsregeln in pg_hba.conf aktualisieren</translation>
+    </message>
+    <message>
+        <source>Change %1</source>
+        <translation>%1 ändern</translation>
+    </message>
+    <message>
+        <source>Set %1 to %2</source>
+        <translation>%1 auf %2 setzen</translation>
+    </message>
+    <message>
+        <source>Change %1 from %2 to %3</source>
+        <translation>%1 von %2 auf %3 ändern</translation>
+    </message>
+    <message>
+        <source>Update the etcd configuration</source>
+        <translation>etcd-Konfiguration aktualisieren</translation>
+    </message>
+    <message>
+        <source>Update %1</source>
+        <translation>%1 aktualisieren</translation>
+    </message>
+    <message>
+        <source>The cluster has no leader now, and accepts no writes until it has one</source>
+        <translation>Der Cluster hat derzeit keinen Leader und nimmt bis dahin keine Schreibzugriffe an</translation>
+    </message>
+    <message>
+        <source>Writes are interrupted while PostgreSQL restarts on the primary, %1</source>
+        <translation>Schreibzugriffe sind unterbrochen, während PostgreSQL auf dem Primärserver %1 neu startet</translation>
+    </message>
+    <message>
+        <source>Sessions on %1 are disconnected when PostgreSQL restarts there</source>
+        <translation>Sitzungen auf %1 werden getrennt, wenn PostgreSQL dort neu startet</translation>
+    </message>
+    <message>
+        <source>Writes may be interrupted while the only etcd member restarts</source>
+        <translation>Schreibzugriffe können unterbrochen werden, während das einzige etcd-Mitglied neu startet</translation>
+    </message>
+    <message>
+        <source>The operating system upgrade may interrupt connections to %1</source>
+        <translation>Das Upgrade des Betriebssystems kann Verbindungen zu %1 unterbrechen</translation>
+    </message>
+    <message>
+        <source>Another PostgreSQL server is stopped on %1</source>
+        <translation>Auf %1 wird ein anderer PostgreSQL-Server gestoppt</translation>
+    </message>
+    <message>
+        <source>None expected</source>
+        <translation>Keine erwartet</translation>
+    </message>
+    <message>
+        <source>None: the cluster is new</source>
+        <translation>Keine: Der Cluster ist neu</translation>
+    </message>
+    <message>
+        <source>HAProxy reload; open sessions are closed after 1 hour</source>
+        <translation>HAProxy wird neu geladen; offene Sitzungen werden nach 1 Stunde beendet</translation>
+    </message>
+    <message>
+        <source>reboot, if the upgrade requires it</source>
+        <translation>Neustart des Hosts, falls das Upgrade ihn erfordert</translation>
+    </message>
+</context>
+<context>
     <name>howdah::Platform</name>
     <message>
         <source>%1 does not have the key of the PostgreSQL project&apos;s packages</source>
@@ -10153,6 +10092,14 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>Log in with ssh in a terminal and set a new password. If the account itself has expired, an administrator must extend it with chage.</source>
         <translation>Melden Sie sich in einem Terminal mit ssh an, und setzen Sie ein neues Passwort. Ist das Konto selbst abgelaufen, muss ein Administrator es mit chage verlängern.</translation>
+    </message>
+    <message>
+        <source>%1 rejected the SSH key %2 for user %3.</source>
+        <translation>%1 hat den SSH-Schlüssel %2 für den Benutzer %3 abgelehnt.</translation>
+    </message>
+    <message>
+        <source>The SSH key file %1 is missing or is not a readable private key.</source>
+        <translation>Die SSH-Schlüsseldatei %1 fehlt oder ist kein lesbarer privater Schlüssel.</translation>
     </message>
 </context>
 <context>
@@ -13010,20 +12957,91 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Use a bucket without a dot, or set backup.s3.uri_style to path and use pgBackRest 2.58 or later.</source>
         <translation>Verwenden Sie einen Bucket ohne Punkt, oder setzen Sie backup.s3.uri_style auf path und verwenden Sie pgBackRest 2.58 oder neuer.</translation>
     </message>
-</context>
-<context>
-    <name>howdah::ui::ActivityWindow</name>
     <message>
-        <source>Cancel &amp;query…</source>
-        <translation>&amp;Abfrage abbrechen…</translation>
+        <source>&quot;%1&quot; is not an optional PostGIS extension</source>
+        <translation>„%1“ ist keine optionale PostGIS-Erweiterung</translation>
     </message>
     <message>
-        <source>&amp;End session…</source>
+        <source>Exclude only these extensions: %1.</source>
+        <translation>Schließen Sie nur diese Erweiterungen aus: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::AccessForm</name>
+    <message>
+        <source>&amp;Jump host</source>
+        <translation>Sprun&amp;g-Host</translation>
+    </message>
+    <message>
+        <source>C&amp;luster name</source>
+        <translation>C&amp;lustername</translation>
+    </message>
+    <message>
+        <source>SSH &amp;user</source>
+        <translation>SSH-Be&amp;nutzer</translation>
+    </message>
+    <message>
+        <source>SSH ke&amp;y file</source>
+        <translation>SSH-Schlüss&amp;eldatei</translation>
+    </message>
+    <message>
+        <source>SSH &amp;port</source>
+        <translation>SSH-&amp;Port</translation>
+    </message>
+    <message>
+        <source>required, e.g. orders</source>
+        <translation>Pflichtfeld, z. B. orders</translation>
+    </message>
+    <message>
+        <source>Used as the Patroni scope, as the pgBackRest stanza and in file names on the hosts.</source>
+        <translation>Dient als Patroni-Scope, als pgBackRest-Stanza und in Dateinamen auf den Hosts.</translation>
+    </message>
+    <message>
+        <source>as in ~/.ssh/config</source>
+        <translation>wie in ~/.ssh/config</translation>
+    </message>
+    <message>
+        <source>Must be root or be allowed to run all commands with sudo.</source>
+        <translation>Muss root sein oder alle Befehle mit sudo ausführen dürfen.</translation>
+    </message>
+    <message>
+        <source>SSH agent or ~/.ssh/config</source>
+        <translation>SSH-Agent oder ~/.ssh/config</translation>
+    </message>
+    <message>
+        <source>Change SSH settings</source>
+        <translation>SSH-Einstellungen ändern</translation>
+    </message>
+    <message>
+        <source>Change the cluster name</source>
+        <translation>Clusternamen ändern</translation>
+    </message>
+    <message>
+        <source>Hosts</source>
+        <translation>Hosts</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::ActivityTab</name>
+    <message>
+        <source>Cancel &amp;query…</source>
+        <translation>Abfra&amp;ge abbrechen…</translation>
+    </message>
+    <message>
+        <source>E&amp;nd session…</source>
         <translation>&amp;Sitzung beenden…</translation>
     </message>
     <message>
-        <source>Activity of %1</source>
-        <translation>Aktivität von %1</translation>
+        <source>Membe&amp;r</source>
+        <translation>Mitg&amp;lied</translation>
+    </message>
+    <message>
+        <source>&amp;Sessions</source>
+        <translation>S&amp;itzungen</translation>
+    </message>
+    <message>
+        <source>&amp;Top queries</source>
+        <translation>&amp;Teuerste Abfragen</translation>
     </message>
     <message>
         <source>%1 does not answer</source>
@@ -13048,12 +13066,28 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 mehr, als zu sehen sind</translation>
     </message>
     <message>
+        <source>No session is in a transaction.</source>
+        <translation>Keine Sitzung ist in einer Transaktion.</translation>
+    </message>
+    <message>
+        <source>Oldest transaction: session %1, for %2. Vacuum leaves what was deleted in the last %L3 transactions.</source>
+        <translation>Älteste Transaktion: Sitzung %1, seit %2. Vacuum lässt liegen, was in den letzten %L3 Transaktionen gelöscht wurde.</translation>
+    </message>
+    <message>
+        <source>%1 of %L2 queries, since the figures of pg_stat_statements were last reset</source>
+        <translation>%1 von %L2 Abfragen, seit die Zahlen von pg_stat_statements zuletzt zurückgesetzt wurden</translation>
+    </message>
+    <message>
         <source>read at %1</source>
         <translation>gelesen um %1</translation>
     </message>
     <message>
         <source>Read-only is on</source>
         <translation>Nur-Lesen ist an</translation>
+    </message>
+    <message>
+        <source>Activity of %1</source>
+        <translation>Aktivität von %1</translation>
     </message>
     <message>
         <source>Cancel what session %1 does?</source>
@@ -13080,14 +13114,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Sitzung beenden</translation>
     </message>
     <message>
-        <source>Done</source>
-        <translation>Erledigt</translation>
-    </message>
-    <message>
-        <source>It had ended by itself</source>
-        <translation>Sie war von selbst zu Ende</translation>
-    </message>
-    <message>
         <source>Cancel what session %1 does</source>
         <translation>Abbrechen, was die Sitzung %1 tut</translation>
     </message>
@@ -13096,24 +13122,12 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Sitzung %1 beenden</translation>
     </message>
     <message>
-        <source>&amp;Sessions</source>
-        <translation>S&amp;itzungen</translation>
+        <source>Done</source>
+        <translation>Erledigt</translation>
     </message>
     <message>
-        <source>&amp;Top queries</source>
-        <translation>&amp;Teuerste Abfragen</translation>
-    </message>
-    <message>
-        <source>No session is in a transaction.</source>
-        <translation>Keine Sitzung ist in einer Transaktion.</translation>
-    </message>
-    <message>
-        <source>Oldest transaction: session %1, for %2. Vacuum leaves what was deleted in the last %L3 transactions.</source>
-        <translation>Älteste Transaktion: Sitzung %1, seit %2. Vacuum lässt liegen, was in den letzten %L3 Transaktionen gelöscht wurde.</translation>
-    </message>
-    <message>
-        <source>%1 of %L2 queries, since the figures of pg_stat_statements were last reset</source>
-        <translation>%1 von %L2 Abfragen, seit die Zahlen von pg_stat_statements zuletzt zurückgesetzt wurden</translation>
+        <source>It had ended by itself</source>
+        <translation>Sie war von selbst zu Ende</translation>
     </message>
 </context>
 <context>
@@ -13156,6 +13170,25 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>After this run</source>
         <translation>Nach diesem Lauf</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::AwsProfileField</name>
+    <message>
+        <source>Read AWS profile…</source>
+        <translation>AWS-Profil lesen…</translation>
+    </message>
+    <message>
+        <source>Copy the keys of a profile in ~/.aws</source>
+        <translation>Die Schlüssel eines Profils aus ~/.aws übernehmen</translation>
+    </message>
+    <message>
+        <source>AWS profiles</source>
+        <translation>AWS-Profile</translation>
+    </message>
+    <message>
+        <source>Copied the keys of profile &quot;%1&quot;. Deploy stores them on the PostgreSQL hosts.</source>
+        <translation>Die Schlüssel des Profils „%1“ wurden übernommen. Das Ausrollen speichert sie auf den PostgreSQL-Hosts.</translation>
     </message>
 </context>
 <context>
@@ -13369,22 +13402,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Replikas sind kein Backup: eine versehentlich gelöschte Tabelle ist binnen einer Sekunde auf allen Hosts weg, und defekte Seiten sind ebenso schnell überall.</translation>
     </message>
     <message>
-        <source>Replicas are copied from the leader</source>
-        <translation>Replikas werden vom Leader kopiert</translation>
-    </message>
-    <message>
-        <source>Each new one reads the whole leader over the network.</source>
-        <translation>Jede neue liest den ganzen Leader über das Netzwerk.</translation>
-    </message>
-    <message>
-        <source>No rehearsal</source>
-        <translation>Keine Probe</translation>
-    </message>
-    <message>
-        <source>There is nothing to set up a second cluster from, to try an update or to look at yesterday.</source>
-        <translation>Es gibt nichts, woraus sich ein zweiter Cluster einrichten ließe, um ein Update zu testen oder den Stand von gestern anzusehen.</translation>
-    </message>
-    <message>
         <source>Restorable</source>
         <translation>Wiederherstellbar</translation>
     </message>
@@ -13421,36 +13438,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wer das Verzeichnis lesen darf, liest alle Daten: die Dateien sind nicht verschlüsselt.</translation>
     </message>
     <message>
-        <source>Storage</source>
-        <translation>Platzbedarf</translation>
-    </message>
-    <message>
-        <source>Unknown until the first backups are made: it hangs on how much is written a day. The page Backups measures it then.</source>
-        <translation>Unbekannt, bis die ersten Backups erstellt sind: es hängt davon ab, wie viel am Tag geschrieben wird. Die Seite Backups misst es dann.</translation>
-    </message>
-    <message>
         <source>Backups</source>
         <translation>Backups</translation>
-    </message>
-    <message>
-        <source>Where pgBackRest keeps base backups and WAL. Nothing but a test object is written there before Deploy.</source>
-        <translation>Wo pgBackRest Basis-Backups und WAL aufbewahrt. Vor „Ausrollen“ wird dort höchstens ein Testobjekt geschrieben.</translation>
     </message>
     <message>
         <source>What this means</source>
         <translation>Was das bedeutet</translation>
     </message>
     <message>
-        <source>Repository</source>
-        <translation>Repository</translation>
-    </message>
-    <message>
         <source>None: no backups</source>
         <translation>Keines: keine Backups</translation>
-    </message>
-    <message>
-        <source>S3, or a store that speaks it</source>
-        <translation>S3 oder ein kompatibler Speicher</translation>
     </message>
     <message>
         <source>A directory that all hosts share</source>
@@ -13469,10 +13466,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Pfad</translation>
     </message>
     <message>
-        <source>In the bucket; or of the shared directory, the same on every PostgreSQL host.</source>
-        <translation>Im Bucket; oder der des gemeinsamen Verzeichnisses, gleich auf jedem PostgreSQL-Host.</translation>
-    </message>
-    <message>
         <source>Change the path</source>
         <translation>Pfad ändern</translation>
     </message>
@@ -13485,24 +13478,12 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Verschlüsselung</translation>
     </message>
     <message>
-        <source>AES-256. Decided before the first backup; the passphrase is kept with the secrets.</source>
-        <translation>AES-256. Vor dem ersten Backup festzulegen; die Passphrase liegt bei den Geheimnissen.</translation>
-    </message>
-    <message>
         <source>Change the encryption</source>
         <translation>Verschlüsselung ändern</translation>
     </message>
     <message>
-        <source>S3</source>
-        <translation>S3</translation>
-    </message>
-    <message>
         <source>B&amp;ucket</source>
         <translation>Buc&amp;ket</translation>
-    </message>
-    <message>
-        <source>It must exist; Howdah makes none.</source>
-        <translation>Er muss vorhanden sein; Howdah legt keinen an.</translation>
     </message>
     <message>
         <source>Name the bucket</source>
@@ -13511,10 +13492,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>End&amp;point</source>
         <translation>E&amp;ndpunkt</translation>
-    </message>
-    <message>
-        <source>The host’s name, without scheme and path.</source>
-        <translation>Der Name des Hosts, ohne Schema und Pfad.</translation>
     </message>
     <message>
         <source>Change the endpoint</source>
@@ -13531,10 +13508,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Re&amp;gion</source>
         <translation>Re&amp;gion</translation>
-    </message>
-    <message>
-        <source>As the provider names it; own stores take us-east-1.</source>
-        <translation>Wie beim Anbieter; eigene Speicher nehmen us-east-1.</translation>
     </message>
     <message>
         <source>Change the region</source>
@@ -13569,10 +13542,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Eigene CA</translation>
     </message>
     <message>
-        <source>A PEM file on this computer. Empty: the hosts’ own trust is enough.</source>
-        <translation>Eine PEM-Datei auf diesem Rechner. Leer: das Vertrauen der Hosts genügt.</translation>
-    </message>
-    <message>
         <source>Choose the certificate authority</source>
         <translation>Zertifizierungsstelle wählen</translation>
     </message>
@@ -13599,10 +13568,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Secret key</source>
         <translation>Secret Key</translation>
-    </message>
-    <message>
-        <source>When, and for how long</source>
-        <translation>Wann und wie lange</translation>
     </message>
     <message>
         <source>Full backup</source>
@@ -13727,16 +13692,48 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Keep of these</source>
         <translation>Davon behalten</translation>
     </message>
+    <message>
+        <source>The mount point of the shared directory on every PostgreSQL host.</source>
+        <translation>Der Einhängepunkt des gemeinsamen Verzeichnisses auf jedem PostgreSQL-Host.</translation>
+    </message>
+    <message>
+        <source>AES-256. Cannot be changed after the first backup.</source>
+        <translation>AES-256. Nach dem ersten Backup nicht mehr änderbar.</translation>
+    </message>
+    <message>
+        <source>Schedule and retention</source>
+        <translation>Zeitplan und Aufbewahrung</translation>
+    </message>
+    <message>
+        <source>Repository options</source>
+        <translation>Repository-Optionen</translation>
+    </message>
+    <message>
+        <source>The directory inside the bucket.</source>
+        <translation>Das Verzeichnis im Bucket.</translation>
+    </message>
+    <message>
+        <source>Other S3-compatible storage</source>
+        <translation>Anderer S3-kompatibler Speicher</translation>
+    </message>
+    <message>
+        <source>Name of an existing bucket</source>
+        <translation>Name eines vorhandenen Buckets</translation>
+    </message>
+    <message>
+        <source>e.g. %1</source>
+        <translation>z. B. %1</translation>
+    </message>
+    <message>
+        <source>Optional PEM file</source>
+        <translation>Optionale PEM-Datei</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::BalancerCard</name>
     <message>
         <source>load balancer</source>
         <translation>Load-Balancer</translation>
-    </message>
-    <message>
-        <source>sample %1</source>
-        <translation>Messung %1</translation>
     </message>
     <message>
         <source>HAProxy</source>
@@ -13762,10 +13759,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::BucketCard</name>
     <message>
-        <source>Does it work?</source>
-        <translation>Funktioniert es?</translation>
-    </message>
-    <message>
         <source>Test cre&amp;dentials</source>
         <translation>Zugangsdaten te&amp;sten</translation>
     </message>
@@ -13784,10 +13777,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Not tested yet. %1 would write, read, list and delete one small object.</source>
         <translation>Noch nicht getestet. %1 würde ein kleines Objekt schreiben, lesen, listen und löschen.</translation>
-    </message>
-    <message>
-        <source>The settings are others since the test.</source>
-        <translation>Die Einstellungen sind seit dem Test geändert.</translation>
     </message>
     <message>
         <source>The bucket was not asked.</source>
@@ -13812,6 +13801,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Waits for you: there is a question about %1.</source>
         <translation>Wartet auf Sie: zu %1 gibt es eine Frage.</translation>
+    </message>
+    <message>
+        <source>Bucket test</source>
+        <translation>Bucket-Test</translation>
+    </message>
+    <message>
+        <source>The settings have changed. The test is repeated when you finish editing.</source>
+        <translation>Die Einstellungen wurden geändert. Der Test wird nach der Eingabe wiederholt.</translation>
     </message>
 </context>
 <context>
@@ -13938,14 +13935,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
-    <name>howdah::ui::ChartsWindow</name>
+    <name>howdah::ui::ChartsTab</name>
     <message>
-        <source>&amp;30 minutes</source>
-        <translation>&amp;30 Minuten</translation>
+        <source>30 minutes</source>
+        <translation>30 Minuten</translation>
     </message>
     <message>
-        <source>&amp;4 hours</source>
-        <translation>&amp;4 Stunden</translation>
+        <source>4 hours</source>
+        <translation>4 Stunden</translation>
     </message>
     <message>
         <source>&amp;Day</source>
@@ -13956,8 +13953,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Woche</translation>
     </message>
     <message>
-        <source>&amp;Month</source>
-        <translation>&amp;Monat</translation>
+        <source>Mo&amp;nth</source>
+        <translation>Mo&amp;nat</translation>
     </message>
     <message>
         <source>&amp;Year</source>
@@ -14006,10 +14003,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>completed</source>
         <translation>abgeschlossen</translation>
-    </message>
-    <message>
-        <source>Charts of %1</source>
-        <translation>Diagramme von %1</translation>
     </message>
     <message>
         <source>Members that are shown</source>
@@ -14620,53 +14613,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
-    <name>howdah::ui::CountModel</name>
-    <message>
-        <source>All</source>
-        <translation>Alle</translation>
-    </message>
-    <message>
-        <source>%1, steps: %2</source>
-        <translation>%1, Schritte: %2</translation>
-    </message>
-    <message>
-        <source>Files that are new</source>
-        <translation>Neue Dateien</translation>
-    </message>
-    <message>
-        <source>Files that change</source>
-        <translation>Geänderte Dateien</translation>
-    </message>
-    <message>
-        <source>Services that are restarted</source>
-        <translation>Neu gestartete Dienste</translation>
-    </message>
-    <message>
-        <source>Host</source>
-        <translation>Host</translation>
-    </message>
-    <message>
-        <source>+ new</source>
-        <translation>+ neu</translation>
-    </message>
-    <message>
-        <source>! erase</source>
-        <translation>! lösch.</translation>
-    </message>
-    <message>
-        <source>restart</source>
-        <translation>neu starten</translation>
-    </message>
-    <message>
-        <source>~ change</source>
-        <translation>~ ändern</translation>
-    </message>
-    <message>
-        <source>What will be erased</source>
-        <translation>Was gelöscht wird</translation>
-    </message>
-</context>
-<context>
     <name>howdah::ui::DatabaseModel</name>
     <message>
         <source>%1, %2</source>
@@ -14710,6 +14656,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Databases</source>
         <translation>Datenbanken</translation>
+    </message>
+    <message>
+        <source>Removes the database from the project. Howdah never drops a database.</source>
+        <translation>Entfernt die Datenbank aus dem Projekt. Howdah löscht nie eine Datenbank.</translation>
     </message>
 </context>
 <context>
@@ -14822,10 +14772,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Passwords or certificates were changed since the hosts were compared, here or by another program.</source>
         <translation>Passwörter oder Zertifikate wurden seit dem Vergleich mit den Hosts geändert, hier oder von einem anderen Programm.</translation>
-    </message>
-    <message>
-        <source>%1: Deploy %2</source>
-        <translation>%1: „Ausrollen“ %2</translation>
     </message>
     <message>
         <source>%1 waits for a restart: %2</source>
@@ -15056,17 +15002,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Restarts: %1</source>
         <translation>Neustarts: %1</translation>
-    </message>
-</context>
-<context>
-    <name>howdah::ui::DesignLine</name>
-    <message>
-        <source>The design so far:</source>
-        <translation>Der Entwurf bisher:</translation>
-    </message>
-    <message>
-        <source>The design so far</source>
-        <translation>Der Entwurf bisher</translation>
     </message>
 </context>
 <context>
@@ -15305,6 +15240,22 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Type the name it is known as to allow erasing:</source>
         <translation>Um das Löschen zu erlauben, den Namen eintippen, unter dem sie bekannt ist:</translation>
     </message>
+    <message>
+        <source>&amp;Use for data</source>
+        <translation>&amp;Für Daten nutzen</translation>
+    </message>
+    <message>
+        <source>Deploy formats these blank disks, mounts them at %1 and stores the data directory there:</source>
+        <translation>Das Ausrollen formatiert diese leeren Platten, hängt sie unter %1 ein und legt dort das Datenverzeichnis an:</translation>
+    </message>
+    <message>
+        <source>No matching blank disk was found on %1.</source>
+        <translation>Auf %1 wurde keine passende leere Platte gefunden.</translation>
+    </message>
+    <message>
+        <source>Use disks for data</source>
+        <translation>Platten für Daten nutzen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::DeviceModel</name>
@@ -15512,10 +15463,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Platten</translation>
     </message>
     <message>
-        <source>Where the data live on each database host. Reading changes nothing; disks are written only in Deploy.</source>
-        <translation>Wo die Daten auf jedem Datenbank-Host liegen. Lesen ändert nichts; Platten werden nur beim Ausrollen beschrieben.</translation>
-    </message>
-    <message>
         <source>&amp;Add mount point</source>
         <translation>Einhänge&amp;punkt hinzufügen</translation>
     </message>
@@ -15632,6 +15579,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>will be erased: %1</source>
         <translation>wird gelöscht: %1</translation>
+    </message>
+    <message>
+        <source>Disks are formatted only when you deploy.</source>
+        <translation>Platten werden erst beim Ausrollen formatiert.</translation>
     </message>
 </context>
 <context>
@@ -15804,6 +15755,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Choose the extensions</source>
         <translation>Erweiterungen wählen</translation>
     </message>
+    <message>
+        <source>The TimescaleDB edition depends on your packages.</source>
+        <translation>Die TimescaleDB-Edition hängt von Ihren Paketen ab.</translation>
+    </message>
+    <message>
+        <source>TimescaleDB Apache 2 Edition: no compression or continuous aggregates.</source>
+        <translation>TimescaleDB Apache 2 Edition: ohne Kompression und Continuous Aggregates.</translation>
+    </message>
+    <message>
+        <source>Others, e.g. vector</source>
+        <translation>Weitere, z. B. vector</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::FailoverDialog</name>
@@ -15874,6 +15837,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Nothing up to the last sample of %1 (%2). What %1 wrote after that is unknown.</source>
         <translation>Nichts bis zur letzten Messung von %1 (%2). Was %1 danach schrieb, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>%1 holds the leader lock.</source>
+        <translation>%1 hält die Leader-Sperre.</translation>
     </message>
 </context>
 <context>
@@ -16024,6 +15991,13 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::FormPage</name>
+    <message>
+        <source>Advanced settings</source>
+        <translation>Erweiterte Einstellungen</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::FreshSwitch</name>
     <message>
         <source>&amp;Keep fresh</source>
@@ -16037,10 +16011,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Vor dem Ausrollen</translation>
     </message>
     <message>
-        <source>Nothing stands in the way</source>
-        <translation>Nichts steht im Weg</translation>
-    </message>
-    <message>
         <source>Accepted</source>
         <translation>Akzeptiert</translation>
     </message>
@@ -16051,6 +16021,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>I have read this and deploy nevertheless</source>
         <translation>Gelesen; trotzdem ausrollen</translation>
+    </message>
+    <message>
+        <source>No blockers or warnings</source>
+        <translation>Keine Hindernisse oder Warnungen</translation>
     </message>
 </context>
 <context>
@@ -16116,13 +16090,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Last 7 days: %1 of %2 six-hour spans watched, %3 with a problem, %4 with a warning</source>
         <translation>Letzte 7 Tage: %1 von %2 Sechs-Stunden-Abschnitten beobachtet, %3 mit Problem, %4 mit Warnung</translation>
-    </message>
-</context>
-<context>
-    <name>howdah::ui::HostDelegate</name>
-    <message>
-        <source>name, IP or SSH alias</source>
-        <translation>Name, IP oder SSH-Alias</translation>
     </message>
 </context>
 <context>
@@ -16208,7 +16175,66 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
-    <name>howdah::ui::HostModel</name>
+    <name>howdah::ui::HostRow</name>
+    <message>
+        <source>%1 CPU</source>
+        <translation>%1 CPU</translation>
+    </message>
+    <message>
+        <source>Custom…</source>
+        <translation>Angepasst…</translation>
+    </message>
+    <message>
+        <source>IP or DNS name</source>
+        <translation>IP oder DNS-Name</translation>
+    </message>
+    <message>
+        <source>Change roles</source>
+        <translation>Rollen ändern</translation>
+    </message>
+    <message>
+        <source>Default…</source>
+        <translation>Standard…</translation>
+    </message>
+    <message>
+        <source>Name of host %1</source>
+        <translation>Name von Host %1</translation>
+    </message>
+    <message>
+        <source>Address of %1</source>
+        <translation>Adresse von %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>SSH and options of %1</source>
+        <translation>SSH und Optionen von %1</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>Status of %1: %2</source>
+        <translation>Status von %1: %2</translation>
+    </message>
+    <message>
+        <source>Rename host</source>
+        <translation>Host umbenennen</translation>
+    </message>
+    <message>
+        <source>Change address</source>
+        <translation>Adresse ändern</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::HostTable</name>
+    <message>
+        <source>Hosts</source>
+        <translation>Hosts</translation>
+    </message>
     <message>
         <source>Name</source>
         <translation>Name</translation>
@@ -16222,60 +16248,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Rollen</translation>
     </message>
     <message>
-        <source>SSH</source>
-        <translation>SSH</translation>
+        <source>SSH and options</source>
+        <translation>SSH und Optionen</translation>
     </message>
     <message>
         <source>System</source>
         <translation>System</translation>
     </message>
     <message>
-        <source>Machine</source>
-        <translation>Rechner</translation>
-    </message>
-    <message>
-        <source>Clock</source>
-        <translation>Uhr</translation>
-    </message>
-    <message>
-        <source>sudo</source>
-        <translation>sudo</translation>
-    </message>
-    <message>
-        <source>PostgreSQL</source>
-        <translation>PostgreSQL</translation>
-    </message>
-    <message>
-        <source>State</source>
+        <source>Status</source>
         <translation>Status</translation>
-    </message>
-    <message>
-        <source>Rename host</source>
-        <translation>Host umbenennen</translation>
-    </message>
-    <message>
-        <source>Change address</source>
-        <translation>Adresse ändern</translation>
-    </message>
-    <message>
-        <source>cluster: %1</source>
-        <translation>Cluster: %1</translation>
-    </message>
-    <message>
-        <source>no name</source>
-        <translation>kein Name</translation>
-    </message>
-    <message>
-        <source>no address</source>
-        <translation>keine Adresse</translation>
-    </message>
-    <message>
-        <source>found %1</source>
-        <translation>gefunden %1</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -16283,10 +16265,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Hosts</source>
         <translation>Hosts</translation>
-    </message>
-    <message>
-        <source>Which machines form the cluster, and how Howdah reaches them. Nothing is changed on any host on this page.</source>
-        <translation>Welche Rechner den Cluster bilden und wie Howdah sie erreicht. Auf dieser Seite wird auf keinem Host etwas geändert.</translation>
     </message>
     <message>
         <source>&amp;Add host</source>
@@ -16329,55 +16307,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Host entfernen</translation>
     </message>
     <message>
-        <source>Remove hosts</source>
-        <translation>Hosts entfernen</translation>
-    </message>
-    <message>
-        <source>Roles of %1</source>
-        <translation>Rollen von %1</translation>
-    </message>
-    <message>
-        <source>SSH access of %1</source>
-        <translation>SSH-Zugang von %1</translation>
-    </message>
-    <message>
-        <source>Found by the check: not run yet</source>
-        <translation>Ergebnis der Prüfung: noch keine</translation>
-    </message>
-    <message>
-        <source>Found by the check that is running</source>
-        <translation>Ergebnis der laufenden Prüfung</translation>
-    </message>
-    <message>
-        <source>Found by the check of %1, %2</source>
-        <translation>Ergebnis der Prüfung von %1, %2</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>Entfernen</translation>
-    </message>
-    <message>
-        <source>Takes the chosen hosts out of the project (Del)</source>
-        <translation>Nimmt die gewählten Hosts aus dem Projekt (Entf)</translation>
-    </message>
-</context>
-<context>
-    <name>howdah::ui::HostsView</name>
-    <message>
-        <source>Hosts</source>
-        <translation>Hosts</translation>
-    </message>
-    <message>
-        <source>You decide</source>
-        <translation>Zu entscheiden</translation>
-    </message>
-    <message>
-        <source>Add a host, paste a list, or import a configuration.</source>
-        <translation>Host hinzufügen, Liste einfügen oder Konfiguration importieren.</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>Entfernen</translation>
+        <source>Checking the hosts changes nothing on them.</source>
+        <translation>Die Prüfung ändert nichts auf den Hosts.</translation>
     </message>
 </context>
 <context>
@@ -16569,10 +16500,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>etcd</source>
         <translation>etcd</translation>
-    </message>
-    <message>
-        <source>%1 · sample %2</source>
-        <translation>%1 · Messung %2</translation>
     </message>
     <message>
         <source>Role</source>
@@ -16830,89 +16757,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
-    <name>howdah::ui::JournalWindow</name>
-    <message>
-        <source>Logs of %1</source>
-        <translation>Protokolle von %1</translation>
-    </message>
-    <message>
-        <source>Find in the log</source>
-        <translation>Im Protokoll suchen</translation>
-    </message>
-    <message>
-        <source>Journal</source>
-        <translation>Journal</translation>
-    </message>
-    <message>
-        <source>&amp;Service</source>
-        <translation>&amp;Dienst</translation>
-    </message>
-    <message>
-        <source>following</source>
-        <translation>folgt</translation>
-    </message>
-    <message>
-        <source>&amp;Earlier</source>
-        <translation>&amp;Früher</translation>
-    </message>
-    <message>
-        <source>All hosts</source>
-        <translation>Alle Hosts</translation>
-    </message>
-    <message>
-        <source>All services</source>
-        <translation>Alle Dienste</translation>
-    </message>
-    <message>
-        <source>now, or 14:05, or 2026-05-01 14:05</source>
-        <translation>jetzt, 14:05 oder 1.5.2026 14:05</translation>
-    </message>
-    <message>
-        <source>&amp;Host</source>
-        <translation>&amp;Host</translation>
-    </message>
-    <message>
-        <source>&amp;Until</source>
-        <translation>&amp;Bis</translation>
-    </message>
-    <message>
-        <source>Only &amp;warnings and errors</source>
-        <translation>Nur &amp;Warnungen und Fehler</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>jetzt</translation>
-    </message>
-    <message>
-        <source>“%1” is no moment: write %2</source>
-        <translation>„%1“ ist kein Zeitpunkt: Schreiben Sie %2</translation>
-    </message>
-    <message>
-        <source>Lines of %1 are missing. %2</source>
-        <translation>Zeilen von %1 fehlen. %2</translation>
-    </message>
-    <message>
-        <source>waiting for %1</source>
-        <translation>wartet auf %1</translation>
-    </message>
-    <message>
-        <source>until %1</source>
-        <translation>bis %1</translation>
-    </message>
-    <message>
-        <source>lines: %L1</source>
-        <translation>Zeilen: %L1</translation>
-    </message>
-    <message>
-        <source>not all before %1</source>
-        <translation>vor %1 nicht alle</translation>
-    </message>
-    <message>
-        <source>Earlier lines of this host were not read</source>
-        <translation>Frühere Zeilen dieses Hosts wurden nicht gelesen</translation>
-    </message>
-</context>
-<context>
     <name>howdah::ui::LagChart</name>
     <message>
         <source>Replay lag, now %1, limit %2</source>
@@ -17036,6 +16880,25 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::LeaderForm</name>
+    <message>
+        <source>First leader</source>
+        <translation>Erster Leader</translation>
+    </message>
+    <message>
+        <source>Never promote to leader (nofailover)</source>
+        <translation>Nie zum Leader hochstufen (nofailover)</translation>
+    </message>
+    <message>
+        <source>Choose the first leader</source>
+        <translation>Ersten Leader wählen</translation>
+    </message>
+    <message>
+        <source>Change nofailover</source>
+        <translation>nofailover ändern</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::LeaderNews</name>
     <message>
         <source>%1 fell silent at %2; %3 took over about %4 later.</source>
@@ -17146,14 +17009,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nur Warnungen und Fehler</translation>
     </message>
     <message>
-        <source>Logs</source>
-        <translation>Logs</translation>
-    </message>
-    <message>
-        <source>Side by side</source>
-        <translation>Nebeneinander</translation>
-    </message>
-    <message>
         <source>Tabs</source>
         <translation>Reiter</translation>
     </message>
@@ -17209,6 +17064,22 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>saving…</source>
         <translation>speichert…</translation>
     </message>
+    <message>
+        <source>Wrap lines</source>
+        <translation>Umbruch</translation>
+    </message>
+    <message>
+        <source>Grid</source>
+        <translation>Raster</translation>
+    </message>
+    <message>
+        <source>%1 (failed)</source>
+        <translation>%1 (fehlgeschlagen)</translation>
+    </message>
+    <message>
+        <source>The window is too small to show all logs with 80 columns each</source>
+        <translation>Das Fenster ist zu klein, um alle Logs mit je 80 Spalten anzuzeigen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::LogLines</name>
@@ -17246,6 +17117,85 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Select all</source>
         <translation>Alles auswählen</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::LogsTab</name>
+    <message>
+        <source>Ear&amp;lier</source>
+        <translation>F&amp;rüher</translation>
+    </message>
+    <message>
+        <source>Journal</source>
+        <translation>Journal</translation>
+    </message>
+    <message>
+        <source>All hosts</source>
+        <translation>Alle Hosts</translation>
+    </message>
+    <message>
+        <source>All services</source>
+        <translation>Alle Dienste</translation>
+    </message>
+    <message>
+        <source>now, or 14:05, or 2026-05-01 14:05</source>
+        <translation>jetzt, 14:05 oder 1.5.2026 14:05</translation>
+    </message>
+    <message>
+        <source>H&amp;ost</source>
+        <translation>H&amp;ost</translation>
+    </message>
+    <message>
+        <source>&amp;Service</source>
+        <translation>Die&amp;nst</translation>
+    </message>
+    <message>
+        <source>Un&amp;til</source>
+        <translation>B&amp;is</translation>
+    </message>
+    <message>
+        <source>Find in the log</source>
+        <translation>Im Protokoll suchen</translation>
+    </message>
+    <message>
+        <source>Only &amp;warnings and errors</source>
+        <translation>Nur &amp;Warnungen und Fehler</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>jetzt</translation>
+    </message>
+    <message>
+        <source>“%1” is no moment: write %2</source>
+        <translation>„%1“ ist kein Zeitpunkt: Schreiben Sie %2</translation>
+    </message>
+    <message>
+        <source>Lines of %1 are missing. %2</source>
+        <translation>Zeilen von %1 fehlen. %2</translation>
+    </message>
+    <message>
+        <source>waiting for %1</source>
+        <translation>wartet auf %1</translation>
+    </message>
+    <message>
+        <source>until %1</source>
+        <translation>bis %1</translation>
+    </message>
+    <message>
+        <source>following</source>
+        <translation>folgt</translation>
+    </message>
+    <message>
+        <source>lines: %L1</source>
+        <translation>Zeilen: %L1</translation>
+    </message>
+    <message>
+        <source>not all before %1</source>
+        <translation>vor %1 nicht alle</translation>
+    </message>
+    <message>
+        <source>Earlier lines of this host were not read</source>
+        <translation>Frühere Zeilen dieses Hosts wurden nicht gelesen</translation>
     </message>
 </context>
 <context>
@@ -17510,14 +17460,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>restarts at %1</source>
         <translation>Neustart um %1</translation>
-    </message>
-    <message>
-        <source>sample %1</source>
-        <translation>Messung %1</translation>
-    </message>
-    <message>
-        <source>LSN %1 then</source>
-        <translation>LSN %1 damals</translation>
     </message>
     <message numerus="yes">
         <source>%n session(s)</source>
@@ -17883,6 +17825,22 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Report for a&amp;udits…</source>
         <translation>&amp;Bericht für Audits…</translation>
     </message>
+    <message>
+        <source>Add repl&amp;ica…</source>
+        <translation>Replika &amp;hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Replace h&amp;ost…</source>
+        <translation>Host &amp;ersetzen…</translation>
+    </message>
+    <message>
+        <source>Add a PostgreSQL host to the cluster</source>
+        <translation>Dem Cluster einen PostgreSQL-Host hinzufügen</translation>
+    </message>
+    <message>
+        <source>Move the roles of a host to a new host</source>
+        <translation>Die Rollen eines Hosts auf einen neuen Host übertragen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorBanner</name>
@@ -17989,6 +17947,29 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>not monitored since %1</source>
         <translation>nicht überwacht seit %1</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::MonitorTabs</name>
+    <message>
+        <source>Monitor tabs</source>
+        <translation>Monitor-Reiter</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>Diagramme</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>Aktivität</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
     </message>
 </context>
 <context>
@@ -18100,36 +18081,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Clients aus %1, mit Passwort.</translation>
     </message>
     <message>
-        <source>Among the hosts %1 and %2 must be open</source>
-        <translation>Zwischen den Hosts müssen %1 und %2 offen sein</translation>
-    </message>
-    <message>
-        <source>, from clients %1.</source>
-        <translation>, von Clients her %1.</translation>
-    </message>
-    <message>
-        <source>, from clients to the load balancers %1.</source>
-        <translation>, von Clients zu den Load-Balancern %1.</translation>
-    </message>
-    <message>
         <source>Firewalls</source>
         <translation>Firewalls</translation>
-    </message>
-    <message>
-        <source>Check hosts tests them.</source>
-        <translation>„Hosts prüfen“ testet sie.</translation>
-    </message>
-    <message>
-        <source>Statistics page</source>
-        <translation>Statistikseite</translation>
-    </message>
-    <message>
-        <source>Seen on the load balancer alone, through an SSH tunnel: ssh -L %1:127.0.0.1:%1.</source>
-        <translation>Nur auf dem Load-Balancer selbst zu sehen, durch einen SSH-Tunnel: ssh -L %1:127.0.0.1:%1.</translation>
-    </message>
-    <message>
-        <source>Seen from the network. It travels without TLS, and so does its password.</source>
-        <translation>Vom Netzwerk aus zu sehen. Sie wird ohne TLS übertragen, ihr Passwort also auch.</translation>
     </message>
     <message>
         <source>Network</source>
@@ -18144,44 +18097,20 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ports</translation>
     </message>
     <message>
-        <source>the same on every host; F2 changes a number</source>
-        <translation>gleich auf jedem Host; F2 ändert eine Nummer</translation>
-    </message>
-    <message>
         <source>Ports of the cluster</source>
         <translation>Ports des Clusters</translation>
-    </message>
-    <message>
-        <source>Who votes, who balances</source>
-        <translation>Wer stimmt ab, wer verteilt</translation>
     </message>
     <message>
         <source>etcd members</source>
         <translation>etcd-Mitglieder</translation>
     </message>
     <message>
-        <source>They hold the leader’s lock. An odd number: 3, or 5 for two failures.</source>
-        <translation>Sie halten die Sperre des Leaders. Eine ungerade Zahl: 3, oder 5 für zwei Ausfälle.</translation>
-    </message>
-    <message>
         <source>Load balancers</source>
         <translation>Load-Balancer</translation>
     </message>
     <message>
-        <source>HAProxy leads clients to the leader; best on hosts of their own.</source>
-        <translation>HAProxy führt Clients zum Leader; am besten auf eigenen Hosts.</translation>
-    </message>
-    <message>
-        <source>HAProxy</source>
-        <translation>HAProxy</translation>
-    </message>
-    <message>
         <source>&amp;Address</source>
         <translation>Ad&amp;resse</translation>
-    </message>
-    <message>
-        <source>127.0.0.1 is seen on the host alone; * is every address.</source>
-        <translation>127.0.0.1 ist nur auf dem Host zu sehen; * heißt jede Adresse.</translation>
     </message>
     <message>
         <source>Change the statistics page’s address</source>
@@ -18204,10 +18133,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wie sich Clients verbinden</translation>
     </message>
     <message>
-        <source>for psql, libpq and what is built on it</source>
-        <translation>für psql, libpq und alles, was darauf baut</translation>
-    </message>
-    <message>
         <source>As soon as there is a PostgreSQL host.</source>
         <translation>Sobald es einen PostgreSQL-Host gibt.</translation>
     </message>
@@ -18222,10 +18147,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>TLS</source>
         <translation>TLS</translation>
-    </message>
-    <message>
-        <source>decided when the cluster is made</source>
-        <translation>beim Anlegen des Clusters entschieden</translation>
     </message>
     <message>
         <source>Connections</source>
@@ -18264,18 +18185,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Namen in den Zertifikaten ändern</translation>
     </message>
     <message>
-        <source>The deployment opens them where a firewall is active on a host; what stands between the hosts is yours. Check hosts tests them.</source>
-        <translation>Wo auf einem Host eine Firewall aktiv ist, öffnet sie der Rollout; was zwischen den Hosts steht, bleibt Ihre Sache. „Hosts prüfen“ testet sie.</translation>
-    </message>
-    <message>
-        <source>Who talks to whom, and how clients connect.</source>
-        <translation>Wer mit wem spricht und wie sich Clients verbinden.</translation>
-    </message>
-    <message>
-        <source>Firewalls of the hosts</source>
-        <translation>Firewalls der Hosts</translation>
-    </message>
-    <message>
         <source>Let in who must come in</source>
         <translation>Einlassen, wer hinein muss</translation>
     </message>
@@ -18310,6 +18219,144 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>The databases go on, but only clients that connect to a member directly, from a client network, reach them. A second load balancer would be named beside it in the connection strings.</source>
         <translation>Die Datenbanken laufen weiter, aber es erreicht sie nur, wer sich aus einem Client-Netz direkt mit einem Mitglied verbindet. Ein zweiter Load-Balancer stünde in den Verbindungszeichenketten daneben.</translation>
+    </message>
+    <message>
+        <source>the same on every host; click a number to change it</source>
+        <translation>auf allen Hosts gleich; zum Ändern die Zahl anklicken</translation>
+    </message>
+    <message>
+        <source>Host roles</source>
+        <translation>Host-Rollen</translation>
+    </message>
+    <message>
+        <source>HAProxy statistics</source>
+        <translation>HAProxy-Statistik</translation>
+    </message>
+    <message>
+        <source>127.0.0.1 requires an SSH tunnel; * means all addresses. The page and its password are sent without TLS.</source>
+        <translation>127.0.0.1 erfordert einen SSH-Tunnel; * bedeutet alle Adressen. Die Seite und ihr Passwort werden ohne TLS übertragen.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::NewHostDialog</name>
+    <message>
+        <source>unreachable</source>
+        <translation>nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>C&amp;heck host</source>
+        <translation>&amp;Host prüfen</translation>
+    </message>
+    <message>
+        <source>&amp;Switchover…</source>
+        <translation>&amp;Switchover…</translation>
+    </message>
+    <message>
+        <source>&amp;Review changes</source>
+        <translation>Änderungen &amp;prüfen</translation>
+    </message>
+    <message>
+        <source>Add replica</source>
+        <translation>Replika hinzufügen</translation>
+    </message>
+    <message>
+        <source>Replace host</source>
+        <translation>Host ersetzen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>No host is changed until you deploy.</source>
+        <translation>Erst das Ausrollen ändert die Hosts.</translation>
+    </message>
+    <message>
+        <source>Host to re&amp;place</source>
+        <translation>Zu &amp;ersetzender Host</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Name</translation>
+    </message>
+    <message>
+        <source>&amp;New name</source>
+        <translation>&amp;Neuer Name</translation>
+    </message>
+    <message>
+        <source>SSH &amp;user</source>
+        <translation>SSH-Be&amp;nutzer</translation>
+    </message>
+    <message>
+        <source>From ~/.ssh/config</source>
+        <translation>Aus ~/.ssh/config</translation>
+    </message>
+    <message>
+        <source>IP address or host name</source>
+        <translation>IP-Adresse oder Hostname</translation>
+    </message>
+    <message>
+        <source>Used by the other hosts; default: the address</source>
+        <translation>Für die anderen Hosts; Vorgabe: die Adresse</translation>
+    </message>
+    <message>
+        <source>&amp;Address</source>
+        <translation>&amp;Adresse</translation>
+    </message>
+    <message>
+        <source>&amp;Cluster address</source>
+        <translation>&amp;Cluster-Adresse</translation>
+    </message>
+    <message>
+        <source>Enter the address of the new host and check it.</source>
+        <translation>Geben Sie die Adresse des neuen Hosts ein und prüfen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>Checking %1…</source>
+        <translation>%1 wird geprüft…</translation>
+    </message>
+    <message>
+        <source>%1 is reachable: %2, %3 CPUs, %4 of memory</source>
+        <translation>%1 ist erreichbar: %2, %3 CPUs, %4 Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>Add replica %1</source>
+        <translation>Replika %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Replace %1 with %2</source>
+        <translation>%1 durch %2 ersetzen</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::NewHostDisks</name>
+    <message>
+        <source>Disk for %1</source>
+        <translation>Platte für %1</translation>
+    </message>
+    <message>
+        <source>Check the host to list its disks</source>
+        <translation>Prüfen Sie den Host, um seine Platten zu sehen</translation>
+    </message>
+    <message>
+        <source>%1 has too few blank disks for %2</source>
+        <translation>%1 hat zu wenige leere Platten für %2</translation>
+    </message>
+    <message>
+        <source>Attach a blank disk and check the host again. To erase a disk that holds data, add the host in Set up &gt; Hosts instead.</source>
+        <translation>Schließen Sie eine leere Platte an und prüfen Sie den Host erneut. Um eine Platte mit Daten zu löschen, fügen Sie den Host stattdessen unter Einrichten &gt; Hosts hinzu.</translation>
+    </message>
+    <message>
+        <source>Select a disk</source>
+        <translation>Platte auswählen</translation>
+    </message>
+    <message>
+        <source>%1, %2, blank: will be formatted</source>
+        <translation>%1, %2, leer: wird formatiert</translation>
+    </message>
+    <message>
+        <source>%1, %2, formatted by Howdah</source>
+        <translation>%1, %2, von Howdah formatiert</translation>
     </message>
 </context>
 <context>
@@ -18425,10 +18472,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::ParametersCard</name>
     <message>
-        <source>Parameters</source>
-        <translation>Parameter</translation>
-    </message>
-    <message>
         <source>&amp;Set this one</source>
         <translation>Diesen &amp;setzen</translation>
     </message>
@@ -18470,20 +18513,12 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::PasswordsCard</name>
     <message>
-        <source>Passwords</source>
-        <translation>Passwörter</translation>
-    </message>
-    <message>
         <source>&amp;Generate now</source>
         <translation>Jetzt &amp;erzeugen</translation>
     </message>
     <message>
         <source>Retry</source>
         <translation>Wiederholen</translation>
-    </message>
-    <message>
-        <source>made by Howdah</source>
-        <translation>von Howdah erzeugt</translation>
     </message>
     <message>
         <source>Show</source>
@@ -18797,6 +18832,13 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::PlanSummaryView</name>
+    <message>
+        <source>Summary</source>
+        <translation>Übersicht</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::PortModel</name>
     <message>
         <source>on %1</source>
@@ -18846,10 +18888,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>%1, with a password</source>
         <translation>%1, mit Passwort</translation>
-    </message>
-    <message>
-        <source>Double-click or F2 to change it</source>
-        <translation>Doppelklick oder F2 ändert ihn</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -18974,6 +19012,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
             <numerusform>%n davon öffnet der Rollout</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Click or press F2 to change the port</source>
+        <translation>Zum Ändern des Ports klicken oder F2 drücken</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::PostgresPage</name>
@@ -18990,22 +19032,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 (kein PostgreSQL-Host)</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Cluster name</source>
-        <translation>Clustername</translation>
-    </message>
-    <message>
-        <source>Patroni’s scope and pgBackRest’s stanza; part of file names on the hosts.</source>
-        <translation>Scope von Patroni und Stanza von pgBackRest; Teil von Dateinamen auf den Hosts.</translation>
-    </message>
-    <message>
-        <source>Name the cluster</source>
-        <translation>Cluster benennen</translation>
-    </message>
-    <message>
         <source>First &amp;leader</source>
         <translation>Erster &amp;Leader</translation>
     </message>
@@ -19020,10 +19046,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Operating system</source>
         <translation>Betriebssystem</translation>
-    </message>
-    <message>
-        <source>on every host</source>
-        <translation>auf jedem Host</translation>
     </message>
     <message>
         <source>Install all updates before anything else</source>
@@ -19094,10 +19116,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ort der Daten wählen</translation>
     </message>
     <message>
-        <source>Data and clients</source>
-        <translation>Daten und Clients</translation>
-    </message>
-    <message>
         <source>&amp;Data in</source>
         <translation>Daten &amp;in</translation>
     </message>
@@ -19130,32 +19148,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Client-&amp;Netze</translation>
     </message>
     <message>
-        <source>Who may connect besides the hosts of the cluster: one network a line.</source>
-        <translation>Wer außer den Hosts des Clusters Zugang hat: ein Netz je Zeile.</translation>
-    </message>
-    <message>
         <source>Change the client networks</source>
         <translation>Client-Netze ändern</translation>
-    </message>
-    <message>
-        <source>Extensions and databases</source>
-        <translation>Erweiterungen und Datenbanken</translation>
     </message>
     <message>
         <source>E&amp;xtensions</source>
         <translation>E&amp;rweiterungen</translation>
     </message>
     <message>
-        <source>Their packages are installed; those of PostgreSQL’s contrib are there anyhow.</source>
-        <translation>Ihre Pakete werden installiert; die aus PostgreSQLs contrib sind ohnehin da.</translation>
-    </message>
-    <message>
         <source>Databases</source>
         <translation>Datenbanken</translation>
-    </message>
-    <message>
-        <source>Made where they are missing, with a role as owner; none is ever dropped.</source>
-        <translation>Angelegt, wo sie fehlen, mit einer Rolle als Besitzer; gelöscht wird nie eine.</translation>
     </message>
     <message>
         <source>Definition</source>
@@ -19242,10 +19244,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Paketquelle wählen</translation>
     </message>
     <message>
-        <source>Further packages</source>
-        <translation>Weitere Pakete</translation>
-    </message>
-    <message>
         <source>Installed on every host, by their names there.</source>
         <translation>Auf jedem Host installiert, mit den dort gültigen Namen.</translation>
     </message>
@@ -19256,14 +19254,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source> s</source>
         <translation> s</translation>
-    </message>
-    <message>
-        <source>Availability</source>
-        <translation>Verfügbarkeit</translation>
-    </message>
-    <message>
-        <source>Patroni</source>
-        <translation>Patroni</translation>
     </message>
     <message>
         <source>Off: the leader does not wait for replicas</source>
@@ -19382,22 +19372,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nichts, niemals: jeder Commit wartet auf eine Replika. Ohne Replika ruhen Schreibzugriffe.</translation>
     </message>
     <message>
-        <source>Restarting a replica ends the reading connections on it and nothing else; no failover happens.</source>
-        <translation>Der Neustart einer Replika beendet nur die lesenden Verbindungen auf ihr; einen Failover gibt es nicht.</translation>
-    </message>
-    <message>
-        <source>With two members and strict mode, writes wait until the replica is back.</source>
-        <translation>Mit zwei Mitgliedern und striktem Modus warten Schreibzugriffe, bis die Replika zurück ist.</translation>
-    </message>
-    <message>
-        <source>Another replica becomes the synchronous one.</source>
-        <translation>Eine andere Replika wird die synchrone.</translation>
-    </message>
-    <message>
-        <source>If a replica restarts</source>
-        <translation>Wenn eine Replika neu startet</translation>
-    </message>
-    <message>
         <source>cluster name</source>
         <translation>Clustername</translation>
     </message>
@@ -19430,28 +19404,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>PostgreSQL</translation>
     </message>
     <message>
-        <source>What runs on the database hosts. Nothing is changed on any host before Deploy.</source>
-        <translation>Was auf den Datenbank-Hosts läuft. Vor „Ausrollen“ wird auf keinem Host etwas geändert.</translation>
-    </message>
-    <message>
         <source>What this means</source>
         <translation>Was das bedeutet</translation>
-    </message>
-    <message>
-        <source>Decided when the cluster is made</source>
-        <translation>Beim Anlegen des Clusters entschieden</translation>
-    </message>
-    <message>
-        <source>that of the hosts’ system</source>
-        <translation>die vom System der Hosts</translation>
-    </message>
-    <message>
-        <source>It cannot be changed by Deploy later.</source>
-        <translation>Sie lässt sich später durch Ausrollen nicht ändern.</translation>
-    </message>
-    <message>
-        <source>When a replica takes over</source>
-        <translation>Wann eine Replika übernimmt</translation>
     </message>
     <message>
         <source>User</source>
@@ -19466,16 +19420,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Benutzer der Paketquelle nennen</translation>
     </message>
     <message>
-        <source>Hosts without a way out</source>
-        <translation>Hosts ohne Weg nach draußen</translation>
-    </message>
-    <message>
         <source>Proxy</source>
         <translation>Proxy</translation>
-    </message>
-    <message>
-        <source>By which they reach the sources that are added here. Those that they have already stay as they are.</source>
-        <translation>Über ihn erreichen sie die Paketquellen, die hier hinzukommen. Die vorhandenen bleiben, wie sie sind.</translation>
     </message>
     <message>
         <source>Name the proxy for packages</source>
@@ -19484,10 +19430,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Folder</source>
         <translation>Ordner</translation>
-    </message>
-    <message>
-        <source>On this computer, with all packages and those that they need: Howdah brings them over SSH.</source>
-        <translation>Auf diesem Rechner, mit allen Paketen und denen, die sie brauchen: Howdah bringt sie über SSH hin.</translation>
     </message>
     <message>
         <source>Name the folder with packages</source>
@@ -19500,6 +19442,74 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>What the leader had confirmed and no replica had received: up to %1, plus what it wrote since its last report to etcd. Writes never wait for a replica.</source>
         <translation>Was der Leader bestätigt und keine Replika empfangen hat: bis zu %1, dazu was er seit seiner letzten Meldung an etcd schrieb. Schreibzugriffe warten nie auf eine Replika.</translation>
+    </message>
+    <message>
+        <source>Applications may connect from these networks. Separate them with commas.</source>
+        <translation>Aus diesen Netzen dürfen sich Anwendungen verbinden. Mit Kommas trennen.</translation>
+    </message>
+    <message>
+        <source>e.g. %1</source>
+        <translation>z. B. %1</translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation>%1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add host subnets</source>
+        <translation>Host-Subnetze hinzufügen</translation>
+    </message>
+    <message>
+        <source>Allow clients in the same subnet as the hosts: %1</source>
+        <translation>Clients im Subnetz der Hosts zulassen: %1</translation>
+    </message>
+    <message>
+        <source>Create with PostGIS</source>
+        <translation>Mit PostGIS anlegen</translation>
+    </message>
+    <message>
+        <source>Topology and the geocoder extend search_path. Existing extensions are never dropped.</source>
+        <translation>Topologie und Geocoder erweitern search_path. Vorhandenes wird nie gelöscht.</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
+    </message>
+    <message>
+        <source>%1 (automatic)</source>
+        <translation>%1 (automatisch)</translation>
+    </message>
+    <message>
+        <source>Automatic (hosts differ: %1)</source>
+        <translation>Automatisch (je nach Host: %1)</translation>
+    </message>
+    <message>
+        <source>Used only for the package repositories that Howdah adds.</source>
+        <translation>Gilt nur für die Paket-Repositorys, die Howdah hinzufügt.</translation>
+    </message>
+    <message>
+        <source>For hosts without repository access: a local folder with all packages and their dependencies.</source>
+        <translation>Für Hosts ohne Repository-Zugang: ein lokaler Ordner mit allen Paketen und ihren Abhängigkeiten.</translation>
+    </message>
+    <message>
+        <source>Extra packages</source>
+        <translation>Zusätzliche Pakete</translation>
+    </message>
+    <message>
+        <source>Parameters</source>
+        <translation>Parameter</translation>
+    </message>
+    <message>
+        <source>Passwords</source>
+        <translation>Passwörter</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>Failover</translation>
+    </message>
+    <message>
+        <source>Initialization</source>
+        <translation>Initialisierung</translation>
     </message>
 </context>
 <context>
@@ -20265,20 +20275,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Plan e&amp;xportieren…</translation>
     </message>
     <message>
-        <source>Changes</source>
-        <translation>Änderungen</translation>
-    </message>
-    <message>
         <source>Filter</source>
         <translation>Filter</translation>
-    </message>
-    <message>
-        <source>Filter files and actions</source>
-        <translation>Dateien und Aktionen filtern</translation>
-    </message>
-    <message>
-        <source>Files and actions</source>
-        <translation>Dateien und Aktionen</translation>
     </message>
     <message>
         <source>Before you deploy</source>
@@ -20341,24 +20339,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Vor dem Ausrollen erneut vergleichen.</translation>
     </message>
     <message>
-        <source>The hosts are being compared.</source>
-        <translation>Die Hosts werden gerade verglichen.</translation>
-    </message>
-    <message>
-        <source>Nothing is compared yet.</source>
-        <translation>Noch ist nichts verglichen.</translation>
-    </message>
-    <message>
         <source>Nothing to do.</source>
         <translation>Nichts zu tun.</translation>
-    </message>
-    <message>
-        <source>There is no plan: not every host was reached.</source>
-        <translation>Kein Plan: nicht jeder Host wurde erreicht.</translation>
-    </message>
-    <message>
-        <source>There is no plan: something stands in the way.</source>
-        <translation>Kein Plan: etwas steht im Weg.</translation>
     </message>
     <message>
         <source>Choose an entry at the left. Ctrl and a click shows a second one below.</source>
@@ -20379,10 +20361,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>%1 could not be written: %2</source>
         <translation>%1 ließ sich nicht schreiben: %2</translation>
-    </message>
-    <message>
-        <source>Steps: %1, on %2 hosts. Restarts: %3.</source>
-        <translation>Schritte: %1, auf %2 Hosts. Neustarts: %3.</translation>
     </message>
     <message>
         <source>You can stop at any time and resume later.</source>
@@ -20412,44 +20390,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 jetzt ausrollen?</translation>
     </message>
     <message>
-        <source>What Deploy will do</source>
-        <translation>Was „Ausrollen“ tun wird</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>Schritte</translation>
-    </message>
-    <message>
-        <source>Restarts</source>
-        <translation>Neustarts</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>Zeit</translation>
-    </message>
-    <message>
-        <source>Compared</source>
-        <translation>Verglichen</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>keine</translation>
-    </message>
-    <message>
-        <source>unknown: no finished run yet</source>
-        <translation>unbekannt: noch kein beendeter Lauf</translation>
-    </message>
-    <message>
-        <source>Before you deploy (%1)</source>
-        <translation>Vor dem Ausrollen (%1)</translation>
-    </message>
-    <message>
         <source>Compare the design with the hosts to see every change. Nothing is changed by that.</source>
         <translation>Der Vergleich des Entwurfs mit den Hosts zeigt jede Änderung. Er ändert nichts.</translation>
-    </message>
-    <message>
-        <source>Every file and command, compared with the hosts. Nothing has been changed yet.</source>
-        <translation>Jede Datei und jeder Befehl, verglichen mit den Hosts. Noch ist nichts geändert.</translation>
     </message>
     <message>
         <source>Deplo&amp;y now</source>
@@ -20467,17 +20409,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>about %1</source>
         <translation>etwa %1</translation>
     </message>
-    <message numerus="yes">
-        <source>unknown: %n step(s) never ran here</source>
-        <translation>
-            <numerusform>unbekannt: %n Schritt lief hier noch nie</numerusform>
-            <numerusform>unbekannt: %n Schritte liefen hier noch nie</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>As long as these steps took in earlier runs</source>
-        <translation>So lange, wie diese Schritte in früheren Läufen brauchten</translation>
-    </message>
     <message>
         <source>“Compare” lists here every file and every command, before anything is changed.</source>
         <translation>„Vergleichen“ zeigt hier jede Datei und jeden Befehl, bevor etwas geändert wird.</translation>
@@ -20494,13 +20425,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Type %1 to allow this:</source>
         <translation>Zum Erlauben %1 eintippen:</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 on %n host(s)</source>
-        <translation>
-            <numerusform>%1 auf %n Host</numerusform>
-            <numerusform>%1 auf %n Hosts</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The page Deploy shows how far it has come, and can stop it.</source>
         <translation>Die Seite „Ausrollen“ zeigt, wie weit er ist, und kann ihn anhalten.</translation>
@@ -20516,6 +20440,60 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Deploy and accept the loss</source>
         <translation>Ausrollen und Verlust akzeptieren</translation>
+    </message>
+    <message>
+        <source>S&amp;ummary</source>
+        <translation>Übers&amp;icht</translation>
+    </message>
+    <message>
+        <source>F&amp;iles and commands</source>
+        <translation>Dat&amp;eien und Befehle</translation>
+    </message>
+    <message>
+        <source>Filter files and commands</source>
+        <translation>Dateien und Befehle filtern</translation>
+    </message>
+    <message>
+        <source>Files and commands</source>
+        <translation>Dateien und Befehle</translation>
+    </message>
+    <message>
+        <source>This is what Deploy will do. Nothing has been changed yet.</source>
+        <translation>Das geschieht beim Ausrollen. Noch wurde nichts geändert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more in the summary</source>
+        <translation>
+            <numerusform>%n weiterer Eintrag in der Übersicht</numerusform>
+            <numerusform>%n weitere Einträge in der Übersicht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Comparing the project with the hosts…</source>
+        <translation>Das Projekt wird mit den Hosts verglichen…</translation>
+    </message>
+    <message>
+        <source>The project has not been compared with the hosts yet.</source>
+        <translation>Das Projekt wurde noch nicht mit den Hosts verglichen.</translation>
+    </message>
+    <message>
+        <source>There is no plan; see “Before you deploy”.</source>
+        <translation>Es gibt keinen Plan; siehe „Vor dem Ausrollen“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s)</source>
+        <translation>
+            <numerusform>%n Schritt</numerusform>
+            <numerusform>%n Schritte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>compared at %1</source>
+        <translation>verglichen: %1</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Plan</translation>
     </message>
 </context>
 <context>
@@ -20575,49 +20553,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
-    <name>howdah::ui::RolesForm</name>
-    <message>
-        <source>First leader</source>
-        <translation>Erster Leader</translation>
-    </message>
-    <message>
-        <source>Post&amp;greSQL</source>
-        <translation>Post&amp;greSQL</translation>
-    </message>
-    <message>
-        <source>It is made first; the others copy it.</source>
-        <translation>Er wird zuerst angelegt; die anderen kopieren ihn.</translation>
-    </message>
-    <message>
-        <source>etc&amp;d</source>
-        <translation>&amp;etcd</translation>
-    </message>
-    <message>
-        <source>&amp;Load balancer</source>
-        <translation>&amp;Load-Balancer</translation>
-    </message>
-    <message>
-        <source>Choose the first leader</source>
-        <translation>Ersten Leader wählen</translation>
-    </message>
-    <message>
-        <source>Change roles</source>
-        <translation>Rollen ändern</translation>
-    </message>
-    <message>
-        <source>Never lead&amp;s</source>
-        <translation>Führt &amp;nie</translation>
-    </message>
-    <message>
-        <source>For reports, or a far site.</source>
-        <translation>Für Auswertungen oder einen fernen Standort.</translation>
-    </message>
-    <message>
-        <source>Change who may lead</source>
-        <translation>Ändern, wer führen darf</translation>
-    </message>
-</context>
-<context>
     <name>howdah::ui::RunLogs</name>
     <message>
         <source>Show logs</source>
@@ -20630,6 +20565,109 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>The run log is incomplete: %1</source>
         <translation>Das Ausführungsprotokoll ist unvollständig: %1</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::ScalingText</name>
+    <message>
+        <source>The cluster has no leader</source>
+        <translation>Der Cluster hat keinen Leader</translation>
+    </message>
+    <message>
+        <source>A new host can only join a running cluster. Wait for the failover, or use Cluster &gt; Failover or Cluster &gt; Recover.</source>
+        <translation>Ein neuer Host kann nur einem laufenden Cluster beitreten. Warten Sie auf den Failover, oder wählen Sie Cluster &gt; Failover oder Cluster &gt; Wiederanlauf.</translation>
+    </message>
+    <message>
+        <source>%1 is the only PostgreSQL host</source>
+        <translation>%1 ist der einzige PostgreSQL-Host</translation>
+    </message>
+    <message>
+        <source>Add a replica, switch over to it, and then replace %1.</source>
+        <translation>Fügen Sie eine Replika hinzu, machen Sie sie per Switchover zum Leader und ersetzen Sie dann %1.</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable, but still holds the leader lock</source>
+        <translation>%1 ist nicht erreichbar, hält aber noch die Leader-Sperre</translation>
+    </message>
+    <message>
+        <source>Wait until Patroni has promoted another member. If the cluster is paused, use Cluster &gt; Failover.</source>
+        <translation>Warten Sie, bis Patroni ein anderes Mitglied zum Leader gemacht hat. Ist der Cluster pausiert, wählen Sie Cluster &gt; Failover.</translation>
+    </message>
+    <message>
+        <source>%1 is the leader</source>
+        <translation>%1 ist der Leader</translation>
+    </message>
+    <message>
+        <source>Switch over to another member, and then replace %1.</source>
+        <translation>Führen Sie einen Switchover zu einem anderen Mitglied aus und ersetzen Sie dann %1.</translation>
+    </message>
+    <message>
+        <source>etcd cannot run without %1</source>
+        <translation>etcd kann ohne %1 nicht laufen</translation>
+    </message>
+    <message>
+        <source>Give three hosts the role etcd in Set up &gt; Hosts and deploy. Then replace %1.</source>
+        <translation>Geben Sie unter Einrichten &gt; Hosts drei Hosts die Rolle etcd und rollen Sie aus. Ersetzen Sie dann %1.</translation>
+    </message>
+    <message>
+        <source>etcd would have no quorum without %1</source>
+        <translation>etcd hätte ohne %1 kein Quorum</translation>
+    </message>
+    <message>
+        <source>Start the other etcd members first. If they are lost, use Cluster &gt; Recover.</source>
+        <translation>Starten Sie zuerst die anderen etcd-Mitglieder. Sind sie verloren, wählen Sie Cluster &gt; Wiederanlauf.</translation>
+    </message>
+    <message>
+        <source>Patroni still lists %1 as a member</source>
+        <translation>Patroni führt %1 noch als Mitglied</translation>
+    </message>
+    <message>
+        <source>This message disappears up to %1 s after Patroni has stopped there.</source>
+        <translation>Diese Meldung verschwindet spätestens %1 s, nachdem Patroni dort beendet wurde.</translation>
+    </message>
+    <message>
+        <source>If %1 is still running, run this command on it.</source>
+        <translation>Falls %1 noch läuft, führen Sie dort diesen Befehl aus.</translation>
+    </message>
+    <message>
+        <source>The cluster is paused</source>
+        <translation>Der Cluster ist pausiert</translation>
+    </message>
+    <message>
+        <source>Patroni does not create replicas while it is paused. Use Cluster &gt; Resume first.</source>
+        <translation>Während der Pause legt Patroni keine Replikas an. Wählen Sie zuerst Cluster &gt; Fortsetzen.</translation>
+    </message>
+    <message>
+        <source>The new host gets the roles of %1. Howdah removes %1 from the project and deletes nothing on it. Shut it down after the deployment.</source>
+        <translation>Der neue Host erhält die Rollen von %1. Howdah entfernt %1 aus dem Projekt und löscht dort nichts. Fahren Sie ihn nach dem Ausrollen herunter.</translation>
+    </message>
+    <message>
+        <source>Connections through %1 stop working during the deployment. Point clients, or their DNS name, to the new address.</source>
+        <translation>Verbindungen über %1 funktionieren ab dem Ausrollen nicht mehr. Stellen Sie die Clients oder ihren DNS-Namen auf die neue Adresse um.</translation>
+    </message>
+    <message>
+        <source>The new host copies the cluster&apos;s data and becomes a streaming replica. It does not become an etcd member.</source>
+        <translation>Der neue Host kopiert die Daten des Clusters und wird eine Streaming-Replika. Er wird kein etcd-Mitglied.</translation>
+    </message>
+    <message>
+        <source>Unreachable: %1. A deployment requires every host of the project to be reachable.</source>
+        <translation>Nicht erreichbar: %1. Zum Ausrollen müssen alle Hosts des Projekts erreichbar sein.</translation>
+    </message>
+    <message>
+        <source>Nothing is mounted at %1 on %2</source>
+        <translation>Auf %2 ist unter %1 nichts eingehängt</translation>
+    </message>
+    <message>
+        <source>Mount a file system there, and check the host again.</source>
+        <translation>Hängen Sie dort ein Dateisystem ein und prüfen Sie den Host erneut.</translation>
+    </message>
+    <message>
+        <source>%1 is the address of %2</source>
+        <translation>%1 ist die Adresse von %2</translation>
+    </message>
+    <message>
+        <source>Enter the address of the new host. If %1 was reinstalled, do not replace it: open Review and deploy.</source>
+        <translation>Geben Sie die Adresse des neuen Hosts ein. Wurde %1 neu installiert, ersetzen Sie ihn nicht: Öffnen Sie „Prüfen“ und rollen Sie aus.</translation>
     </message>
 </context>
 <context>
@@ -20717,32 +20755,24 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::SecretField</name>
     <message>
-        <source>Enter keeps it in place of the one that is there.</source>
-        <translation>Enter ersetzt damit das vorhandene.</translation>
-    </message>
-    <message>
-        <source>Enter keeps it.</source>
-        <translation>Enter behält es.</translation>
-    </message>
-    <message>
-        <source>Kept in: %1. Not in the project file.</source>
-        <translation>Liegt in: %1. Nicht in der Projektdatei.</translation>
-    </message>
-    <message>
         <source>The secrets are locked.</source>
         <translation>Die Geheimnisse sind gesperrt.</translation>
     </message>
     <message>
-        <source>Missing. Only you know it; without it nothing can be deployed.</source>
-        <translation>Fehlt. Nur Sie kennen es; ohne es lässt sich nichts ausrollen.</translation>
+        <source>Show the value</source>
+        <translation>Wert anzeigen</translation>
     </message>
     <message>
-        <source>Show what is typed</source>
-        <translation>Eingabe zeigen</translation>
+        <source>Show the value (F8)</source>
+        <translation>Wert anzeigen (F8)</translation>
     </message>
     <message>
-        <source>Not in the project file.</source>
-        <translation>Nicht in der Projektdatei.</translation>
+        <source>Stored with the secrets, not in the project file.</source>
+        <translation>Bei den Geheimnissen gespeichert, nicht in der Projektdatei.</translation>
+    </message>
+    <message>
+        <source>Required</source>
+        <translation>Erforderlich</translation>
     </message>
 </context>
 <context>
@@ -20927,6 +20957,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>&amp;Next: %1</source>
         <translation>&amp;Weiter: %1</translation>
     </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>&amp;Weiter</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::SizeField</name>
@@ -20938,44 +20972,12 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::SshForm</name>
     <message>
-        <source>All hosts</source>
-        <translation>Alle Hosts</translation>
-    </message>
-    <message>
-        <source>For which hosts</source>
-        <translation>Für welche Hosts</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>B&amp;enutzer</translation>
-    </message>
-    <message>
-        <source>&amp;Port</source>
-        <translation>&amp;Port</translation>
-    </message>
-    <message>
-        <source>Ke&amp;y file</source>
-        <translation>&amp;Schlüsseldatei</translation>
-    </message>
-    <message>
-        <source>&amp;Jump host</source>
-        <translation>Sprun&amp;g-Host</translation>
-    </message>
-    <message>
-        <source>Address in &amp;the network</source>
-        <translation>Adresse im &amp;Netzwerk</translation>
-    </message>
-    <message>
         <source>Where the members reach it, if that is elsewhere.</source>
         <translation>Wo die Mitglieder ihn erreichen, falls anderswo.</translation>
     </message>
     <message>
         <source>Change SSH access</source>
         <translation>SSH-Zugang ändern</translation>
-    </message>
-    <message>
-        <source>Bro&amp;wse…</source>
-        <translation>Auswäh&amp;len…</translation>
     </message>
     <message>
         <source>Private key</source>
@@ -20994,8 +20996,36 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>wie in ~/.ssh/config</translation>
     </message>
     <message>
-        <source>Hosts, column SSH</source>
-        <translation>Hosts, Spalte SSH</translation>
+        <source>Browse…</source>
+        <translation>Auswählen…</translation>
+    </message>
+    <message>
+        <source>Address in the network</source>
+        <translation>Adresse im Netzwerk</translation>
+    </message>
+    <message>
+        <source>Hosts, SSH and options</source>
+        <translation>Hosts, SSH und Optionen</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Key file</source>
+        <translation>Schlüsseldatei</translation>
+    </message>
+    <message>
+        <source>Jump host</source>
+        <translation>Sprung-Host</translation>
+    </message>
+    <message>
+        <source>Only for %1</source>
+        <translation>Nur für %1</translation>
     </message>
 </context>
 <context>
@@ -21313,10 +21343,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>kein Leader zum Vergleich</translation>
     </message>
     <message>
-        <source>over the limit, %1</source>
-        <translation>über der Grenze, %1</translation>
-    </message>
-    <message>
         <source>archives WAL</source>
         <translation>archiviert WAL</translation>
     </message>
@@ -21347,6 +21373,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Patroni does not list it</source>
         <translation>Patroni führt es nicht auf</translation>
+    </message>
+    <message>
+        <source>%1, lag too high</source>
+        <translation>%1, Rückstand zu groß</translation>
     </message>
 </context>
 <context>
@@ -21739,6 +21769,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Nothing has been seen yet.</source>
         <translation>Es wurde noch nichts gesehen.</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Hilfe</translation>
+    </message>
+    <message>
+        <source>Help for this alert</source>
+        <translation>Hilfe zu diesem Alarm</translation>
+    </message>
+    <message>
+        <source>Open the manual at this alert (F1)</source>
+        <translation>Handbuch bei diesem Alarm öffnen (F1)</translation>
     </message>
 </context>
 <context>

@@ -2,47 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
-    <name>DesignChips</name>
-    <message numerus="yes">
-        <source>%n database hosts</source>
-        <translation>
-            <numerusform>%n database host</numerusform>
-            <numerusform>%n database hosts</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n etcd members</source>
-        <translation>
-            <numerusform>%n etcd member</numerusform>
-            <numerusform>%n etcd members</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>survive %n failures</source>
-        <translation>
-            <numerusform>survive %n failure</numerusform>
-            <numerusform>survive %n failures</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n load balancers</source>
-        <translation>
-            <numerusform>%n load balancer</numerusform>
-            <numerusform>%n load balancers</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>HostCells</name>
-    <message numerus="yes">
-        <source>%n cores</source>
-        <translation>
-            <numerusform>%n core</numerusform>
-            <numerusform>%n cores</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>HostDetails</name>
     <message numerus="yes">
         <source>%1 of %n ports blocked</source>
@@ -134,31 +93,10 @@
 <context>
     <name>Step</name>
     <message numerus="yes">
-        <source>%n problem(s) to settle</source>
-        <translation>
-            <numerusform>%n problem to settle</numerusform>
-            <numerusform>%n problems to settle</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n warning(s)</source>
         <translation>
             <numerusform>%n warning</numerusform>
             <numerusform>%n warnings</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n question(s) for you</source>
-        <translation>
-            <numerusform>%n question for you</numerusform>
-            <numerusform>%n questions for you</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>asking %n host(s)</source>
-        <translation>
-            <numerusform>asking %n host</numerusform>
-            <numerusform>asking %n hosts</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -190,20 +128,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n mount point(s) a host</source>
-        <translation>
-            <numerusform>%n mount point a host</numerusform>
-            <numerusform>%n mount points a host</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>etcd survives %n failure(s)</source>
-        <translation>
-            <numerusform>etcd survives %n failure</numerusform>
-            <numerusform>etcd survives %n failures</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n step(s)</source>
         <translation>
             <numerusform>%n step</numerusform>
@@ -225,13 +149,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n question(s)</source>
-        <translation>
-            <numerusform>%n question</numerusform>
-            <numerusform>%n questions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n secret(s) missing</source>
         <translation>
             <numerusform>%n secret missing</numerusform>
@@ -239,17 +156,52 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The last check of the hosts found %n problem(s). Deploying would fail.</source>
+        <source>%n question(s) to answer</source>
         <translation>
-            <numerusform>The last check of the hosts found %n problem. Deploying would fail.</numerusform>
-            <numerusform>The last check of the hosts found %n problems. Deploying would fail.</numerusform>
+            <numerusform>%n question to answer</numerusform>
+            <numerusform>%n questions to answer</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Things have changed since the check that found %n problem(s). Check the hosts again.</source>
+        <source>checking %n host(s)</source>
         <translation>
-            <numerusform>Things have changed since the check that found %n problem. Check the hosts again.</numerusform>
-            <numerusform>Things have changed since the check that found %n problems. Check the hosts again.</numerusform>
+            <numerusform>checking %n host</numerusform>
+            <numerusform>checking %n hosts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>etcd tolerates %n failure(s)</source>
+        <translation>
+            <numerusform>etcd tolerates %n failure</numerusform>
+            <numerusform>etcd tolerates %n failures</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n disk(s) per member</source>
+        <translation>
+            <numerusform>%n disk per member</numerusform>
+            <numerusform>%n disks per member</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n blocker(s)</source>
+        <translation>
+            <numerusform>%n blocker</numerusform>
+            <numerusform>%n blockers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warning(s) to accept</source>
+        <translation>
+            <numerusform>%n warning to accept</numerusform>
+            <numerusform>%n warnings to accept</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warning(s) to fix, or to accept in Review.</source>
+        <translation>
+            <numerusform>%n warning to fix, or to accept in Review.</numerusform>
+            <numerusform>%n warnings to fix, or to accept in Review.</numerusform>
         </translation>
     </message>
 </context>
@@ -264,7 +216,7 @@
     </message>
 </context>
 <context>
-    <name>howdah::ui::ActivityWindow</name>
+    <name>howdah::ui::ActivityTab</name>
     <message numerus="yes">
         <source>%n session(s)</source>
         <translation>
@@ -581,17 +533,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>unknown: %n step(s) never ran here</source>
+        <source>%n more in the summary</source>
         <translation>
-            <numerusform>unknown: %n step never ran here</numerusform>
-            <numerusform>unknown: %n steps never ran here</numerusform>
+            <numerusform>%n more in the summary</numerusform>
+            <numerusform>%n more in the summary</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 on %n host(s)</source>
+        <source>%n step(s)</source>
         <translation>
-            <numerusform>%1 on %n host</numerusform>
-            <numerusform>%1 on %n hosts</numerusform>
+            <numerusform>%n step</numerusform>
+            <numerusform>%n steps</numerusform>
         </translation>
     </message>
 </context>
