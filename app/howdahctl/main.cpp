@@ -1,4 +1,5 @@
 #include "app/howdahctl/arguments.h"
+#include "app/howdahctl/command_guide.h"
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/commands/adopt_commands.h"
 #include "app/howdahctl/commands/operation_commands.h"
@@ -273,6 +274,7 @@ int main(int argc, char **argv)
     arguments.text(create, "file", newFile, "Project file to write", projectKind)->required();
     create->callback([&] { code = runNew(newFile); });
 
+    addCommandGuide(app);
     if (howdah::usage::answers(usageOf(app), namesInProject))
         return Success;
     try {

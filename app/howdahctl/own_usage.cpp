@@ -49,7 +49,8 @@ QString fileOf(QString word)
 
 usage::Command usageOf(const CLI::App &app)
 {
-    usage::Command command{text(app.get_name()), text(app.get_description()), {}, {}, text(app.get_footer()), {}};
+    usage::Command command{text(app.get_name()), text(app.get_description()), {}, {}, text(app.get_footer()), {},
+                           text(app.get_group())};
     for (const CLI::Option *option : app.get_options())
         (option->get_positional() ? command.places : command.options).push_back(argumentOf(*option));
     for (const CLI::App *below : app.get_subcommands([](const CLI::App *) { return true; }))

@@ -13,6 +13,8 @@ bool answers(const Command &program, const Names &names)
     QString answer;
     if (asked == QLatin1String("--man"))
         answer = manualPage(program, QCoreApplication::applicationVersion(), arguments.value(2));
+    else if (asked == QLatin1String("--reference"))
+        answer = referencePage(program);
     else if (asked == QLatin1String("--complete"))
         answer = completions(program, arguments.mid(2), names).join(QLatin1Char('\n')) + QLatin1Char('\n');
     else

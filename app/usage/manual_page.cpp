@@ -2,8 +2,6 @@
 
 #include <QRegularExpression>
 
-#include <algorithm>
-
 namespace howdah::usage {
 
 namespace {
@@ -57,45 +55,13 @@ QString synopsis(const QString &called, const Command &command)
     return line;
 }
 
-bool has(const std::vector<Argument> &arguments, const Argument &wanted)
-{
-    return std::any_of(arguments.begin(), arguments.end(),
-                       [&](const Argument &each) { return each.names == wanted.names && each.help == wanted.help; });
-}
-
-std::vector<Argument> argumentsOf(const Command &command)
-{
-    std::vector<Argument> all = command.places;
-    all.insert(all.end(), command.options.begin(), command.options.end());
-    return all;
-}
-
-/// What most commands take is said once.
-std::vector<Argument> sharedArguments(const Command &program)
-{
-    std::vector<Argument> shared = argumentsOf(program);
-    for (const Command &command : program.commands) {
-        for (const Argument &argument : argumentsOf(command)) {
-            const auto users = std::count_if(program.commands.begin(), program.commands.end(),
-                                             [&](const Command &each) { return has(argumentsOf(each), argument); });
-            if (static_cast<size_t>(users) * 2 > program.commands.size() && !has(shared, argument))
-                shared.push_back(argument);
-        }
-    }
-    return shared;
-}
-
 QString described(const Command &program, const Command &command, const std::vector<Argument> &shared)
 {
     QString text = QStringLiteral(".SS %1\n%2.\n")
                        .arg(synopsis(program.name + QLatin1Char(' ') + command.name, command), plain(command.help));
-    for (const Argument &argument : argumentsOf(command)) {
-        if (!has(shared, argument))
-            text += entry(argument);
-    }
-    // Who has none is given the program's by CLI11.
-    const bool hasNotes = !command.notes.isEmpty() && command.notes != program.notes;
-    return hasNotes ? text + QStringLiteral(".PP\n%1\n").arg(plain(command.notes)) : text;
+    for (const Argument &argument : ownArguments(command, shared))
+        text += entry(argument);
+    return command.notes.isEmpty() ? text : text + QStringLiteral(".PP\n%1\n").arg(plain(command.notes));
 }
 
 /// "Deploys and tends clusters." → "deploys and tends clusters"

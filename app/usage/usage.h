@@ -26,6 +26,7 @@ struct Command {
     std::vector<Argument> options{};
     QString notes{}; ///< paragraphs, below the options
     std::vector<Command> commands{};
+    QString group{}; ///< the heading under which the command is listed
 };
 
 /// Kinds of values that shells know how to complete.
@@ -42,7 +43,15 @@ using Names = std::function<QStringList(const QString &kind, const QStringList &
 /// The page for man, in roff. `other`: the program whose page stands under "See also".
 [[nodiscard]] QString manualPage(const Command &program, const QString &version, const QString &other);
 
-/// Answers what packages and shells ask, and people do not: "--man OTHER" and "--complete WORD…", which no --help shows. False if the
+/// The command reference of the manual, in Markdown.
+[[nodiscard]] QString referencePage(const Command &program);
+
+/// The arguments that more than half of the commands take, and the program's own.
+[[nodiscard]] std::vector<Argument> sharedArguments(const Command &program);
+/// The arguments of a command, positional ones first, without those in `shared`.
+[[nodiscard]] std::vector<Argument> ownArguments(const Command &command, const std::vector<Argument> &shared);
+
+/// Answers what packages and shells ask, and people do not: "--man OTHER", "--reference" and "--complete WORD…", which no --help shows. False if the
 /// application was started with neither.
 [[nodiscard]] bool answers(const Command &program, const Names &names = {});
 

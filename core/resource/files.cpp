@@ -14,9 +14,28 @@ QString octal(int mode)
     return QStringLiteral("%1").arg(mode, 4, 8, QLatin1Char('0'));
 }
 
+QByteArrayList linesWithoutComments(const Secret &content)
+{
+    QByteArrayList lines = content.reveal().split('\n');
+    lines.removeIf([](const QByteArray &line) {
+        const QByteArray text = line.trimmed();
+        return text == "#" || text.startsWith("# ") || text.startsWith("// ");
+    });
+    return lines;
+}
+
+/// Comments in Howdah's own files do not count: rewording one must not reload or restart a service.
+bool hasContent(const FileFact &found, const Secret &wanted)
+{
+    return found.content
+           && (*found.content == wanted
+               || (originals::hasHeader(found)
+                   && linesWithoutComments(*found.content) == linesWithoutComments(wanted)));
+}
+
 bool isAsWanted(const ManagedFile &wanted, const FileFact &found)
 {
-    return found.kind == FileKind::File && found.content == wanted.content && found.owner == wanted.owner
+    return found.kind == FileKind::File && hasContent(found, wanted.content) && found.owner == wanted.owner
            && found.group == wanted.group && found.mode == wanted.mode;
 }
 

@@ -5,7 +5,7 @@
 
 namespace howdah {
 
-/// A regular file with exactly this content.
+/// A regular file with this content. A file that Howdah wrote is not replaced if only its comment lines differ.
 struct ManagedFile {
     QString path;
     Secret content; ///< many of these files carry passwords; the type keeps all of them out of logs

@@ -15,6 +15,8 @@ constexpr qsizetype shortCommand = 100;
 constexpr qsizetype keptOutput = qsizetype{64} * 1024;
 constexpr int pollsBeforeRepeat = 5;
 
+constexpr qsizetype longestCause = 200; // characters of a host's output that stand in for an unknown cause
+
 QString shortDisplay(const Command &command)
 {
     const QString text = command.display();
@@ -168,13 +170,15 @@ private:
     {
         askHost();
         const Diagnosis diagnosis = diagnose(log_.kept());
-        Error error{
+        const QString result = QStringLiteral("“%1” %2").arg(shortDisplay(command), statusText(status));
+        const QString cause = diagnosis.cause.isEmpty() && !diagnosis.evidence.isEmpty()
+                                  ? diagnosis.evidence.last().trimmed().left(longestCause)
+                                  : diagnosis.cause;
+        return {
             ErrorKind::RemoteExit,
-            RunText::tr("%1 on %2: “%3” %4").arg(step_.title, run_.host, shortDisplay(command), statusText(status)),
+            RunText::tr("%1 on %2: %3")
+                .arg(step_.title, run_.host, cause.isEmpty() ? result : QStringLiteral("%1 (%2)").arg(cause, result)),
             diagnosis.hint, diagnosis.evidence.join(QLatin1Char('\n'))};
-        if (!diagnosis.cause.isEmpty())
-            error.what += QStringLiteral(": ") + diagnosis.cause;
-        return error;
     }
 
     Error runError(const Command &command, Error error)
@@ -182,11 +186,11 @@ private:
         error.what = RunText::tr("%1 on %2: %3").arg(step_.title, run_.host, error.what);
         if (error.kind != ErrorKind::Timeout && error.kind != ErrorKind::RemoteExit)
             return error;
-        error.what += QStringLiteral(" (“%1”)").arg(shortDisplay(command));
         askHost();
         const Diagnosis diagnosis = diagnose(log_.kept());
         if (!diagnosis.cause.isEmpty() && error.evidence.isEmpty())
             error.what += QStringLiteral(": ") + diagnosis.cause;
+        error.what += QStringLiteral(" (“%1”)").arg(shortDisplay(command));
         if (error.hint.isEmpty())
             error.hint = diagnosis.hint;
         if (error.evidence.isEmpty())

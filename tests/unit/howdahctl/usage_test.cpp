@@ -1,10 +1,12 @@
 // What a shell offers while a command line is typed, and the manual page: both are made of the definitions that the arguments are read by.
 
+#include "tests/support/case_files.h"
 #include "tests/unit/howdahctl/run_howdahctl.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <QProcess>
 #include <QTemporaryDir>
 
 namespace howdah::test::usage_test {
@@ -75,6 +77,35 @@ TEST_F(Usage, TheManualPageHasEveryCommand)
         EXPECT_THAT(page, HasSubstr(".SS \\fBhowdahctl " + QByteArray(command.c_str()).replace("-", "\\-").toStdString()
                                     + "\\fR"));
     EXPECT_THAT(page, HasSubstr("\\fB\\-o\\fR, \\fB\\-\\-output\\fR text|json"));
+}
+
+TEST_F(Usage, TheCommandReferenceOfTheManualIsCurrent)
+{
+    expectGolden(sourcePath("/resources/help/cli-reference.md"),
+                 QString::fromUtf8(runHowdahctl(folder_.path(), {"--reference"}).out));
+}
+
+TEST_F(Usage, HelpListsEachCommandInAGroup)
+{
+    const std::string help = runHowdahctl(folder_.path(), {"--help"}).out.toStdString();
+    EXPECT_THAT(help, HasSubstr("\nBackup and recovery:\n  recover "));
+    EXPECT_THAT(help, Not(HasSubstr("Subcommands:"))) << "the group of a command that was given none";
+}
+
+TEST_F(Usage, EachCommandHasExamplesThatTheParserAccepts)
+{
+    for (const std::string &name : offered({""})) {
+        const QString command = QString::fromStdString(name);
+        const QStringList examples = QString::fromUtf8(runHowdahctl(folder_.path(), {command, "--help"}).out)
+                                         .split('\n')
+                                         .filter("  howdahctl " + command + ' ');
+        EXPECT_FALSE(examples.isEmpty()) << name;
+        for (const QString &example : examples) {
+            // The parser reports an unknown argument last, so the command is checked but never runs.
+            const Ended ended = runHowdahctl(folder_.path(), QProcess::splitCommand(example).mid(1) << "--no-such");
+            EXPECT_THAT(ended.said, HasSubstr("argument was not expected: --no-such\n")) << example.toStdString();
+        }
+    }
 }
 
 } // namespace

@@ -1,0 +1,65 @@
+#include "app/howdahctl/command_guide.h"
+
+#include <string>
+#include <vector>
+
+namespace howdah::ctl {
+
+namespace {
+
+struct GuideGroup {
+    std::string title;
+    std::vector<std::string> examples; ///< each begins with the name of its command
+};
+
+std::vector<GuideGroup> guideGroups()
+{
+    return {
+        {"Set up and deploy",
+         {"new prod.howdah", "ping prod.howdah", "check prod.howdah", "check prod.howdah --offline", "plan prod.howdah",
+          "plan prod.howdah --diff", "deploy prod.howdah", "deploy prod.howdah --yes --no-input",
+          "connect prod.howdah --for jdbc --ca ca.pem"}},
+        {"Monitor",
+         {"status prod.howdah", "status prod.howdah -o json", "activity prod.howdah pg1",
+          "activity prod.howdah --cancel 4711", "logs prod.howdah pg2 --of etcd --follow", "history prod.howdah",
+          "report prod.howdah --days 30"}},
+        {"High availability",
+         {"switchover prod.howdah --candidate pg2", "switchover prod.howdah --at 2030-05-01T02:00+02:00",
+          "failover prod.howdah pg2 --confirm prod", "pause prod.howdah", "resume prod.howdah",
+          "reinit prod.howdah pg3"}},
+        {"Maintenance",
+         {"restart prod.howdah pg2", "restart prod.howdah --role any --pending", "reload prod.howdah pg2",
+          "config prod.howdah --set postgresql.parameters.log_min_duration_statement=500",
+          "start prod.howdah pg2 patroni", "stop prod.howdah pg2 patroni", "update prod.howdah --check",
+          "update prod.howdah --at 02:00 --until 04:00", "rotate prod.howdah", "rotate prod.howdah database-owner/app",
+          "renew prod.howdah --host pg2"}},
+        {"Backup and recovery",
+         {"backup prod.howdah --type diff", "restore prod.howdah --to 2030-05-01T09:59:00+02:00 --only-copy",
+          "restore prod.howdah --to 2030-05-01T09:59:00+02:00 --confirm prod", "recover prod.howdah --dry-run"}},
+        {"Migrate",
+         {"import hosts.cfg -o prod.howdah", "adopt db1.example.com db2.example.com -o prod.howdah",
+          "give-back prod.howdah"}},
+    };
+}
+
+} // namespace
+
+void addCommandGuide(CLI::App &app)
+{
+    const std::string exitCodes = app.get_footer();
+    for (const GuideGroup &group : guideGroups()) {
+        for (const std::string &example : group.examples) {
+            CLI::App *command = app.get_subcommand(example.substr(0, example.find(' ')));
+            // A command without notes of its own inherits the program's.
+            std::string notes = command->get_footer() == exitCodes ? std::string() : command->get_footer();
+            if (command->get_group() != group.title)
+                notes += notes.empty() ? "Examples:" : "\n\nExamples:";
+            command->group(group.title)->footer(notes.append("\n  howdahctl ").append(example));
+        }
+    }
+    app.footer(exitCodes
+               + "\n\nExamples:\n  howdahctl new prod.howdah\n  howdahctl deploy prod.howdah\n"
+                 "  howdahctl status prod.howdah\n  howdahctl restore --help");
+}
+
+} // namespace howdah::ctl
