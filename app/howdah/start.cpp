@@ -34,17 +34,17 @@ std::optional<Start> readStart()
     const QString file = QStringLiteral("file");
     const QString stepKind = QStringLiteral("name");
     const QCommandLineOption knownHosts(QStringLiteral("known-hosts"),
-                                        QObject::tr("File with known host keys instead of ~/.ssh/known_hosts."), file);
+                                        QObject::tr("Known hosts file (default: ~/.ssh/known_hosts)."), file);
     const QCommandLineOption secrets(QStringLiteral("secrets"),
-                                     QObject::tr("File (0600) with the secrets instead of the keychain."), file);
+                                     QObject::tr("Secrets file (mode 0600) to use instead of the keychain."), file);
     const QCommandLineOption step(
         QStringLiteral("step"),
-        QObject::tr("Step to begin with: %1.").arg(Windows::stepNames().join(QStringLiteral(", "))), stepKind);
+        QObject::tr("Step to start at: %1.").arg(Windows::stepNames().join(QStringLiteral(", "))), stepKind);
     const QString projects = QObject::tr("Project files to open.");
 
     QCommandLineParser parser;
     parser.setApplicationDescription(
-        QObject::tr("Deploys and tends highly available PostgreSQL clusters on your own hosts."));
+        QObject::tr("Deploy and operate highly available PostgreSQL clusters on your own hosts."));
     const QList<QCommandLineOption> told{parser.addHelpOption(), parser.addVersionOption()};
     parser.addOptions({knownHosts, secrets, step});
     parser.addPositionalArgument(QStringLiteral("project"), projects, QStringLiteral("[project.howdah…]"));

@@ -33,18 +33,19 @@ public:
     /// For whoever logs in to hosts.
     void login(CLI::App *command, CommonOptions &options)
     {
-        text(command, "--known-hosts", options.knownHostsFile, "Known host keys, instead of ~/.ssh/known_hosts",
+        text(command, "--known-hosts", options.knownHostsFile, "Known hosts file (default: ~/.ssh/known_hosts)",
              fileKind);
         command->add_flag("--accept-new-host-keys", options.acceptNewKeys,
-                          "Remember unknown host keys unasked (a changed one always stops)");
-        command->add_flag("--no-input", options.noInput, "Never ask; what would be asked is an error");
+                          "Accept and save unknown host keys without asking (a changed key is always an error)");
+        command->add_flag("--no-input", options.noInput, "Never prompt; fail if input is required");
     }
 
     void common(CLI::App *command, CommonOptions &options)
     {
         text(command, "project", options.projectFile, "Project file", projectKind)->required();
         text(command, "--secrets", options.secretsFile,
-             "File with the secrets (JSON, mode 0600, or sealed by the window) instead of the keychain", fileKind);
+             "Secrets file to use instead of the keychain (JSON with mode 0600, or encrypted by the desktop app)",
+             fileKind);
         login(command, options);
         // By the zone of the process: every time that people read follows it, and nothing else does.
         command->add_flag_callback(
@@ -53,16 +54,17 @@ public:
                 qputenv("TZ", "UTC");
                 tzset();
             },
-            "Show times in UTC alone, instead of this computer's zone");
+            "Show times in UTC instead of the local time zone");
     }
 
     /// For every command that changes the cluster.
     void workflow(CLI::App *command, CommonOptions &options)
     {
-        command->add_flag("--dry-run", options.dryRun, "Show the steps with their full scripts, and run nothing");
-        command->add_flag("-v,--verbose", options.verbose, "Show the hosts' output too");
-        text(command, "--journal", options.runLog, "Where the run log is written; default: ~/.local/share/howdah/runs",
-             fileKind);
+        command->add_flag("--dry-run", options.dryRun,
+                          "Dry run: show the steps with their full scripts, and run nothing");
+        command->add_flag("-v,--verbose", options.verbose, "Also show the output from the hosts");
+        text(command, "--journal", options.runLog,
+             "Write the run log to this file (default: a new file in ~/.local/share/howdah/runs)", fileKind);
     }
 
     /// With -o json as well: for a command whose result a program may want to read.
@@ -71,8 +73,7 @@ public:
         common(command, options);
         command
             ->add_option_function<std::string>(
-                "-o,--output", [&options](const std::string &form) { options.json = form == "json"; },
-                "Form of the result")
+                "-o,--output", [&options](const std::string &form) { options.json = form == "json"; }, "Output format")
             ->check(CLI::IsMember({"text", "json"}));
     }
 };

@@ -34,8 +34,8 @@ int tellUsage(const CLI::App &app, const CLI::ParseError &error, const QString &
     }
     const QString near = howdah::nearestWord(first, commands);
     return report({howdah::ErrorKind::Usage,
-                   QStringLiteral("there is no command \"%1\"").arg(first),
-                   near.isEmpty() ? QStringLiteral("howdahctl --help lists them")
+                   QStringLiteral("unknown command \"%1\"").arg(first),
+                   near.isEmpty() ? QStringLiteral("run howdahctl --help for a list of commands")
                                   : QStringLiteral("did you mean \"%1\"?").arg(near),
                    {}});
 }
@@ -49,14 +49,12 @@ int main(int argc, char **argv)
     QCoreApplication::setApplicationName(QStringLiteral("howdahctl"));
     QCoreApplication::setApplicationVersion(QStringLiteral(HOWDAH_VERSION));
 
-    CLI::App app{"Deploys and tends a highly available PostgreSQL cluster on your own hosts.", "howdahctl"};
+    CLI::App app{"Deploy and operate a highly available PostgreSQL cluster on your own hosts.", "howdahctl"};
     app.set_version_flag("--version", std::string("howdahctl ") + HOWDAH_VERSION);
     app.require_subcommand(1);
-    app.footer("Exit codes: 0 done, 1 failed or not healthy, 2 usage, project file or not agreed, 3 a host cannot be "
-               "reached or a login is\n"
-               "missing, 4 refused before any change, 5 not as planned after the run, 6 something to do (plan --check, "
-               "recover, restore),\n"
-               "130 interrupted.");
+    app.footer("Exit codes: 0 success, 1 failed or not healthy, 2 usage error, invalid project file or not confirmed, "
+               "3 host unreachable or\ncredentials missing, 4 refused before any change, 5 result differs from the "
+               "plan, 6 changes pending (plan --check, update,\nrecover, restore, --dry-run), 130 interrupted.");
 
     Arguments arguments;
     CommonOptions common;
@@ -69,54 +67,56 @@ int main(int argc, char **argv)
     bool offline = false;
     int code = 0;
 
-    CLI::App *ping = app.add_subcommand("ping", "Log in to every host and say what it is");
+    CLI::App *ping =
+        app.add_subcommand("ping", "Test the SSH login to every host and show its OS, cores and clock skew");
     arguments.common(ping, common);
     ping->callback([&] { code = runPing(common); });
 
-    CLI::App *check = app.add_subcommand(
-        "check", "Validate the project, and ask the hosts whether it can be deployed; changes nothing");
+    CLI::App *check =
+        app.add_subcommand("check", "Validate the project and run the preflight checks on the hosts (changes nothing)");
     arguments.commonWithOutput(check, common);
-    check->add_flag("--offline", offline, "The project file alone");
+    check->add_flag("--offline", offline, "Only validate the project file; do not contact the hosts");
     check->footer(
-        "Looks at every host before anything is changed: login, system, clocks, ports, disks, packages, what the plan "
-        "would refuse,\n"
-        "whether the hosts reach each other and their package sources, and whether the bucket can be used.\n"
-        "Exit codes: 0 nothing in the way, 1 a host has a problem, 2 the project has one, 3 a host did not answer.");
+        "The preflight checks cover each host's login, operating system, clock, ports, disks and packages, blockers in "
+        "the plan,\nconnectivity between the hosts and to their package repositories, and access to the backup "
+        "bucket.\nExit codes: 0 no problems, 1 problem on a host, 2 problem in the project, 3 a host is unreachable.");
     check->callback([&] { code = runCheck(common, !offline); });
 
-    CLI::App *plan = app.add_subcommand("plan", "Show every step that a deploy would run now");
+    CLI::App *plan = app.add_subcommand("plan", "Dry run of a deployment: show the steps that deploy would run now");
     arguments.commonWithOutput(plan, common);
-    plan->add_flag("--diff", planOptions.diff, "With every command and file");
-    plan->add_flag("--check", planOptions.check, "Exit with 6 when there is something to do");
+    plan->add_flag("--diff", planOptions.diff, "Also show every command and file diff");
+    plan->add_flag("--check", planOptions.check, "Exit with code 6 if changes are pending (configuration drift)");
     plan->callback([&] { code = runPlan(common, planOptions); });
 
-    CLI::App *deploy = app.add_subcommand("deploy", "Bring the hosts to what the project wants");
+    CLI::App *deploy = app.add_subcommand("deploy", "Deploy the cluster, or apply project changes to it");
     arguments.common(deploy, common);
-    deploy->add_flag("-y,--yes", common.assumeYes, "Agree to the plan beforehand");
+    deploy->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     arguments.workflow(deploy, common);
     deploy->add_flag_callback(
-        "--renew-certificates", [&] { deployOptions.renew.emplace(); }, "As renew without --host");
+        "--renew-certificates", [&] { deployOptions.renew.emplace(); },
+        "Also renew the keys and certificates of all hosts (same as renew without --host)");
     arguments.text(
         deploy, "--confirm", common.confirm,
-        "The cluster's name: agrees to the plan, and to the loss of what disks hold that the project allows to wipe",
+        "Cluster name, to confirm the plan and the loss of all data on the disks that the project allows to be wiped",
         clusterKind);
     deploy->callback([&] { code = runDeploy(common, deployOptions); });
 
     const auto asForDeploy = [&](CLI::App *command) {
-        command->add_flag("-y,--yes", common.assumeYes, "Agree to the plan beforehand");
+        command->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
         arguments.workflow(command, common);
-        arguments.text(command, "--confirm", common.confirm, "As for deploy", clusterKind);
+        arguments.text(command, "--confirm", common.confirm,
+                       "Cluster name, to confirm the plan and any disk wipe, as for deploy", clusterKind);
     };
 
     std::vector<std::string> what;
-    CLI::App *rotate = app.add_subcommand("rotate", "Give the cluster new passwords, and bring them to every host");
+    CLI::App *rotate = app.add_subcommand("rotate", "Rotate the cluster's passwords and deploy them to every host");
     arguments.common(rotate, common);
-    rotate->add_option("secret", what, "Names of secrets, as \"database-owner/app\"")->type_name(secretKind);
-    rotate->add_flag("--typed", deployOptions.typed, "Ask for the new ones instead of generating them");
+    rotate->add_option("secret", what, "Secrets to rotate, for example \"database-owner/app\"")->type_name(secretKind);
+    rotate->add_flag("--typed", deployOptions.typed, "Prompt for the new passwords instead of generating them");
     asForDeploy(rotate);
-    rotate->footer("Without a name: those that nobody but the cluster itself uses (postgres, replicator, rewinder, and "
-                   "Patroni's REST API).\n"
-                   "Everything else that the project wants is deployed with them. When it is cut, deploy finishes it.");
+    rotate->footer("By default, rotates the passwords that only the cluster uses (postgres, replicator, rewinder and "
+                   "Patroni's REST API).\nAll other pending project changes are deployed too. If the rotation is "
+                   "interrupted, run deploy to finish it.");
     rotate->callback([&] {
         deployOptions.rotate.emplace();
         for (const std::string &name : what)
@@ -126,17 +126,16 @@ int main(int argc, char **argv)
 
     std::vector<std::string> hosts;
     CLI::App *renew =
-        app.add_subcommand("renew", "Give the hosts new keys and certificates; the old ones open nothing any more");
+        app.add_subcommand("renew", "Renew the hosts' TLS keys and certificates, and revoke the old ones");
     arguments.common(renew, common);
-    renew->add_option("--host", hosts, "This host alone; may be given again")->type_name(hostKind);
+    renew->add_option("--host", hosts, "Renew only this host (can be repeated)")->type_name(hostKind);
     renew
         ->add_flag("--authority", deployOptions.changeAuthority,
-                   "Change the cluster's CA: in three steps, each a run of its own, without an outage")
+                   "Rotate the cluster's CA without downtime, in three separate runs")
         ->excludes("--host");
     asForDeploy(renew);
-    renew->footer(
-        "Everything else that the project wants is deployed with them. When it is cut, deploy finishes it.\n"
-        "etcd is restarted on one host after the other, so that nobody keeps a connection with an old certificate.");
+    renew->footer("All other pending project changes are deployed too. If the renewal is interrupted, run deploy to "
+                  "finish it.\nA rolling restart of etcd closes any connection that still uses an old certificate.");
     renew->callback([&] {
         if (!deployOptions.changeAuthority)
             deployOptions.renew.emplace();
@@ -145,100 +144,109 @@ int main(int argc, char **argv)
         code = runDeploy(common, deployOptions);
     });
 
-    CLI::App *update =
-        app.add_subcommand("update", "Bring a running cluster to the newest packages, one host after another");
+    CLI::App *update = app.add_subcommand("update", "Run a rolling update of the cluster to the latest packages");
     arguments.common(update, common);
-    update->add_flag("--check", common.onlyCheck, "Only say what there is to update (exit code 6)");
+    update->add_flag("--check", common.onlyCheck,
+                     "Only list the available updates (exits with code 6 if there are any)");
     update->add_flag("--system", updateOptions.system,
-                     "All packages of the hosts, and a reboot where one is needed and os.allow_reboot lets it");
+                     "Update all operating system packages, and reboot if required and os.allow_reboot permits it");
     arguments.text(update, "--at", updateOptions.at,
-                   "Agree now, and begin then: 02:00, 2026-05-01T02:00+02:00. This command waits", timeKind);
+                   "Confirm now, then wait and start at this time (for example 02:00 or 2026-05-01T02:00+02:00)",
+                   timeKind);
     arguments.text(update, "--until", updateOptions.until,
-                   "Begin no further host after this time (exit code 6 if some are left)", timeKind);
-    update->add_flag("-y,--yes", common.assumeYes, "Agree to the plan beforehand");
+                   "Do not start on another host after this time (exits with code 6 if hosts remain)", timeKind);
+    update->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     arguments.workflow(update, common);
-    update->footer("PostgreSQL, its extensions, Patroni, etcd, HAProxy and pgBackRest. The leader comes last, after it "
-                   "has handed over: writers "
-                   "are\ninterrupted once, for some seconds. Whatever stops it, the same command goes on.");
+    update->footer("Updates PostgreSQL, its extensions, Patroni, etcd, HAProxy and pgBackRest. The leader is updated "
+                   "last, after a switchover that\ninterrupts writes once for a few seconds. If the update stops for "
+                   "any reason, run the same command again to continue.");
     update->callback([&] { code = runUpdate(common, updateOptions); });
 
-    CLI::App *status = app.add_subcommand("status", "Show the cluster as it is");
+    CLI::App *status = app.add_subcommand("status", "Show cluster health, replication lag, backups and alerts");
     arguments.commonWithOutput(status, common);
-    status->add_flag("-w,--watch", statusOptions.watch, "Again every two seconds");
+    status->add_flag("-w,--watch", statusOptions.watch, "Refresh every two seconds");
     status->callback([&] { code = runStatus(common, statusOptions); });
 
     ConnectOptions connectOptions;
-    CLI::App *connect = app.add_subcommand("connect", "Say how a program connects to the cluster; asks no host");
+    CLI::App *connect = app.add_subcommand("connect", "Print a connection string for applications (contacts no host)");
     arguments.common(connect, common);
-    arguments.text(connect, "--database", connectOptions.database, "One of the project's; without it the first",
-                   databaseKind);
-    arguments.text(connect, "--for", connectOptions.form, "psql, uri (libpq), jdbc, npgsql (.NET) or psycopg (Python)")
+    arguments.text(connect, "--database", connectOptions.database,
+                   "Database name (default: the first database in the project)", databaseKind);
+    arguments
+        .text(connect, "--for", connectOptions.form,
+              "Format: psql, uri (libpq), jdbc, npgsql (.NET) or psycopg (Python)")
         ->check(CLI::IsMember({"psql", "uri", "jdbc", "npgsql", "psycopg"}));
-    connect->add_flag("--read-only", connectOptions.readOnly, "From the replicas");
+    connect->add_flag("--read-only", connectOptions.readOnly, "Connect to the replicas (read-only)");
     arguments.text(connect, "--ca", connectOptions.authority,
-                   "Also write the CA's certificate here, by which clients know the servers", fileKind);
-    connect->footer("The password is in the keychain, or in the file that --secrets names: database-owner/OWNER.");
+                   "Also write the CA certificate to this file, so that clients can verify the servers", fileKind);
+    connect->footer(
+        "The password is stored as database-owner/OWNER in the keychain, or in the file given with --secrets.");
     connect->callback([&] { code = runConnect(common, connectOptions); });
 
     ActivityOptions activityOptions;
-    CLI::App *activity = app.add_subcommand("activity", "Show what the sessions of a member do, and who blocks whom");
+    CLI::App *activity = app.add_subcommand("activity", "Show the active sessions and blocking locks on a member");
     arguments.commonWithOutput(activity, common);
-    arguments.text(activity, "member", activityOptions.member, "Which one; without it the leader", memberKind);
-    CLI::Option *cancel = activity->add_option("--cancel", activityOptions.cancel, "End what this session (PID) does")
-                              ->check(CLI::PositiveNumber);
-    activity->add_option("--terminate", activityOptions.terminate, "End this session (PID)")
+    arguments.text(activity, "member", activityOptions.member, "Member name (default: the leader)", memberKind);
+    CLI::Option *cancel =
+        activity
+            ->add_option("--cancel", activityOptions.cancel, "Cancel the running query of the session with this PID")
+            ->check(CLI::PositiveNumber);
+    activity->add_option("--terminate", activityOptions.terminate, "Terminate the session with this PID")
         ->check(CLI::PositiveNumber)
         ->excludes(cancel);
-    activity->add_flag("--queries", activityOptions.queries, "The queries that took most time, by pg_stat_statements")
+    activity
+        ->add_flag("--queries", activityOptions.queries, "Show the top queries by total time, from pg_stat_statements")
         ->excludes("--cancel", "--terminate");
-    activity->add_flag("-y,--yes", common.assumeYes, "Agree beforehand");
+    activity->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     activity->callback([&] { code = runActivity(common, activityOptions); });
 
     int days = 90;
-    CLI::App *audit = app.add_subcommand("report", "Print a report for audits, as one page of HTML; changes nothing");
+    CLI::App *audit = app.add_subcommand("report", "Print an audit report as a single HTML page (changes nothing)");
     arguments.common(audit, common);
-    audit->add_option("--days", days, "What happened in so many days; else 90")->check(CLI::Range(1, 3660));
+    audit->add_option("--days", days, "Days of event history to include (default: 90)")->check(CLI::Range(1, 3660));
     audit->footer(
-        "Members, versions, certificates, backups, restores, alerts, settings, and who did what from this computer.\n"
-        "Exit codes: 0 printed, 3 printed without what a host that did not answer would have told.");
+        "The report covers members, versions, certificates, backups, restores, alerts, settings and the operations run "
+        "from this computer.\nExit codes: 0 complete report, 3 incomplete report because a host is unreachable.");
     audit->callback([&] { code = runReport(common, days); });
 
-    CLI::App *recover =
-        app.add_subcommand("recover", "Look at a cluster that is down, and bring it back in the right order");
+    CLI::App *recover = app.add_subcommand(
+        "recover", "Disaster recovery: diagnose a cluster that is down and start it in a safe order");
     arguments.commonWithOutput(recover, common);
     arguments.workflow(recover, common);
-    recover->add_flag("-y,--yes", common.assumeYes, "Agree to the steps beforehand");
-    arguments.text(recover, "--confirm", common.confirm, "The cluster's name: agrees to what may be lost", clusterKind);
-    recover->footer(
-        "Reads, before anything is started, the control data and the WAL of every member and the data of every\n"
-        "etcd voter. The newest member goes first; one with another cluster's data never. When etcd has lost its\n"
-        "quorum for good, it is made anew from the voter that got farthest; what is replaced is kept beside it.\n"
-        "Nothing is changed before you agree: when asked, with --yes where nothing can be lost, or with --confirm.\n"
-        "Exit codes: 0 nothing to do or done, 4 refused, 5 the cluster serves and something is left open,\n"
-        "6 there is something to do.");
+    recover->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation, unless data may be lost");
+    arguments.text(recover, "--confirm", common.confirm, "Cluster name, to confirm possible data loss", clusterKind);
+    recover->footer("Before starting anything, reads the control data and WAL of every member and the data of every "
+                    "etcd member.\nThe most advanced member starts first. A member with another cluster's data is "
+                    "never started. If etcd has\npermanently lost quorum, it is rebuilt from the most advanced etcd "
+                    "member. Replaced data is renamed and kept.\nNothing is changed until you confirm: at the prompt, "
+                    "with --yes if no data can be lost, or with --confirm.\nExit codes: 0 recovered or nothing to do, "
+                    "4 refused, 5 the cluster accepts connections but problems remain,\n6 recovery steps are pending.");
     recover->callback([&] { code = runRecover(common); });
 
     howdah::RestoreOrder order;
     QString moment;
-    CLI::App *restore = app.add_subcommand("restore", "Take the cluster back to a moment, or make a copy as of then");
+    CLI::App *restore =
+        app.add_subcommand("restore", "Point-in-time recovery (PITR), in place or to a separate directory");
     arguments.commonWithOutput(restore, common);
     arguments.workflow(restore, common);
-    arguments.text(restore, "--to", moment, "The moment (ISO 8601 with its zone)", timeKind)->required();
-    arguments.text(restore, "--on", order.on, "The member that makes the copy; without it whoever has most room",
+    arguments.text(restore, "--to", moment, "Recovery target time (ISO 8601 with time zone)", timeKind)->required();
+    arguments.text(restore, "--on", order.on, "Member to restore on (default: the one with the most free disk space)",
                    memberKind);
-    restore->add_option("--timeline", order.timeline, "Along this one, where an earlier restore left a branch behind")
+    restore
+        ->add_option("--timeline", order.timeline,
+                     "Recovery target timeline, for example one abandoned by an earlier restore")
         ->check(CLI::PositiveNumber);
-    restore->add_flag("--only-copy", order.onlyCopy, "A copy beside the data of that member, and nothing else");
-    restore->add_flag("-y,--yes", common.assumeYes, "Agree to a copy beforehand");
+    restore->add_flag("--only-copy", order.onlyCopy,
+                      "Only restore to a separate directory on that member; do not change the cluster");
+    restore->add_flag("-y,--yes", common.assumeYes, "With --only-copy: do not ask for confirmation");
     arguments.text(restore, "--confirm", common.confirm,
-                   "The cluster's name: agrees to the loss of what was written since", clusterKind);
+                   "Cluster name, to confirm the loss of all changes after the recovery target", clusterKind);
     restore->footer(
-        "Restores a copy beside the data of one member while the cluster serves on. When it has reached the moment, "
-        "the\n"
-        "copy takes the place of the data, is backed up, and the other members are copied from it. What they had is\n"
-        "renamed and kept. Nothing is changed before you agree: when asked, with --confirm, or, to a copy, with "
-        "--yes.\n"
-        "Exit codes: 0 done, 4 refused, 5 the cluster serves and something is left open, 6 not agreed.");
+        "Restores to a separate directory on one member while the cluster stays online. When the recovery target is "
+        "reached, that\ndirectory replaces the member's data directory, a backup is taken, and the other members are "
+        "reinitialized from it.\nThe old data directories are renamed and kept.\nNothing is changed until you confirm: "
+        "at the prompt, with --confirm, or, for --only-copy, with --yes.\nExit codes: 0 success, 4 refused, 5 the "
+        "cluster accepts connections but problems remain, 6 not confirmed.");
     restore->callback([&] {
         const std::optional<QDateTime> to = timeOf(moment);
         order.to = to.value_or(QDateTime()).toUTC();
@@ -250,19 +258,19 @@ int main(int argc, char **argv)
 
     QString inventory;
     std::vector<std::string> further;
-    CLI::App *importing = app.add_subcommand("import", "Make a project file of an Ansible inventory or a patroni.yml");
-    arguments.text(importing, "hosts", inventory, "An inventory (hosts.cfg, pigsty.yml), or a patroni.yml", fileKind)
+    CLI::App *importing =
+        app.add_subcommand("import", "Import an Ansible inventory or a patroni.yml into a new project file");
+    arguments.text(importing, "hosts", inventory, "Ansible inventory (hosts.cfg, pigsty.yml) or patroni.yml", fileKind)
         ->required();
-    importing->add_option("vars", further, "What goes with it: variables, or what `patronictl list` prints")
+    importing->add_option("vars", further, "Additional files: Ansible variables, or the output of `patronictl list`")
         ->type_name(fileKind);
     arguments.text(importing, "-o,--output", importOptions.output, "Project file to write", projectKind)->required();
-    arguments.text(importing, "--cluster", importOptions.cluster, "The cluster to take, where the files hold several");
+    arguments.text(importing, "--cluster", importOptions.cluster, "Cluster to import, if the files define several");
     arguments.text(importing, "--secrets", importOptions.secretsFile,
-                   "File to write with the passwords and keys that were found (JSON, mode 0600)", fileKind);
-    importing->footer(
-        "Reads the files of the pg-patroni-backrest playbook, of autobase (postgresql_cluster) and of pigsty, and "
-        "says what it left out.\n"
-        "group_vars and host_vars beside an inventory are found. Nothing on any host is asked or changed.");
+                   "Write the imported passwords and keys to this file (JSON, mode 0600)", fileKind);
+    importing->footer("Reads the files of the pg-patroni-backrest playbook, autobase (postgresql_cluster) and pigsty, "
+                      "and reports skipped settings.\ngroup_vars and host_vars next to the inventory are read "
+                      "automatically. No host is contacted or changed.");
     importing->callback([&] {
         importOptions.files << inventory;
         for (const std::string &file : further)
@@ -270,7 +278,7 @@ int main(int argc, char **argv)
         code = runImport(importOptions);
     });
 
-    CLI::App *create = app.add_subcommand("new", "Write a project file to start from");
+    CLI::App *create = app.add_subcommand("new", "Create a project file from a template");
     arguments.text(create, "file", newFile, "Project file to write", projectKind)->required();
     create->callback([&] { code = runNew(newFile); });
 

@@ -31,11 +31,12 @@ public:
             if (tries > 0)
                 tell(opened.error().what);
             const std::optional<Secret> passphrase =
-                mayAsk_ ? promptSecret(QStringLiteral("Passphrase of %1").arg(name())) : std::nullopt;
+                mayAsk_ ? promptSecret(QStringLiteral("Passphrase for %1").arg(name())) : std::nullopt;
             if (!passphrase)
-                return fail(ErrorKind::Auth,
-                            QStringLiteral("the secrets in %1 are sealed with a passphrase").arg(name()),
-                            QStringLiteral("run the command at a terminal, without --no-input, and enter it"));
+                return fail(
+                    ErrorKind::Auth,
+                    QStringLiteral("secrets file %1 is encrypted and requires a passphrase").arg(name()),
+                    QStringLiteral("run the command in a terminal without --no-input, and enter the passphrase"));
             sealed_.setPassphrase(*passphrase);
             opened = sealed_.load(projectId);
         }

@@ -41,9 +41,8 @@ Result<Project> projectFor(const QString &fileName, Purpose purpose, bool tellWa
         if (isInTheWay(fault.finding, purpose))
             return fail(fault.error);
         if (tellWarnings || fault.finding.severity == Severity::Problem)
-            tell(QStringLiteral("%1 %2").arg(fault.finding.severity == Severity::Problem
-                                                 ? QStringLiteral("passed over:")
-                                                 : QStringLiteral("warning"),
+            tell(QStringLiteral("%1 %2").arg(fault.finding.severity == Severity::Problem ? QStringLiteral("ignored:")
+                                                                                         : QStringLiteral("warning"),
                                              describe(fault.error)));
     }
     if (Result<> valid = requireValid(reading->project, fileName, purpose, tellWarnings); !valid)
@@ -83,12 +82,12 @@ Result<Session> Session::open(const CommonOptions &common, Purpose purpose, bool
 Result<> Session::requireKnownNames(const QStringList &stored) const
 {
     for (const StraySecret &stray : straySecrets(project_, stored)) {
-        const QString what = QStringLiteral("%1 holds \"%2\", and project %3 has no secret of that name")
+        const QString what = QStringLiteral("%1 contains the secret \"%2\", which project %3 does not use")
                                  .arg(secrets_->name(), stray.name, project_.cluster);
         // A new one in its place would lock out whoever has the one that was meant. That of an owner may be left from before a new name.
         const bool isTyped = !common_.secretsFile.isEmpty(); // elsewhere nobody types names
         if (stray.isSlip && isTyped && !stray.name.startsWith(secret_name::databaseOwner({})))
-            return fail(ErrorKind::Usage, what, QStringLiteral("call it \"%1\"").arg(stray.meant));
+            return fail(ErrorKind::Usage, what, QStringLiteral("rename it to \"%1\"").arg(stray.meant));
         if (isTyped)
             tell(stray.meant.isEmpty() ? what : QStringLiteral("%1; \"%2\" is missing").arg(what, stray.meant));
     }
@@ -109,9 +108,10 @@ Result<PlanInputs> Session::planInputs() const
             continue;
         const std::optional<Secret> value = common_.noInput ? std::nullopt : promptSecret(required.label, stop());
         if (!value)
-            return fail(ErrorKind::Usage, QStringLiteral("the %1 is not in %2").arg(required.label, secrets_->name()),
-                        QStringLiteral("put \"%1\" there (--secrets FILE), or answer the question at a terminal")
-                            .arg(required.name));
+            return fail(
+                ErrorKind::Usage, QStringLiteral("the %1 is missing from %2").arg(required.label, secrets_->name()),
+                QStringLiteral("add \"%1\" to the secrets (--secrets FILE), or enter it at the prompt in a terminal")
+                    .arg(required.name));
         typed.insert(required.name, *value);
     }
     // Typing takes its time, and a window may have stored others meanwhile.
@@ -130,9 +130,9 @@ Result<PlanInputs> Session::planInputs() const
         if (Result<> stored = secrets_->store(project_.id, *secrets); !stored)
             return fail(stored.error());
         if (isNew)
-            tell(
-                QStringLiteral("new secrets were made for cluster %1 and are kept in %2; whoever deploys it needs them")
-                    .arg(project_.cluster, secrets_->name()));
+            tell(QStringLiteral("generated new secrets for cluster %1 and stored them in %2; every deployment of this "
+                                "cluster needs them")
+                     .arg(project_.cluster, secrets_->name()));
     }
     return readPlanInputs(project_, *secrets);
 }

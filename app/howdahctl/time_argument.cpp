@@ -12,7 +12,8 @@ std::optional<QDateTime> timeOf(const QString &text)
     // With its day: one command asks for what is past, another for what is yet to come.
     const std::optional<QDateTime> time = readMoment(text, {});
     if (!time) {
-        tell(QStringLiteral("howdahctl: \"%1\" is no time; one with its zone looks like 2026-05-01T04:00:00+02:00")
+        tell(QStringLiteral("howdahctl: invalid time \"%1\": expected ISO 8601 with a time zone, for example "
+                            "2026-05-01T04:00:00+02:00")
                  .arg(text));
         return std::nullopt;
     }

@@ -122,7 +122,7 @@ std::optional<int> reportUnfinished(const Prepared &prepared, const Outcome &out
         tell(QStringLiteral("howdahctl: stopped after %1. Run %2 again to continue.").arg(done, command));
         return Interrupted;
     }
-    tell(QStringLiteral("howdahctl: %1 step(s) failed, %2 not run, %3 done. Fix the cause, then run %4 again.")
+    tell(QStringLiteral("howdahctl: %1 step(s) failed, %2 skipped, %3 done. Fix the cause, then run %4 again.")
              .arg(run.failed)
              .arg(run.skipped)
              .arg(run.finished)

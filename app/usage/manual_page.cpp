@@ -81,7 +81,8 @@ QString manualPage(const Command &program, const QString &version, const QString
                             synopsis(program.name, program));
     page += QStringLiteral(".SH OPTIONS\n");
     if (!program.commands.empty())
-        page += QStringLiteral("Most commands take these; what one takes besides stands with it.\n");
+        page +=
+            QStringLiteral("Most commands accept these options. Additional options are listed with each command.\n");
     const std::vector<Argument> shared = sharedArguments(program);
     for (const Argument &argument : shared)
         page += entry(argument);

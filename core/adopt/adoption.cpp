@@ -36,18 +36,19 @@ Error withoutPrimary(const AdoptionWish &wish, const std::vector<FoundHost> &hos
     QStringList ports;
     for (const FoundHost &host : hosts) {
         if (host.server.standby)
-            return {ErrorKind::Blocked,
-                    AdoptText::tr("%1 is a standby of a primary that is not among these hosts").arg(host.address),
-                    AdoptText::tr("Name the primary, too."),
-                    {}};
+            return {
+                ErrorKind::Blocked,
+                AdoptText::tr("%1 is a standby, and its primary is not among the specified hosts").arg(host.address),
+                AdoptText::tr("Add the primary to the list of hosts."),
+                {}};
         ports << host.server.otherPorts;
     }
     ports.removeDuplicates();
     return {ErrorKind::Blocked,
-            AdoptText::tr("no PostgreSQL runs at port %1 of these hosts").arg(wish.port),
+            AdoptText::tr("PostgreSQL is not running on port %1 on any of the specified hosts").arg(wish.port),
             ports.isEmpty()
-                ? AdoptText::tr("Start it: it is read while it runs.")
-                : AdoptText::tr("Name the port of one that runs: %1.").arg(ports.join(QStringLiteral(", "))),
+                ? AdoptText::tr("Start PostgreSQL. Only a running server can be inspected.")
+                : AdoptText::tr("Specify the port of a running server: %1.").arg(ports.join(QStringLiteral(", "))),
             {}};
 }
 
@@ -62,19 +63,21 @@ void checkStandbys(const FoundHost &primary, const std::vector<FoundHost> &hosts
         if (&host == &primary || server.identifier.isEmpty())
             continue;
         coming << host.facts.addresses;
-        const QString anew =
-            AdoptText::tr("Leave out the host whose data are not wanted, or stop its server: then it gets a copy.");
+        const QString anew = AdoptText::tr(
+            "Omit the host whose data you do not need, or stop its server so that it is initialized as a new replica.");
         if (!server.standby)
-            add(AdoptText::tr("%1 and %2 both take writes").arg(primary.address, host.address), anew);
+            add(AdoptText::tr("%1 and %2 are both primaries").arg(primary.address, host.address), anew);
         else if (server.identifier != primary.server.identifier || !server.streams)
-            add(AdoptText::tr("%1 does not stream from %2").arg(host.address, primary.address), anew);
+            add(AdoptText::tr("%1 is not streaming from %2").arg(host.address, primary.address), anew);
     }
     const QMap<QString, QString> &physical = primary.server.physicalSlots;
     for (auto slot = physical.begin(); slot != physical.end(); ++slot) {
         if (!coming.contains(slot.value()))
-            add(AdoptText::tr("the replication slot %1 is of none of these standbys, and Patroni would drop it")
+            add(AdoptText::tr(
+                    "replication slot %1 is not used by any of the specified standbys, and Patroni would drop it")
                     .arg(slot.key()),
-                AdoptText::tr("Name the host of its standby, too; or let its reader do without, and drop it."));
+                AdoptText::tr("Add the standby that uses the slot to the list of hosts, or reconfigure its consumer to "
+                              "work without a slot and drop the slot."));
     }
 }
 

@@ -22,11 +22,12 @@ void addStandbyNotes(const FoundServer &primary, const FoundHost &standby, Adopt
         if (standby.server.settings.value(it.key()) != it.value())
             other << it.key();
     }
-    noteOf(other, AdoptText::tr("%1 gets the primary’s values in place of its own for: %2.").arg(standby.address),
+    noteOf(other,
+           AdoptText::tr("On %1, these settings will be replaced with the primary’s values: %2.").arg(standby.address),
            adoption);
     if (standby.server.hba != primary.hba)
-        adoption.notes << AdoptText::tr("%1 has other rules in pg_hba.conf than the primary, and gets the primary’s. "
-                                        "Add what it needs to postgres.hba.")
+        adoption.notes << AdoptText::tr("pg_hba.conf on %1 differs from the primary’s and will be replaced with it. "
+                                        "Add any rules that this standby needs to postgres.hba.")
                               .arg(standby.address);
 }
 
@@ -34,7 +35,8 @@ void addClientNotes(const FoundHost &host, Adoption &adoption)
 {
     for (const FoundClient &client : host.server.clients) {
         const ConnectionWish wish{{client.database, client.role, {}}, host.server.standby};
-        adoption.notes << AdoptText::tr("%1 is connected to %2 from %3. To follow a failover it needs: %4")
+        adoption.notes << AdoptText::tr("Role %1 is connected to %2 from %3. To reconnect after a failover, the client "
+                                        "needs this connection string: %4")
                               .arg(client.role, host.address, client.address,
                                    connectionString(adoption.project, ConnectionForm::Uri, wish));
     }
@@ -46,24 +48,27 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
 {
     const FoundServer &server = primary.server;
     adoption.notes.prepend(
-        AdoptText::tr("The primary is PostgreSQL %1 in %2 on %3. Its sessions end once, for some seconds; address, "
-                      "port and passwords stay.")
+        AdoptText::tr("The primary is PostgreSQL %1 in %2 on %3. The adoption disconnects its sessions once, with a "
+                      "few seconds of downtime. The address, port and passwords do not change.")
             .arg(server.settings.value(QStringLiteral("server_version")).section(QLatin1Char(' '), 0, 0), server.data,
                  primary.address));
-    noteOf(server.hiddenSettings,
-           AdoptText::tr("These settings may hold secrets, so they stay on the hosts and out of the project: %1."),
-           adoption);
-    noteOf(server.md5Roles, AdoptText::tr("These roles have md5 passwords, which go on working: %1."), adoption);
     noteOf(
-        server.tablespaces,
+        server.hiddenSettings,
         AdoptText::tr(
-            "Tablespaces stay where they are. A new member needs these directories, empty and owned by postgres: %1."),
+            "These settings may contain secrets, so they remain on the hosts and are not copied to the project: %1."),
         adoption);
+    noteOf(server.md5Roles, AdoptText::tr("These roles have MD5 passwords, which will continue to work: %1."),
+           adoption);
+    noteOf(server.tablespaces,
+           AdoptText::tr("Tablespaces are not moved. On a new member, these directories must exist, be empty and be "
+                         "owned by postgres: %1."),
+           adoption);
     if (!server.tablespaces.isEmpty())
         adoption.notes << AdoptText::tr(
-            "The commands restore and reinit are not available for a cluster with tablespaces.");
+            "The restore and reinit commands are not available for a cluster with tablespaces.");
     noteOf(server.subscriptions,
-           AdoptText::tr("The publishers of these subscriptions have to let in every member: %1."), adoption);
+           AdoptText::tr("The publishers of these subscriptions must accept connections from every member: %1."),
+           adoption);
     QStringList locales = server.locales;
     for (const char *name : {"lc_messages", "lc_monetary", "lc_numeric", "lc_time"})
         locales << server.settings.value(QLatin1String(name));
@@ -71,35 +76,34 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
         return one.isEmpty() || sortsEverywhereAlike(one) || one == adoption.project.postgres.locale;
     });
     locales.removeDuplicates();
-    noteOf(locales, AdoptText::tr("A new member needs these locales, too, before it is deployed: %1."), adoption);
-    adoption.notes
-        << (server.settings.value(QStringLiteral("archive_mode")) == QLatin1String("off")
-                ? AdoptText::tr(
-                    "No WAL is archived. Give the project a section backup, and the deployment takes the first one.")
-                : AdoptText::tr("Its archive goes on until the project gets a section backup. Every member has to be "
-                                "able to write to it."));
+    noteOf(locales, AdoptText::tr("Also install these locales on a new member before you deploy it: %1."), adoption);
+    adoption.notes << (server.settings.value(QStringLiteral("archive_mode")) == QLatin1String("off")
+                           ? AdoptText::tr("WAL archiving is off. If you add a backup section to the project, the "
+                                           "deployment takes the first backup.")
+                           : AdoptText::tr("The existing WAL archiving continues until you add a backup section to the "
+                                           "project. Every member must be able to write to that archive."));
     if (server.settings.value(QStringLiteral("ssl")) != QLatin1String("off"))
-        adoption.notes << AdoptText::tr("The server gets a certificate of the cluster’s CA. Clients that verify it "
-                                        "need that CA beforehand, or name yours in security.ca_file.");
+        adoption.notes << AdoptText::tr(
+            "The server will use a certificate signed by the cluster’s CA. Install that CA beforehand on clients that "
+            "verify the server, or set security.ca_file to your own CA.");
     if (server.settings.value(QStringLiteral("unix_socket_directories")).contains(QLatin1Char(',')))
-        adoption.notes << AdoptText::tr("Its socket will be in /var/run/postgresql alone.");
+        adoption.notes << AdoptText::tr("The server will create its Unix-domain socket only in /var/run/postgresql.");
     QStringList strangers = server.followers;
     for (const FoundHost &host : hosts) {
         strangers.removeIf([&](const QString &address) { return host.facts.addresses.contains(address); });
         if (host.server.standby)
             addStandbyNotes(server, host, adoption);
         noteOf(host.server.cronFiles,
-               AdoptText::tr("Jobs on %1 may name the old data directory or service, or expect it to lead: %2.")
+               AdoptText::tr("Cron jobs on %1 may refer to the old data directory or service, or assume that this host "
+                             "is the primary: %2.")
                    .arg(host.address),
                adoption);
-        noteOf(
-            host.server.pgbackrestFiles,
-            AdoptText::tr(
-                "pgBackRest is configured on %1. If you add a backup section, Howdah replaces /etc/pgbackrest.conf and "
-                "keeps the original. Otherwise, archiving fails after the take-over until you set pg1-path to the new "
-                "data directory in: %2.")
-                .arg(host.address),
-            adoption);
+        noteOf(host.server.pgbackrestFiles,
+               AdoptText::tr("pgBackRest is configured on %1. If you add a backup section, Howdah replaces "
+                             "/etc/pgbackrest.conf and keeps the original. Otherwise, archiving fails after the "
+                             "adoption until you set pg1-path to the new data directory in: %2.")
+                   .arg(host.address),
+               adoption);
         noteOf(host.server.environment,
                AdoptText::tr(
                    "PostgreSQL on %1 will start without its current environment variables. If archive_command or an "
@@ -107,13 +111,13 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
                    .arg(host.address, adoption.project.cluster),
                adoption);
         if (!host.server.walDirectory.isEmpty())
-            adoption.notes << AdoptText::tr(
-                                  "pg_wal on %1 is a link to %2. The take-over keeps the link, but new members, "
-                                  "restore and reinit store WAL in the data directory.")
+            adoption.notes << AdoptText::tr("pg_wal on %1 is a link to %2. The adoption keeps the link, but new "
+                                            "members, restore and reinit store WAL in the data directory.")
                                   .arg(host.address, host.server.walDirectory);
         addClientNotes(host, adoption);
     }
-    noteOf(strangers, AdoptText::tr("These stream its WAL and are no members, so that they follow no failover: %1."),
+    noteOf(strangers,
+           AdoptText::tr("These replication clients are not cluster members and will not follow a failover: %1."),
            adoption);
 }
 

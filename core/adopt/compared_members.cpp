@@ -40,7 +40,8 @@ void addDifferences(const FoundHost &host, const std::vector<MemberDifference> &
     // Another note lists the parameters of the project.
     replaced.removeIf([&](const QString &name) { return adoption.project.postgres.parameters.contains(name); });
     if (!replaced.isEmpty())
-        adoption.notes << AdoptText::tr("The primary’s configuration replaces that of %1, which differs in: %2.")
+        adoption.notes << AdoptText::tr(
+                              "The configuration of %1 will be replaced with the primary’s. They differ in: %2.")
                               .arg(host.address, replaced.join(QStringLiteral(", ")));
 }
 

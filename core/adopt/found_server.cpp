@@ -131,7 +131,9 @@ Result<FoundServer> parseFoundServer(const QByteArray &output)
     }
     server.locales.removeDuplicates();
     if (!server.data.isEmpty() && server.identifier.isEmpty() && server.obstacles.empty())
-        return fail(ErrorKind::Parse, QStringLiteral("the answer of the server in %1 cannot be read").arg(server.data));
+        return fail(
+            ErrorKind::Parse,
+            QStringLiteral("could not parse the response from the server with data directory %1").arg(server.data));
     return server;
 }
 

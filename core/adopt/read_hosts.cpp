@@ -26,8 +26,9 @@ Result<FoundHost> readHost(const HostAddress &address, int port, const Transport
         return fail(told.error());
     if (told->status != 0)
         return fail(
-            ErrorKind::RemoteExit, AdoptText::tr("The PostgreSQL of %1 cannot be read").arg(address.name),
-            AdoptText::tr("It has to be version 14 or newer, and to let the user postgres into every database."),
+            ErrorKind::RemoteExit, AdoptText::tr("Could not inspect PostgreSQL on %1").arg(address.name),
+            AdoptText::tr(
+                "The server must be version 14 or later and allow the postgres user to connect to every database."),
             QString::fromUtf8(told->err).trimmed());
     const Result<FoundServer> server = parseFoundServer(told->out);
     if (!server)

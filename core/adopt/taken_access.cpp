@@ -21,14 +21,15 @@ void takeRules(const FoundServer &server, Adoption &adoption)
             adoption.obstacles.push_back({ErrorKind::Blocked, what.arg(i + 1), hint, {}});
         };
         if (QStringLiteral(",%1,%2").arg(line.database, line.user).contains(QLatin1String(",@")))
-            refuse(AdoptText::tr("rule %1 of pg_hba.conf reads names from a file"),
-                   AdoptText::tr("Write them into the rule."));
+            refuse(AdoptText::tr("rule %1 in pg_hba.conf reads database or user names from a file"),
+                   AdoptText::tr("List the names directly in the rule."));
         if (line.method == QLatin1String("cert") || !line.options.filter(QStringLiteral("clientcert")).isEmpty())
             refuse(AdoptText::tr(
-                       "rule %1 of pg_hba.conf wants certificates of clients, and the cluster trusts its own CA alone"),
-                   AdoptText::tr("Let these clients in with passwords until they have certificates of that CA."));
+                       "rule %1 in pg_hba.conf requires client certificates, but the cluster trusts only its own CA"),
+                   AdoptText::tr("Use password authentication for these clients until they have certificates signed by "
+                                 "the cluster’s CA."));
         if (server.hba[i].contains(QChar::ReplacementCharacter))
-            refuse(AdoptText::tr("rule %1 of pg_hba.conf contains a name that is not valid UTF-8"),
+            refuse(AdoptText::tr("rule %1 in pg_hba.conf contains a name that is not valid UTF-8"),
                    AdoptText::tr("Rename the role or database, or write the rule without that name."));
     }
 }

@@ -47,9 +47,11 @@ void takeMembers(const FoundPatroni &leader, const std::vector<FoundHost> &hosts
         else
             adoption.obstacles.push_back(
                 {ErrorKind::Blocked,
-                 AdoptText::tr("the member %1 (%2) would stay behind, and could come to lead beside the others")
+                 AdoptText::tr(
+                     "member %1 (%2) would remain in the old cluster and could be promoted, causing split-brain")
                      .arg(name, member[u"Host"].toString()),
-                 AdoptText::tr("Name its host, too, with its server running; or stop and disable its Patroni."),
+                 AdoptText::tr(
+                     "Add its host to the list of hosts, with PostgreSQL running, or stop and disable Patroni on it."),
                  {}});
     }
 }
@@ -61,35 +63,34 @@ void takePatroni(const FoundHost &primary, const std::vector<FoundHost> &hosts, 
     Project &project = adoption.project;
     stepAside(hosts, project);
     if (project.etcd.ownService)
-        adoption.notes
-            << AdoptText::tr(
-                   "The etcd that runs there is left alone. The cluster gets one beside it: %1, at ports %2 and %3.")
-                   .arg(project.etcdUnit())
-                   .arg(project.etcd.clientPort)
-                   .arg(project.etcd.peerPort);
+        adoption.notes << AdoptText::tr("The existing etcd is not changed. The cluster gets a separate etcd instance, "
+                                        "%1, on ports %2 and %3.")
+                              .arg(project.etcdUnit())
+                              .arg(project.etcd.clientPort)
+                              .arg(project.etcd.peerPort);
     const FoundPatroni &old = primary.server.patroni;
     if (old.unit.isEmpty())
         return;
     if (old.unit == project.patroniUnit() || old.file == ClusterPaths(project.cluster).patroniConfig())
-        adoption.obstacles.push_back(
-            {ErrorKind::Blocked,
-             AdoptText::tr("%1 runs with %2, as a cluster called %3 would").arg(old.unit, old.file, project.cluster),
-             AdoptText::tr(
-                 "If Howdah made it, open its project. Else choose another name: howdahctl adopt --cluster NAME."),
-             {}});
+        adoption.obstacles.push_back({ErrorKind::Blocked,
+                                      AdoptText::tr("the existing Patroni (%1, configured in %2) conflicts with the "
+                                                    "unit or configuration file of a cluster named %3")
+                                          .arg(old.unit, old.file, project.cluster),
+                                      AdoptText::tr("If Howdah deployed that cluster, open its project. Otherwise, "
+                                                    "choose another name: howdahctl adopt --cluster NAME."),
+                                      {}});
     takeMembers(old, hosts, adoption);
     const SynchronousMode waited = project.patroni.synchronousMode; // also where that was set past Patroni
     project.patroni = liveSettings(project.patroni, old.config);
     project.patroni.synchronousMode = std::max(waited, project.patroni.synchronousMode);
     adoption.notes << AdoptText::tr(
-                          "%1 runs it now. That cluster is paused, and must stay so; its members move one by one, the "
-                          "leader first. "
-                          "Timing, synchronous mode and tags come along. Callbacks and all else in %2 do not.")
+                          "PostgreSQL is currently managed by %1. The adoption pauses that Patroni cluster; do not "
+                          "resume it. Its members are moved one at a time, the leader first. Timing settings, "
+                          "synchronous mode and tags are carried over. Callbacks and all other settings in %2 are not.")
                           .arg(old.unit, old.file)
-                   << AdoptText::tr("Load balancers and monitors that ask Patroni have to ask port %1, with TLS. Give "
-                                    "your HAProxy a second line for each "
-                                    "member beforehand, and it follows by itself: server NAME-new ADDRESS:%2 check "
-                                    "port %1 check-ssl verify none")
+                   << AdoptText::tr("Load balancers and monitoring tools that query Patroni must use port %1 with TLS. "
+                                    "To have your HAProxy switch automatically, add a second line for each member "
+                                    "beforehand: server NAME-new ADDRESS:%2 check port %1 check-ssl verify none")
                           .arg(project.patroni.restPort)
                           .arg(project.postgres.port);
 }

@@ -24,9 +24,9 @@ void takePrograms(const FoundHost &primary, Adoption &adoption)
     if (!platform)
         adoption.notes << describe(platform.error());
     else if (platform->binDir != server.programs)
-        adoption.notes << AdoptText::tr("It runs with the programs of %1, and the cluster’s packages have theirs in "
-                                        "%2. Before you deploy, name a vendor’s build in packages.repository, or start "
-                                        "one that was compiled by hand with the packaged programs.")
+        adoption.notes << AdoptText::tr("The server uses the binaries in %1, but the cluster’s packages install theirs "
+                                        "in %2. Before you deploy, specify a vendor’s build in packages.repository, or "
+                                        "restart a server that was built from source with the packaged binaries.")
                               .arg(server.programs, platform->binDir);
     if (server.liesByHome)
         return;
@@ -84,13 +84,13 @@ void takeParameters(const FoundServer &server, Adoption &adoption)
     if (!changes.isEmpty())
         adoption.notes
             << AdoptText::tr(
-                   "Settings stay as they are, but for paths, certificates and these, which a cluster needs: %1.")
+                   "Settings are preserved, except for paths, certificates and these, which the cluster requires: %1.")
                    .arg(changes.join(QStringLiteral(", ")));
     if (!server.settings.value(QStringLiteral("synchronous_standby_names")).isEmpty()) {
         project.patroni.synchronousMode = SynchronousMode::On;
         adoption.notes << AdoptText::tr(
-            "Commits wait for one standby, which Patroni chooses, and for none while there is none. To have them wait "
-            "then, too, set patroni.synchronous_mode to strict.");
+            "Commits will wait for one synchronous standby chosen by Patroni, and will not wait if no standby is "
+            "available. To block commits in that case, set patroni.synchronous_mode to strict.");
     }
 }
 

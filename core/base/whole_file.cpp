@@ -18,10 +18,10 @@ Result<QByteArray> readWholeFile(QFile &file, qint64 limit)
 {
     constexpr qint64 chunkSize = qint64{64} * 1024;
     const auto tooLarge = [&] {
-        return fail(
-            ErrorKind::Io,
-            FileText::tr("%1 cannot be read: it is larger than the limit of %2").arg(file.fileName(), bytesText(limit)),
-            FileText::tr("check that this is the right file"));
+        return fail(ErrorKind::Io,
+                    FileText::tr("could not read %1: the file exceeds the size limit of %2")
+                        .arg(file.fileName(), bytesText(limit)),
+                    FileText::tr("check that this is the right file"));
     };
     if (file.size() > limit)
         return tooLarge();
@@ -34,7 +34,7 @@ Result<QByteArray> readWholeFile(QFile &file, qint64 limit)
             return tooLarge();
     }
     if (file.error() != QFileDevice::NoError)
-        return fail(ErrorKind::Io, FileText::tr("%1 cannot be read: %2").arg(file.fileName(), file.errorString()));
+        return fail(ErrorKind::Io, FileText::tr("could not read %1: %2").arg(file.fileName(), file.errorString()));
     return content;
 }
 

@@ -26,8 +26,8 @@ Result<QByteArray> askServer(Transport &transport, const QString &member, const 
     if (!output)
         return fail(output.error());
     if (output->status != 0)
-        return fail(ErrorKind::RemoteExit, ClusterText::tr("PostgreSQL on %1 does not tell what it does").arg(member),
-                    ClusterText::tr("see the member’s state and its log"), QString::fromUtf8(output->err).trimmed());
+        return fail(ErrorKind::RemoteExit, ClusterText::tr("Could not query PostgreSQL on %1").arg(member),
+                    ClusterText::tr("check the member’s state and log"), QString::fromUtf8(output->err).trimmed());
     return output->out;
 }
 

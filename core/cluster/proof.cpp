@@ -39,18 +39,18 @@ Result<Proof> proveService(const Project &project, const Host &balancer, Transpo
                          project.security.tls ? tlsAuthorityFile(project.cluster) : QString()})
             .as(QStringLiteral("postgres"))
             .within(60s)
-            .shownAs(ClusterText::tr("write and read through %1").arg(address));
+            .shownAs(ClusterText::tr("test a write and a read through %1").arg(address));
     Result<CommandOutput> output = leader.run(command, stop, {});
     if (!output)
         return fail(output.error());
     if (output->status != 0)
         return fail(
             ErrorKind::NotConverged,
-            ClusterText::tr("the cluster does not serve through %1 (ports %2 and %3)")
+            ClusterText::tr("could not verify the cluster through load balancer %1 (ports %2 and %3)")
                 .arg(address)
                 .arg(project.haproxy.primaryPort)
                 .arg(project.haproxy.replicaPort),
-            ClusterText::tr("look at HAProxy's statistics page and at `pc list %1` on a member").arg(project.cluster),
+            ClusterText::tr("check the HAProxy statistics page, and run `pc list %1` on a member").arg(project.cluster),
             QString::fromUtf8(output->err).trimmed());
 
     Proof proof;
@@ -67,8 +67,8 @@ Result<Proof> proveService(const Project &project, const Host &balancer, Transpo
     if (!isComplete)
         return fail(
             ErrorKind::NotConverged,
-            ClusterText::tr("what answers through %1 is no leader with its replicas").arg(address),
-            ClusterText::tr("look at HAProxy's statistics page and at `pc list %1` on a member").arg(project.cluster),
+            ClusterText::tr("load balancer %1 does not route connections to the leader and its replicas").arg(address),
+            ClusterText::tr("check the HAProxy statistics page, and run `pc list %1` on a member").arg(project.cluster),
             QString::fromUtf8(output->out + output->err).trimmed());
     return proof;
 }

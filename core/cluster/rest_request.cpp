@@ -42,7 +42,7 @@ Command restCommand(const RestAddress &address, const RestRequest &request)
         .as({})
         .withSecretInput(Secret(requestText(address, request)))
         .within(request.limit)
-        .shownAs(ClusterText::tr("%1 %2 of %3:%4")
+        .shownAs(ClusterText::tr("%1 %2 on %3:%4")
                      .arg(request.method, request.path + body, address.host, QString::number(address.port)));
 }
 
@@ -53,8 +53,8 @@ Result<RestAnswer> ask(const RestAddress &address, const RestRequest &request, T
     if (!output)
         return fail(output.error());
     if (output->status != 0 || output->out.isEmpty())
-        return fail(ErrorKind::Connect, ClusterText::tr("Patroni does not answer: %1").arg(command.label()),
-                    ClusterText::tr("look at the state of its service on that host"),
+        return fail(ErrorKind::Connect, ClusterText::tr("Patroni is not responding: %1").arg(command.label()),
+                    ClusterText::tr("check the status of the Patroni service on that host"),
                     QString::fromUtf8(output->err).trimmed());
     return parseRestAnswer(output->out);
 }
@@ -67,7 +67,7 @@ Result<RestAnswer> parseRestAnswer(const QByteArray &text)
     bool isNumber = false;
     const int status = words.size() < 2 ? 0 : words.at(1).toInt(&isNumber);
     if (!line.startsWith("HTTP/") || !isNumber)
-        return fail(ErrorKind::Parse, ClusterText::tr("what answers there is no HTTP server"), {},
+        return fail(ErrorKind::Parse, ClusterText::tr("the response is not valid HTTP"), {},
                     QString::fromUtf8(line.left(120)));
     RestAnswer answer{status, {}};
     for (const char *gap : {"\r\n\r\n", "\n\n"}) {

@@ -66,8 +66,8 @@ Result<> addUnits(const Sections &sections, HostFacts &facts)
     facts.timeService = activeTimeService(*known);
     const bool wasAsked = sections.find("units").has_value();
     if (wasAsked && known->isEmpty())
-        return fail(ErrorKind::Parse, FactsText::tr("systemctl does not tell what services there are"),
-                    FactsText::tr("Is the host overloaded, or does systemd hang there? Then run again."),
+        return fail(ErrorKind::Parse, FactsText::tr("could not list the services with systemctl"),
+                    FactsText::tr("Check whether the host is overloaded or systemd is not responding, then try again."),
                     text(sections.body("units-errors")).trimmed());
     for (const QByteArray &entry : entries(sections.body("unit-names"))) {
         const QString name = text(entry);
@@ -77,7 +77,7 @@ Result<> addUnits(const Sections &sections, HostFacts &facts)
             unit = known->constFind(name + QStringLiteral(".service"));
         // It answers for units that do not exist, too: silence is a failure of its own, and must not look like absence.
         if (unit == known->constEnd() && wasAsked)
-            return brokenSection("units", QStringLiteral("systemctl said nothing about %1").arg(name));
+            return brokenSection("units", QStringLiteral("systemctl returned no output for %1").arg(name));
         facts.units.insert(name, unit == known->constEnd() ? UnitFact() : *unit);
     }
     return {};
@@ -132,8 +132,11 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
 
     for (const char *firewall : {"firewall-ufw", "firewall-firewalld", "firewall-nft"}) {
         if (const std::optional<QString> message = noAnswerIn(sections.body(firewall)))
-            return fail(ErrorKind::Parse, FactsText::tr("the firewall does not tell its rules"),
-                        FactsText::tr("Is the host overloaded, or does its firewall hang? Then run again."), *message);
+            return fail(
+                ErrorKind::Parse, FactsText::tr("could not read the firewall rules"),
+                FactsText::tr(
+                    "Check whether the host is overloaded or its firewall service is not responding, then try again."),
+                *message);
     }
     const QByteArrayList mark = entries(sections.body("firewall-mark"));
     if (!mark.isEmpty())

@@ -48,7 +48,7 @@ Command factCommand(const FactRequest &request)
         .within(request.onlyPatroni                 ? limitOfPatroniLook
                 : request.live && !request.recovery ? limitOfLiveLook
                                                     : limit)
-        .shownAs(FactsText::tr("gather facts"));
+        .shownAs(FactsText::tr("collect host information"));
 }
 
 Result<HostFacts> gatherFacts(const QString &host, const FactRequest &request, Transport &transport,
@@ -62,9 +62,10 @@ Result<HostFacts> gatherFacts(const QString &host, const FactRequest &request, T
 
     Result<HostFacts> facts = parseFacts(host, output->out);
     if (!facts && output->status != 0)
-        return fail(ErrorKind::RemoteExit,
-                    FactsText::tr("%1: gathering facts ended with status %2").arg(host).arg(output->status),
-                    facts.error().hint, lastLine(output->err));
+        return fail(
+            ErrorKind::RemoteExit,
+            FactsText::tr("%1: could not collect host information (exit code %2)").arg(host).arg(output->status),
+            facts.error().hint, lastLine(output->err));
     if (!facts) {
         Error error = facts.error();
         error.kind = ErrorKind::RemoteExit;

@@ -39,7 +39,7 @@ Result<QJsonDocument> parse(const QByteArray &section, const QByteArray &json)
     QJsonParseError error;
     const QJsonDocument document = QJsonDocument::fromJson(withBigIntegersQuoted(json), &error);
     if (error.error != QJsonParseError::NoError)
-        return brokenSection(section, QStringLiteral("no JSON (%1)").arg(error.errorString()),
+        return brokenSection(section, QStringLiteral("invalid JSON (%1)").arg(error.errorString()),
                              json.mid(std::max(0, error.offset - 100)));
     return document;
 }
@@ -79,7 +79,7 @@ Result<QJsonObject> parseJsonObject(const QByteArray &section, const QByteArray 
     if (!document)
         return fail(document.error());
     if (!document->isObject())
-        return brokenSection(section, QStringLiteral("JSON, but no object"), json);
+        return brokenSection(section, QStringLiteral("expected a JSON object"), json);
     return document->object();
 }
 
@@ -89,7 +89,7 @@ Result<QJsonArray> parseJsonArray(const QByteArray &section, const QByteArray &j
     if (!document)
         return fail(document.error());
     if (!document->isArray())
-        return brokenSection(section, QStringLiteral("JSON, but no list"), json);
+        return brokenSection(section, QStringLiteral("expected a JSON array"), json);
     return document->array();
 }
 

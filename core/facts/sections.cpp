@@ -14,16 +14,19 @@ Result<Sections> Sections::split(const QByteArray &output)
 {
     const qsizetype start = output.indexOf(opening);
     if (start < 0)
-        return fail(ErrorKind::Parse, FactsText::tr("the fact script did not start"),
-                    FactsText::tr("Log in by hand and run `sudo sh -s`: it should wait for input and print nothing."),
+        return fail(ErrorKind::Parse, FactsText::tr("the script that collects host information did not start"),
+                    FactsText::tr("Log in manually and run `sudo sh -s`. It should wait for input and print nothing."),
                     text(output.right(200)).trimmed());
     const qsizetype markStart = start + opening.size();
     const qsizetype markEnd = output.indexOf('\n', markStart);
     const QByteArray mark = markEnd < 0 ? QByteArray() : output.mid(markStart, markEnd - markStart).trimmed();
     QByteArray name; // of the last section: its bytes may be those of a file with passwords
     const auto cut = [&name] {
-        return fail(ErrorKind::Parse, FactsText::tr("the output of the fact script is cut off"),
-                    FactsText::tr("Try again; when it stays so, the host ended the script."), text(name));
+        return fail(
+            ErrorKind::Parse, FactsText::tr("the host information is truncated"),
+            FactsText::tr(
+                "Try again. If the error persists, the host is terminating the script that collects the information."),
+            text(name));
     };
     if (mark.isEmpty())
         return cut();
@@ -69,8 +72,9 @@ std::vector<QByteArray> Sections::all(const QByteArray &name) const
 
 tl::unexpected<Error> brokenSection(const QByteArray &section, const QString &why, const QByteArray &evidence)
 {
-    return fail(ErrorKind::Parse, QStringLiteral("section \"%1\" of the fact script: %2").arg(text(section), why), {},
-                text(evidence.left(200)).trimmed());
+    return fail(ErrorKind::Parse,
+                QStringLiteral("could not parse section \"%1\" of the host information: %2").arg(text(section), why),
+                {}, text(evidence.left(200)).trimmed());
 }
 
 QByteArrayList entries(const QByteArray &body)

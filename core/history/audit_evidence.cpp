@@ -35,16 +35,16 @@ QString kindOfRun(const RunSummary &run)
         if (phase.name == u"update" || phase.name == u"extensions" || phase.name == u"lists")
             return HistoryText::tr("Update");
         if (phase.name == u"old-server" || phase.name == u"take-over")
-            return HistoryText::tr("Take-over");
+            return HistoryText::tr("Adoption");
         if (phase.name == u"leave" || phase.name == u"give-back")
-            return HistoryText::tr("Undoing the take-over");
+            return HistoryText::tr("Undo adoption");
     }
     return HistoryText::tr("Deployment");
 }
 
 JournalEntry entryOfRun(const RunSummary &run, const QString &who)
 {
-    const QString outcome = !run.outcome                           ? HistoryText::tr("its end is not in the journal")
+    const QString outcome = !run.outcome                           ? HistoryText::tr("no result in the run log")
                             : run.outcome == RunOutcome::Succeeded ? HistoryText::tr("done")
                             : run.outcome == RunOutcome::Failed    ? HistoryText::tr("failed")
                                                                    : HistoryText::tr("stopped");
@@ -73,7 +73,7 @@ void addRuns(AuditEvidence &evidence, const QString &folder)
         if (!journal)
             evidence.journalLacks << journal.error().what;
         else if (const RunSummary run = summarize(journal->events); run.started == 0)
-            evidence.journalLacks << HistoryText::tr("The journal %1 tells of no run").arg(path);
+            evidence.journalLacks << HistoryText::tr("Run log %1 does not contain a run").arg(path);
         else
             evidence.journal.push_back(entryOfRun(run, file.owner()));
     }

@@ -12,8 +12,8 @@ ReportSection askedFor(const AuditEvidence &evidence, const QString &title, bool
 {
     ReportSection section{
         title,
-        {HistoryText::tr("When"), HistoryText::tr("Who"), HistoryText::tr("What"), HistoryText::tr("Outcome")},
-        HistoryText::tr("This computer’s journal has none in this period.")};
+        {HistoryText::tr("When"), HistoryText::tr("User"), HistoryText::tr("What"), HistoryText::tr("Outcome")},
+        HistoryText::tr("No entries in this computer’s event history for this period.")};
     section.lacks = evidence.journalLacks;
     for (const JournalEntry &entry : evidence.journal) {
         if (entry.kind != JournalEntry::Kind::Asked)
@@ -23,7 +23,7 @@ ReportSection askedFor(const AuditEvidence &evidence, const QString &title, bool
             section.rows << QStringList{timeText(entry.from), orUnknown(entry.who), what, entry.outcome};
         else if (entry.who.isEmpty())
             section.lacks << HistoryText::tr(
-                "Entries of an earlier Howdah do not say whether they were restores: see who did what.");
+                "Entries written by earlier Howdah versions do not identify restores. See the Operations section.");
     }
     section.lacks.removeDuplicates();
     return section;
@@ -34,25 +34,27 @@ ReportSection askedFor(const AuditEvidence &evidence, const QString &title, bool
 ReportSection backups(const AuditEvidence &evidence, const ClusterStatus &status)
 {
     ReportSection section{HistoryText::tr("Backups"),
-                          {HistoryText::tr("Ended"), HistoryText::tr("Backup"), HistoryText::tr("Type"),
-                           HistoryText::tr("Database"), HistoryText::tr("Stored"), HistoryText::tr("Damaged pages")},
-                          HistoryText::tr("The repository has none.")};
+                          {HistoryText::tr("Finished"), HistoryText::tr("Backup"), HistoryText::tr("Type"),
+                           HistoryText::tr("Database"), HistoryText::tr("Stored"), HistoryText::tr("Corrupt pages")},
+                          HistoryText::tr("The repository contains no backups.")};
     const BackupSettings &wanted = evidence.project.backup;
     if (wanted.type == RepositoryType::None) {
-        section.none = HistoryText::tr("The project has no backups.");
+        section.none = HistoryText::tr("Backups are not configured in the project.");
         return section;
     }
     const QString place = wanted.type == RepositoryType::S3
                               ? QStringLiteral("s3://%1%2").arg(wanted.s3.bucket, wanted.path)
                               : wanted.path;
     section.notes << (wanted.encrypt
-                          ? HistoryText::tr("By the project: in %1, encrypted; days kept: %2.")
-                          : HistoryText::tr("By the project: in %1, not encrypted by pgBackRest; days kept: %2."))
+                          ? HistoryText::tr("Configured repository: %1, encrypted; retention in days: %2.")
+                          : HistoryText::tr(
+                              "Configured repository: %1, not encrypted by pgBackRest; retention in days: %2."))
                          .arg(place, QString::number(wanted.retainDays));
     if (!status.repositoryRead)
-        section.lacks << HistoryText::tr("The repository could not be read. %1").arg(status.repositoryFault);
+        section.lacks << HistoryText::tr("Could not read the repository. %1").arg(status.repositoryFault);
     if (const Restorable reach = restorable(status, evidence.facts); reach.since.isValid())
-        section.notes << HistoryText::tr("By the repository’s list a restore reaches from %1 to %2.")
+        section.notes << HistoryText::tr(
+                             "According to the repository, point-in-time recovery is possible from %1 to %2.")
                              .arg(timeText(reach.since), timeText(reach.until));
     for (const BackupStatus &backup : status.backups)
         section.rows << QStringList{timeText(QDateTime::fromSecsSinceEpoch(backup.stopped)),
@@ -66,22 +68,22 @@ ReportSection backups(const AuditEvidence &evidence, const ClusterStatus &status
 
 ReportSection restores(const AuditEvidence &evidence)
 {
-    return askedFor(evidence, HistoryText::tr("Restores tried"), true);
+    return askedFor(evidence, HistoryText::tr("Restore attempts"), true);
 }
 
 ReportSection leaders(const AuditEvidence &evidence)
 {
     ReportSection section{
-        HistoryText::tr("Changes of leader"),
-        {HistoryText::tr("When"), HistoryText::tr("New leader"), HistoryText::tr("Timeline that ended")},
-        HistoryText::tr("Patroni’s history has none in this period.")};
+        HistoryText::tr("Leader changes"),
+        {HistoryText::tr("When"), HistoryText::tr("New leader"), HistoryText::tr("Previous timeline")},
+        HistoryText::tr("No leader changes in Patroni’s history for this period.")};
     std::optional<QJsonArray> history;
     for (const HostFacts &host : evidence.facts) {
         if (host.patroniHistory && (!history || host.patroniHistory->size() > history->size()))
             history = host.patroniHistory;
     }
     if (!history)
-        section.lacks << HistoryText::tr("No member told Patroni’s history.");
+        section.lacks << HistoryText::tr("Could not read Patroni’s history from any member.");
     for (const TimelineEnd &end : timelineEnds(history.value_or(QJsonArray()))) {
         if (!end.when.isValid() || end.when >= evidence.since)
             section.rows << QStringList{timeText(end.when), orUnknown(end.newLeader), QString::number(end.timeline)};
@@ -92,17 +94,18 @@ ReportSection leaders(const AuditEvidence &evidence)
 ReportSection problems(const AuditEvidence &evidence)
 {
     constexpr qsizetype most = 200; // a link that flaps raises one every minute
-    ReportSection section{HistoryText::tr("Problems seen"),
+    ReportSection section{HistoryText::tr("Recorded problems"),
                           {HistoryText::tr("When"), HistoryText::tr("What")},
-                          HistoryText::tr("This computer’s journal has none in this period.")};
-    section.notes << HistoryText::tr("Only while Monitor was open on this computer: of other times this says nothing.");
+                          HistoryText::tr("No entries in this computer’s event history for this period.")};
+    section.notes << HistoryText::tr(
+        "Problems are recorded only while Monitor is open on this computer. Other periods are not covered.");
     section.lacks = evidence.journalLacks;
     for (const JournalEntry &entry : evidence.journal) {
         if (entry.kind == JournalEntry::Kind::Raised)
             section.rows << QStringList{timeText(entry.from), entry.what};
     }
     if (section.rows.size() > most) {
-        section.lacks << HistoryText::tr("These are the last %1 of %2.").arg(most).arg(section.rows.size());
+        section.lacks << HistoryText::tr("Showing the last %1 of %2 entries.").arg(most).arg(section.rows.size());
         section.rows = section.rows.last(most);
     }
     return section;
@@ -110,9 +113,10 @@ ReportSection problems(const AuditEvidence &evidence)
 
 ReportSection operations(const AuditEvidence &evidence)
 {
-    ReportSection section = askedFor(evidence, HistoryText::tr("Who did what"), false);
-    section.notes << HistoryText::tr("From the journals of this account on this computer, which it can change. What "
-                                     "was done from elsewhere, or on the hosts by hand, is not in them.");
+    ReportSection section = askedFor(evidence, HistoryText::tr("Operations"), false);
+    section.notes << HistoryText::tr(
+        "Source: the event history and run logs of this user account on this computer, which the account can modify. "
+        "Operations run from elsewhere or manually on the hosts are not included.");
     return section;
 }
 

@@ -49,7 +49,7 @@ ReportSection members(const AuditEvidence &evidence, const ClusterStatus &status
 {
     ReportSection section{HistoryText::tr("Members"),
                           {HistoryText::tr("Member"), HistoryText::tr("Address"), HistoryText::tr("Role"),
-                           HistoryText::tr("State"), HistoryText::tr("Timeline"), HistoryText::tr("Behind"),
+                           HistoryText::tr("State"), HistoryText::tr("Timeline"), HistoryText::tr("Lag"),
                            HistoryText::tr("Started")}};
     for (const MemberStatus &member : status.members) {
         const QString behind = member.behind() ? bytesText(*member.behind()) : unknown();
@@ -87,17 +87,18 @@ ReportSection versions(const AuditEvidence &evidence)
             add(QStringLiteral("HAProxy"), facts.installed.value(QStringLiteral("haproxy")));
     }
     return {HistoryText::tr("Versions"),
-            {HistoryText::tr("Of"), HistoryText::tr("Version"), HistoryText::tr("Hosts")},
+            {HistoryText::tr("Component"), HistoryText::tr("Version"), HistoryText::tr("Hosts")},
             {},
             rowsOf(spread, {}),
-            {HistoryText::tr("PostgreSQL, Patroni and etcd as they run; the others as they are installed.")}};
+            {HistoryText::tr("The running version is shown for PostgreSQL, Patroni and etcd, and the installed version "
+                             "for the other components.")}};
 }
 
 ReportSection certificates(const AuditEvidence &evidence)
 {
     ReportSection section{HistoryText::tr("Certificates"),
                           {HistoryText::tr("File"), HistoryText::tr("Valid until"), HistoryText::tr("Hosts")},
-                          HistoryText::tr("Howdah has laid down none.")};
+                          HistoryText::tr("Howdah has not installed any certificates.")};
     Spread spread;
     for (const HostFacts &host : evidence.facts) {
         for (auto file = host.files.begin(); file != host.files.end(); ++file) {
@@ -105,21 +106,22 @@ ReportSection certificates(const AuditEvidence &evidence)
                 || (file->kind == FileKind::Absent && !evidence.project.security.tls))
                 continue;
             const Result<CertificateInfo> info = readCertificate(file->content.value_or(Secret()));
-            spread[file.key()][info ? timeText(info->until) : HistoryText::tr("missing, or not readable")] << host.host;
+            spread[file.key()][info ? timeText(info->until) : HistoryText::tr("missing or unreadable")] << host.host;
         }
     }
     section.rows = rowsOf(spread, {});
     if (!evidence.failures.isEmpty())
-        section.lacks << HistoryText::tr("Not read on %1.").arg(evidence.failures.keys().join(QStringLiteral(", ")));
+        section.lacks
+            << HistoryText::tr("Could not be read on %1.").arg(evidence.failures.keys().join(QStringLiteral(", ")));
     return section;
 }
 
 ReportSection settings(const AuditEvidence &evidence)
 {
-    ReportSection section{HistoryText::tr("Settings of PostgreSQL"),
-                          {HistoryText::tr("Parameter"), HistoryText::tr("In force"), HistoryText::tr("Members")}};
-    section.notes << HistoryText::tr("Those that a file or Patroni sets, and those of safety and logging. Texts that "
-                                     "may hold a secret are not shown.");
+    ReportSection section{HistoryText::tr("PostgreSQL settings"),
+                          {HistoryText::tr("Parameter"), HistoryText::tr("Current value"), HistoryText::tr("Members")}};
+    section.notes << HistoryText::tr("Lists the settings that are set in a file or by Patroni, and those related to "
+                                     "safety and logging. Values that may contain a secret are not shown.");
     Spread spread;
     QStringList all;
     QStringList unread;
@@ -138,7 +140,7 @@ ReportSection settings(const AuditEvidence &evidence)
     }
     section.rows = rowsOf(spread, all);
     if (!unread.isEmpty())
-        section.lacks << HistoryText::tr("Not read on %1.").arg(unread.join(QStringLiteral(", ")));
+        section.lacks << HistoryText::tr("Could not be read on %1.").arg(unread.join(QStringLiteral(", ")));
     return section;
 }
 

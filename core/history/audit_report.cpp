@@ -26,8 +26,8 @@ namespace {
 QString replicationText(SynchronousMode mode)
 {
     switch (mode) {
-    case SynchronousMode::On: return HistoryText::tr("synchronous, while there is a replica");
-    case SynchronousMode::Strict: return HistoryText::tr("strictly synchronous");
+    case SynchronousMode::On: return HistoryText::tr("synchronous while a replica is available");
+    case SynchronousMode::Strict: return HistoryText::tr("synchronous (strict)");
     case SynchronousMode::Off: break;
     }
     return HistoryText::tr("asynchronous");
@@ -44,20 +44,19 @@ ReportSection summarySection(const AuditEvidence &evidence, const ClusterStatus 
     const auto told = [](bool isTold, const QString &text) { return isTold ? text : audit::unknown(); };
     ReportSection section{HistoryText::tr("Summary")};
     section.rows = {
-        {HistoryText::tr("State"), told(!facts.isEmpty(), isHealthy(status, alerts) ? HistoryText::tr("healthy")
-                                                                                    : HistoryText::tr("not healthy"))},
-        {HistoryText::tr("Leader"),
-         status.leader.isEmpty() ? told(isListed, HistoryText::tr("nobody")) : status.leader},
+        {HistoryText::tr("State"),
+         told(!facts.isEmpty(), isHealthy(status, alerts) ? HistoryText::tr("healthy") : HistoryText::tr("unhealthy"))},
+        {HistoryText::tr("Leader"), status.leader.isEmpty() ? told(isListed, HistoryText::tr("none")) : status.leader},
         {HistoryText::tr("Automatic failover"),
          told(isListed, status.paused ? HistoryText::tr("paused") : HistoryText::tr("on"))},
         {HistoryText::tr("Replication"), told(isConfigured, replicationText(status.patroni.synchronousMode))},
         {QStringLiteral("etcd"),
          told(status.etcd.reached() > 0,
-              HistoryText::tr("%1 of %2 voters seen healthy").arg(status.etcdHealthy).arg(status.etcdVoters))},
+              HistoryText::tr("%1 of %2 members healthy").arg(status.etcdHealthy).arg(status.etcdVoters))},
         {HistoryText::tr("Period"),
          HistoryText::tr("%1 to %2").arg(audit::timeText(evidence.since), audit::timeText(evidence.now))}};
     for (auto failure = evidence.failures.begin(); failure != evidence.failures.end(); ++failure)
-        section.lacks << HistoryText::tr("%1 did not answer: %2").arg(failure.key(), failure->what);
+        section.lacks << HistoryText::tr("%1 did not respond: %2").arg(failure.key(), failure->what);
     return section;
 }
 
@@ -74,9 +73,9 @@ QString levelText(AlertLevel level)
 
 ReportSection alertSection(const std::vector<Alert> &alerts)
 {
-    ReportSection section{HistoryText::tr("Alerts now"),
+    ReportSection section{HistoryText::tr("Current alerts"),
                           {HistoryText::tr("Level"), HistoryText::tr("What"), HistoryText::tr("What to do")},
-                          HistoryText::tr("There are none.")};
+                          HistoryText::tr("No alerts.")};
     for (const Alert &alert : alerts)
         section.rows << QStringList{levelText(alert.level), alert.what, alert.next};
     return section;
@@ -97,10 +96,11 @@ AuditReport auditReport(const AuditEvidence &evidence)
     std::vector<Alert> alerts = alertsOf({evidence.project, status, evidence.facts, evidence.failures, evidence.now});
     for (Alert &alert : alerts) {
         if (alert.kind == AlertKind::Setting || alert.kind == AlertKind::PendingRestart)
-            alert.what = HistoryText::tr("On %1 settings are not in force as the cluster has them.").arg(alert.host);
+            alert.what =
+                HistoryText::tr("The settings in effect on %1 differ from the cluster configuration.").arg(alert.host);
     }
-    AuditReport report{HistoryText::tr("Report on the cluster %1").arg(evidence.project.cluster),
-                       HistoryText::tr("Made with Howdah at %1 by %2. All times are UTC.")
+    AuditReport report{HistoryText::tr("Report for cluster %1").arg(evidence.project.cluster),
+                       HistoryText::tr("Generated with Howdah at %1 by %2. All times are UTC.")
                            .arg(audit::timeText(evidence.now), evidence.who),
                        {summarySection(evidence, status, alerts), alertSection(alerts),
                         audit::members(evidence, status), audit::versions(evidence), audit::certificates(evidence),

@@ -23,7 +23,7 @@ constexpr qint64 valuesAt = 6;
 constexpr qint64 checksumAt = valuesAt + sizeof(float) * allFigures.size();
 constexpr qint64 placeBytes = checksumAt + 2;
 static_assert(ringSteps.size() * ringPlaces * placeBytes == HistoryFile::mostBytes,
-              "another form needs another file name");
+              "a different file format requires a different file name");
 
 QByteArray packed(const Reading &reading)
 {
@@ -95,8 +95,8 @@ Result<> HistoryFile::add(const std::vector<Reading> &readings) const
     }
     if (!isKept)
         return fail(ErrorKind::Io,
-                    HistoryText::tr("The history %1 could not be written: %2").arg(path_, file.errorString()),
-                    HistoryText::tr("see to the room and the rights in its folder"));
+                    HistoryText::tr("Could not write history file %1: %2").arg(path_, file.errorString()),
+                    HistoryText::tr("check the free space and permissions of its directory"));
     return {};
 }
 
@@ -112,9 +112,8 @@ Result<std::vector<Reading>> HistoryFile::read(qint64 since, qint64 step) const
     const bool isOpen = file.open(QIODevice::ReadOnly) && file.seek(placeOf(ring, 0));
     const QByteArray places = isOpen ? file.read(ringPlaces * placeBytes) : QByteArray();
     if (file.error() != QFile::NoError)
-        return fail(ErrorKind::Io,
-                    HistoryText::tr("The history %1 could not be read: %2").arg(path_, file.errorString()),
-                    HistoryText::tr("see to its rights, or remove it: it is begun anew"));
+        return fail(ErrorKind::Io, HistoryText::tr("Could not read history file %1: %2").arg(path_, file.errorString()),
+                    HistoryText::tr("check the file’s permissions, or delete it to start a new history"));
     for (qint64 at = 0; at + placeBytes <= places.size(); at += placeBytes) {
         if (const std::optional<Reading> reading = unpacked({places.data() + at, placeBytes}, since))
             readings.push_back(*reading);

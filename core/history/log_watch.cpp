@@ -27,8 +27,8 @@ Result<> runJournalctl(Transport &transport, const QString &host, const Command 
     if (!done)
         return fail(done.error());
     if (done->status != goodEnd)
-        return fail(ErrorKind::RemoteExit, HistoryText::tr("The journal of %1 could not be read").arg(host),
-                    HistoryText::tr("try journalctl on that host"), printable(QString::fromUtf8(done->err.left(300))));
+        return fail(ErrorKind::RemoteExit, HistoryText::tr("Could not read the systemd journal on %1").arg(host),
+                    HistoryText::tr("run journalctl on that host"), printable(QString::fromUtf8(done->err.left(300))));
     return {};
 }
 

@@ -94,16 +94,17 @@ std::optional<Error> refusalOf(const YamlValue &document, const QString &name)
 {
     const auto has = [&](const char *key) { return document.find(QLatin1String(key)) != nullptr; };
     if (has("howdah"))
-        return errorAt(name, {}, ImportText::tr("this is a project file of Howdah already"),
-                       ImportText::tr("There is nothing to import: howdahctl check %1.").arg(name));
+        return errorAt(name, {}, ImportText::tr("the file is already a Howdah project file"),
+                       ImportText::tr("No import is needed. Run howdahctl check %1.").arg(name));
     if (has("apiVersion") && has("kind"))
-        return errorAt(name, {}, ImportText::tr("this is a manifest of Kubernetes"),
-                       ImportText::tr("A patroni.yml can be read: `patronictl show-config` and `patronictl list` of a "
-                                      "running cluster say the same."));
+        return errorAt(name, {}, ImportText::tr("Kubernetes manifests cannot be imported"),
+                       ImportText::tr("Import a patroni.yml, or the output of `patronictl show-config` and `patronictl "
+                                      "list` from the running cluster."));
     if (has("plugin"))
         return errorAt(
-            name, {}, ImportText::tr("this configures a plugin that asks for the hosts"),
-            ImportText::tr("Write them down first: ansible-inventory -i %1 --list --yaml > inventory.yml.").arg(name));
+            name, {}, ImportText::tr("dynamic inventories (inventory plugins) cannot be imported"),
+            ImportText::tr("Export a static inventory first: ansible-inventory -i %1 --list --yaml > inventory.yml.")
+                .arg(name));
     return std::nullopt;
 }
 
@@ -127,7 +128,7 @@ Result<RecognizedFile> recognize(ForeignFile file)
     // Without quotes YAML takes {{ x }} for a map inside a map, and says so in words that help nobody.
     if (!document && file.text.contains("{{")) {
         Error error = document.error();
-        error.hint = ImportText::tr("An expression of Jinja needs quotes: \"{{ … }}\".");
+        error.hint = ImportText::tr("Quote Jinja expressions: \"{{ … }}\".");
         return fail(error);
     }
     if (!document)

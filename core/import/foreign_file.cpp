@@ -39,11 +39,13 @@ void collect(const QString &folder, QStringList &paths)
 Result<ForeignFile> readForeignFile(const QString &path)
 {
     const auto failed = [&](const QString &cause) {
-        return fail(ErrorKind::Io, ImportText::tr("%1 cannot be read: %2").arg(path, cause));
+        return fail(ErrorKind::Io, ImportText::tr("could not read %1: %2").arg(path, cause));
     };
     if (QFileInfo(path).isDir())
-        return fail(ErrorKind::Io, ImportText::tr("%1 cannot be read: it is a folder").arg(path),
-                    ImportText::tr("Name the inventory in it. Its group_vars and host_vars are found."));
+        return fail(
+            ErrorKind::Io, ImportText::tr("could not read %1: it is a directory").arg(path),
+            ImportText::tr(
+                "Specify the inventory file in that directory. Its group_vars and host_vars are read automatically."));
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return failed(file.errorString());
@@ -51,10 +53,9 @@ Result<ForeignFile> readForeignFile(const QString &path)
     if (file.error() != QFileDevice::NoError)
         return failed(file.errorString());
     if (read.text.size() > yamlSizeLimit)
-        return fail(
-            errorAt(path, {}, ImportText::tr("the file is larger than the limit of %1 bytes").arg(yamlSizeLimit),
-                    ImportText::tr("Is this the right file? Of a large inventory, the groups of the cluster and "
-                                   "their variables are enough.")));
+        return fail(errorAt(path, {}, ImportText::tr("the file exceeds the size limit of %1 bytes").arg(yamlSizeLimit),
+                            ImportText::tr("Check that this is the right file. From a large inventory, only the "
+                                           "cluster's groups and their variables are needed.")));
     return read;
 }
 

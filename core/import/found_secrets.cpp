@@ -82,9 +82,10 @@ QStringList FoundSecrets::notes() const
     QStringList encrypted = encrypted_.values();
     encrypted.sort();
     if (hasLogins_)
-        notes << ImportText::tr("Passwords for SSH and sudo were left out: howdahctl asks for them when it connects.");
+        notes << ImportText::tr(
+            "SSH and sudo passwords were not imported; howdahctl prompts for them when it connects.");
     if (!encrypted_.isEmpty())
-        notes << ImportText::tr("Encrypted with ansible-vault, and left out: %1.")
+        notes << ImportText::tr("Values encrypted with ansible-vault were not imported: %1.")
                      .arg(encrypted.join(QStringLiteral(", ")));
     return notes;
 }

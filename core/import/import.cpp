@@ -76,8 +76,9 @@ Result<Given> byForm(const std::vector<ForeignFile> &files, KeyLedger &keys)
     }
     for (const VariableFile &file : given.variables) {
         if (file.document.kind != YamlValue::Kind::Map)
-            return fail(errorAt(file.name, file.document.position, ImportText::tr("the file is not a map of variables"),
-                                ImportText::tr("Import group_vars/all/vars.yml of the playbook.")));
+            return fail(errorAt(file.name, file.document.position,
+                                ImportText::tr("the file is not a YAML map of variables"),
+                                ImportText::tr("Import the playbook's group_vars/all/vars.yml.")));
     }
     return given;
 }
@@ -86,10 +87,10 @@ Result<QString> fromInventory(const Given &given, const QString &cluster, const 
                               Gathered &gathered)
 {
     if (given.inventories.size() > 1)
-        return fail(
-            errorAt(given.inventories[1].file.name, {},
-                    ImportText::tr("this is a second inventory, besides %1").arg(given.inventories[0].file.name),
-                    ImportText::tr("Import each by itself.")));
+        return fail(errorAt(given.inventories[1].file.name, {},
+                            ImportText::tr("only one inventory can be imported at a time, and %1 is also an inventory")
+                                .arg(given.inventories[0].file.name),
+                            ImportText::tr("Import each inventory separately.")));
     const RecognizedFile &file = given.inventories.front();
     const Result<Inventory> inventory = file.form == FileForm::YamlInventory
                                             ? parseYamlInventory(file.document, file.file.name)
@@ -106,7 +107,7 @@ Result<QString> fromInventory(const Given &given, const QString &cluster, const 
     if (!what)
         return what;
     if (!given.patroni.members.empty())
-        gathered.notes << ImportText::tr("The member list %1 was not imported: the hosts are those of the inventory.")
+        gathered.notes << ImportText::tr("The member list %1 was not imported; the hosts come from the inventory.")
                               .arg(given.patroni.members.front().file);
     QStringList names = given.names + variables.filesRead();
     names.removeDuplicates();
@@ -123,8 +124,9 @@ Result<QString> fromFiles(const Given &given, const QString &cluster, const Vari
         const Result<QString> what = importPatroni(source, gathered);
         return what ? Result<QString>(*what + QLatin1String(": ") + fewOf(given.names)) : what;
     }
-    return fail(ErrorKind::Usage, ImportText::tr("%1: this names no hosts").arg(given.names.join(QStringLiteral(", "))),
-                ImportText::tr("Give the inventory, too: hosts.cfg, pigsty.yml, or a patroni.yml."));
+    return fail(ErrorKind::Usage,
+                ImportText::tr("no hosts were found in %1").arg(given.names.join(QStringLiteral(", "))),
+                ImportText::tr("Also specify a file that lists the hosts: hosts.cfg, pigsty.yml or a patroni.yml."));
 }
 
 /// When the schedule is known.
@@ -134,10 +136,11 @@ void keepAsManyBackups(Gathered &gathered)
     if (gathered.fullBackups <= 0)
         return;
     backup.retainDays = std::min(gathered.fullBackups, 1000) * mostDaysBetween(backup.fullSchedule);
-    gathered.notes << ImportText::tr(
-                          "Full backups were kept by their number (%1); backup.retain_days %2 keeps as many.")
-                          .arg(gathered.fullBackups)
-                          .arg(backup.retainDays);
+    gathered.notes
+        << ImportText::tr(
+               "Retention by number of full backups (%1) was converted to the equivalent backup.retain_days: %2.")
+               .arg(gathered.fullBackups)
+               .arg(backup.retainDays);
 }
 
 } // namespace
@@ -184,9 +187,9 @@ QString leftOutSecrets(const ImportedProject &imported)
 {
     if (imported.secrets.isEmpty())
         return {};
-    return ImportText::tr("Passwords and keys are never in a project, and these were left out: %1. `howdahctl import … "
-                          "--secrets FILE` keeps "
-                          "them; without it Howdah makes new ones, and asks for the keys of the bucket.")
+    return ImportText::tr(
+               "Passwords and keys are never stored in a project, so these were not imported: %1. To keep them, run "
+               "`howdahctl import … --secrets FILE`. Otherwise Howdah generates new ones and prompts for the S3 keys.")
         .arg(imported.secrets.keys().join(QStringLiteral(", ")));
 }
 

@@ -8,7 +8,8 @@ namespace howdah::importing {
 void ImportFaults::add(const QString &file, YamlPosition position, const QString &what, const QString &hint)
 {
     if (answer_ == Answer::LeaveOut) {
-        const QString note = ImportText::tr("%1:%2: %3; it was left out.").arg(file).arg(position.line).arg(what);
+        const QString note =
+            ImportText::tr("%1:%2: %3; the value was not imported.").arg(file).arg(position.line).arg(what);
         if (!notes_.contains(note) && notes_.size() < 50)
             notes_ << note;
     } else if (!error_) {
@@ -20,7 +21,7 @@ void ImportFaults::addExpression(const QString &file, YamlPosition position, con
 {
     if (answer_ == Answer::Stop)
         add(file, position, ImportText::tr("\"%1\" is a Jinja expression").arg(name),
-            ImportText::tr("Howdah puts in plain variables alone; write the value itself."));
+            ImportText::tr("Howdah substitutes only simple variables. Replace the expression with its value."));
     else if (!expressions_.contains(name))
         expressions_ << name;
 }
@@ -29,7 +30,7 @@ QStringList ImportFaults::notes() const
 {
     QStringList all = notes_;
     if (!expressions_.isEmpty())
-        all << ImportText::tr("Left out, as only Ansible can work them out (Jinja): %1.")
+        all << ImportText::tr("Not imported, because only Ansible can evaluate their Jinja expressions: %1.")
                    .arg(expressions_.join(QStringLiteral(", ")));
     return all;
 }

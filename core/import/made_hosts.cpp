@@ -81,8 +81,9 @@ Result<> makeHosts(const InventorySource &source, const HostRoles &roles, NameOf
 {
     const Inventory &inventory = source.inventory;
     if (roles.size() > mostHosts)
-        return fail(errorAt(inventory.file, {}, ImportText::tr("the cluster would have %1 hosts").arg(roles.size()),
-                            ImportText::tr("Put its own hosts into the groups [master], [replica] and [haproxy].")));
+        return fail(
+            errorAt(inventory.file, {}, ImportText::tr("too many hosts for one cluster: %1").arg(roles.size()),
+                    ImportText::tr("List only this cluster's hosts in the groups [master], [replica] and [haproxy].")));
     HostNames names(inventory, roles);
     QStringList renamed;
     for (const auto &[number, runs] : roles) {
@@ -107,7 +108,8 @@ Result<> makeHosts(const InventorySource &source, const HostRoles &roles, NameOf
         gathered.project.hosts.push_back(host);
     }
     if (!renamed.isEmpty())
-        gathered.notes << ImportText::tr("Hosts got names here: %1.").arg(renamed.join(QStringLiteral(", ")));
+        gathered.notes << ImportText::tr("These hosts were renamed (original name in parentheses): %1.")
+                              .arg(renamed.join(QStringLiteral(", ")));
     shareAccess(gathered.project);
     return {};
 }
@@ -130,8 +132,8 @@ void noteTheRest(const InventorySource &source, const HostRoles &roles, const Va
     gathered.notes << gathered.secrets.notes();
     if (!source.variables.vaults().isEmpty())
         gathered.notes << ImportText::tr(
-                              "Encrypted with ansible-vault, and not read: %1. Import a copy from `ansible-vault "
-                              "view`, where it says more than passwords.")
+                              "Files encrypted with ansible-vault were not read: %1. If they contain settings other "
+                              "than passwords, import a copy decrypted with `ansible-vault view`.")
                               .arg(source.variables.vaults().join(QStringLiteral(", ")));
 }
 

@@ -35,10 +35,12 @@ QString clusterNameOf(const QString &given, QStringList &notes)
     const QString plain = given.trimmed().toLower().normalized(QString::NormalizationForm_KD).remove(accents);
     const QString name = QString(plain).replace(foreign, QStringLiteral("_")).remove(leading).left(40);
     if (name.isEmpty())
-        notes.append(ImportText::tr("Give the cluster \"%1\" a name of small letters, digits, _ and -.").arg(given));
+        notes.append(
+            ImportText::tr("\"%1\" is not a valid cluster name. Use lowercase letters, digits, _ and -.").arg(given));
     else if (name != given)
-        notes.append(ImportText::tr("The cluster \"%1\" is named \"%2\" here: lower case, digits, _ and - only.")
-                         .arg(given, name));
+        notes.append(
+            ImportText::tr("Cluster \"%1\" was renamed to \"%2\": only lowercase letters, digits, _ and - are allowed.")
+                .arg(given, name));
     return name;
 }
 

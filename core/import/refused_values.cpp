@@ -57,7 +57,7 @@ void leaveOutRefused(Gathered &gathered)
         if (finding.rule == QLatin1String("parameter-owned"))
             decided << name;
         else if (finding.field.startsWith(parameter) || list != lists.end())
-            gathered.notes << ImportText::tr("Left out of %1: %2. %3")
+            gathered.notes << ImportText::tr("Not imported into %1: %2. %3")
                                   .arg(fieldLabel(finding.field, postgres), finding.text, finding.hint);
         if (finding.field.startsWith(parameter))
             postgres.parameters.remove(name);
@@ -70,7 +70,7 @@ void leaveOutRefused(Gathered &gathered)
     for (const auto &[list, index] : gone)
         list->removeAt(index);
     if (!decided.isEmpty())
-        gathered.notes << ImportText::tr("Parameters that Howdah decides itself were left out: %1.")
+        gathered.notes << ImportText::tr("Parameters managed by Howdah were not imported: %1.")
                               .arg(decided.join(QStringLiteral(", ")));
 }
 

@@ -68,10 +68,9 @@ void takeS3(const RepositoryOptions &options, Gathered &gathered)
         s3.credentials = S3Credentials::InstanceRole;
     s3.caFile = options.value("storage-ca-file");
     if (!s3.caFile.isEmpty())
-        gathered.notes
-            << ImportText::tr(
-                   "backup.s3.ca_file must be a file on this computer: copy %1 from a host, and name the copy.")
-                   .arg(s3.caFile);
+        gathered.notes << ImportText::tr("backup.s3.ca_file must be a file on this computer. Copy %1 from a host and "
+                                         "set the path of the copy.")
+                              .arg(s3.caFile);
     gathered.secrets.keep(QLatin1String(secret_name::s3Key), options.secret("s3-key"));
     gathered.secrets.keep(QLatin1String(secret_name::s3KeySecret), options.secret("s3-key-secret"));
 }
@@ -89,21 +88,20 @@ void takeRepository(const ForeignOptions &given, Gathered &gathered)
     const QString type = options.peek("type").text.toLower();
     const QString path = withoutTrailingSlash(options.peek("path").text);
     const auto without = [&](const QString &why) {
-        gathered.notes
-            << ImportText::tr(
-                   "No backups were carried over: %1. Fill in \"backup\": a bucket, or a mount that all hosts share.")
-                   .arg(why);
+        gathered.notes << ImportText::tr("The backup settings were not imported: %1. In the \"backup\" section, "
+                                         "configure an S3 bucket or a mount shared by all hosts.")
+                              .arg(why);
     };
     if (!options.value("host").isEmpty())
-        return without(ImportText::tr("they lie on a repository host (%1), which Howdah does not have")
-                           .arg(options.value("host")));
+        return without(
+            ImportText::tr("Howdah does not support a dedicated repository host (%1)").arg(options.value("host")));
     if (type == QLatin1String("s3")) {
         backup.type = RepositoryType::S3;
         takeS3(options, gathered);
     } else if (!type.isEmpty() && type != QLatin1String("posix")) {
-        return without(ImportText::tr("Howdah has no repository of the type %1").arg(type));
+        return without(ImportText::tr("Howdah does not support repository type %1").arg(type));
     } else if (onTheHost.contains(path)) {
-        return without(ImportText::tr("each host keeps its own, and they would die with it"));
+        return without(ImportText::tr("the repository is local to each host, so losing a host loses its backups"));
     } else {
         backup.type = RepositoryType::Posix;
     }
@@ -170,8 +168,8 @@ void takeRepositoryFile(const YamlValue &sections, Gathered &gathered)
 void noteMissingBackups(Gathered &gathered)
 {
     if (gathered.project.backup.type == RepositoryType::None)
-        gathered.notes << ImportText::tr("Where backups go stands in pgbackrest.conf: give that as a further file, or "
-                                         "fill in the backup's type, bucket, endpoint and region.");
+        gathered.notes << ImportText::tr("The backup repository is defined in pgbackrest.conf. Add that file to the "
+                                         "import, or set the backup type, bucket, endpoint and region.");
 }
 
 void takeBackupJobs(const std::vector<CronJob> &jobs, Gathered &gathered)
@@ -189,16 +187,16 @@ void takeBackupJobs(const std::vector<CronJob> &jobs, Gathered &gathered)
         const QString cron = job.fields.join(QLatin1Char(' '));
         schedule = calendarOfCron(job.fields).value_or(QString());
         if (schedule.isEmpty()) {
-            gathered.notes
-                << ImportText::tr(
-                       "No calendar event means the same as cron's \"%1\": look at the schedules of \"backup\".")
-                       .arg(cron);
+            gathered.notes << ImportText::tr("The cron schedule \"%1\" has no equivalent systemd calendar event. "
+                                             "Review the schedules in the \"backup\" section.")
+                                  .arg(cron);
             continue;
         }
         job.source.mark();
         if (!job.command.contains(isFull) && !job.command.contains(QLatin1String("diff")))
-            gathered.notes
-                << ImportText::tr("The incremental backup at \"%1\" was imported as a differential backup.").arg(cron);
+            gathered.notes << ImportText::tr(
+                                  "The incremental backup scheduled at \"%1\" was imported as a differential backup.")
+                                  .arg(cron);
     }
 }
 

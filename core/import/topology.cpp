@@ -32,7 +32,7 @@ TopologyText textOf(Topology topology)
     case Topology::ArchiveOnly: return {ImportText::tr("a replica that does not stream"), ordinary};
     case Topology::SharedHost:
         return {ImportText::tr("several instances on one host"),
-                ImportText::tr("Give each member its own host in a copy of the files.")};
+                ImportText::tr("In a copy of the files, assign each member to a separate host.")};
     case Topology::OtherServer:
         return {ImportText::tr("a server other than PostgreSQL"),
                 ImportText::tr("To create a PostgreSQL cluster on these hosts, remove the setting from a copy of the "

@@ -159,8 +159,7 @@ std::optional<bool> ValueReader::flag(const QString &name) const
     if (meant)
         word->mark();
     else if (word)
-        refuse(find(name),
-               ImportText::tr("\"%1\" must be true or false, and \"%2\" was found").arg(path_ + name, word->text));
+        refuse(find(name), ImportText::tr("\"%1\" must be true or false; found \"%2\"").arg(path_ + name, word->text));
     return meant;
 }
 
@@ -177,7 +176,7 @@ std::optional<qint64> ValueReader::number(const QString &name) const
         word->mark();
         return number;
     }
-    refuse(find(name), ImportText::tr("\"%1\" must be a number, and \"%2\" was found").arg(path_ + name, word->text));
+    refuse(find(name), ImportText::tr("\"%1\" must be a number; found \"%2\"").arg(path_ + name, word->text));
     return std::nullopt;
 }
 
@@ -201,7 +200,7 @@ void ValueReader::port(const QString &name, int &into) const
         into = number;
         word->mark();
     } else {
-        refuse(find(name), ImportText::tr("\"%1\" must be a port, and \"%2\" was found").arg(path_ + name, word->text));
+        refuse(find(name), ImportText::tr("\"%1\" must be a port number; found \"%2\"").arg(path_ + name, word->text));
     }
 }
 
@@ -266,7 +265,7 @@ std::vector<ValueReader> ValueReader::maps(const QString &name) const
         refuse(found, ImportText::tr("\"%1\" must be a list").arg(path_ + name));
     for (const YamlValue &item : found.value->items) {
         if (item.kind != YamlValue::Kind::Map && item.kind != YamlValue::Kind::Null)
-            refuse({&item, found.file}, ImportText::tr("\"%1\" must hold maps").arg(path_ + name));
+            refuse({&item, found.file}, ImportText::tr("the items of \"%1\" must be maps").arg(path_ + name));
     }
     return mapsAmong(name);
 }

@@ -55,7 +55,7 @@ Command removeEtcdMembers(const Project &project, const QStringList &peerUrls)
 Command putOldEtcdMemberAside(const Project &project, const QString &data)
 {
     return Command::script(hostScript("rename_etcd_member_data.sh"), {data, project.etcdService()})
-        .shownAs(PlanText::tr("systemctl stop %2; if it is there, mv %1/member %1/member.left-<time>")
+        .shownAs(PlanText::tr("systemctl stop %2; mv %1/member %1/member.left-<time> (if it exists)")
                      .arg(data, project.etcdService()));
 }
 

@@ -60,11 +60,12 @@ std::optional<Error> refusalOfForeign(const Project &project)
 {
     if (!project.isForeign())
         return std::nullopt;
-    return Error{ErrorKind::Blocked,
-                 PlanText::tr("cluster %1 is run by %2, which Howdah did not set up: it is only watched and steered")
-                     .arg(project.cluster, project.patroniUnit()),
-                 PlanText::tr("use the tool that made it; or, while it runs, move it to Howdah: howdahctl adopt HOST…"),
-                 {}};
+    return Error{
+        ErrorKind::Blocked,
+        PlanText::tr("cluster %1 runs under %2, which Howdah did not set up, so Howdah can only monitor and operate it")
+            .arg(project.cluster, project.patroniUnit()),
+        PlanText::tr("use the tool that deployed the cluster, or adopt the running cluster with howdahctl adopt HOST…"),
+        {}};
 }
 
 std::optional<PlanContext> learnContext(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs,
@@ -77,10 +78,11 @@ std::optional<PlanContext> learnContext(const Project &project, const ClusterFac
     PlanContext context{project, facts, inputs, {}, ClusterPaths(project.cluster), false, nullptr};
     for (const Host &host : project.hosts) {
         if (!facts.contains(host.name)) {
-            builder.refuse(Error{ErrorKind::Blocked,
-                                 PlanText::tr("nothing is known of %1, so nothing can be planned").arg(host.name),
-                                 PlanText::tr("make it reachable, or take it out of the project"),
-                                 {}});
+            builder.refuse(
+                Error{ErrorKind::Blocked,
+                      PlanText::tr("cannot create a plan: no information could be collected from %1").arg(host.name),
+                      PlanText::tr("make the host reachable, or remove it from the project"),
+                      {}});
             continue;
         }
         Result<Platform> platform = platformFor(project, facts[host.name].os);

@@ -26,13 +26,13 @@ Result<std::vector<CarriedFile>> readPackageFolder(const QString &folder)
         QFile file(it.next());
         if (!file.open(QIODevice::ReadOnly))
             return fail(ErrorKind::Io,
-                        PlanText::tr("%1, named by packages.folder, has a file that cannot be read, %2: %3")
+                        PlanText::tr("could not read file %2 in %1 (packages.folder): %3")
                             .arg(folder, it.fileName(), file.errorString()),
-                        PlanText::tr("let your account read it"));
+                        PlanText::tr("give your account read access to the file"));
         total += file.size();
         if (total > folderLimit)
             return fail(ErrorKind::Io,
-                        PlanText::tr("the packages in %1, named by packages.folder, are larger than the limit of %2")
+                        PlanText::tr("the packages in %1 (packages.folder) exceed the size limit of %2")
                             .arg(folder, bytesText(folderLimit)),
                         PlanText::tr("remove the packages that the hosts do not need"));
         const Result<QByteArray> content = readWholeFile(file, folderLimit);
@@ -49,14 +49,15 @@ Result<std::vector<CarriedFile>> readPackageFolder(const QString &folder)
                            [&](const CarriedFile &file) { return file.name.endsWith(QLatin1String(end)); });
     };
     if (!has(".deb") && !has(".rpm"))
-        return fail(ErrorKind::Io, PlanText::tr("%1, named by packages.folder, has no packages").arg(folder),
-                    PlanText::tr("put the .deb or .rpm files of all packages there, with those that they need"));
+        return fail(ErrorKind::Io, PlanText::tr("%1 (packages.folder) contains no packages").arg(folder),
+                    PlanText::tr("put the .deb or .rpm files of all packages and their dependencies in that folder"));
     const bool hasIndex = std::any_of(files.begin(), files.end(), [](const CarriedFile &file) {
         return file.name == QLatin1String("repodata/repomd.xml");
     });
     if (has(".rpm") && !hasIndex)
-        return fail(ErrorKind::Io, PlanText::tr("%1, named by packages.folder, has rpms without an index").arg(folder),
-                    PlanText::tr("make it on a host with dnf: createrepo_c %1").arg(folder));
+        return fail(ErrorKind::Io,
+                    PlanText::tr("%1 (packages.folder) contains RPM files but no repository metadata").arg(folder),
+                    PlanText::tr("create the metadata on a host with dnf: createrepo_c %1").arg(folder));
     return files;
 }
 

@@ -38,8 +38,8 @@ Result<QByteArray> readNamed(const QString &fileName, const char *field)
     if (!file.open(QIODevice::ReadOnly))
         return fail(
             ErrorKind::Io,
-            PlanText::tr("%1, named by %2, cannot be read: %3").arg(fileName, QLatin1String(field), file.errorString()),
-            PlanText::tr("correct %1, or put the file there").arg(QLatin1String(field)));
+            PlanText::tr("could not read file %1 (%2): %3").arg(fileName, QLatin1String(field), file.errorString()),
+            PlanText::tr("correct %1, or put the file at that path").arg(QLatin1String(field)));
     return readWholeFile(file);
 }
 
@@ -53,12 +53,14 @@ void refuseMixedVersions(const PlanContext &context, PlanBuilder &builder)
         if (own != first)
             builder.refuse(Error{
                 ErrorKind::Blocked,
-                PlanText::tr("%1 would run PostgreSQL %2 and %3 PostgreSQL %4; members of a cluster run one version")
+                PlanText::tr(
+                    "%1 would run PostgreSQL %2, but %3 would run PostgreSQL %4; all members must run the same version")
                     .arg(members.front()->name)
                     .arg(first)
                     .arg(member->name)
                     .arg(own),
-                PlanText::tr("take hosts of one release, or set packages.source to pgdg and postgres.version"),
+                PlanText::tr(
+                    "use the same OS release on all members, or set packages.source to pgdg and set postgres.version"),
                 {}});
     }
 }
@@ -85,13 +87,13 @@ void refuseMixedSorting(const PlanContext &context, PlanBuilder &builder)
         const QString &expected = context.factsOf(*model).libc;
         if (libc.isEmpty() || expected.isEmpty() || libc == expected || !isNewMember(context, *member))
             continue;
-        builder.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("%1 has %2 and %3 has %4, which sort texts of %5 differently: after a switchover, "
-                               "indexes would miss rows that are there")
-                      .arg(model->name, expected, member->name, libc, context.project.postgres.locale),
-                  PlanText::tr("take hosts of one release; a new cluster can also have postgres.locale: C.UTF-8"),
-                  {}});
+        builder.refuse(Error{ErrorKind::Blocked,
+                             PlanText::tr("%1 has %2 and %3 has %4, whose collations for %5 differ; after a "
+                                          "switchover, index scans could miss existing rows")
+                                 .arg(model->name, expected, member->name, libc, context.project.postgres.locale),
+                             PlanText::tr("use the same OS release on all members; for a new cluster, you can set "
+                                          "postgres.locale to C.UTF-8 instead"),
+                             {}});
     }
 }
 

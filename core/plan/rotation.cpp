@@ -16,14 +16,15 @@ Result<QStringList> secretsToRotate(const Project &project, const QStringList &n
         known << secret.name;
     for (const QString &name : names) {
         if (name == QLatin1String(secret_name::repositoryCipher))
-            return fail(ErrorKind::Usage, PlanText::tr("the passphrase of the backups cannot be changed"),
-                        PlanText::tr("what is in the repository can only be read with it. Set another backup.path, "
-                                     "where new backups begin, and write a new passphrase into the secrets"));
+            return fail(
+                ErrorKind::Usage, PlanText::tr("the passphrase of the backup repository cannot be changed"),
+                PlanText::tr("the existing backups can only be read with the current passphrase. To start a new "
+                             "repository, set a different backup.path and store a new passphrase in the secrets"));
         if (known.contains(name))
             continue;
         const QString near = nearestWord(name, known);
-        return fail(ErrorKind::Usage, PlanText::tr("cluster %1 has no secret called \"%2\"").arg(project.cluster, name),
-                    near.isEmpty() ? PlanText::tr("it has %1").arg(known.join(QStringLiteral(", ")))
+        return fail(ErrorKind::Usage, PlanText::tr("cluster %1 has no secret named \"%2\"").arg(project.cluster, name),
+                    near.isEmpty() ? PlanText::tr("available secrets: %1").arg(known.join(QStringLiteral(", ")))
                                    : PlanText::tr("did you mean \"%1\"?").arg(near));
     }
     return names;

@@ -27,35 +27,39 @@ void checkClock(const HostFacts &facts, const HostFacts &reference, PreflightIte
 {
     const qint64 apart = facts.clockSkew - reference.clockSkew;
     const QString hint = facts.timeService.isEmpty()
-                             ? PreflightText::tr("set the clock, and let a time service keep it (os.time_sync)")
-                             : PreflightText::tr("see why %1 does not keep it: timedatectl").arg(facts.timeService);
-    const QString text = PreflightText::tr("clock is %1 %2 %3's").arg(seconds(apart), direction(apart), reference.host);
+                             ? PreflightText::tr("correct the clock and enable time synchronization (os.time_sync)")
+                             : PreflightText::tr("run timedatectl to find out why %1 is not synchronizing the clock")
+                                   .arg(facts.timeService);
+    const QString text =
+        PreflightText::tr("clock is %1 %2 the clock on %3").arg(seconds(apart), direction(apart), reference.host);
     if (std::llabs(apart) > worthAWarning)
         items.add({facts.host, reference.host, QStringLiteral("clock"),
                    std::llabs(apart) > harmful ? Verdict::Problem : Verdict::Warning, text, hint});
     else if (std::llabs(facts.clockSkew) > worthAWarning)
         items.ok(facts.host, "clock",
-                 PreflightText::tr("clock agrees with the other hosts (%1 %2 this computer's)")
+                 PreflightText::tr("clock is in sync with the other hosts (%1 %2 this computer)")
                      .arg(seconds(facts.clockSkew), direction(facts.clockSkew)));
     else
-        items.ok(facts.host, "clock", PreflightText::tr("clock agrees with the other hosts"));
+        items.ok(facts.host, "clock", PreflightText::tr("clock is in sync with the other hosts"));
 }
 
 void checkTimeService(const Project &project, const HostFacts &facts, PreflightItems &items)
 {
     if (facts.container)
-        items.ok(facts.host, "time-service", PreflightText::tr("a container: its machine keeps the clock"));
+        items.ok(facts.host, "time-service",
+                 PreflightText::tr("runs in a container, which uses the clock of its host machine"));
     else if (facts.timeService.isEmpty() && project.os.timeSync)
-        items.ok(facts.host, "time-service", PreflightText::tr("no time service yet; the deployment installs one"));
+        items.ok(facts.host, "time-service",
+                 PreflightText::tr("no time synchronization service yet; the deployment will install one"));
     else if (facts.timeService.isEmpty())
-        items.warning(facts.host, "time-service", PreflightText::tr("nothing keeps the clock right"),
-                      PreflightText::tr("set os.time_sync, or run a time service of your own"));
+        items.warning(facts.host, "time-service", PreflightText::tr("no time synchronization service is running"),
+                      PreflightText::tr("enable os.time_sync, or run your own NTP service"));
     else if (!facts.timeSynchronized)
         items.warning(facts.host, "time-service",
-                      PreflightText::tr("%1 runs and has not synchronized the clock").arg(facts.timeService),
-                      PreflightText::tr("can it reach its servers? UDP port 123"));
+                      PreflightText::tr("%1 is running but has not synchronized the clock").arg(facts.timeService),
+                      PreflightText::tr("check that the host can reach its NTP servers (UDP port 123)"));
     else
-        items.ok(facts.host, "time-service", PreflightText::tr("%1 keeps the clock").arg(facts.timeService));
+        items.ok(facts.host, "time-service", PreflightText::tr("clock is synchronized by %1").arg(facts.timeService));
 }
 
 } // namespace

@@ -10,8 +10,8 @@ QString hintFor(const Error &error)
 {
     if (!error.hint.isEmpty())
         return error.hint;
-    return error.kind == ErrorKind::Auth ? PreflightText::tr("the login must be allowed to run every command with sudo")
-                                         : PreflightText::tr("howdahctl ping tries the login alone");
+    return error.kind == ErrorKind::Auth ? PreflightText::tr("allow the SSH user to run all commands with sudo")
+                                         : PreflightText::tr("run howdahctl ping to test only the SSH login");
 }
 
 } // namespace
@@ -27,10 +27,9 @@ void fact_check::answers(const PreflightInput &input, PreflightItems &items)
                               : QStringLiteral("%1 (%2)").arg(failure->what, failure->evidence.trimmed()),
                           hintFor(*failure));
         else if (input.facts.contains(host.name))
-            items.ok(host.name, "login",
-                     PreflightText::tr("answers at %1, and commands run as root").arg(host.address));
+            items.ok(host.name, "login", PreflightText::tr("reachable at %1; commands run as root").arg(host.address));
         else
-            items.notChecked(host.name, "login", PreflightText::tr("was not asked"));
+            items.notChecked(host.name, "login", PreflightText::tr("not contacted"));
     }
 }
 

@@ -32,12 +32,13 @@ void checkMachine(const HostFacts &facts, const HostFacts &other, PreflightItems
     if (!ours.isEmpty() && ours == addressesOf(other))
         items.add({facts.host, other.host, QStringLiteral("machine"), Verdict::Problem,
                    PreflightText::tr("%1 and %2 are the same machine").arg(other.host, facts.host),
-                   PreflightText::tr("correct the address of one of them; a member needs a machine of its own")});
+                   PreflightText::tr("correct the address of one of them; each host must be a separate machine")});
     else
-        items.add({facts.host, other.host, QStringLiteral("machine"), Verdict::Warning,
-                   PreflightText::tr("has the same machine-id as %1: cloned images may get the same address by DHCP")
-                       .arg(other.host),
-                   PreflightText::tr("rm /etc/machine-id && systemd-machine-id-setup, then reboot it")});
+        items.add(
+            {facts.host, other.host, QStringLiteral("machine"), Verdict::Warning,
+             PreflightText::tr("has the same machine-id as %1: DHCP may assign the same address to cloned machines")
+                 .arg(other.host),
+             PreflightText::tr("run rm /etc/machine-id && systemd-machine-id-setup, then reboot the host")});
 }
 
 void checkAddress(const Host &host, const HostFacts &facts, PreflightItems &items)
@@ -46,14 +47,16 @@ void checkAddress(const Host &host, const HostFacts &facts, PreflightItems &item
     if (!address || facts.addresses.isEmpty())
         return; // a name is resolved where it is used; reaching it is what the probes are for
     if (addressesOf(facts).contains(address->toString())) {
-        items.ok(host.name, "address", PreflightText::tr("%1 is its own address").arg(host.memberAddress()));
+        items.ok(host.name, "address",
+                 PreflightText::tr("address %1 is assigned to this host").arg(host.memberAddress()));
         return;
     }
-    const QString text = PreflightText::tr("%1 is none of its addresses (%2)")
+    const QString text = PreflightText::tr("%1 is not one of this host's addresses (%2)")
                              .arg(host.memberAddress(), facts.addresses.join(QStringLiteral(", ")));
-    const QString hint = PreflightText::tr("behind a NAT, set cluster_address to the address that the host itself has");
+    const QString hint =
+        PreflightText::tr("if the host is behind NAT, set cluster_address to the address of its network interface");
     if (host.has(Role::Etcd))
-        items.problem(host.name, "address", text + PreflightText::tr(", and etcd cannot listen there"), hint);
+        items.problem(host.name, "address", text + PreflightText::tr(", so etcd cannot listen on it"), hint);
     else
         items.warning(host.name, "address", text, hint);
 }
@@ -64,7 +67,7 @@ void checkOwner(const Host &host, const Host &other, const HostFacts &otherFacts
     const std::optional<QHostAddress> address = parseIpAddress(host.memberAddress());
     if (address && addressesOf(otherFacts).contains(address->toString()))
         items.add({host.name, other.name, QStringLiteral("address"), Verdict::Problem,
-                   PreflightText::tr("%1 is an address of %2").arg(host.memberAddress(), other.name),
+                   PreflightText::tr("address %1 belongs to %2").arg(host.memberAddress(), other.name),
                    PreflightText::tr("correct the address of %1 in the project").arg(host.name)});
 }
 

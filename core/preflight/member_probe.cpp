@@ -60,7 +60,7 @@ void probeMember(const PlanContext &context, const Host &host, Transport &transp
         items.add({host.name, context.leader->name, QStringLiteral("member"),
                    verdictOnDifference(difference, project, installsPackages), difference.what, difference.hint});
     if (differences.empty())
-        items.ok(host.name, "member", PreflightText::tr("no difference from the leader %1").arg(context.leader->name));
+        items.ok(host.name, "member", PreflightText::tr("no differences from the leader %1").arg(context.leader->name));
 }
 
 } // namespace

@@ -96,11 +96,11 @@ QString causeOf(const PortResult &result)
     switch (result.reach) {
     case Reach::Open:
     case Reach::Stranger: return {};
-    case Reach::Refused: return PreflightText::tr("refuses the connection");
-    case Reach::Dropped: return PreflightText::tr("gives no answer");
-    case Reach::NoRoute: return PreflightText::tr("cannot be routed to");
-    case Reach::NoName: return PreflightText::tr("is a name that the host does not know");
-    case Reach::NotTried: return PreflightText::tr("was not tried: %1").arg(result.detail);
+    case Reach::Refused: return PreflightText::tr("refused the connection");
+    case Reach::Dropped: return PreflightText::tr("is not responding");
+    case Reach::NoRoute: return PreflightText::tr("is unreachable (no route to host)");
+    case Reach::NoName: return PreflightText::tr("could not be resolved");
+    case Reach::NotTried: return PreflightText::tr("was not tested: %1").arg(result.detail);
     }
     return {};
 }
@@ -113,30 +113,30 @@ void describe(const QString &host, const Mirrors &mirrors, const std::vector<Por
         const Mirror &mirror = mirrors.known[i];
         const QString at = QStringLiteral("%1:%2").arg(mirror.address).arg(mirror.port);
         const QString cause = causeOf(results[i]);
-        const QString what = mirror.viaProxy ? PreflightText::tr("apt's proxy %1").arg(at) : at;
+        const QString what = mirror.viaProxy ? PreflightText::tr("the apt proxy %1").arg(at) : at;
         if (cause.isEmpty())
             reached << mirror.name;
         else if (results[i].reach == Reach::NotTried)
             items.notChecked(host, "mirrors", what + QLatin1Char(' ') + cause);
         else
             items.problem(host, "mirrors",
-                          PreflightText::tr("packages cannot be fetched from %1: %2 %3").arg(mirror.name, what, cause),
-                          mirror.viaProxy ? PreflightText::tr("mend the proxy, or its setting in /etc/apt/apt.conf.d")
-                                          : PreflightText::tr(
-                                              "let the host reach it, take the source out of /etc/apt, or set a proxy "
-                                              "(Acquire::http::Proxy in /etc/apt/apt.conf.d)"));
+                          PreflightText::tr("cannot download packages from %1: %2 %3").arg(mirror.name, what, cause),
+                          mirror.viaProxy
+                              ? PreflightText::tr("fix the proxy, or correct its setting in /etc/apt/apt.conf.d")
+                              : PreflightText::tr("make the source reachable from the host, remove it from /etc/apt, "
+                                                  "or set a proxy (Acquire::http::Proxy in /etc/apt/apt.conf.d)"));
     }
     if (!reached.isEmpty())
         items.ok(host, "mirrors",
-                 PreflightText::tr("reaches %1%2")
+                 PreflightText::tr("can reach %1%2")
                      .arg(reached.join(QStringLiteral(", ")),
-                          mirrors.known.front().viaProxy ? PreflightText::tr(" (by apt's proxy)") : QString()));
+                          mirrors.known.front().viaProxy ? PreflightText::tr(" (through the apt proxy)") : QString()));
     if (!mirrors.skipped.isEmpty())
         items.notChecked(
             host, "mirrors",
-            PreflightText::tr("apt finds the proxy for %1 itself").arg(mirrors.skipped.join(QStringLiteral(", "))));
+            PreflightText::tr("apt auto-detects the proxy for %1").arg(mirrors.skipped.join(QStringLiteral(", "))));
     if (mirrors.known.empty() && mirrors.skipped.isEmpty())
-        items.notChecked(host, "mirrors", PreflightText::tr("no package source is fetched over the network"));
+        items.notChecked(host, "mirrors", PreflightText::tr("no package source uses the network"));
 }
 
 void probeHost(const Project &project, const QString &host, Transport &transport, const std::stop_token &stop,

@@ -41,11 +41,14 @@ void checkFolder(const PreflightInput &input, const HostFacts &facts, const QStr
     }
     if (absent.isEmpty())
         items.ok(facts.host, "packages",
-                 PreflightText::tr("the folder has packages to install (%1)").arg(missing.size()));
+                 PreflightText::tr("the package directory contains all required packages (%1 to install)")
+                     .arg(missing.size()));
     else
-        items.problem(facts.host, "packages",
-                      PreflightText::tr("the folder has no package %1").arg(absent.join(QStringLiteral(", "))),
-                      PreflightText::tr("put it into %1, with what it needs").arg(input.project.packages.folder));
+        items.problem(
+            facts.host, "packages",
+            PreflightText::tr("missing from the package directory: %1").arg(absent.join(QStringLiteral(", "))),
+            PreflightText::tr("add the missing packages and their dependencies to %1")
+                .arg(input.project.packages.folder));
 }
 
 void checkHost(const PreflightInput &input, const Host &host, const HostFacts &facts, PreflightItems &items)
@@ -67,26 +70,28 @@ void checkHost(const PreflightInput &input, const Host &host, const HostFacts &f
     const QString source = sourceFile(*platform);
     const QString names = unknown.join(QStringLiteral(", "));
     if (missing.isEmpty())
-        items.ok(host.name, "packages", PreflightText::tr("every package is installed (%1)").arg(wanted->size()));
+        items.ok(host.name, "packages", PreflightText::tr("all packages are installed (%1)").arg(wanted->size()));
     else if (!project.packages.folder.isEmpty())
         checkFolder(input, facts, missing, items);
     else if (facts.packageManager != QLatin1String("apt"))
         return; // asked itself: package_probe.h
     else if (unknown.isEmpty())
         items.ok(host.name, "packages",
-                 PreflightText::tr("every package is offered (%1 to install)").arg(missing.size()));
+                 PreflightText::tr("all packages are available (%1 to install)").arg(missing.size()));
     else if (!hasLists(facts))
-        items.notChecked(host.name, "packages",
-                         PreflightText::tr("the host has no package lists yet; the deployment fetches them first"),
-                         PreflightText::tr("to know now: apt-get update on %1, and check again").arg(host.name));
+        items.notChecked(
+            host.name, "packages",
+            PreflightText::tr("the host has no package lists yet; the deployment will download them first"),
+            PreflightText::tr("to verify the packages now, run apt-get update on %1 and repeat the checks")
+                .arg(host.name));
     else if (!source.isEmpty() && facts.file(source).kind != FileKind::File)
         items.notChecked(
             host.name, "packages",
-            PreflightText::tr("not offered until the deployment has added its package source: %1").arg(names));
+            PreflightText::tr("not available until the deployment adds the package source: %1").arg(names));
     else
-        items.problem(host.name, "packages", PreflightText::tr("no source of the host offers %1").arg(names),
-                      PreflightText::tr("apt-get update there if its lists are old; else add the source that has %1 or "
-                                        "take it out of the project")
+        items.problem(host.name, "packages", PreflightText::tr("no package source on the host provides %1").arg(names),
+                      PreflightText::tr("run apt-get update on the host if its package lists are outdated; otherwise "
+                                        "add a source that provides %1, or change the project")
                           .arg(unknown.size() == 1 ? PreflightText::tr("it") : PreflightText::tr("them")));
 }
 

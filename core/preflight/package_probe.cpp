@@ -87,9 +87,9 @@ void ask(const Question &question, Transport &transport, const std::stop_token &
     const QString said = QString::fromUtf8(output->out);
     if (said.contains(QLatin1String("Operation aborted")) || said.contains(QLatin1String("Nothing to do")))
         return items.ok(host, "packages",
-                        PreflightText::tr("every package is offered (%1 to install)").arg(question.missing.size()));
-    items.problem(host, "packages", PreflightText::tr("dnf cannot install them: %1").arg(complaintIn(said)),
-                  PreflightText::tr("mend the host's package sources (/etc/yum.repos.d), or name another one by "
+                        PreflightText::tr("all packages are available (%1 to install)").arg(question.missing.size()));
+    items.problem(host, "packages", PreflightText::tr("dnf cannot install the packages: %1").arg(complaintIn(said)),
+                  PreflightText::tr("fix the host's package sources (/etc/yum.repos.d), or configure another one with "
                                     "packages.source: custom"));
 }
 

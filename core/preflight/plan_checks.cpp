@@ -56,12 +56,11 @@ void tellOwnPasswords(const PreflightInput &input, const Plan &wanted, Preflight
         const Secret stored = server->postgres->passwords.value(owner);
         const Secret password = input.inputs.secrets.value(name);
         if (!stored.isEmpty() && !password.isEmpty() && !opensRole(password, owner, stored))
-            items.warning(
-                {}, "password",
-                PreflightText::tr("the role %1 has another password than the one among the secrets").arg(owner),
-                PreflightText::tr("write its password there as \"%1\"; or give it a new one: howdahctl rotate, "
-                                  "with that name")
-                    .arg(name));
+            items.warning({}, "password",
+                          PreflightText::tr("the password of role %1 does not match the stored secret").arg(owner),
+                          PreflightText::tr("store the current password as secret \"%1\", or set a new one by running "
+                                            "howdahctl rotate with that secret name")
+                              .arg(name));
     }
 }
 
@@ -73,13 +72,13 @@ void addOtherServers(const Project &project, const ClusterFacts &facts, Prefligh
         for (const PackagedCluster &rival : rivalsFor(postgres.port, *facts.constFind(host->name))) {
             if (rival.runs && rival.hasData && !postgres.mayStop(host->name, rival.name))
                 continue;
-            items.warning(
-                host->name, "other-servers",
-                (rival.runs ? PreflightText::tr("%1 has port %2")
-                            : PreflightText::tr("%1 starts with the host, and takes port %2"))
-                    .arg(describe(rival), QString::number(postgres.port)),
-                rival.runs ? PreflightText::tr("a deployment stops it and keeps it from starting again; its data stay")
-                           : PreflightText::tr("a deployment keeps it from starting; its data stay"));
+            items.warning(host->name, "other-servers",
+                          (rival.runs ? PreflightText::tr("%1 is using port %2")
+                                      : PreflightText::tr("%1 starts at boot and uses port %2"))
+                              .arg(describe(rival), QString::number(postgres.port)),
+                          rival.runs
+                              ? PreflightText::tr("the deployment stops and disables that server; its data is kept")
+                              : PreflightText::tr("the deployment disables that server; its data is kept"));
         }
     }
 }
@@ -100,18 +99,18 @@ void fact_check::planned(const PreflightInput &input, PreflightItems &items)
     }
     for (const Step &step : wanted.steps) {
         for (const Loss &loss : step.losses())
-            items.warning(step.host, "wipe", PreflightText::tr("a deployment DESTROYS %1").arg(loss.what),
-                          PreflightText::tr("disks.allow_wipe permits it; take it out if that is not meant"));
+            items.warning(step.host, "wipe", PreflightText::tr("the deployment DESTROYS %1").arg(loss.what),
+                          PreflightText::tr("disks.allow_wipe permits this; remove the entry if this is not intended"));
     }
     tellOwnPasswords(input, wanted, items);
     for (const Step &step : wanted.steps) {
         for (const Note &note : step.notes())
-            items.warning(step.host, "plan", PreflightText::tr("a deployment %1").arg(note.what), note.hint);
+            items.warning(step.host, "plan", PreflightText::tr("the deployment %1").arg(note.what), note.hint);
     }
     addOtherServers(project, input.facts, items);
     for (const Host &host : project.hosts) {
         if (!refused.contains(host.name) && !refused.contains(QString()))
-            items.ok(host.name, "plan", PreflightText::tr("no foreign data, server or disk is in the way"));
+            items.ok(host.name, "plan", PreflightText::tr("no existing data, server or disk blocks the deployment"));
     }
 }
 

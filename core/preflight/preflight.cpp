@@ -34,7 +34,7 @@ void addBucket(const PreflightInput &input, const HostTransports &transports, co
     const Host *first = bucketHost(input, transports);
     if (first == nullptr)
         return items.notChecked({}, "bucket",
-                                PreflightText::tr("no PostgreSQL host answered that could ask the bucket"));
+                                PreflightText::tr("no PostgreSQL host is reachable to test the bucket from"));
     const auto from = [&](const Host &host, auto probe) {
         return probe(input.project, *input.facts.constFind(host.name), input.inputs, *transports.value(host.name),
                      stop);
@@ -55,8 +55,8 @@ void addBucket(const PreflightInput &input, const HostTransports &transports, co
         if (!fault.isEmpty() && isRunning)
             items.warning(member->name, "bucket",
                           PreflightText::tr("pgBackRest cannot read the repository: %1").arg(fault),
-                          PreflightText::tr("deploy to restore its configuration; if the error remains, check this "
-                                            "host's instance role and route to the bucket"));
+                          PreflightText::tr("deploy to restore the pgBackRest configuration; if the error persists, "
+                                            "check this host's instance role and its route to the bucket"));
     }
 }
 
@@ -73,7 +73,7 @@ Result<PreflightReport> preflight(const PreflightInput &input, const HostTranspo
     for (const Host &host : input.project.hosts) {
         if (!input.facts.contains(host.name))
             items.notChecked(host.name, "reach",
-                             PreflightText::tr("its connections were not tried, because it did not answer"));
+                             PreflightText::tr("connections were not tested because the host is unreachable"));
     }
     items.add(probeMirrors(input.project, input.facts, transports, stop));
     items.add(probePackages(input.project, input.facts, input.inputs, transports, stop));
@@ -81,7 +81,7 @@ Result<PreflightReport> preflight(const PreflightInput &input, const HostTranspo
     items.add(probeMembers(input, transports, stop));
     addBucket(input, transports, stop, items);
     if (stop.stop_requested())
-        return fail(ErrorKind::Cancelled, PreflightText::tr("stopped; nothing was changed"));
+        return fail(ErrorKind::Cancelled, PreflightText::tr("canceled; nothing was changed"));
 
     std::vector<PreflightItem> all = items.take();
     const auto place = [&](const PreflightItem &item) {

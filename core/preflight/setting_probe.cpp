@@ -58,12 +58,12 @@ std::vector<PreflightItem> probeSettings(const Project &project, const ClusterFa
         Command::script(hostScript("check_parameters.sh"), QStringList(witness->program) + settings)
             .as(QString())
             .within(60s)
-            .shownAs(PreflightText::tr("postgres -C: read the project's parameters")),
+            .shownAs(PreflightText::tr("validate the project's parameters with postgres -C")),
         std::move(stop));
     if (!read || read->status != 0) {
         items.notChecked(witness->host, "parameters",
                          !read                      ? read.error().what
-                         : read->status == notThere ? PreflightText::tr("%1 cannot be run").arg(witness->program)
+                         : read->status == notThere ? PreflightText::tr("could not run %1").arg(witness->program)
                                                     : QString::fromUtf8(read->err).trimmed());
         return items.take();
     }
@@ -73,7 +73,7 @@ std::vector<PreflightItem> probeSettings(const Project &project, const ClusterFa
         const QString said = line.section(QLatin1Char('\t'), 1).trimmed();
         if (said.startsWith(QLatin1String("unrecognized")))
             items.warning(witness->host, "parameters",
-                          PreflightText::tr("PostgreSQL has no parameter %1: Patroni leaves it out").arg(name),
+                          PreflightText::tr("%1 is not a PostgreSQL parameter; Patroni ignores it").arg(name),
                           PreflightText::tr("remove postgres.parameters.%1, or correct its name").arg(name));
         else
             items.problem(witness->host, "parameters", PreflightText::tr("PostgreSQL would not start: %1").arg(said),
@@ -82,7 +82,7 @@ std::vector<PreflightItem> probeSettings(const Project &project, const ClusterFa
     if (refused.isEmpty())
         items.ok(
             witness->host, "parameters",
-            PreflightText::tr("the installed server reads every parameter of the project (%1)").arg(settings.size()));
+            PreflightText::tr("the installed server accepts all parameters in the project (%1)").arg(settings.size()));
     return items.take();
 }
 

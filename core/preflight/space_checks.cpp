@@ -38,13 +38,14 @@ void checkMount(const HostFacts &facts, const Mount &mount, qint64 needed, const
     const QString has = PreflightText::tr("%1 free on %2").arg(size(mount.available), mount.target);
     if (mount.size <= 0)
         items.notChecked(facts.host, "disk",
-                         PreflightText::tr("the host does not say how much room %1 has").arg(mount.target));
+                         PreflightText::tr("could not determine the free space on %1").arg(mount.target));
     else if (mount.options.split(QLatin1Char(',')).contains(QStringLiteral("ro")))
-        items.problem(facts.host, "disk", PreflightText::tr("%1 is mounted read-only").arg(mount.target),
-                      PreflightText::tr("see dmesg for its reason; mount -o remount,rw %1").arg(mount.target));
+        items.problem(
+            facts.host, "disk", PreflightText::tr("%1 is mounted read-only").arg(mount.target),
+            PreflightText::tr("check dmesg for the cause, then run mount -o remount,rw %1").arg(mount.target));
     else if (mount.available < needed)
         items.problem(facts.host, "disk", PreflightText::tr("only %1; %2 %3").arg(has, what, size(needed)),
-                      PreflightText::tr("make room there, or give it a larger disk"));
+                      PreflightText::tr("free up space, or use a larger disk"));
     else
         items.ok(facts.host, "disk", has);
 }
@@ -53,7 +54,7 @@ void checkSystem(const Project &project, const Host &host, const HostFacts &fact
 {
     const qint64 needed = needsPackages(project, host, facts) ? forPackages : forChanges;
     const QString what =
-        needed == forPackages ? PreflightText::tr("the packages need") : PreflightText::tr("leave it at least");
+        needed == forPackages ? PreflightText::tr("the packages need") : PreflightText::tr("the required minimum is");
     QSet<QString> seen;
     for (const QString &path : {QStringLiteral("/usr"), QStringLiteral("/var"), QStringLiteral("/etc")}) {
         const Mount *mount = mountHolding(facts, path);
@@ -63,7 +64,7 @@ void checkSystem(const Project &project, const Host &host, const HostFacts &fact
         checkMount(facts, *mount, needed, what, items);
     }
     if (seen.isEmpty())
-        items.notChecked(host.name, "disk", PreflightText::tr("the host does not tell its filesystems"));
+        items.notChecked(host.name, "disk", PreflightText::tr("could not list the host's file systems"));
 }
 
 /// The device that will hold the data once it is formatted; its other properties are the planner's to judge.
@@ -76,21 +77,25 @@ void checkDevice(const Host &host, const HostFacts &facts, const QString &mountP
         return;
     if (device->size < forData)
         items.problem(host.name, "disk",
-                      PreflightText::tr("%1 for %2 has only %3").arg(device->path, mountPoint, size(device->size)),
-                      PreflightText::tr("take a device of %1 at least").arg(size(forData)));
+                      PreflightText::tr("device %1 for %2 has a size of only %3")
+                          .arg(device->path, mountPoint, size(device->size)),
+                      PreflightText::tr("use a device of at least %1").arg(size(forData)));
     else if (instanceStorage.match(device->model).hasMatch())
-        items.warning(host.name, "disk",
-                      PreflightText::tr("%1 for %2 is instance storage (%3), which is erased when the instance stops")
-                          .arg(device->path, mountPoint, device->model),
-                      PreflightText::tr("Use a persistent volume, unless every member may lose its data at a stop."));
+        items.warning(
+            host.name, "disk",
+            PreflightText::tr("%1 for %2 is instance storage (%3), which is erased when the instance stops")
+                .arg(device->path, mountPoint, device->model),
+            PreflightText::tr(
+                "Use a persistent volume, unless it is acceptable for every member to lose its data when it stops."));
     else if (host.devices.value(mountPoint).startsWith(QLatin1String("/dev/nvme")))
-        items.warning(host.name, "disk",
-                      PreflightText::tr("the device for %1 is named %2, and NVMe numbers can change at a reboot")
-                          .arg(mountPoint, device->path),
-                      PreflightText::tr("Use its name in /dev/disk/by-id in the project."));
+        items.warning(
+            host.name, "disk",
+            PreflightText::tr("the device for %1 is specified as %2, but NVMe device numbers can change after a reboot")
+                .arg(mountPoint, device->path),
+            PreflightText::tr("Use the device's /dev/disk/by-id path in the project."));
     else
         items.ok(host.name, "disk",
-                 PreflightText::tr("%1 of %2 for %3").arg(device->path, size(device->size), mountPoint));
+                 PreflightText::tr("%1 (%2) for %3").arg(device->path, size(device->size), mountPoint));
 }
 
 void checkData(const Project &project, const Host &host, const HostFacts &facts, PreflightItems &items)
@@ -110,7 +115,7 @@ void checkData(const Project &project, const Host &host, const HostFacts &facts,
                            && mount != mountHolding(facts, QStringLiteral("/var"));
     if (isMounted)
         checkMount(facts, *mount, facts.control.isEmpty() ? forData : forChanges,
-                   PreflightText::tr("leave the data at least"), items);
+                   PreflightText::tr("the data directory needs at least"), items);
 }
 
 } // namespace

@@ -34,15 +34,16 @@ void checkMemory(const Host &host, const HostFacts &facts, PreflightItems &items
 {
     const QString has = PreflightText::tr("%1 of memory, %2 cores").arg(size(facts.memory)).arg(facts.cores);
     if (facts.memory <= 0)
-        items.notChecked(host.name, "memory", PreflightText::tr("the host does not say how much memory it has"));
+        items.notChecked(host.name, "memory", PreflightText::tr("could not determine the host's memory size"));
     else if (facts.memory >= leastMemory)
         items.ok(host.name, "memory", has);
     else if (host.has(Role::Postgres))
-        items.problem(host.name, "memory", PreflightText::tr("%1 are too little for PostgreSQL with Patroni").arg(has),
-                      PreflightText::tr("give it 512 MiB at least; 2 GiB and more for anything real"));
+        items.problem(host.name, "memory",
+                      PreflightText::tr("not enough memory for PostgreSQL and Patroni (%1)").arg(has),
+                      PreflightText::tr("provide at least 512 MiB, and 2 GiB or more for production"));
     else
-        items.warning(host.name, "memory", PreflightText::tr("%1 are little").arg(has),
-                      PreflightText::tr("give it 512 MiB at least"));
+        items.warning(host.name, "memory", PreflightText::tr("low memory (%1)").arg(has),
+                      PreflightText::tr("provide at least 512 MiB"));
 }
 
 void checkReboot(const Project &project, const HostFacts &facts, PreflightItems &items)
@@ -50,10 +51,11 @@ void checkReboot(const Project &project, const HostFacts &facts, PreflightItems 
     if (!facts.rebootRequired)
         return;
     if (project.os.upgrade && project.os.allowReboot)
-        items.ok(facts.host, "reboot", PreflightText::tr("waits for a reboot, which the deployment makes"));
+        items.ok(facts.host, "reboot", PreflightText::tr("a reboot is pending; the deployment will reboot the host"));
     else
-        items.warning(facts.host, "reboot", PreflightText::tr("waits for a reboot since its last upgrade"),
-                      PreflightText::tr("reboot it before it serves, or set os.upgrade and os.allow_reboot"));
+        items.warning(facts.host, "reboot", PreflightText::tr("a reboot has been pending since the last upgrade"),
+                      PreflightText::tr(
+                          "reboot the host before putting it into service, or enable os.upgrade and os.allow_reboot"));
 }
 
 // That there is none at all is the planner's to refuse: a host that needs no package needs no manager.
@@ -65,7 +67,7 @@ void checkPackageManager(const HostFacts &facts, PreflightItems &items)
                           .arg(facts.packageManager, facts.packageManagerHolder.isEmpty()
                                                          ? PreflightText::tr("another process")
                                                          : facts.packageManagerHolder),
-                      PreflightText::tr("the deployment waits for it up to ten minutes"));
+                      PreflightText::tr("the deployment waits up to 10 minutes for it to finish"));
     else if (!facts.packageManager.isEmpty())
         items.ok(facts.host, "package-manager", PreflightText::tr("%1 is idle").arg(facts.packageManager));
 }
@@ -83,11 +85,13 @@ void checkSorting(const PreflightInput &input, PreflightItems &items)
         if (first == nullptr)
             first = &*facts;
         else if (facts->libc != first->libc)
-            items.warning(member->name, "sorting",
-                          PreflightText::tr("has %1 and %2 has %3, which sort texts of %4 differently: where the other "
-                                            "one leads, indexes can miss rows that are there")
-                              .arg(facts->libc, first->host, first->libc, locale),
-                          PreflightText::tr("bring all members to one release, then REINDEX DATABASE on the leader"));
+            items.warning(
+                member->name, "sorting",
+                PreflightText::tr("has %1 but %2 has %3, and they sort text differently in locale %4: after a "
+                                  "switchover or failover, index scans can miss existing rows")
+                    .arg(facts->libc, first->host, first->libc, locale),
+                PreflightText::tr(
+                    "use the same operating system release on all members, then run REINDEX DATABASE on the leader"));
     }
 }
 

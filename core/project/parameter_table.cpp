@@ -39,7 +39,7 @@ const std::vector<ParameterRow> &parameterRows()
         initParameters();
         QFile file(QStringLiteral(":/parameters/parameters.txt"));
         if (!file.open(QIODevice::ReadOnly))
-            qFatal("the table of PostgreSQL's parameters was not built in");
+            qFatal("the PostgreSQL parameter table is missing from this build");
         for (const QString &line : QString::fromLatin1(file.readAll()).split(QLatin1Char('\n'), Qt::SkipEmptyParts)) {
             if (!line.startsWith(QLatin1Char('#')))
                 all.push_back(rowOf(line));

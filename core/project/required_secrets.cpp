@@ -44,13 +44,13 @@ std::vector<RequiredSecret> requiredSecrets(const Project &project)
     generated(QLatin1String(secret_name::superuser), Words::tr("password of the PostgreSQL superuser"));
     generated(QLatin1String(secret_name::replication), Words::tr("password of the replication role"));
     generated(QLatin1String(secret_name::rewind), Words::tr("password of the pg_rewind role"));
-    generated(QLatin1String(secret_name::restApi), Words::tr("password of Patroni's REST API"));
+    generated(QLatin1String(secret_name::restApi), Words::tr("password of the Patroni REST API"));
     for (const QString &owner : databaseOwners(project))
         generated(secret_name::databaseOwner(owner), Words::tr("password of the database owner %1").arg(owner));
     const BackupSettings &backup = project.backup;
     if (backup.type == RepositoryType::S3 && backup.s3.credentials == S3Credentials::Keys) {
-        asked(QLatin1String(secret_name::s3Key), Words::tr("S3 access key of bucket %1").arg(backup.s3.bucket));
-        asked(QLatin1String(secret_name::s3KeySecret), Words::tr("S3 secret key of bucket %1").arg(backup.s3.bucket));
+        asked(QLatin1String(secret_name::s3Key), Words::tr("S3 access key for bucket %1").arg(backup.s3.bucket));
+        asked(QLatin1String(secret_name::s3KeySecret), Words::tr("S3 secret key for bucket %1").arg(backup.s3.bucket));
     }
     // What is encrypted already has its passphrase.
     if (backup.type != RepositoryType::None && backup.encrypt)
@@ -58,10 +58,10 @@ std::vector<RequiredSecret> requiredSecrets(const Project &project)
                            Words::tr("passphrase of the backup repository"), !backup.startFromBackup});
     if (project.packages.source == PackageSource::Custom && !project.packages.repository.user.isEmpty())
         asked(QLatin1String(secret_name::packages),
-              Words::tr("password of %1 at the package repository").arg(project.packages.repository.user));
+              Words::tr("password of package repository user %1").arg(project.packages.repository.user));
     if (!project.haproxy.statsUser.isEmpty() && !project.withRole(Role::Haproxy).empty())
         generated(QLatin1String(secret_name::haproxyStats),
-                  Words::tr("password of %1 on HAProxy's statistics page").arg(project.haproxy.statsUser));
+                  Words::tr("password of HAProxy statistics user %1").arg(project.haproxy.statsUser));
     return secrets;
 }
 

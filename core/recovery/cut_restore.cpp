@@ -36,13 +36,12 @@ std::optional<Error> refusedCutRestore(const RecoveryLook &look)
     }
     if (!look.leader.isEmpty() || !isAnyRenamed || unseen.isEmpty() || standsCopy(look))
         return std::nullopt;
-    return refusal(
-        Words::tr("a restore was cut short, and its copy may lead on %1, whose data cannot be seen")
-            .arg(unseen.join(QStringLiteral(", "))),
-        Words::tr(
-            "switch that host on, mount its disk, and look again. If it is lost for good, bring the data back from "
-            "the repository (pgbackrest restore): what the members had may not start, as the log has gone on "
-            "without it"));
+    return refusal(Words::tr("a restore was interrupted, and the restored data directory may be in use on %1, whose "
+                             "data could not be inspected")
+                       .arg(unseen.join(QStringLiteral(", "))),
+                   Words::tr("power on that host, mount its disk, and try again. If the host is permanently lost, "
+                             "restore from the repository (pgbackrest restore); the members’ previous data directories "
+                             "may not start, because the WAL history has moved on without them"));
 }
 
 std::vector<RecoveryStep> settleCutRestore(RecoveryLook &look)
@@ -57,16 +56,16 @@ std::vector<RecoveryStep> settleCutRestore(RecoveryLook &look)
         const bool getsBack = goesBack && member.data == DataFound::Renamed;
         if (member.patroniRuns && (getsBack || member.recovering)) {
             steps.push_back({RecoveryAct::StopPatroni, member.name, Words::tr("Stop Patroni on %1").arg(member.name),
-                             Words::tr("its data come first")});
+                             Words::tr("its data directory must be prepared first")});
             member.patroniRuns = false;
         }
         if (!getsBack)
             continue;
         member.data = DataFound::Cluster;
         steps.push_back({RecoveryAct::PutDataBack, member.name,
-                         Words::tr("Rename the data of %1 back").arg(member.name),
-                         Words::tr("a restore was cut short before its copy took their place"), member.dataDirectory,
-                         member.renamedTo});
+                         Words::tr("Move the previous data directory back on %1").arg(member.name),
+                         Words::tr("a restore was interrupted before the restored data directory replaced it"),
+                         member.dataDirectory, member.renamedTo});
     }
     return steps;
 }
@@ -74,16 +73,14 @@ std::vector<RecoveryStep> settleCutRestore(RecoveryLook &look)
 QString meaningOfCutRestore(const std::vector<RecoveryStep> &settling, const MemberFound &newest)
 {
     if (newest.recovering)
-        return Words::tr(
-                   "The data of %1 were restored, and no server has opened them yet. The cluster goes on as of the "
-                   "moment of that restore.")
+        return Words::tr("The data directory of %1 was restored, but PostgreSQL has not been started on it yet. The "
+                         "cluster continues from the recovery target of that restore.")
             .arg(newest.name);
     const bool goesBack = std::any_of(settling.begin(), settling.end(),
                                       [](const RecoveryStep &step) { return step.act == RecoveryAct::PutDataBack; });
-    return goesBack
-               ? Words::tr("A restore was cut short before it changed any data. The cluster goes on as it was, and the "
-                           "same restore can be asked for again.")
-               : QString();
+    return goesBack ? Words::tr("A restore was interrupted before it changed any data. The cluster continues with its "
+                                "previous data, and you can run the same restore again.")
+                    : QString();
 }
 
 std::vector<RecoveryStep> openRestored(const MemberFound &member)
@@ -91,12 +88,12 @@ std::vector<RecoveryStep> openRestored(const MemberFound &member)
     if (!member.recovering)
         return {};
     return {{RecoveryAct::EndRecovery, member.name,
-             Words::tr("End the recovery of the restored data of %1").arg(member.name),
-             Words::tr("Patroni would replay what was written after their moment, too"), member.dataDirectory},
+             Words::tr("Finish recovery of the restored data directory on %1").arg(member.name),
+             Words::tr("otherwise Patroni would replay WAL past the recovery target"), member.dataDirectory},
             {RecoveryAct::ForgetPosition,
              {},
-             Words::tr("Have Patroni forget how far the cluster was"),
-             Words::tr("it would let nobody lead who is behind that")}};
+             Words::tr("Clear the last leader position from etcd"),
+             Words::tr("Patroni does not promote a member that is behind that position")}};
 }
 
 } // namespace howdah

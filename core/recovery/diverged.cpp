@@ -35,13 +35,13 @@ QString describe(const Diverged &diverged)
 {
     const WalPosition &position = *diverged.member->position;
     if (!diverged.since)
-        return Words::tr("%1 is on timeline %2, and no history says that %3 came by it: what %1 alone wrote there is "
-                         "not in the cluster, and is rewound when %1 follows.")
+        return Words::tr("%1 is on timeline %2, which is not in the known timeline history of %3. Changes that exist "
+                         "only on %1 are not in the cluster, and are discarded when %1 is rewound and rejoins.")
             .arg(diverged.member->name)
             .arg(position.timeline)
             .arg(diverged.other->name);
-    return Words::tr("%1 wrote on to %2 on timeline %3, which %4 left at %5: what stands between is not in the "
-                     "cluster, and is rewound when %1 follows.")
+    return Words::tr("%1 has diverged: it wrote up to %2 on timeline %3, but %4 left that timeline at %5. The changes "
+                     "in between are not in the cluster, and are discarded when %1 is rewound and rejoins.")
         .arg(diverged.member->name, lsnText(position.lsn))
         .arg(position.timeline)
         .arg(diverged.other->name, lsnText(*diverged.since));
@@ -50,15 +50,15 @@ QString describe(const Diverged &diverged)
 Loss lossOf(const Diverged &diverged)
 {
     const MemberFound &member = *diverged.member;
-    const QString keep = Words::tr("to keep it, copy %1 of %2 before").arg(member.dataDirectory, member.name);
+    const QString keep = Words::tr("to keep these changes, copy %1 on %2 first").arg(member.dataDirectory, member.name);
     if (!diverged.since)
-        return {Words::tr("what %1 alone wrote on timeline %2").arg(member.name).arg(member.position->timeline),
+        return {Words::tr("changes written only on %1, on timeline %2").arg(member.name).arg(member.position->timeline),
                 {keep}};
-    return {Words::tr("what %1 alone wrote on timeline %2 after %3")
+    return {Words::tr("changes written only on %1, on timeline %2 after %3")
                 .arg(member.name)
                 .arg(member.position->timeline)
                 .arg(lsnText(*diverged.since)),
-            {Words::tr("%1 of write-ahead log")
+            {Words::tr("%1 of WAL")
                  .arg(QLocale().formattedDataSize(static_cast<qint64>(member.position->lsn - *diverged.since))),
              keep}};
 }

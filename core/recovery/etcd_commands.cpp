@@ -37,7 +37,7 @@ Command keepEtcdData(const Project &project, const QString &stamp)
 Command forceEtcd(const Project &project)
 {
     return etcdScript(project, "force_new_etcd_cluster.sh", {})
-        .shownAs(RecoveryText::tr("start etcd once with ETCD_FORCE_NEW_CLUSTER=true, and again without it"));
+        .shownAs(RecoveryText::tr("start etcd once with ETCD_FORCE_NEW_CLUSTER=true, then restart it normally"));
 }
 
 Command joinEtcd(const Project &project, const QString &stamp)
@@ -45,15 +45,15 @@ Command joinEtcd(const Project &project, const QString &stamp)
     return etcdScript(project, "rejoin_etcd.sh",
                       QStringList{etcdDataDirectory(project), keptEtcdData(project, stamp)}
                           + allPlatforms(project).etcdEnvironmentFiles)
-        .shownAs(
-            RecoveryText::tr("rename what data etcd has, and start it once with ETCD_INITIAL_CLUSTER_STATE=existing"));
+        .shownAs(RecoveryText::tr(
+            "rename any existing etcd data directory, then start etcd once with ETCD_INITIAL_CLUSTER_STATE=existing"));
 }
 
 Command compactEtcd(const Project &project)
 {
     return etcdScript(project, "compact_etcd.sh", {})
         .within(320s)
-        .shownAs(RecoveryText::tr("etcdctl compact --physical (the newest revision)"));
+        .shownAs(RecoveryText::tr("etcdctl compact --physical (to the latest revision)"));
 }
 
 Command defragmentEtcd(const Project &project)
@@ -69,7 +69,7 @@ Command disarmEtcd(const Project &project)
 Command forgetPosition(const Project &project)
 {
     return etcdScript(project, "delete_position_keys.sh", {project.cluster})
-        .shownAs(RecoveryText::tr("remove the keys status, sync and failover below /service/%1").arg(project.cluster));
+        .shownAs(RecoveryText::tr("delete the status, sync and failover keys under /service/%1").arg(project.cluster));
 }
 
 } // namespace howdah

@@ -24,12 +24,14 @@ std::optional<Error> splitIn(const RecoveryLook &look)
         if (first == nullptr)
             first = &voter;
         else if (voter.members != first->members)
-            return Error{ErrorKind::Blocked,
-                         Words::tr("etcd is two clusters: %1 is one of %2, and %3 one of %4")
-                             .arg(first->host, joined(first->members), voter.host, joined(voter.members)),
-                         Words::tr("stop etcd on the voters that should not have come back (systemctl stop etcd), "
-                                   "and look again"),
-                         {}};
+            return Error{
+                ErrorKind::Blocked,
+                Words::tr("etcd has split into two clusters: %1 is in a cluster with members %2, and %3 is in one with "
+                          "members %4")
+                    .arg(first->host, joined(first->members), voter.host, joined(voter.members)),
+                Words::tr(
+                    "stop the etcd members that should not have been restarted (systemctl stop etcd), then try again"),
+                {}};
     }
     return std::nullopt;
 }
@@ -54,12 +56,12 @@ RecoveryStep starting(const VoterFound &voter, const QString &reason)
 
 RecoveryStep rejoining(const VoterFound &voter, const QString &reason)
 {
-    return {RecoveryAct::RejoinEtcd, voter.host, Words::tr("Make etcd on %1 a voter anew").arg(voter.host), reason};
+    return {RecoveryAct::RejoinEtcd, voter.host, Words::tr("Re-add %1 to the etcd cluster").arg(voter.host), reason};
 }
 
 RecoveryStep awaiting(const QString &reason)
 {
-    return {RecoveryAct::AwaitQuorum, {}, Words::tr("Wait until etcd serves"), reason};
+    return {RecoveryAct::AwaitQuorum, {}, Words::tr("Wait for etcd quorum"), reason};
 }
 
 /// Room comes back in three steps: old versions of keys go, each voter gives their place back, and the alarm is taken back. A voter does not
@@ -73,14 +75,15 @@ void pictureFull(const RecoveryLook &look, EtcdPicture &picture)
     }
     std::stable_partition(voters.begin(), voters.end(), [](const VoterFound *voter) { return !voter->leads; });
     const QString &last = voters.back()->host;
-    picture.first.push_back({RecoveryAct::CompactEtcd, last, Words::tr("Forget old versions of etcd’s keys"),
-                             Words::tr("etcd is out of space and takes no writes; every key stays as it is")});
+    picture.first.push_back(
+        {RecoveryAct::CompactEtcd, last, Words::tr("Compact etcd"),
+         Words::tr("etcd is out of space and rejects writes; compaction removes only old revisions of keys")});
     for (const VoterFound *voter : voters)
         picture.first.push_back({RecoveryAct::DefragmentEtcd, voter->host,
                                  Words::tr("Defragment etcd on %1").arg(voter->host),
-                                 Words::tr("it gives the room back; the others serve meanwhile")});
-    picture.first.push_back({RecoveryAct::DisarmEtcd, last, Words::tr("Take back etcd’s alarm"),
-                             Words::tr("it takes writes again, and Patroni can choose a leader")});
+                                 Words::tr("reclaims the freed space; the other etcd members stay available")});
+    picture.first.push_back({RecoveryAct::DisarmEtcd, last, Words::tr("Disarm the etcd alarm"),
+                             Words::tr("etcd then accepts writes again, and Patroni can elect a leader")});
 }
 
 /// It has a quorum: what of it is missing joins.
@@ -101,38 +104,40 @@ void pictureServing(const RecoveryLook &look, EtcdPicture &picture)
             continue;
         if (isForeign) {
             if (!voter.runs)
-                picture.later.push_back(starting(voter, Words::tr("it does not run")));
+                picture.later.push_back(starting(voter, Words::tr("it is not running")));
             continue;
         }
         // One that is listed without a name has been added and has not started yet.
         if (!members.isEmpty() && !members.contains(voter.host))
             picture.later.push_back(rejoining(
-                voter, Words::tr("it is no member of the etcd that serves; what data it has is of an earlier one")));
+                voter,
+                Words::tr(
+                    "it is not a member of the running etcd cluster; any data it has belongs to an earlier cluster")));
         else if (!voter.hasData)
-            picture.later.push_back(rejoining(voter, Words::tr("its data are gone")));
+            picture.later.push_back(rejoining(voter, Words::tr("its data is missing")));
         else if (!voter.runs)
-            picture.later.push_back(starting(voter, Words::tr("it has its data, and does not run")));
+            picture.later.push_back(starting(voter, Words::tr("it has its data but is not running")));
     }
     if (std::any_of(picture.later.begin(), picture.later.end(),
                     [](const RecoveryStep &step) { return step.act == RecoveryAct::RejoinEtcd; }))
-        picture.meaning << Words::tr("A voter that joins anew copies all keys from those that serve; data that it "
-                                     "has is renamed, not removed.");
+        picture.meaning << Words::tr("A re-added etcd member copies all keys from the running members. Its existing "
+                                     "data directory is renamed, not deleted.");
 }
 
 void pictureStarting(const RecoveryLook &look, EtcdPicture &picture)
 {
     for (const VoterFound &voter : look.voters) {
         if (voter.answered() && voter.hasData && !voter.runs)
-            picture.first.push_back(
-                starting(voter, Words::tr("%1 of %2 voters have their data, %3 make a quorum: no key is lost")
-                                    .arg(picture.surviving.size())
-                                    .arg(look.voters.size())
-                                    .arg(look.neededVoters())));
+            picture.first.push_back(starting(
+                voter, Words::tr("%1 of %2 etcd members have their data, and quorum requires %3; no keys are lost")
+                           .arg(picture.surviving.size())
+                           .arg(look.voters.size())
+                           .arg(look.neededVoters())));
         else if (voter.answered() && !voter.hasData)
-            picture.later.push_back(rejoining(voter, Words::tr("its data are gone")));
+            picture.later.push_back(rejoining(voter, Words::tr("its data is missing")));
     }
     if (!picture.first.empty())
-        picture.first.push_back(awaiting(Words::tr("Patroni starts no PostgreSQL without it")));
+        picture.first.push_back(awaiting(Words::tr("Patroni does not start PostgreSQL without etcd")));
 }
 
 void pictureEmpty(const RecoveryLook &look, EtcdPicture &picture)
@@ -141,20 +146,22 @@ void pictureEmpty(const RecoveryLook &look, EtcdPicture &picture)
         picture.verdict = EtcdVerdict::Undecidable;
         picture.refused =
             Error{ErrorKind::Blocked,
-                  Words::tr("no voter of etcd that answers has its data, and %1 may").arg(joined(picture.unreached)),
-                  Words::tr("bring %1 back first; a new etcd beside the old one would be a second cluster")
+                  Words::tr("no reachable etcd member has data; it may still exist on %1 (unreachable)")
+                      .arg(joined(picture.unreached)),
+                  Words::tr("bring %1 back online first; initializing etcd now would create a second etcd cluster")
                       .arg(joined(picture.unreached)),
                   {}};
         return;
     }
     for (const VoterFound &voter : look.voters) {
         if (!voter.runs)
-            picture.first.push_back(starting(voter, Words::tr("no voter has its data: etcd begins anew, empty")));
+            picture.first.push_back(
+                starting(voter, Words::tr("no etcd member has data, so a new, empty etcd cluster is created")));
     }
-    picture.first.push_back(awaiting(Words::tr("Patroni starts no PostgreSQL without it")));
-    picture.meaning << Words::tr("etcd has lost every key. Patroni writes them anew from the member that is started "
-                                 "first: the system identifier from its data, the settings from what it keeps "
-                                 "beside them. A scheduled switchover and the history of leaders are gone.");
+    picture.first.push_back(awaiting(Words::tr("Patroni does not start PostgreSQL without etcd")));
+    picture.meaning << Words::tr("All etcd keys are lost. Patroni recreates them from the first member that starts: "
+                                 "the system identifier from its data directory, and the settings from its saved copy "
+                                 "of the configuration. Any scheduled switchover and the leader history are lost.");
 }
 
 void pictureLost(const RecoveryLook &look, EtcdPicture &picture)
@@ -165,47 +172,49 @@ void pictureLost(const RecoveryLook &look, EtcdPicture &picture)
         if (voter.answered() && voter.host != survivor.host)
             picture.first.push_back(
                 {RecoveryAct::StopEtcd, voter.host, Words::tr("Stop etcd on %1").arg(voter.host),
-                 Words::tr("no other voter may answer while %1 becomes an etcd of its own").arg(survivor.host)});
+                 Words::tr("no other etcd member may be running while %1 forms a new cluster").arg(survivor.host)});
     }
     picture.first.push_back({RecoveryAct::StopEtcd, survivor.host, Words::tr("Stop etcd on %1").arg(survivor.host),
-                             Words::tr("its data are copied at rest")});
+                             Words::tr("etcd must be stopped to copy its data")});
     picture.first.push_back({RecoveryAct::KeepEtcdData, survivor.host,
-                             Words::tr("Copy the data of etcd on %1 aside").arg(survivor.host),
-                             Words::tr("so that there is a way back")});
-    picture.first.push_back(
-        {RecoveryAct::ForceEtcd, survivor.host, Words::tr("Make etcd on %1 a cluster of one, once").arg(survivor.host),
-         Words::tr("%1 of %2 voters are left, %3 would make a quorum; it keeps its keys and forgets the others")
-             .arg(picture.surviving.size())
-             .arg(look.voters.size())
-             .arg(look.neededVoters())});
-    picture.first.push_back(awaiting(Words::tr("Patroni starts no PostgreSQL without it")));
+                             Words::tr("Back up the etcd data directory on %1").arg(survivor.host),
+                             Words::tr("allows a rollback")});
+    picture.first.push_back({RecoveryAct::ForceEtcd, survivor.host,
+                             Words::tr("Force a new single-member etcd cluster on %1").arg(survivor.host),
+                             Words::tr("%1 of %2 etcd members remain, and quorum requires %3; this member keeps its "
+                                       "keys and removes the other members")
+                                 .arg(picture.surviving.size())
+                                 .arg(look.voters.size())
+                                 .arg(look.neededVoters())});
+    picture.first.push_back(awaiting(Words::tr("Patroni does not start PostgreSQL without etcd")));
     for (const VoterFound &voter : look.voters) {
         if (voter.answered() && voter.host != survivor.host)
             picture.later.push_back(rejoining(
-                voter, voter.hasData ? Words::tr("its data are of the etcd that lost its quorum")
-                                     : Words::tr("its data are gone; it copies them from %1").arg(survivor.host)));
+                voter, voter.hasData ? Words::tr("its data belongs to the etcd cluster that lost quorum")
+                                     : Words::tr("its data is missing and will be copied from %1").arg(survivor.host)));
     }
 
-    picture.meaning << Words::tr("The keys that %1 has are kept: the cluster's settings, its system identifier, the "
-                                 "history of leaders. What the others agreed on after %1 last heard of them is "
-                                 "lost.")
-                           .arg(survivor.host);
+    picture.meaning
+        << Words::tr("The etcd keys on %1 are kept: the cluster configuration, the system identifier and the leader "
+                     "history. Changes that the other etcd members committed after %1 lost contact with them are lost.")
+               .arg(survivor.host);
     if (!picture.unreached.isEmpty()) {
         const QString gone = joined(picture.unreached);
-        picture.meaning << Words::tr("If %1 can be switched on again, do that instead and look again: with %2 "
-                                     "voters etcd serves by itself, and nothing is lost.")
+        picture.meaning << Words::tr("If you can bring %1 back online, do that instead and check again. With %2 "
+                                     "members, etcd regains quorum automatically and no keys are lost.")
                                .arg(gone)
                                .arg(look.neededVoters());
-        picture.meaning << Words::tr("%1 must not come back with its old etcd unattended: enough old voters that "
-                                     "see each other would agree on a second leader. Switch one on at a time, and "
-                                     "run this again: it makes that voter anew.")
+        picture.meaning << Words::tr("Do not let %1 start unattended with the old etcd data: if enough old etcd "
+                                     "members reach each other, a second leader can be elected (split-brain). Power on "
+                                     "one host at a time and run the recovery again to re-add its etcd member.")
                                .arg(gone);
     }
     if (picture.later.empty())
-        picture.meaning
-            << Words::tr("Until another voter is back, the cluster stops whenever %1 does.").arg(survivor.host);
-    picture.meaning << Words::tr("Nothing of etcd is removed: data that are replaced are copied or renamed to "
-                                 "….before-recovery-….");
+        picture.meaning << Words::tr(
+                               "Until another etcd member is back, %1 is a single point of failure for the cluster.")
+                               .arg(survivor.host);
+    picture.meaning << Words::tr(
+        "No etcd data is deleted. Replaced data directories are copied or renamed to *.before-recovery-*.");
 }
 
 } // namespace

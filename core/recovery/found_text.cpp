@@ -9,20 +9,22 @@ namespace {
 QString dataText(const MemberFound &member)
 {
     if (!member.unmounted.isEmpty())
-        return Words::tr("%1 is not mounted, so its data are unknown").arg(member.unmounted);
+        return Words::tr("%1 is not mounted, so the state of its data is unknown").arg(member.unmounted);
     switch (member.data) {
     case DataFound::Unknown: break;
-    case DataFound::Absent: return Words::tr("no data directory %1; is its disk mounted?").arg(member.dataDirectory);
+    case DataFound::Absent:
+        return Words::tr("data directory %1 does not exist; check that its disk is mounted").arg(member.dataDirectory);
     case DataFound::Empty: return Words::tr("%1 is empty").arg(member.dataDirectory);
-    case DataFound::Unreadable: return Words::tr("%1 cannot be read as a cluster's data").arg(member.dataDirectory);
+    case DataFound::Unreadable:
+        return Words::tr("%1 is not a readable PostgreSQL data directory").arg(member.dataDirectory);
     case DataFound::Renamed:
         if (!member.position)
-            return Words::tr("%1 cannot be read as a cluster's data").arg(member.renamedTo);
+            return Words::tr("%1 is not a readable PostgreSQL data directory").arg(member.renamedTo);
         [[fallthrough]];
     case DataFound::Cluster: {
         QString line = member.data == DataFound::Renamed
-                           ? Words::tr("a restore has renamed its data to %1, ").arg(member.renamedTo)
-                       : member.recovering ? Words::tr("restored, and not opened yet, ")
+                           ? Words::tr("data directory renamed to %1 by a restore, ").arg(member.renamedTo)
+                       : member.recovering ? Words::tr("restored but not started yet, ")
                                            : QString();
         line += QStringLiteral("\"%1\"").arg(member.state);
         if (member.position)
@@ -40,19 +42,20 @@ QString dataText(const MemberFound &member)
 QString servicesText(const MemberFound &member)
 {
     if (member.leads)
-        return Words::tr("leads");
+        return Words::tr("leader");
     if (!member.portTaker.isEmpty())
-        return (member.patroniRuns ? Words::tr("Patroni runs, and PostgreSQL cannot start: %1 has its port")
-                                   : Words::tr("off, and could not start: %1 has its port"))
+        return (member.patroniRuns
+                    ? Words::tr("Patroni is running, but PostgreSQL cannot start: its port is in use by %1")
+                    : Words::tr("stopped and cannot start: its port is in use by %1"))
             .arg(member.portTaker);
     if (member.patroniRuns)
-        return member.postgresRuns ? Words::tr("Patroni and PostgreSQL run")
-                                   : Words::tr("Patroni runs, PostgreSQL does not");
+        return member.postgresRuns ? Words::tr("Patroni and PostgreSQL are running")
+                                   : Words::tr("Patroni is running, PostgreSQL is stopped");
     if (member.postgresRuns)
-        return Words::tr("PostgreSQL runs, Patroni does not");
+        return Words::tr("PostgreSQL is running, Patroni is stopped");
     if (!member.hasUnit)
-        return Words::tr("off, and without a unit of this cluster");
-    return member.patroniEnabled ? Words::tr("off") : Words::tr("off, and does not start with its host");
+        return Words::tr("stopped, with no systemd unit for this cluster");
+    return member.patroniEnabled ? Words::tr("off") : Words::tr("stopped and not enabled at boot");
 }
 
 } // namespace
@@ -60,24 +63,25 @@ QString servicesText(const MemberFound &member)
 QString describe(const MemberFound &member)
 {
     if (!member.answered())
-        return Words::tr("%1: unknown: %2").arg(member.name, member.silence);
+        return Words::tr("%1: state unknown: %2").arg(member.name, member.silence);
     return QStringLiteral("%1: %2; %3").arg(member.name, servicesText(member), dataText(member));
 }
 
 QString describe(const VoterFound &voter)
 {
     if (!voter.answered())
-        return Words::tr("etcd on %1: unknown: %2").arg(voter.host, voter.silence);
-    const QString runs = voter.healthy                           ? Words::tr("serves")
-                         : voter.runs                            ? Words::tr("runs without a quorum")
-                         : voter.unit == QLatin1String("failed") ? Words::tr("has failed")
+        return Words::tr("etcd on %1: state unknown: %2").arg(voter.host, voter.silence);
+    const QString runs = voter.healthy                           ? Words::tr("healthy")
+                         : voter.runs                            ? Words::tr("running without quorum")
+                         : voter.unit == QLatin1String("failed") ? Words::tr("failed")
                                                                  : Words::tr("off");
-    QString line = Words::tr("etcd on %1: %2, %3")
-                       .arg(voter.host, runs,
-                            voter.hasData ? Words::tr("has its data")
-                            : !voter.unmounted.isEmpty()
-                                ? Words::tr("%1 is not mounted, so its data are unknown").arg(voter.unmounted)
-                                : Words::tr("its data are gone"));
+    QString line =
+        Words::tr("etcd on %1: %2, %3")
+            .arg(voter.host, runs,
+                 voter.hasData ? Words::tr("its data is present")
+                 : !voter.unmounted.isEmpty()
+                     ? Words::tr("%1 is not mounted, so the state of its data is unknown").arg(voter.unmounted)
+                     : Words::tr("its data is missing"));
     if (voter.hasData && (voter.index > 0 || voter.revision > 0))
         line += Words::tr(" (term %1, index %2%3)")
                     .arg(voter.term)

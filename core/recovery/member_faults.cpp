@@ -14,10 +14,11 @@ Error unmountedRefusal(const QString &host, const QString &mountPoint, bool isIn
     QString hint = unmountedDiskAdvice(host, mountPoint, isInFstab);
     if (isInFstab)
         hint += QLatin1Char(' ')
-                + Words::tr("Only if the disk is lost for good, remove its line from /etc/fstab instead: that gives up "
-                            "the data that only %1 has.")
+                + Words::tr("Only if the disk is permanently lost, remove its line from /etc/fstab instead. Any data "
+                            "that exists only on %1 is then lost.")
                       .arg(host);
-    return refusal(Words::tr("%1 is not mounted on %2, which may have the newest data").arg(mountPoint, host), hint);
+    return refusal(Words::tr("%2 may have the newest data, but its data disk %1 is not mounted").arg(mountPoint, host),
+                   hint);
 }
 
 QString failoverCandidate(const std::vector<const MemberFound *> &newestFirst)
@@ -47,7 +48,7 @@ std::optional<Error> refusedWaiting(const RecoveryLook &look, const std::vector<
 {
     for (const MemberFound &member : look.members) {
         if (!member.unmounted.isEmpty())
-            return refusal(Words::tr("%1 is not mounted on %2").arg(member.unmounted, member.name),
+            return refusal(Words::tr("%2: %1 is not mounted").arg(member.unmounted, member.name),
                            unmountedDiskAdvice(member.name, member.unmounted, member.isInFstab));
     }
     if (newestFirst.empty())
@@ -63,10 +64,11 @@ std::optional<Error> refusedWaiting(const RecoveryLook &look, const std::vector<
     if (!look.leader.isEmpty() || !std::all_of(newestFirst.begin(), newestFirst.end(), fails))
         return std::nullopt;
     const MemberFound &newest = *newestFirst.front();
-    return refusal(Words::tr("PostgreSQL starts on no member; %1 reports: %2").arg(newest.name, newest.failure),
-                   Words::tr("Fix the error, on %1 first: it has the newest data. For the full log, run howdahctl logs "
-                             "PROJECT %1.")
-                       .arg(newest.name));
+    return refusal(
+        Words::tr("PostgreSQL fails to start on every member; %1 reports: %2").arg(newest.name, newest.failure),
+        Words::tr("Fix the error on %1 first, because it has the newest data. For the full log, run howdahctl logs "
+                  "PROJECT %1.")
+            .arg(newest.name));
 }
 
 QStringList memberFaults(const RecoveryLook &look)

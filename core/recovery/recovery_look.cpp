@@ -20,7 +20,7 @@ namespace {
 QString silenceOf(const QString &host, const QMap<QString, Error> &failures)
 {
     const auto failure = failures.constFind(host);
-    return failure == failures.constEnd() ? RecoveryText::tr("nothing is known of it") : failure->what;
+    return failure == failures.constEnd() ? RecoveryText::tr("no information is available") : failure->what;
 }
 
 void addControl(MemberFound &member, const ControlData &control, const std::optional<WalFact> &wal)

@@ -70,8 +70,9 @@ QString leadingIn(const RecoveryLook &look, const RecoveryPicture &picture)
 void addUnknown(const RecoveryPicture &picture, const MemberFound &newest, QStringList &effects)
 {
     for (const QString &name : picture.unknown)
-        effects << Words::tr("%1 is unknown and may be newer than %2. Going on without it gives up whatever it has "
-                             "beyond %3: it is rewound, or made anew, when it comes back.")
+        effects << Words::tr(
+                       "The state of %1 is unknown, and it may have newer data than %2. If you continue without it, "
+                       "any changes it has after %3 are lost: it is rewound or reinitialized when it rejoins.")
                        .arg(name, newest.name, text(*newest.position));
 }
 
@@ -90,23 +91,24 @@ std::vector<const MemberFound *> unreadBeside(const RecoveryLook &look, const QS
 void addUnread(const RecoveryLook &look, const MemberFound &newest, QStringList &effects)
 {
     for (const MemberFound *member : unreadBeside(look, newest.name))
-        effects
-            << Words::tr(
-                   "The write-ahead log of %1 could not be read to its end, so it may be newer than %2. Look again: "
-                   "its disk may be faster then. Going on gives up whatever %1 has beyond %3.")
-                   .arg(member->name, newest.name, text(*newest.position));
+        effects << Words::tr(
+                       "The WAL on %1 could not be read to the end, so it may have newer data than %2. Check again, in "
+                       "case its disk was only slow. If you continue, any changes on %1 after %3 are lost.")
+                       .arg(member->name, newest.name, text(*newest.position));
 }
 
 QString reasonFirst(const MemberFound &newest, const std::vector<const MemberFound *> &order)
 {
     if (newest.recovering)
-        return Words::tr("it has the restored data: %1").arg(text(*newest.position));
+        return Words::tr("it has the restored data directory: %1").arg(text(*newest.position));
     if (order.size() < 2)
-        return Words::tr("the only member with the cluster's data that could be read: %1").arg(text(*newest.position));
+        return Words::tr("the only member with readable cluster data: %1").arg(text(*newest.position));
     const MemberFound &next = *order[1];
     if (*newest.position == *next.position)
-        return Words::tr("%1, as far as %2; no member goes farther").arg(text(*newest.position), next.name);
-    return Words::tr("newest: %1; next is %2 at %3").arg(text(*newest.position), next.name, text(*next.position));
+        return Words::tr("%1, the same position as %2; no member is further ahead")
+            .arg(text(*newest.position), next.name);
+    return Words::tr("has the newest data: %1; next is %2 at %3")
+        .arg(text(*newest.position), next.name, text(*next.position));
 }
 
 RecoveryStep starting(const MemberFound &member, const QString &reason)
@@ -116,8 +118,8 @@ RecoveryStep starting(const MemberFound &member, const QString &reason)
 
 RecoveryStep awaiting(const MemberFound &member)
 {
-    return {RecoveryAct::AwaitMember, member.name, Words::tr("Wait until %1 follows").arg(member.name),
-            Words::tr("it catches up, is rewound, or copies the leader's data")};
+    return {RecoveryAct::AwaitMember, member.name, Words::tr("Wait for %1 to rejoin as a replica").arg(member.name),
+            Words::tr("it catches up, is rewound, or is reinitialized from the leader")};
 }
 
 bool hasNoData(const MemberFound &member)
@@ -143,17 +145,19 @@ void addFollowers(const RecoveryLook &look, const QString &first, const QString 
         if (member.name == first || !member.answered() || !member.hasUnit || !isOff)
             continue;
         if (awaitsBackup(look, member) && !isBackedUp) {
-            picture.steps.push_back({RecoveryAct::BackUp, first, Words::tr("Make a full backup"),
-                                     Words::tr("%1 has no data and was kept from starting, as by a restore that was "
-                                               "cut short: older backups may lead to what that left behind")
+            picture.steps.push_back({RecoveryAct::BackUp, first, Words::tr("Take a full backup"),
+                                     Words::tr("%1 has no data and is disabled, as after an interrupted restore; older "
+                                               "backups could recover it to the abandoned timeline")
                                          .arg(member.name)});
             isBackedUp = true;
         }
         if (member.holds(identifier))
-            picture.steps.push_back(starting(member, Words::tr("it follows the leader")));
+            picture.steps.push_back(starting(member, Words::tr("it rejoins as a replica")));
         else if (hasNoData(member))
-            picture.steps.push_back(
-                starting(member, Words::tr("it has no data, and copies the leader's; never before there is one")));
+            picture.steps.push_back(starting(
+                member,
+                Words::tr(
+                    "it has no data and is initialized from the leader, so it starts only after a leader is elected")));
         else
             continue;
         waits.push_back(awaiting(member));
@@ -172,7 +176,7 @@ QStringList addLeaderSteps(const RecoveryLook &look, const std::vector<const Mem
             if (member.answered() && member.patroniRuns && member.hasUnit) {
                 picture.steps.push_back(
                     {RecoveryAct::StopPatroni, member.name, Words::tr("Stop Patroni on %1").arg(member.name),
-                     Words::tr("it could be elected before %1, which is newer or as new").arg(newest.name)});
+                     Words::tr("it could be elected before %1, whose data is at least as recent").arg(newest.name)});
                 stopped << member.name;
             }
         }
@@ -188,8 +192,8 @@ QStringList addLeaderSteps(const RecoveryLook &look, const std::vector<const Mem
     });
     if (!picture.steps.empty() || isCopied)
         picture.steps.push_back({RecoveryAct::AwaitLeader, newest.name,
-                                 Words::tr("Wait until %1 leads").arg(newest.name),
-                                 Words::tr("nobody else is started before")});
+                                 Words::tr("Wait for %1 to become the leader").arg(newest.name),
+                                 Words::tr("no other member is started until then")});
     return stopped;
 }
 
@@ -197,18 +201,18 @@ QString summaryWithoutSteps(const RecoveryLook &look, const RecoveryPicture &pic
 {
     QStringList sentences = memberFaults(look);
     if (!look.leader.isEmpty())
-        sentences.prepend((sentences.isEmpty() ? Words::tr("%1 leads; there is nothing to recover.")
-                                               : Words::tr("%1 is the leader, and no service has to be started."))
+        sentences.prepend((sentences.isEmpty() ? Words::tr("%1 is the leader; there is nothing to recover.")
+                                               : Words::tr("%1 is the leader, and no service needs to be started."))
                               .arg(look.leader));
     else if (!picture.unknown.isEmpty())
-        sentences << Words::tr("The data of %1 could not be read and may be the newest. If Patroni elects no leader, "
-                               "bring %1 back before you consider a failover.")
+        sentences << Words::tr("Could not read the data on %1, which may be the newest. If Patroni does not elect a "
+                               "leader, bring %1 back online before you consider a failover.")
                          .arg(picture.unknown.join(QStringLiteral(", ")));
     else if (!sentences.isEmpty())
         sentences << Words::tr("Patroni may still elect another member: see howdahctl status.");
     else
-        sentences << Words::tr("Everything runs that is needed: the cluster chooses its leader by itself. Wait, and "
-                               "look again (howdahctl status).");
+        sentences << Words::tr("All required services are running, and Patroni will elect a leader automatically. "
+                               "Wait, then check with howdahctl status.");
     return sentences.join(QLatin1Char(' '));
 }
 
@@ -219,23 +223,26 @@ QString summaryOf(const RecoveryLook &look, const RecoveryPicture &picture)
     case RecoveryVerdict::Heals: return summaryWithoutSteps(look, picture);
     case RecoveryVerdict::Start: {
         if (look.fullEtcd && look.hasQuorum())
-            return Words::tr("etcd is out of space: it takes no writes, and nobody can be chosen to lead. Room can be "
-                             "made.");
+            return Words::tr(
+                "etcd is out of space and rejects writes, so no leader can be elected. Recovery can free space.");
         if (!look.leader.isEmpty())
-            return Words::tr("%1 leads; the others can be brought back.").arg(look.leader);
+            return Words::tr("%1 is the leader; the other members can be brought back online.").arg(look.leader);
         const MemberFound *newest = look.member(picture.newest);
         if (newest != nullptr && newest->recovering)
-            return Words::tr("The cluster has no leader; %1 has restored data and goes first.").arg(picture.newest);
+            return Words::tr("The cluster has no leader; %1 has the restored data directory and is started first.")
+                .arg(picture.newest);
         return (picture.unknown.isEmpty()
-                    ? Words::tr("The cluster has no leader; %1 is newest and goes first.")
-                    : Words::tr("The cluster has no leader; %1 is the newest that could be read, and goes first."))
+                    ? Words::tr("The cluster has no leader; %1 has the newest data and is started first.")
+                    : Words::tr(
+                        "The cluster has no leader; %1 has the newest data that could be read and is started first."))
             .arg(picture.newest);
     }
     case RecoveryVerdict::EtcdLost:
         return picture.etcd.verdict == EtcdVerdict::AllLost
-                   ? Words::tr("No voter of etcd has its data; etcd begins anew, and %1 is newest and goes first.")
+                   ? Words::tr("No etcd member has data, so etcd is recreated empty; %1 has the newest PostgreSQL data "
+                               "and is started first.")
                          .arg(picture.newest)
-                   : Words::tr("etcd has lost its quorum: %1 of %2 voters are left. It can be made anew from %3.")
+                   : Words::tr("etcd has lost quorum: %1 of %2 members remain. It can be rebuilt from %3.")
                          .arg(picture.etcd.surviving.size())
                          .arg(look.voters.size())
                          .arg(picture.etcd.survivor);
@@ -265,13 +272,14 @@ std::optional<Error> refusedFor(const RecoveryLook &look, const RecoveryPicture 
     const bool anybody =
         std::any_of(look.members.begin(), look.members.end(), [](const MemberFound &one) { return one.answered(); });
     if (!anybody)
-        return Error{ErrorKind::Connect, Words::tr("no member of the cluster could be read"),
-                     Words::tr("switch the hosts on, and look again"),
+        return Error{ErrorKind::Connect, Words::tr("could not read the state of any cluster member"),
+                     Words::tr("power on the hosts, then try again"),
                      look.members.empty() ? QString() : look.members.front().silence};
     if (identifier.isEmpty() && anyData(look))
-        return refusal(Words::tr("the members hold different clusters, and nothing says which one is right"),
-                       Words::tr("compare their system identifiers above; move the wrong data directory aside, and "
-                                 "look again"));
+        return refusal(
+            Words::tr("the members have different system identifiers, and Howdah cannot determine which one belongs to "
+                      "this cluster"),
+            Words::tr("compare the system identifiers above, move the wrong data directory aside, then try again"));
     QStringList lockedOut;
     for (const MemberFound &member : look.members) {
         if (!member.portTaker.isEmpty())
@@ -279,14 +287,14 @@ std::optional<Error> refusedFor(const RecoveryLook &look, const RecoveryPicture 
     }
     // Without a quorum of etcd nothing can be deployed: that comes first.
     if (look.leader.isEmpty() && !lockedOut.isEmpty() && !etcdIsLost(picture))
-        return refusal(Words::tr("the members cannot start, because another server has their port: %1")
+        return refusal(Words::tr("the members cannot start because another server is using their port: %1")
                            .arg(lockedOut.join(QStringLiteral(", "))),
-                       Words::tr("deploy again (howdahctl deploy): the plan names that server, stops Debian's own and "
-                                 "keeps it from starting with the host; its data stay"));
+                       Words::tr("run howdahctl deploy. The plan identifies the conflicting server; if it is Debian’s "
+                                 "default cluster, it is stopped and disabled at boot, and its data is kept"));
     if (look.leader.isEmpty() && picture.newest.isEmpty())
-        return refusal(Words::tr("no member that could be read holds the cluster's data"),
-                       Words::tr("mount its disk, or bring the other members back; starting now would begin an "
-                                 "empty cluster. If all data is lost, restore the backup first"));
+        return refusal(Words::tr("the cluster’s data was not found on any reachable member"),
+                       Words::tr("mount the data disk, or bring the other members back online; starting now would "
+                                 "initialize an empty cluster. If all data is lost, restore from backup first"));
     return std::nullopt;
 }
 
@@ -308,7 +316,8 @@ std::optional<Error> refusedHeldElection(const RecoveryLook &look, const std::ve
     const std::optional<HeldElection> held = heldElection(contenders, look.keys ? look.keys->timeline : 0);
     if (!held)
         return std::nullopt;
-    return refusal(Words::tr("nobody will take over by itself: %1").arg(causeOf(*held)), wayOutOf(*held, missing));
+    return refusal(Words::tr("no member will be promoted automatically: %1").arg(causeOf(*held)),
+                   wayOutOf(*held, missing));
 }
 
 /// Nobody is promoted by himself while it is paused.
@@ -317,11 +326,12 @@ void notePause(const RecoveryLook &look, RecoveryPicture &picture)
     if (!look.paused || !look.leader.isEmpty())
         return;
     if (picture.steps.empty() && !picture.forecast.refused)
-        picture.forecast.refused = refusal(Words::tr("the cluster is paused: Patroni starts and promotes nobody"),
-                                           Words::tr("resume it (howdahctl resume), and look again"));
+        picture.forecast.refused =
+            refusal(Words::tr("the cluster is paused, so Patroni does not start or promote any member"),
+                    Words::tr("run howdahctl resume, then try again"));
     else
-        picture.forecast.effects << Words::tr("The cluster is paused: Patroni promotes nobody by itself. Resume it "
-                                              "(howdahctl resume) when Patroni runs again.");
+        picture.forecast.effects << Words::tr("The cluster is paused, so Patroni does not promote any member "
+                                              "automatically. Run howdahctl resume when Patroni is running again.");
 }
 
 void addFound(const RecoveryLook &found, RecoveryPicture &picture)
@@ -366,15 +376,17 @@ void addMeaning(const RecoveryLook &look, const std::vector<const MemberFound *>
     for (const Diverged &member : divergedFrom(look, leadingIn(look, picture)))
         effects << describe(member);
     if (look.keys && look.keys->initialize.isEmpty() && anyData(look) && look.leader.isEmpty())
-        effects << Words::tr("etcd serves and knows nothing of this cluster. Patroni writes its keys anew from the "
-                             "member that is started first.");
+        effects << Words::tr("etcd is healthy but has no keys for this cluster. Patroni recreates them from the first "
+                             "member that starts.");
     for (const QString &name : picture.strangers)
-        effects << Words::tr("%1 holds another cluster's data (system identifier %2, not %3): it is not started.")
+        effects << Words::tr("%1 is not started, because its data belongs to another cluster (system identifier %2, "
+                             "expected %3).")
                        .arg(name, look.member(name)->systemIdentifier, identifier);
     if (etcdIsLost(picture))
-        effects << (look.leader.isEmpty()
-                        ? Words::tr("Until etcd serves again nobody leads: PostgreSQL is read-only or off.")
-                        : Words::tr("%1 goes on leading meanwhile.").arg(look.leader));
+        effects
+            << (look.leader.isEmpty() ? Words::tr(
+                    "Until etcd is available again, the cluster has no leader and PostgreSQL is read-only or stopped.")
+                                      : Words::tr("%1 remains the leader during the recovery.").arg(look.leader));
 }
 
 /// What may be lost by going on without those who could not be read, and what is by rewinding those who went another way.
@@ -382,16 +394,19 @@ std::vector<Loss> lossesOf(const RecoveryLook &look, const RecoveryPicture &pict
 {
     std::vector<Loss> losses;
     if (etcdIsLost(picture))
-        losses.push_back({picture.etcd.survivor.isEmpty()
-                              ? Words::tr("everything that etcd knew")
-                              : Words::tr("what etcd knew and its voter on %1 does not").arg(picture.etcd.survivor),
-                          picture.etcd.meaning});
+        losses.push_back(
+            {picture.etcd.survivor.isEmpty()
+                 ? Words::tr("all data stored in etcd")
+                 : Words::tr("etcd changes that the member on %1 has not received").arg(picture.etcd.survivor),
+             picture.etcd.meaning});
     if (look.leader.isEmpty()) {
         for (const QString &name : picture.unknown)
-            losses.push_back({Words::tr("what %1 alone has committed: it could not be read").arg(name), {}});
-        for (const MemberFound *member : unreadBeside(look, picture.newest))
             losses.push_back(
-                {Words::tr("what %1 alone has committed: its log could not be read to the end").arg(member->name), {}});
+                {Words::tr("any commits that exist only on %1, whose data could not be read").arg(name), {}});
+        for (const MemberFound *member : unreadBeside(look, picture.newest))
+            losses.push_back({Words::tr("any commits that exist only on %1, whose WAL could not be read to the end")
+                                  .arg(member->name),
+                              {}});
     }
     // Beside a leader, one whose Patroni runs is rewound without us.
     for (const Diverged &diverged : divergedFrom(look, leadingIn(look, picture))) {

@@ -23,17 +23,18 @@ std::vector<ClusterEvent> restorableStretches(const Restorable &found, const std
         if (branch.until <= from)
             continue;
         if (branch.from > from)
-            stretches.push_back({EventLane::Restorable, from, branch.from, Words::tr("to any moment"),
-                                 Words::tr("Then the cluster went back: what was written until %1 is on timeline %2.")
+            stretches.push_back({EventLane::Restorable, from, branch.from, Words::tr("to any point in time"),
+                                 Words::tr("The cluster was later restored to this point. Changes made from here until "
+                                           "%1 are on timeline %2.")
                                      .arg(momentText(branch.until))
                                      .arg(branch.timeline),
                                  false});
         from = branch.until;
     }
     if (from < found.until)
-        stretches.push_back({EventLane::Restorable, from, found.until, Words::tr("to any moment"),
-                             found.archiving ? QString() : Words::tr("WAL %1 is not archived.").arg(found.waitsFor),
-                             false});
+        stretches.push_back(
+            {EventLane::Restorable, from, found.until, Words::tr("to any point in time"),
+             found.archiving ? QString() : Words::tr("WAL file %1 has not been archived.").arg(found.waitsFor), false});
     return stretches;
 }
 

@@ -35,7 +35,7 @@ Command archiveWal(const Project &project)
                            {QString::number(project.postgres.port), project.packages.repository.binDir})
         .as(QStringLiteral("postgres"))
         .within(180s)
-        .shownAs(RecoveryText::tr("SELECT pg_switch_wal(), and wait until the repository has it"));
+        .shownAs(RecoveryText::tr("SELECT pg_switch_wal(), then wait until the WAL file is archived"));
 }
 
 Command refuseTablespaces(const QString &data)
@@ -54,7 +54,7 @@ Command restoreCopy(const Project &project, const RestoreOrder &order, const QSt
                                       .timeline = order.timeline > 0 ? order.timeline : order.leaderTimeline,
                                       .onlyCopy = order.onlyCopy})
         .detached(QStringLiteral("restore-copy"))
-        .shownAs(RecoveryText::tr("pgbackrest --pg1-path=%1 --type=time --target='%2' restore, and replay the log")
+        .shownAs(RecoveryText::tr("pgbackrest --pg1-path=%1 --type=time --target='%2' restore, then replay WAL")
                      .arg(copy, moment));
 }
 

@@ -112,13 +112,13 @@ std::optional<Error> Restoring::refusedCluster() const
 {
     if (project_.backup.type == RepositoryType::None)
         return refusal(Words::tr("%1 has no backup repository").arg(project_.cluster),
-                       Words::tr("set one up in the project, and deploy"));
+                       Words::tr("configure a repository in the project, then deploy"));
     if (status_.leader.isEmpty())
         return refusal(Words::tr("the cluster has no leader"),
-                       Words::tr("bring it back first (howdahctl recover): its newest data are kept, too"));
+                       Words::tr("run howdahctl recover first, so that the newest data is preserved as well"));
     if (!project_.findHost(order_.on) || !project_.findHost(order_.on)->has(Role::Postgres))
-        return refusal(Words::tr("%1 is no member of the cluster").arg(order_.on),
-                       Words::tr("name a database host of the project, or none"));
+        return refusal(Words::tr("%1 is not a member of the cluster").arg(order_.on),
+                       Words::tr("specify a database host of the project, or omit the host"));
     QStringList away;
     for (const MemberStatus &member : status_.members) {
         const bool concerned = !order_.onlyCopy || member.name == order_.on;
@@ -128,37 +128,41 @@ std::optional<Error> Restoring::refusedCluster() const
             away << member.name;
     }
     if (!away.isEmpty())
-        return refusal(Words::tr("the data of %1 cannot be seen").arg(away.join(QStringLiteral(", "))),
-                       Words::tr("every member has to be there: one that comes back later would bring the data that "
-                                 "were left behind"));
+        return refusal(Words::tr("could not inspect the data directory on %1").arg(away.join(QStringLiteral(", "))),
+                       Words::tr("every member must be available; a member that rejoined later would bring back data "
+                                 "from before the restore"));
     const MemberStatus *on = memberOf(status_, order_.on);
     if (on != nullptr && on->noFailover && !order_.onlyCopy)
-        return refusal(Words::tr("%1 is tagged nofailover, and would not lead with the restored data").arg(order_.on),
-                       Words::tr("let another member make the copy"));
+        return refusal(
+            Words::tr("%1 is tagged nofailover and cannot become the leader after the restore").arg(order_.on),
+            Words::tr("run the restore on another member"));
     if (status_.paused && !order_.onlyCopy)
-        return refusal(Words::tr("the cluster is paused: Patroni would end and leave PostgreSQL running"),
-                       Words::tr("resume it first (howdahctl resume)"));
+        return refusal(Words::tr("the cluster is paused, so stopping Patroni would leave PostgreSQL running"),
+                       Words::tr("run howdahctl resume first"));
     return std::nullopt;
 }
 
 std::optional<Error> Restoring::refusedMoment() const
 {
     if (order_.to > now_)
-        return refusal(Words::tr("%1 is yet to come").arg(momentText(order_.to)),
-                       Words::tr("it is %1 now").arg(momentText(now_)));
+        return refusal(Words::tr("recovery target %1 is in the future").arg(momentText(order_.to)),
+                       Words::tr("the current time is %1").arg(momentText(now_)));
     if (const std::optional<LeftBranch> left = branchAt(branches_, order_.to); left && order_.timeline == 0)
         return refusal(
-            Words::tr("at %1 the cluster went back to %2: what was written between is on timeline %3")
+            Words::tr("at %1, the cluster was restored to %2; changes made between those times are on timeline %3")
                 .arg(momentText(left->until), momentText(left->from))
                 .arg(left->timeline),
-            Words::tr("name that timeline to return there (howdahctl restore --timeline %1)").arg(left->timeline));
+            Words::tr("specify that timeline to recover along it (howdahctl restore --timeline %1)")
+                .arg(left->timeline));
     const QDateTime since = restorable(status_, facts_).since;
     if (!since.isValid())
-        return refusal(Words::tr("no backup was found in the repository"),
-                       Words::tr("howdahctl check says whether it can be reached; howdahctl backup makes one"));
+        return refusal(
+            Words::tr("no backup was found in the repository"),
+            Words::tr("test access to the repository with howdahctl check, or take a backup with howdahctl backup"));
     if (startingBackup() == nullptr)
-        return refusal(Words::tr("nothing can be restored to %1").arg(momentText(order_.to)),
-                       Words::tr("the oldest backup ended at %1: choose a moment after it").arg(momentText(since)));
+        return refusal(
+            Words::tr("no backup is available for recovery target %1").arg(momentText(order_.to)),
+            Words::tr("the oldest backup finished at %1; choose a later recovery target").arg(momentText(since)));
     return std::nullopt;
 }
 
@@ -168,13 +172,15 @@ std::optional<Error> Restoring::refusedRoom() const
     for (const MemberStatus &member : status_.members) {
         const bool concerned = !order_.onlyCopy || member.name == order_.on;
         if (const std::optional<qint64> room = roomOn(member.name); concerned && room && *room < needed())
-            tight << Words::tr("%1 has %2").arg(member.name, bytesText(*room));
+            tight << Words::tr("%1 has %2 free").arg(member.name, bytesText(*room));
     }
     if (tight.isEmpty())
         return std::nullopt;
-    return refusal(Words::tr("there is no room for another copy beside the data, which takes %1: %2")
-                       .arg(bytesText(needed()), tight.join(QStringLiteral(", "))),
-                   Words::tr("what members have is kept, not overwritten: make room on those disks, or enlarge them"));
+    return refusal(
+        Words::tr("not enough disk space for the restored data directory, which needs %1: %2")
+            .arg(bytesText(needed()), tight.join(QStringLiteral(", "))),
+        Words::tr(
+            "free space on those disks or enlarge them; the existing data directories are kept, not overwritten"));
 }
 
 QStringList Restoring::found() const
@@ -185,11 +191,11 @@ QStringList Restoring::found() const
         if (member.timeline > 0)
             line += Words::tr(", timeline %1").arg(member.timeline);
         if (const std::optional<qint64> room = roomOn(member.name))
-            line += Words::tr("; %1 free beside its data").arg(bytesText(*room));
+            line += Words::tr("; %1 free on its data disk").arg(bytesText(*room));
         lines << line;
     }
     if (const BackupStatus *backup = startingBackup())
-        lines << Words::tr("backup %1 (%2), ended at %3, %4")
+        lines << Words::tr("backup %1 (%2), finished at %3, %4")
                      .arg(backup->label, backup->type,
                           momentText(QDateTime::fromSecsSinceEpoch(backup->stopped, Qt::UTC)),
                           bytesText(backup->databaseSize));
@@ -198,33 +204,38 @@ QStringList Restoring::found() const
 
 QStringList Restoring::effects() const
 {
-    QStringList lines{Words::tr("The cluster serves on while %1 copies the data from the repository and replays the "
-                                "log. %2")
+    QStringList lines{Words::tr("The cluster stays available while %1 restores the backup and replays WAL. %2")
                           .arg(order_.on, copyEstimate(status_).text)};
     if (order_.onlyCopy)
-        return lines << Words::tr("The copy stays beside the data of %1; nothing else is changed.").arg(order_.on);
-    lines << Words::tr("Then PostgreSQL is off on all members until %1 leads with the restored data: some minutes.")
+        return lines
+               << Words::tr(
+                      "The restored data directory is placed next to the current one on %1. Nothing else is changed.")
+                      .arg(order_.on);
+    lines << Words::tr("PostgreSQL is then stopped on all members until %1 becomes the leader with the restored data. "
+                       "Expect a few minutes of downtime.")
                  .arg(order_.on);
     if (others().size() == 1)
-        lines << Words::tr("%1 serves alone until it is backed up and %2 has copied it.")
+        lines << Words::tr("%1 runs without a replica until a new backup is taken and %2 is reinitialized.")
                      .arg(order_.on, others().first());
     else if (!others().isEmpty())
-        lines << Words::tr("%1 serves alone until it is backed up and the others have copied it.").arg(order_.on);
+        lines << Words::tr(
+                     "%1 runs without replicas until a new backup is taken and the other members are reinitialized.")
+                     .arg(order_.on);
     if (project_.patroni.synchronousMode == SynchronousMode::Strict && !others().isEmpty())
-        lines << Words::tr("Until then nothing can be written: the synchronous mode is strict.");
-    return lines << Words::tr("What the members have now is renamed, and stays on their disks until you remove it.");
+        lines << Words::tr("Until then, writes are blocked, because synchronous mode is strict.");
+    return lines << Words::tr(
+               "The current data directories are renamed and kept on the members until you remove them.");
 }
 
 std::vector<RecoveryStep> Restoring::steps() const
 {
     const QString &on = order_.on;
     std::vector<RecoveryStep> steps{
-        {RecoveryAct::ArchiveWal, status_.leader,
-         Words::tr("Archive what %1 has written until now").arg(status_.leader),
-         Words::tr("recovery finds the moment by what comes after it")},
+        {RecoveryAct::ArchiveWal, status_.leader, Words::tr("Archive the current WAL on %1").arg(status_.leader),
+         Words::tr("recovery needs WAL written after the target to detect that it has reached it")},
         {RecoveryAct::RestoreCopy, on,
-         Words::tr("Restore and verify a copy on %1, as of %2").arg(on, momentText(order_.to)),
-         Words::tr("beside its data; the cluster serves on"), dataOf(on)}};
+         Words::tr("Restore to %2 on %1 and verify the result").arg(on, momentText(order_.to)),
+         Words::tr("in a separate directory; the cluster stays available"), dataOf(on)}};
     if (order_.onlyCopy)
         return steps;
     const auto add = [&](RecoveryAct act, const QString &host, const QString &title, const QString &reason) {
@@ -238,31 +249,34 @@ std::vector<RecoveryStep> Restoring::steps() const
     stopping << status_.leader;
     for (const QString &name : std::as_const(stopping)) {
         if (name == status_.leader)
-            add(RecoveryAct::ArchiveWal, name, Words::tr("Archive what %1 has written since").arg(name),
-                Words::tr("a way back leads there"));
+            add(RecoveryAct::ArchiveWal, name, Words::tr("Archive the remaining WAL on %1").arg(name),
+                Words::tr("allows you to recover to the state before this restore"));
         add(RecoveryAct::StopPatroni, name, Words::tr("Stop Patroni on %1").arg(name),
-            name == status_.leader ? Words::tr("last, as it leads; from here on the cluster does not serve")
-                                   : Words::tr("it must not take the lead"));
+            name == status_.leader ? Words::tr("the leader is stopped last; downtime starts here")
+                                   : Words::tr("prevents it from being promoted"));
     }
     for (const QString &name : others)
-        add(RecoveryAct::PutDataAside, name, Words::tr("Rename the data of %1").arg(name),
-            Words::tr("they are of a future that no longer comes, and are kept"));
-    add(RecoveryAct::ForgetPosition, {}, Words::tr("Have Patroni forget how far the cluster was"),
-        Words::tr("it would let nobody lead who is behind that"));
-    add(RecoveryAct::TakeCopy, on, Words::tr("Put the copy in the place of the data of %1").arg(on),
-        Words::tr("those are renamed"));
-    add(RecoveryAct::EndRecovery, on, Words::tr("Archive the new timeline of %1").arg(on),
+        add(RecoveryAct::PutDataAside, name, Words::tr("Rename the data directory on %1").arg(name),
+            Words::tr("it contains changes after the recovery target, and is kept"));
+    add(RecoveryAct::ForgetPosition, {}, Words::tr("Clear the last leader position from etcd"),
+        Words::tr("Patroni does not promote a member that is behind that position"));
+    add(RecoveryAct::TakeCopy, on, Words::tr("Swap in the restored data directory on %1").arg(on),
+        Words::tr("the current data directory is renamed"));
+    add(RecoveryAct::EndRecovery, on, Words::tr("Archive the new timeline on %1").arg(on),
         Words::tr("the repository is not changed before this step"));
-    add(RecoveryAct::StartPatroni, on, Words::tr("Start Patroni on %1").arg(on), Words::tr("nobody else has data"));
-    add(RecoveryAct::AwaitLeader, on, Words::tr("Wait until %1 leads").arg(on), Words::tr("the cluster serves again"));
-    add(RecoveryAct::BackUp, on, Words::tr("Make a full backup"),
-        Words::tr("the others are copied from it: older ones lead to what was left behind"));
+    add(RecoveryAct::StartPatroni, on, Words::tr("Start Patroni on %1").arg(on),
+        Words::tr("it is the only member with data"));
+    add(RecoveryAct::AwaitLeader, on, Words::tr("Wait for %1 to become the leader").arg(on),
+        Words::tr("downtime ends here"));
+    add(RecoveryAct::BackUp, on, Words::tr("Take a full backup"),
+        Words::tr("the replicas are initialized from this backup; older backups could recover them to the abandoned "
+                  "timeline"));
     for (const QString &name : others)
         add(RecoveryAct::StartPatroni, name, Words::tr("Start Patroni on %1").arg(name),
-            Words::tr("it copies the restored data"));
+            Words::tr("it is reinitialized with the restored data"));
     for (const QString &name : others)
-        add(RecoveryAct::AwaitMember, name, Words::tr("Wait until %1 follows").arg(name),
-            Words::tr("then the cluster is whole again"));
+        add(RecoveryAct::AwaitMember, name, Words::tr("Wait for %1 to rejoin as a replica").arg(name),
+            Words::tr("restores the cluster’s redundancy"));
     return steps;
 }
 
@@ -272,9 +286,10 @@ RecoveryPicture Restoring::picture()
     picture.restore = order_;
     picture.found = found();
     OperationForecast &forecast = picture.forecast;
-    forecast.title = order_.onlyCopy
-                         ? Words::tr("Restore a copy of %1 as of %2").arg(project_.cluster, momentText(order_.to))
-                         : Words::tr("Take cluster %1 back to %2").arg(project_.cluster, momentText(order_.to));
+    forecast.title =
+        order_.onlyCopy
+            ? Words::tr("Restore a copy of %1 as of %2").arg(project_.cluster, momentText(order_.to))
+            : Words::tr("Point-in-time recovery of cluster %1 to %2").arg(project_.cluster, momentText(order_.to));
     for (const auto check : {&Restoring::refusedCluster, &Restoring::refusedMoment, &Restoring::refusedRoom}) {
         if (!forecast.refused)
             forecast.refused = (this->*check)();
@@ -291,8 +306,8 @@ RecoveryPicture Restoring::picture()
     if (!order_.onlyCopy)
         forecast.peril = {
             project_.cluster,
-            {{Words::tr("everything that was written to %1 after %2").arg(project_.cluster, momentText(order_.to)),
-              {Words::tr("that is the last %1").arg(spanText(order_.to.secsTo(now_))),
+            {{Words::tr("all changes made to %1 after %2").arg(project_.cluster, momentText(order_.to)),
+              {Words::tr("covers the last %1").arg(spanText(order_.to.secsTo(now_))),
                Words::tr("system identifier %1")
                    .arg(facts_.value(status_.leader).control.value(dataOf(status_.leader)).systemIdentifier)}}}};
     return picture;

@@ -26,7 +26,7 @@ struct Act {
     [[nodiscard]] Check check(const HostFacts &facts) const
     {
         if (isDone(facts))
-            return Unchanged{summary + QStringLiteral(": done before")};
+            return Unchanged{summary + QStringLiteral(": already done")};
         return Change{summary, diffs, commands, restarts, {}};
     }
 };

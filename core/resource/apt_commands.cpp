@@ -15,15 +15,15 @@ Command aptInstall(const QStringList &names, const QString &directory)
         return Command::script(hostScript("apt_install_offline.sh"), QStringList(directory) + names)
             .detached(QStringLiteral("packages"))
             .within(3600s)
-            .shownAs(ResourceText::tr("apt-get install --no-install-recommends -- %1"
-                                      "\n(from %2 alone; services are held back by policy-rc.d while this runs)")
+            .shownAs(ResourceText::tr("apt-get install --no-install-recommends -- %1\n(only from %2; policy-rc.d "
+                                      "prevents services from starting during the installation)")
                          .arg(names.join(QLatin1Char(' ')), directory));
     }
     return Command::script(hostScript("apt_install.sh"), names)
         .detached(QStringLiteral("packages"))
         .within(3600s)
-        .shownAs(ResourceText::tr("apt-get update\napt-get install --no-install-recommends -- %1"
-                                  "\n(services are held back by policy-rc.d while this runs)")
+        .shownAs(ResourceText::tr("apt-get update\napt-get install --no-install-recommends -- %1\n(policy-rc.d "
+                                  "prevents services from starting during the installation)")
                      .arg(names.join(QLatin1Char(' '))));
 }
 

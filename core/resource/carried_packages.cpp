@@ -29,8 +29,8 @@ Check CarriedPackages::check(const HostFacts &facts) const
                 .shownAs(ResourceText::tr("write %1 (%2 bytes)").arg(path).arg(file.content.size())));
     }
     if (change.commands.empty())
-        return Unchanged{QStringLiteral("the packages of the folder are there")};
-    change.summary = ResourceText::tr("Copy %1 files with packages (%2) from this computer")
+        return Unchanged{QStringLiteral("all package files are already uploaded")};
+    change.summary = ResourceText::tr("Upload %1 package files (%2) from this computer")
                          .arg(change.commands.size())
                          .arg(dataSizeText(bytes, 1));
     return change;

@@ -29,30 +29,31 @@ Check Directory::check(const HostFacts &facts) const
     const FileFact &found = facts.file(path);
     if (found.kind == FileKind::Directory && found.owner == owner && found.group == group
         && (found.mode & ~setgid) == mode)
-        return Unchanged{QStringLiteral("%1 is there").arg(path)};
+        return Unchanged{QStringLiteral("%1 exists").arg(path)};
     // Owner and mode would land on its target, which the facts do not show: such a plan would never become empty.
     if (found.kind == FileKind::Link)
-        return Blocked{
-            Error{ErrorKind::Blocked,
-                  ResourceText::tr("%1 on %2 is a symbolic link to %3").arg(path, facts.host, found.linkTarget),
-                  ResourceText::tr("name that directory itself in the project, or make %1 a directory").arg(path),
-                  {}}};
+        return Blocked{Error{
+            ErrorKind::Blocked,
+            ResourceText::tr("%1 on %2 is a symbolic link to %3").arg(path, facts.host, found.linkTarget),
+            ResourceText::tr("specify the link's target in the project, or replace %1 with a directory").arg(path),
+            {}}};
     if (!found.problem.isEmpty())
         return Blocked{Error{ErrorKind::Blocked,
-                             ResourceText::tr("%1 on %2 cannot be looked at: %3").arg(path, facts.host, found.problem),
-                             ResourceText::tr("make it accessible to root and plan again"),
+                             ResourceText::tr("could not access %1 on %2: %3").arg(path, facts.host, found.problem),
+                             ResourceText::tr("make the path accessible to root and plan again"),
                              {}}};
     if (found.kind != FileKind::Absent && found.kind != FileKind::Directory)
         return Blocked{Error{ErrorKind::Blocked,
                              ResourceText::tr("%1 on %2 is a file, not a directory").arg(path, facts.host),
-                             ResourceText::tr("move it away and plan again"),
+                             ResourceText::tr("move it aside and plan again"),
                              {}}};
 
     const QString octal = QStringLiteral("%1").arg(mode, 4, 8, QLatin1Char('0'));
     Change change;
-    change.summary = found.kind == FileKind::Absent
-                         ? ResourceText::tr("Create %1 (%2, %3)").arg(path, owner, octal)
-                         : ResourceText::tr("Give %1 to %2:%3, mode %4").arg(path, owner, group, octal);
+    change.summary =
+        found.kind == FileKind::Absent
+            ? ResourceText::tr("Create %1 (%2, %3)").arg(path, owner, octal)
+            : ResourceText::tr("Set the owner of %1 to %2:%3 and its mode to %4").arg(path, owner, group, octal);
     if (maker != QLatin1String("root"))
         change.commands = madeByOwner(*this, found, octal);
     else

@@ -42,7 +42,7 @@ bool isAsWanted(const ManagedFile &wanted, const FileFact &found)
 QString shownText(const Secret &content)
 {
     const QByteArray &bytes = content.reveal();
-    return bytes.contains('\0') ? ResourceText::tr("(%1 bytes that are no text)\n").arg(bytes.size())
+    return bytes.contains('\0') ? ResourceText::tr("(%1 bytes of binary data)\n").arg(bytes.size())
                                 : QString::fromUtf8(bytes);
 }
 
@@ -73,7 +73,8 @@ Command writeCommand(const std::vector<ManagedFile> &files, const char *script, 
         shown << ResourceText::tr("write %1 (%2:%3, %4, %5 bytes)%6")
                      .arg(file.path, file.owner, file.group, octal(file.mode))
                      .arg(file.content.reveal().size())
-                     .arg(file.check.isEmpty() ? QString() : ResourceText::tr(" if %1 accepts it").arg(file.check));
+                     .arg(file.check.isEmpty() ? QString()
+                                               : ResourceText::tr(" after validation with %1").arg(file.check));
     }
     return Command::script(hostScript(script), args)
         .withSecretInput(Secret(std::move(stream)))
@@ -110,11 +111,11 @@ Check Files::check(const HostFacts &facts) const
         if (isAsWanted(wanted, found))
             continue;
         if (found.kind == FileKind::Directory || found.kind == FileKind::Other)
-            return Blocked{Error{
-                ErrorKind::Blocked,
-                ResourceText::tr("%1 on %2 is no regular file, so it cannot be written").arg(wanted.path, facts.host),
-                ResourceText::tr("move it away and plan again"),
-                {}}};
+            return Blocked{
+                Error{ErrorKind::Blocked,
+                      ResourceText::tr("cannot write %1 on %2: not a regular file").arg(wanted.path, facts.host),
+                      ResourceText::tr("move it aside and plan again"),
+                      {}}};
         differing.push_back(wanted);
         change.diffs.push_back(diffOf(wanted, found));
         if (originals::isExpected(wanted.path, found)) {
@@ -126,7 +127,7 @@ Check Files::check(const HostFacts &facts) const
         }
     }
     if (differing.empty())
-        return Unchanged{QStringLiteral("files are as wanted")};
+        return Unchanged{QStringLiteral("all files are up to date")};
     change.onlyWritesFiles = true;
     change.summary = verbs.join(QStringLiteral(", "));
     change.commands = replaceCommands(differing, foreign, writer);

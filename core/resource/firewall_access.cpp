@@ -172,12 +172,12 @@ Check UfwAccess::check(const HostFacts &facts) const
         change.commands.push_back(Command::program(ufw({QStringLiteral("delete"), QStringLiteral("allow")}, rule)));
     }
     if (change.commands.empty())
-        return Unchanged{QStringLiteral("ufw lets in who must come in")};
+        return Unchanged{QStringLiteral("ufw rules are up to date")};
     QStringList parts;
     if (!added.empty())
-        parts << ResourceText::tr("let in %1").arg(describe(added));
+        parts << ResourceText::tr("allow connections from %1").arg(describe(added));
     if (!removed.empty())
-        parts << ResourceText::tr("remove the rules of %1").arg(describe(removed));
+        parts << ResourceText::tr("remove the rules for %1").arg(describe(removed));
     change.summary = QStringLiteral("ufw: %1").arg(parts.join(QStringLiteral("; ")));
     return change;
 }

@@ -48,26 +48,27 @@ Check FirewalldAccess::check(const HostFacts &facts) const
     if (std::holds_alternative<Blocked>(files))
         return files;
     if (std::holds_alternative<Unchanged>(files) && found->own == rules)
-        return Unchanged{QStringLiteral("firewalld lets in who must come in")};
+        return Unchanged{QStringLiteral("firewalld rules are up to date")};
     if (found->passing)
-        return Blocked{Error{ErrorKind::Blocked,
-                             ResourceText::tr("firewalld on %1 holds rules that are not permanent, and the reload that "
-                                              "its new policy needs would lose them")
-                                 .arg(facts.host),
-                             ResourceText::tr("keep them with firewall-cmd --runtime-to-permanent or drop them with "
-                                              "firewall-cmd --reload; or set security.firewall to leave and let in %1")
-                                 .arg(describe(rules)),
-                             {}}};
+        return Blocked{Error{
+            ErrorKind::Blocked,
+            ResourceText::tr("firewalld on %1 has runtime-only rules, which would be lost in the reload that the new "
+                             "policy requires")
+                .arg(facts.host),
+            ResourceText::tr("keep them with firewall-cmd --runtime-to-permanent, or discard them with firewall-cmd "
+                             "--reload; or set security.firewall to leave and allow connections from %1")
+                .arg(describe(rules)),
+            {}}};
     Change change;
     if (auto *written = std::get_if<Change>(&files))
         change = std::move(*written);
     change.onlyWritesFiles = false;
-    change.summary = ResourceText::tr("firewalld: let in %1").arg(describe(rules));
+    change.summary = ResourceText::tr("firewalld: allow connections from %1").arg(describe(rules));
     const QString policy = firewalldPolicyName(firewallMark(cluster));
     change.commands.push_back(
         Command::script(hostScript("reload_firewalld.sh"), {policy})
             .within(180s)
-            .shownAs(ResourceText::tr("firewall-cmd --reload\n(only if all that it holds is permanent)")));
+            .shownAs(ResourceText::tr("firewall-cmd --reload\n(only if there are no runtime-only rules)")));
     return change;
 }
 

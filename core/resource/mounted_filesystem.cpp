@@ -28,7 +28,7 @@ QString contentOf(const BlockDevice &device)
                      + (device.label.isEmpty() ? QString()
                                                : QLatin1Char(' ') + ResourceText::tr("“%1”").arg(device.label));
     if (!device.children.isEmpty())
-        parts << ResourceText::tr("%1 on it").arg(device.children.join(QStringLiteral(", ")));
+        parts << ResourceText::tr("contains %1").arg(device.children.join(QStringLiteral(", ")));
     if (!device.mountPoints.isEmpty())
         parts << ResourceText::tr("mounted at %1").arg(device.mountPoints.join(QStringLiteral(", ")));
     return parts.join(QStringLiteral("; "));
@@ -109,8 +109,8 @@ QString blankDevicesOf(const HostFacts &facts)
         if (other.isBlank() && !other.readOnly)
             known << QStringLiteral("%1 (%2)").arg(other.path, sizeOf(other));
     }
-    return known.isEmpty() ? ResourceText::tr("there is no blank device on this host")
-                           : ResourceText::tr("blank devices there: %1").arg(known.join(QStringLiteral(", ")));
+    return known.isEmpty() ? ResourceText::tr("this host has no blank device")
+                           : ResourceText::tr("blank devices on this host: %1").arg(known.join(QStringLiteral(", ")));
 }
 
 /// Why nothing of ours can be mounted at the place, whatever the device is.
@@ -119,25 +119,24 @@ std::optional<Blocked> refusedPlace(const MountedFilesystem &wanted, const HostF
     if (const Mount *mounted = facts.mountAt(wanted.mountPoint); mounted != nullptr) {
         const BlockDevice *other = facts.device(mounted->source);
         if (other == nullptr || other->path != device.path)
-            return refuse(ResourceText::tr("%1 on %2 is in use: %3 is mounted there, not %4")
+            return refuse(ResourceText::tr("mount point %1 on %2 is in use: %3 is mounted there instead of %4")
                               .arg(wanted.mountPoint, facts.host, mounted->source, device.path),
                           ResourceText::tr("choose another mount point, or set disks.mode to ownership"));
         if (!isOurs(wanted, device))
             return refuse(
-                ResourceText::tr("%1 on %2 is already mounted at %3 with a filesystem that Howdah did not make (%4)")
+                ResourceText::tr("%1 on %2 is already mounted at %3 with a file system that Howdah did not create (%4)")
                     .arg(device.path, facts.host, wanted.mountPoint, contentOf(device)),
-                ResourceText::tr("to use it as it is, set disks.mode to ownership"));
+                ResourceText::tr("to use the existing file system, set disks.mode to ownership"));
         return std::nullopt;
     }
     const FileFact &below = facts.file(wanted.mountPoint);
     if (below.kind == FileKind::Directory && !below.empty)
-        return refuse(ResourceText::tr("%1 on %2 is not empty: mounting there would hide what is in it")
+        return refuse(ResourceText::tr("%1 on %2 is not empty: mounting a file system there would hide its contents")
                           .arg(wanted.mountPoint, facts.host),
-                      ResourceText::tr("move its content away, or choose another mount point"));
+                      ResourceText::tr("move the contents elsewhere, or choose another mount point"));
     if (below.kind != FileKind::Absent && below.kind != FileKind::Directory)
-        return refuse(ResourceText::tr("%1 on %2 is no directory, so nothing can be mounted there")
-                          .arg(wanted.mountPoint, facts.host),
-                      ResourceText::tr("move it away, or choose another mount point"));
+        return refuse(ResourceText::tr("cannot mount at %1 on %2: not a directory").arg(wanted.mountPoint, facts.host),
+                      ResourceText::tr("move the file aside, or choose another mount point"));
     return std::nullopt;
 }
 
@@ -148,18 +147,18 @@ std::optional<Blocked> refusedDevice(const MountedFilesystem &wanted, const Host
         return refuse(ResourceText::tr("%1 on %2 is read-only").arg(device.path, facts.host),
                       ResourceText::tr("choose another device"));
     if (device.signature == QLatin1String("unreadable"))
-        return refuse(ResourceText::tr("%1 on %2 could not be read, so nobody knows what it carries")
-                          .arg(device.path, facts.host),
-                      ResourceText::tr("look at the kernel's log of that host (dmesg), or choose another device"));
+        return refuse(
+            ResourceText::tr("could not read %1 on %2, so its contents are unknown").arg(device.path, facts.host),
+            ResourceText::tr("check the host's kernel log (dmesg), or choose another device"));
     if (const QStringList inUse = mountedOn(facts, device); !inUse.isEmpty())
-        return refuse(ResourceText::tr("%1 on %2 is in use (mounted at %3), so it is not formatted")
+        return refuse(ResourceText::tr("cannot format %1 on %2: the device is in use (mounted at %3)")
                           .arg(device.path, facts.host, inUse.join(QStringLiteral(", "))),
                       ResourceText::tr("choose another device, or unmount it first"));
     if (!device.isBlank() && !wanted.mayWipe)
-        return refuse(ResourceText::tr("%1 on %2 is not blank (%3, %4), so it is not formatted")
+        return refuse(ResourceText::tr("cannot format %1 on %2: the device is not blank (%3, %4)")
                           .arg(device.path, facts.host, contentOf(device), sizeOf(device)),
-                      ResourceText::tr("choose another device; if its data may be lost, permit it in the project: "
-                                       "disks: {allow_wipe: [{host: %1, device: %2}]}")
+                      ResourceText::tr("choose another device, or, if its data can be destroyed, allow wiping it in "
+                                       "the project: disks: {allow_wipe: [{host: %1, device: %2}]}")
                           .arg(facts.host, device.stableId));
     return std::nullopt;
 }
@@ -168,7 +167,7 @@ Loss lossOf(const BlockDevice &device, const HostFacts &facts)
 {
     // With its UUID in the words, an agreement is to this device, whatever bears its name after a reboot.
     const QString identity = device.uuid.isEmpty() ? QString() : QStringLiteral("UUID %1, ").arg(device.uuid);
-    Loss loss{ResourceText::tr("everything on %1 of %2 (%3, %4%5)")
+    Loss loss{ResourceText::tr("all data on device %1 of %2 (%3, %4%5)")
                   .arg(device.path, facts.host, contentOf(device), identity, sizeOf(device)),
               {}};
     const auto add = [&](const QString &name, const QString &value) {
@@ -177,7 +176,7 @@ Loss lossOf(const BlockDevice &device, const HostFacts &facts)
     };
     add(ResourceText::tr("model"), device.model);
     add(ResourceText::tr("serial number"), device.serial);
-    add(ResourceText::tr("permitted as"), device.stableId);
+    add(ResourceText::tr("listed in allow_wipe as"), device.stableId);
     loss.facts << device.inside;
     return loss;
 }
@@ -188,8 +187,8 @@ void addFormat(Change &change, const MountedFilesystem &wanted, const HostFacts 
     if (!blank)
         change.losses.push_back(lossOf(device, facts));
     const QString shown =
-        blank ? ResourceText::tr("mkfs.%1 (UUID %2) %3, after one more look that it is blank")
-              : ResourceText::tr("wipefs -a %3\nmkfs.%1 (UUID %2) %3, after one more look that it is not in use");
+        blank ? ResourceText::tr("mkfs.%1 (UUID %2) %3, after rechecking that the device is blank")
+              : ResourceText::tr("wipefs -a %3\nmkfs.%1 (UUID %2) %3, after rechecking that the device is not in use");
     change.commands.push_back(
         Command::script(hostScript("format_device.sh"),
                         {stablePathOf(device), wanted.type, wanted.uuid,
@@ -238,9 +237,8 @@ Check MountedFilesystem::check(const HostFacts &facts) const
     const FileFact &fstab = facts.file(QStringLiteral("/etc/fstab"));
     if (fstab.kind != FileKind::Absent && !fstab.content)
         return refuse(
-            ResourceText::tr("/etc/fstab on %1 is no regular file that can be read, so no line can be added to it")
-                .arg(facts.host),
-            ResourceText::tr("make it a regular file, or mount %1 yourself and set disks.mode to ownership")
+            ResourceText::tr("cannot add an entry to /etc/fstab on %1: not a readable regular file").arg(facts.host),
+            ResourceText::tr("make it a regular file, or mount %1 manually and set disks.mode to ownership")
                 .arg(mountPoint));
 
     Change change;
@@ -263,7 +261,7 @@ Check MountedFilesystem::check(const HostFacts &facts) const
         return directory;
     if (const auto *ownership = std::get_if<Change>(&directory); ownership != nullptr && mounted)
         change.commands.insert(change.commands.end(), ownership->commands.begin(), ownership->commands.end());
-    change.summary = mounted     ? ResourceText::tr("Mount %1 at %2 at every boot").arg(found->path, mountPoint)
+    change.summary = mounted     ? ResourceText::tr("Mount %1 at %2 on boot").arg(found->path, mountPoint)
                      : formatted ? ResourceText::tr("Mount %1 at %2").arg(found->path, mountPoint)
                                  : ResourceText::tr("Format %1 (%2) as %3 and mount it at %4")
                                        .arg(found->path, sizeOf(*found), type, mountPoint);

@@ -73,7 +73,7 @@ Check NftablesAccess::check(const HostFacts &facts) const
         areAsWanted = areAsWanted && firewall.leads && firewall.own == rulesIn(firewall.table, rules);
     }
     if (chains.empty())
-        return Unchanged{QStringLiteral("no chain of nftables is to be opened")};
+        return Unchanged{QStringLiteral("no nftables chain needs new rules")};
 
     const TemplateValues values = valuesFor(cluster, rules, chains);
     const QString root = QStringLiteral("root");
@@ -86,13 +86,13 @@ Check NftablesAccess::check(const HostFacts &facts) const
     if (std::holds_alternative<Blocked>(written))
         return written;
     if (std::holds_alternative<Unchanged>(written) && areAsWanted)
-        return Unchanged{QStringLiteral("nftables lets in who must come in")};
+        return Unchanged{QStringLiteral("nftables rules are up to date")};
 
     Change change;
     if (auto *laidDown = std::get_if<Change>(&written))
         change = std::move(*laidDown);
     change.onlyWritesFiles = false;
-    change.summary = ResourceText::tr("nftables: let in %1").arg(describe(rules));
+    change.summary = ResourceText::tr("nftables: allow connections from %1").arg(describe(rules));
     if (!std::holds_alternative<Unchanged>(dropIn.check(facts)))
         change.commands.push_back(
             Command::program({QStringLiteral("systemctl"), QStringLiteral("daemon-reload")}).within(60s));

@@ -10,8 +10,8 @@ namespace {
 Blocked unknownManager(const HostFacts &facts)
 {
     return Blocked{Error{ErrorKind::Blocked,
-                         ResourceText::tr("%1 has no package manager that Howdah knows").arg(facts.host),
-                         ResourceText::tr("known are apt-get and dnf"),
+                         ResourceText::tr("%1 has no supported package manager").arg(facts.host),
+                         ResourceText::tr("Howdah supports apt-get and dnf"),
                          {}}};
 }
 
@@ -53,7 +53,7 @@ Check Packages::check(const HostFacts &facts) const
 Check UpToDateSystem::check(const HostFacts &facts) const
 {
     if (facts.upgradable == 0)
-        return Unchanged{QStringLiteral("every package is up to date")};
+        return Unchanged{QStringLiteral("all packages are up to date")};
     const std::optional<PackageManager> manager = packageManagerOf(facts);
     if (!manager)
         return unknownManager(facts);

@@ -89,7 +89,7 @@ QString inWords(const Due &due)
         done << (due.wasUnderWay ? ResourceText::tr("restart") : ResourceText::tr("start"));
     if (!due.reload.isEmpty())
         done << ResourceText::tr("reload");
-    return done.isEmpty() ? ResourceText::tr("read again") : done.join(QStringLiteral(", "));
+    return done.isEmpty() ? ResourceText::tr("reload the unit file") : done.join(QStringLiteral(", "));
 }
 
 } // namespace
@@ -103,15 +103,16 @@ Check Service::check(const HostFacts &facts) const
         if (found.enabled.startsWith(QLatin1String("masked")))
             return Blocked{Error{
                 ErrorKind::Blocked,
-                ResourceText::tr("%1 on %2 is masked: somebody decided that it must not run").arg(one, facts.host),
-                ResourceText::tr("systemctl unmask %1, if that is no longer so").arg(one),
+                ResourceText::tr("%1 on %2 is masked and cannot be started").arg(one, facts.host),
+                ResourceText::tr("find out why the unit was masked; if it may run again, run: systemctl unmask %1")
+                    .arg(one),
                 {}}};
         due.add(*this, one, found);
     }
     Change change;
     change.commands = commandsFor(due, *this);
     if (change.commands.empty())
-        return Unchanged{QStringLiteral("%1 is enabled and runs").arg(unit)};
+        return Unchanged{QStringLiteral("%1 is enabled and running").arg(unit)};
     change.summary = QStringLiteral("%1: %2").arg(all.join(QStringLiteral(", ")), inWords(due));
     change.restarts = due.stopped;
     if (!due.reload.isEmpty())
@@ -124,7 +125,7 @@ Check StoppedService::check(const HostFacts &facts) const
     const UnitFact found = facts.unit(unit);
     const bool runs = found.active == QLatin1String("active") || found.active == QLatin1String("activating");
     if (!runs && found.enabled != QLatin1String("enabled"))
-        return Unchanged{QStringLiteral("%1 does not run").arg(unit)};
+        return Unchanged{QStringLiteral("%1 is not running").arg(unit)};
     Change change;
     change.summary = ResourceText::tr("Stop and disable %1: %2").arg(unit, because);
     change.commands.push_back(

@@ -21,8 +21,9 @@ QStringList RestoreReport::sentences() const
                   : RunText::tr("Restored backup %1 along timeline %2. Last replayed commit: %3.")
                         .arg(backup, QString::number(timeline),
                              momentText(QDateTime::fromString(lastCommit, Qt::ISODateWithMs))));
-    lines << (unusable.isEmpty() ? RunText::tr("Every database opens.")
-                                 : RunText::tr("These databases do not open: %1.").arg(unusable.join(comma)));
+    lines << (unusable.isEmpty()
+                  ? RunText::tr("All databases accept connections.")
+                  : RunText::tr("These databases do not accept connections: %1.").arg(unusable.join(comma)));
     if (!subscriptions.isEmpty())
         lines << RunText::tr("Resynchronize these subscriptions: %1. Their publishers do not resend the changes that "
                              "arrived after the recovery target.")

@@ -45,10 +45,10 @@ Result<std::shared_ptr<SecretStore>> ChosenSecretStore::placeOf(const QString &p
     const bool isSealed = QFileInfo::exists(sealed);
     const bool answers = !isSealed && keychainAnswers_();
     if (!isSealed && !answers && QFileInfo::exists(keychainMark(projectId)))
-        return fail(
-            ErrorKind::Io,
-            SecretsText::tr("The secrets of this project are in the keychain, and none answers on this desktop."),
-            SecretsText::tr("Log in to the desktop or start the keychain, then try again."));
+        return fail(ErrorKind::Io,
+                    SecretsText::tr(
+                        "This project's secrets are stored in the keychain, but no keychain service is responding."),
+                    SecretsText::tr("Log in to a desktop session or start the keychain service, then try again."));
     const std::shared_ptr<SecretStore> store = answers ? keychain_ : std::make_shared<SealedSecretStore>(sealed, cost_);
     const std::scoped_lock lock(mutex_);
     place_ = {projectId, store};

@@ -24,7 +24,8 @@ Result<Secrets> withoutLineBreaks(Secrets secrets, const QString &path)
         while (value.endsWith('\n') || value.endsWith('\r'))
             value.chop(1);
         if (value.contains('\n') || value.contains('\r'))
-            return fail(ErrorKind::Parse, SecretsText::tr("%1: \"%2\" holds a line break.").arg(path, it.key()),
+            return fail(ErrorKind::Parse,
+                        SecretsText::tr("%1: secret \"%2\" contains a line break.").arg(path, it.key()),
                         SecretsText::tr("Write the secret on one line."));
         if (value != it.value().reveal())
             it.value() = Secret(value);
@@ -41,13 +42,14 @@ Result<Secrets> FileSecretStore::load(const QString &)
         return Secrets{};
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorKind::Io,
-                    SecretsText::tr("The secrets file %1 cannot be read: %2.").arg(path_, file.errorString()));
+                    SecretsText::tr("Could not read the secrets file %1: %2.").arg(path_, file.errorString()));
     if ((file.permissions() & others) != 0) {
         return fail(
             ErrorKind::Io,
-            SecretsText::tr("The secrets file %1 is open to other accounts of this computer, so it is not used.")
+            SecretsText::tr("The secrets file %1 was not used because other users on this computer can access it.")
                 .arg(path_),
-            SecretsText::tr("`chmod 600 %1`; and change the secrets if somebody may have read them.").arg(path_));
+            SecretsText::tr("Run `chmod 600 %1`, and change the secrets if anyone else may have read them.")
+                .arg(path_));
     }
     const Result<QByteArray> content = readWholeFile(file);
     if (!content)

@@ -62,7 +62,7 @@ public:
             job->start(); // deletes itself
         });
         if (future.wait_for(personLimit) != std::future_status::ready)
-            return {QKeychain::OtherError, SecretsText::tr("it gave no answer"), {}};
+            return {QKeychain::OtherError, SecretsText::tr("it is not responding"), {}};
         return future.get();
     }
 
@@ -96,10 +96,10 @@ void removeEntry(const QString &key)
 tl::unexpected<Error> unusable(const Outcome &outcome)
 {
     return fail(ErrorKind::Io,
-                SecretsText::tr("The keychain cannot be used: %1.")
+                SecretsText::tr("Could not access the keychain: %1.")
                     .arg(outcome.text.isEmpty() ? SecretsText::tr("it is locked") : outcome.text),
-                SecretsText::tr("Unlock it (log in to the desktop, or gnome-keyring-daemon/KWallet), "
-                                "or keep the secrets in a file of mode 0600: `--secrets FILE`."));
+                SecretsText::tr("Unlock the keychain (log in to the desktop, or use gnome-keyring-daemon or KWallet), "
+                                "or store the secrets in a file with mode 0600: `--secrets FILE`."));
 }
 
 /// A locked keychain says "not found" as well, and an answer "there are no secrets" would make the program generate new
@@ -132,7 +132,7 @@ Result<Secrets> KeychainSecretStore::load(const QString &projectId)
     }
     if (outcome.error != QKeychain::NoError)
         return unusable(outcome);
-    return secretsFromJson(outcome.data, SecretsText::tr("The keychain's entry Howdah/%1").arg(projectId));
+    return secretsFromJson(outcome.data, SecretsText::tr("Keychain entry Howdah/%1").arg(projectId));
 }
 
 Result<> KeychainSecretStore::store(const QString &projectId, const Secrets &secrets)

@@ -60,7 +60,8 @@ Result<SealKey> keyOf(const Secret &passphrase, SealCost cost, const QByteArray 
                          crypto_pwhash_ALG_ARGON2ID13)
                != 0)
         return fail(ErrorKind::Io,
-                    SecretsText::tr("The key of the secrets cannot be made: %1 MiB of memory are needed for a moment.")
+                    SecretsText::tr(
+                        "Could not derive the encryption key for the secrets: this briefly requires %1 MiB of memory.")
                         .arg(cost.memory / (quint64{1024} * 1024)),
                     SecretsText::tr("Close other programs and try again."));
     return SealKey{cost, salt, Secret(std::move(made))};
@@ -96,8 +97,9 @@ QByteArray checkSum(const QByteArray &head, const QByteArray &box)
 
 tl::unexpected<Error> damaged(const QString &where)
 {
-    return fail(ErrorKind::Io, SecretsText::tr("The sealed secrets in %1 are damaged or were changed.").arg(where),
-                SecretsText::tr("Restore the file from a backup; nothing was written to it."));
+    return fail(ErrorKind::Io,
+                SecretsText::tr("The encrypted secrets file %1 is corrupt or has been modified.").arg(where),
+                SecretsText::tr("Restore the file from a backup. Howdah did not change it."));
 }
 
 QByteArray field(const QJsonObject &object, const char *name)
@@ -113,13 +115,13 @@ QByteArray field(const QJsonObject &object, const char *name)
 Result<SealKey> SealKey::make(const Secret &passphrase, SealCost cost)
 {
     return isReady() ? keyOf(passphrase, cost, random(crypto_pwhash_SALTBYTES))
-                     : fail(ErrorKind::Io, SecretsText::tr("The encryption library does not start."));
+                     : fail(ErrorKind::Io, SecretsText::tr("Could not initialize the encryption library."));
 }
 
 Result<QByteArray> seal(const Secret &content, const SealKey &key, const QString &owner)
 {
     if (!isReady())
-        return fail(ErrorKind::Io, SecretsText::tr("The encryption library does not start."));
+        return fail(ErrorKind::Io, SecretsText::tr("Could not initialize the encryption library."));
     const Head head{version,
                     key.cost,
                     key.salt,
@@ -154,8 +156,10 @@ Result<Opened> openSealed(const QByteArray &file, const Secret &passphrase, cons
     const QJsonObject object = QJsonDocument::fromJson(file).object();
     const int written = object.value(QLatin1String(mark)).toInt();
     if (written > version)
-        return fail(ErrorKind::Io, SecretsText::tr("The sealed secrets in %1 are of a newer Howdah.").arg(where),
-                    SecretsText::tr("Update Howdah to open them; nothing was changed."));
+        return fail(
+            ErrorKind::Io,
+            SecretsText::tr("The encrypted secrets file %1 was written by a newer version of Howdah.").arg(where),
+            SecretsText::tr("Update Howdah to open the file. Nothing was changed."));
     const Head head{written,
                     {static_cast<quint64>(object.value(QLatin1String("passes")).toInteger()),
                      static_cast<quint64>(object.value(QLatin1String("memory")).toInteger())},
@@ -178,8 +182,8 @@ Result<Opened> openSealed(const QByteArray &file, const Secret &passphrase, cons
     const QByteArray proof = derived(*key, ProofPurpose).reveal();
     if (head.proof.size() != proof.size()
         || sodium_memcmp(proof.constData(), head.proof.constData(), static_cast<size_t>(proof.size())) != 0)
-        return fail(ErrorKind::Auth, SecretsText::tr("The passphrase does not open the secrets."),
-                    SecretsText::tr("Try again, or go on without secrets."));
+        return fail(ErrorKind::Auth, SecretsText::tr("Incorrect passphrase for the encrypted secrets file."),
+                    SecretsText::tr("Try again, or continue without secrets."));
     QByteArray content(box.size() - crypto_aead_xchacha20poly1305_ietf_ABYTES, '\0');
     if (crypto_aead_xchacha20poly1305_ietf_decrypt(
             bytes(content), nullptr, nullptr, bytes(box), static_cast<quint64>(box.size()), bytes(headText),

@@ -15,10 +15,11 @@ namespace {
 
 tl::unexpected<Error> passphraseMissing(bool isNew)
 {
-    return isNew ? fail(ErrorKind::Auth, SecretsText::tr("The secrets are not stored yet: no passphrase was chosen."),
-                        SecretsText::tr("Choose the passphrase that they are sealed with."))
-                 : fail(ErrorKind::Auth, SecretsText::tr("The secrets are sealed with a passphrase."),
-                        SecretsText::tr("Enter it, or go on without secrets."));
+    return isNew
+               ? fail(ErrorKind::Auth, SecretsText::tr("The secrets have not been saved because no passphrase is set."),
+                      SecretsText::tr("Choose a passphrase to encrypt them with."))
+               : fail(ErrorKind::Auth, SecretsText::tr("The secrets are encrypted with a passphrase."),
+                      SecretsText::tr("Enter the passphrase, or continue without secrets."));
 }
 
 } // namespace
@@ -30,7 +31,7 @@ Result<Secrets> SealedSecretStore::load(const QString &projectId)
         return Secrets{};
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorKind::Io,
-                    SecretsText::tr("The secrets file %1 cannot be read: %2.").arg(path_, file.errorString()));
+                    SecretsText::tr("Could not read the secrets file %1: %2.").arg(path_, file.errorString()));
     const Result<QByteArray> content = readWholeFile(file);
     if (!content)
         return fail(content.error());
@@ -52,10 +53,10 @@ Result<Secrets> SealedSecretStore::load(const QString &projectId)
     // With the same passphrase another project's passwords would be set on this one's cluster.
     if (!opened->owner.isEmpty() && opened->owner != projectId)
         return fail(ErrorKind::Io,
-                    SecretsText::tr("The secrets in %1 belong to another project (id %2 instead of %3).")
+                    SecretsText::tr("The secrets in %1 belong to another project (ID %2 instead of %3).")
                         .arg(path_, opened->owner, projectId),
-                    SecretsText::tr("Put this project's own file back, from a backup if need be. Where the project was "
-                                    "given a new id by hand, give it the old one again."));
+                    SecretsText::tr("Restore this project's secrets file, from a backup if necessary. If the project "
+                                    "ID was changed manually, change it back."));
     key_ = std::move(opened->key);
     return secretsFromJson(opened->content.reveal(), path_);
 }

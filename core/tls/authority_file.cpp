@@ -13,17 +13,17 @@ Result<> saveAuthority(const Project &project, const Secrets &secrets, const QSt
     const QByteArray certificate = secrets.value(QLatin1String(secret_name::authority)).reveal();
     if (certificate.isEmpty())
         return fail(ErrorKind::Usage,
-                    TlsText::tr("this computer does not know the CA of cluster %1").arg(project.cluster),
-                    TlsText::tr("copy %1 from any of its hosts").arg(tlsAuthorityFile(project.cluster)));
+                    TlsText::tr("the CA certificate of cluster %1 is not stored on this computer").arg(project.cluster),
+                    TlsText::tr("copy %1 from any host in the cluster").arg(tlsAuthorityFile(project.cluster)));
     if (QFile present(path); !replaces && present.exists()) {
         if (present.open(QIODevice::ReadOnly) && present.read(certificate.size() + 1) == certificate)
             return {};
-        return fail(ErrorKind::Usage, TlsText::tr("%1 is there already and is not overwritten").arg(path),
-                    TlsText::tr("choose another name, or move it away"));
+        return fail(ErrorKind::Usage, TlsText::tr("%1 already exists and was not overwritten").arg(path),
+                    TlsText::tr("choose another name, or move the existing file"));
     }
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly) || file.write(certificate) != certificate.size() || !file.commit())
-        return fail(ErrorKind::Io, TlsText::tr("%1 cannot be written: %2").arg(path, file.errorString()));
+        return fail(ErrorKind::Io, TlsText::tr("could not write %1: %2").arg(path, file.errorString()));
     return {};
 }
 

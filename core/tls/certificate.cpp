@@ -219,8 +219,8 @@ bool addCertificate(X509_CRL *list, const QByteArray &pem, ASN1_TIME *now)
 tl::unexpected<Error> impossible(const QString &commonName)
 {
     ERR_clear_error();
-    return fail(ErrorKind::Io, TlsText::tr("the certificate \"%1\" could not be made").arg(commonName),
-                TlsText::tr("this is a fault of the cryptographic library on this computer"));
+    return fail(ErrorKind::Io, TlsText::tr("could not create the certificate \"%1\"").arg(commonName),
+                TlsText::tr("the cryptographic library on this computer reported an error"));
 }
 
 } // namespace
@@ -249,15 +249,15 @@ Result<Identity> issueCertificate(const Identity &authority, const CertificateWi
     const Certificate issuer = certificateIn(authority.certificate);
     const Key issuerKey = keyIn(authority.key);
     if (!issuer || X509_check_ca(issuer.get()) == 0)
-        return fail(ErrorKind::Usage, TlsText::tr("what should be a CA's certificate is none"),
-                    TlsText::tr("give the certificate of a CA, as PEM text"));
+        return fail(ErrorKind::Usage, TlsText::tr("the specified certificate is not a valid CA certificate"),
+                    TlsText::tr("provide a CA certificate in PEM format"));
     if (!issuerKey)
-        return fail(ErrorKind::Usage, TlsText::tr("the CA's key cannot be read"),
-                    TlsText::tr("give it as PEM text without a passphrase"));
+        return fail(ErrorKind::Usage, TlsText::tr("could not read the CA key"),
+                    TlsText::tr("provide the key in PEM format, without a passphrase"));
     if (X509_check_private_key(issuer.get(), issuerKey.get()) != 1) {
         ERR_clear_error();
-        return fail(ErrorKind::Usage, TlsText::tr("the CA's key does not belong to its certificate"),
-                    TlsText::tr("give the key that the CA's certificate was made for"));
+        return fail(ErrorKind::Usage, TlsText::tr("the CA key does not match the CA certificate"),
+                    TlsText::tr("provide the private key for this CA certificate"));
     }
 
     Key key = keyIn(known);
@@ -280,7 +280,7 @@ Result<Identity> issueCertificate(const Identity &authority, const CertificateWi
     if (const QString reason = distrustOf(certificate, authority.certificate, wish.from.addDays(1)); !reason.isEmpty())
         return fail(ErrorKind::Usage,
                     TlsText::tr("certificates signed by this CA would not be trusted: %1").arg(reason),
-                    TlsText::tr("give a CA that is valid, in one file with those that vouch for it"));
+                    TlsText::tr("provide a valid CA certificate and its issuer chain in one file"));
     return Identity{pemOf(certificate), pemOf(key.get())};
 }
 
@@ -293,7 +293,7 @@ Result<CertificateInfo> readCertificate(const QByteArray &pem)
 {
     const Certificate certificate = certificateIn(pem);
     if (!certificate)
-        return fail(ErrorKind::Parse, TlsText::tr("this is no certificate"));
+        return fail(ErrorKind::Parse, TlsText::tr("not a valid certificate"));
     CertificateInfo info;
     char commonName[256] = {};
     if (X509_NAME_get_text_by_NID(X509_get_subject_name(certificate.get()), NID_commonName, commonName,
@@ -349,7 +349,7 @@ Result<QByteArray> revoke(const Identity &authority, const QByteArray &list, con
     done = done && X509_CRL_sort(made.get()) == 1 && X509_CRL_sign(made.get(), key.get(), digestFor(key.get())) > 0;
     const Bio bio(BIO_new(BIO_s_mem()));
     if (!done || PEM_write_bio_X509_CRL(bio.get(), made.get()) != 1)
-        return impossible(TlsText::tr("list of revoked certificates"));
+        return impossible(TlsText::tr("certificate revocation list"));
     return written(bio.get());
 }
 

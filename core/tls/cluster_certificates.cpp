@@ -19,8 +19,8 @@ Result<QByteArray> readNamed(const QString &fileName, const char *field)
     if (!file.open(QIODevice::ReadOnly))
         return fail(
             ErrorKind::Io,
-            TlsText::tr("%1, named by %2, cannot be read: %3").arg(fileName, QLatin1String(field), file.errorString()),
-            TlsText::tr("correct %1, or put the file there").arg(QLatin1String(field)));
+            TlsText::tr("could not read file %1 (%2): %3").arg(fileName, QLatin1String(field), file.errorString()),
+            TlsText::tr("correct %1, or put the file at that path").arg(QLatin1String(field)));
     return readWholeFile(file);
 }
 
@@ -69,8 +69,8 @@ QDateTime beginning(const QDateTime &now)
 
 tl::unexpected<Error> withoutAuthorityKey(const QString &what)
 {
-    return fail(ErrorKind::Usage, TlsText::tr("%1, and the key of the cluster's CA is not among the secrets").arg(what),
-                TlsText::tr("put the key back as \"%1\" for this command; it may go again afterwards")
+    return fail(ErrorKind::Usage, TlsText::tr("%1: the CA key of the cluster is not in the secret store").arg(what),
+                TlsText::tr("add the key as secret \"%1\" and run this command again; you can remove the key afterward")
                     .arg(QLatin1String(secret_name::authorityKey)));
 }
 
@@ -156,7 +156,7 @@ Result<bool> completeCertificates(const Project &project, Secrets &secrets, cons
         if (!anew.contains(name) && isGood(identity, *authority, names, now))
             continue;
         if (authority->key.isEmpty())
-            return withoutAuthorityKey(TlsText::tr("%1 needs a certificate").arg(name));
+            return withoutAuthorityKey(TlsText::tr("cannot issue a certificate for %1").arg(name));
         Result<Identity> made = issueCertificate(*authority, {name.left(64), names, beginning(now), certificateDays},
                                                  anew.contains(name) ? Secret() : identity.key);
         if (!made)
@@ -186,9 +186,10 @@ Result<AuthorityChange> changeAuthority(const Project &project, Secrets &secrets
     const QString nextKeyName = QLatin1String(secret_name::nextAuthorityKey);
     if (!project.security.caFile.isEmpty())
         return fail(
-            ErrorKind::Usage, TlsText::tr("the CA of cluster %1 is your own").arg(project.cluster),
-            TlsText::tr("write the new CA's certificate behind the old one in %1 and deploy; then put it first, "
-                        "with its key in security.ca_key_file, and deploy; then take the old one out")
+            ErrorKind::Usage,
+            TlsText::tr("cannot replace the CA automatically: cluster %1 uses a custom CA").arg(project.cluster),
+            TlsText::tr("append the new CA certificate to %1 and deploy; then move it to the top, set "
+                        "security.ca_key_file to its key and deploy; then remove the old certificate")
                 .arg(project.security.caFile));
     const QList<QByteArray> known = certificatesIn(secrets.value(authorityName).reveal());
     if (known.size() > 1 && !secrets.contains(nextKeyName)) {
@@ -202,7 +203,7 @@ Result<AuthorityChange> changeAuthority(const Project &project, Secrets &secrets
         return made ? Result<AuthorityChange>(AuthorityChange::Changed) : fail(made.error());
     }
     if (known.isEmpty() || !secrets.contains(keyName))
-        return withoutAuthorityKey(TlsText::tr("the CA of cluster %1 cannot be changed").arg(project.cluster));
+        return withoutAuthorityKey(TlsText::tr("cannot replace the CA of cluster %1").arg(project.cluster));
     const Result<Identity> made = makeAuthority({ownName(project), {}, beginning(now), authorityDays});
     if (!made)
         return fail(made.error());

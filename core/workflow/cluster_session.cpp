@@ -12,7 +12,7 @@ constexpr std::chrono::seconds retryUnreachableAfter{15};
 
 Error cancelledBeforeRun()
 {
-    return {ErrorKind::Cancelled, WorkflowText::tr("cancelled while gathering facts from the hosts"), {}, {}};
+    return {ErrorKind::Cancelled, WorkflowText::tr("canceled while gathering facts from the hosts"), {}, {}};
 }
 
 } // namespace
@@ -163,9 +163,10 @@ Result<Survey> requireAllHosts(const Project &project, Result<Survey> found)
     QStringList all;
     for (const Error &error : std::as_const(found->failures))
         all << error.what;
-    return fail(first.kind,
-                WorkflowText::tr("%1 of %2 hosts did not answer").arg(found->failures.size()).arg(project.hosts.size()),
-                first.hint, all.join(QLatin1Char('\n')));
+    return fail(
+        first.kind,
+        WorkflowText::tr("%1 of %2 hosts did not respond").arg(found->failures.size()).arg(project.hosts.size()),
+        first.hint, all.join(QLatin1Char('\n')));
 }
 
 Result<Survey> requireAnyHost(const Project &project, Result<Survey> found)
@@ -176,7 +177,7 @@ Result<Survey> requireAnyHost(const Project &project, Result<Survey> found)
     for (const Error &error : std::as_const(found->failures))
         all << error.what;
     return fail(ErrorKind::Connect,
-                WorkflowText::tr("no host of cluster %1 answers, so its state is unknown").arg(project.cluster),
+                WorkflowText::tr("no host of cluster %1 is responding, so its state is unknown").arg(project.cluster),
                 found->failures.first().hint, all.join(QLatin1Char('\n')));
 }
 

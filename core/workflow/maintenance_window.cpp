@@ -14,12 +14,12 @@ Result<MaintenanceWindow> MaintenanceWindow::read(const QString &from, const QSt
         if (text.trimmed().isEmpty())
             return QDateTime();
         const std::optional<QDateTime> moment = readMoment(text, earlier, WithoutDay::Next);
-        const QString hint = RunText::tr("Write 02:00 for the next night, or 2026-05-01 02:00.");
+        const QString hint = RunText::tr("Enter a time such as 02:00 (its next occurrence) or 2026-05-01 02:00.");
         if (!moment)
-            return fail(ErrorKind::Usage, RunText::tr("“%1” is no time").arg(text), hint);
+            return fail(ErrorKind::Usage, RunText::tr("“%1” is not a valid time").arg(text), hint);
         if (*moment <= earlier)
             return fail(ErrorKind::Usage,
-                        RunText::tr("%1 is not after %2").arg(momentText(*moment), momentText(earlier)), hint);
+                        RunText::tr("%1 must be later than %2").arg(momentText(*moment), momentText(earlier)), hint);
         return *moment;
     };
     const Result<QDateTime> begin = nextAfter(from, now);
@@ -38,14 +38,15 @@ Result<> MaintenanceWindow::await(const std::stop_token &stop) const
     // By the wall's clock, which alone goes on while a computer sleeps.
     while (QDateTime::currentDateTimeUtc() < from) {
         if (!pauseFor(std::chrono::seconds(1), stop))
-            return fail(ErrorKind::Cancelled, RunText::tr("stopped before the update began; nothing was changed"));
+            return fail(ErrorKind::Cancelled, RunText::tr("stopped before the update started; nothing was changed"));
     }
     constexpr qint64 grace = 15LL * 60;
     if (QDateTime::currentDateTimeUtc() >= (until.isValid() ? until : from.addSecs(grace)))
-        return fail(ErrorKind::Blocked,
-                    RunText::tr("The update was to begin at %1, and that is too long ago; nothing was changed")
-                        .arg(momentText(from)),
-                    RunText::tr("Has this computer slept? Choose another time, on one that stays awake."));
+        return fail(
+            ErrorKind::Blocked,
+            RunText::tr("The update missed its scheduled start at %1; nothing was changed").arg(momentText(from)),
+            RunText::tr(
+                "This computer may have been suspended. Schedule the update again on a computer that stays awake."));
     return {};
 }
 

@@ -38,7 +38,7 @@ std::optional<Error> failureOf(const RunReport &report)
     if (!report.errors.empty())
         return report.errors.front();
     return Error{ErrorKind::Cancelled,
-                 WorkflowText::tr("cancelled; whatever was already requested continues in the cluster"),
+                 WorkflowText::tr("canceled; operations that were already requested continue in the cluster"),
                  {},
                  {}};
 }

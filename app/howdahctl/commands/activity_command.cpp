@@ -45,17 +45,19 @@ int end(const Asked &asked, Transport &transport, const QString &member, const A
     const auto found = std::find_if(activity.sessions.begin(), activity.sessions.end(),
                                     [&](const ServerSession &session) { return session.pid == pid; });
     if (found == activity.sessions.end())
-        return report({ErrorKind::Usage,
-                       QStringLiteral("%1 has no session %2 that does anything").arg(member).arg(pid),
-                       QStringLiteral("it may have ended; look again without --cancel and --terminate"),
-                       {}});
+        return report(
+            {ErrorKind::Usage,
+             QStringLiteral("%1 has no active session with PID %2").arg(member).arg(pid),
+             QStringLiteral("the session may have ended; list the sessions again without --cancel or --terminate"),
+             {}});
     OperationForecast seen;
-    seen.title = cancels ? QStringLiteral("Cancel what session %1 of %2 does").arg(pid).arg(member)
-                         : QStringLiteral("End session %1 of %2").arg(pid).arg(member);
-    seen.effects << sessionText(*found)
-                 << (cancels ? QStringLiteral(
-                         "Its query ends with an error; the session stays. Of an idle one nothing ends.")
-                             : QStringLiteral("Its transaction is rolled back, and its client loses the connection."));
+    seen.title = cancels ? QStringLiteral("Cancel the query of session %1 on %2").arg(pid).arg(member)
+                         : QStringLiteral("Terminate session %1 on %2").arg(pid).arg(member);
+    seen.effects
+        << sessionText(*found)
+        << (cancels ? QStringLiteral(
+                "The running query fails with an error, and the session stays open. An idle session is not affected.")
+                    : QStringLiteral("The session's transaction is rolled back, and the client is disconnected."));
     if (!agreed(asked.session.common(), seen, {}))
         return UsageError;
     const QDateTime began = QDateTime::currentDateTimeUtc();
@@ -65,12 +67,12 @@ int end(const Asked &asked, Transport &transport, const QString &member, const A
     const bool isDone = answer && answer->trimmed() == "t";
     record(asked.session.project(), seen.title, began,
            isDone   ? QStringLiteral("done")
-           : answer ? QStringLiteral("it had ended by itself")
+           : answer ? QStringLiteral("the session had already ended")
                     : answer.error().what);
     if (!answer)
         return report(answer.error());
     print(isDone ? QStringLiteral("%1: done").arg(seen.title)
-                 : QStringLiteral("Session %1 had ended by itself.").arg(pid));
+                 : QStringLiteral("Session %1 had already ended.").arg(pid));
     return Success;
 }
 
@@ -85,14 +87,14 @@ int runActivity(const CommonOptions &common, const ActivityOptions &options)
     const Host *host = asked->session.project().findHost(member);
     if (member.isEmpty())
         return report({ErrorKind::Connect,
-                       QStringLiteral("nobody leads the cluster"),
-                       QStringLiteral("name a member; and see howdahctl status"),
+                       QStringLiteral("the cluster has no leader"),
+                       QStringLiteral("specify a member, and check howdahctl status"),
                        {}});
     if (host == nullptr || !host->has(Role::Postgres))
         return report({ErrorKind::Usage, QStringLiteral("the project has no member \"%1\"").arg(member), {}, {}});
     const std::shared_ptr<Transport> transport = asked->found.transports.value(member);
     if (!transport)
-        return report({ErrorKind::Connect, QStringLiteral("%1 does not answer").arg(member), {}, {}});
+        return report({ErrorKind::Connect, QStringLiteral("%1 is unreachable").arg(member), {}, {}});
     if (options.queries)
         return showQueries(*asked, *transport, member);
     const Result<Activity> activity = look(*asked, *transport, member);

@@ -14,7 +14,7 @@ namespace howdah::ctl {
 AdoptCommands::AdoptCommands(CLI::App &app, Arguments &arguments, CommonOptions &common, int &code) : common_(common)
 {
     CLI::App *reading =
-        app.add_subcommand("adopt", "Make a project that takes over a PostgreSQL which runs already; changes no host");
+        app.add_subcommand("adopt", "Create a project that adopts an existing PostgreSQL server (changes no host)");
     const auto addresses = [reading](const char *name, QStringList &target, const char *help) {
         const auto take = [&target](const std::vector<std::string> &words) {
             for (const std::string &word : words)
@@ -22,26 +22,28 @@ AdoptCommands::AdoptCommands(CLI::App &app, Arguments &arguments, CommonOptions 
         };
         return reading->add_option_function<std::vector<std::string>>(name, take, help)->type_name("ADDRESS");
     };
-    addresses("hosts", wish_.members, "The primary, its standbys, and hosts that shall get a copy")->required();
-    addresses("--balancer", wish_.balancers, "A host that shall be a load balancer; may be given again")
+    addresses("hosts", wish_.members, "The primary, its standbys, and any hosts to add as new replicas")->required();
+    addresses("--balancer", wish_.balancers, "Host to use as a load balancer (can be repeated)")
         ->allow_extra_args(false);
     CLI::Option *output = arguments.text(reading, "-o,--output", output_, "Project file to write", projectKind);
     reading->add_flag("--check")
-        ->description("Only say what would change, and what is in the way; so it is without -o")
+        ->description("Only report the changes and blockers (the default without -o)")
         ->excludes(output);
-    arguments.text(reading, "--cluster", wish_.cluster, "What the cluster shall be called; else prod");
-    reading->add_option("--port", wish_.port, "Of PostgreSQL; else 5432")->check(CLI::Range(1, 65535));
-    arguments.text(reading, "--user", wish_.ssh.user, "For SSH; else as ~/.ssh/config says, as are port and jump host");
-    arguments.text(reading, "--key", wish_.ssh.key, "Private key for SSH", fileKind);
+    arguments.text(reading, "--cluster", wish_.cluster, "Cluster name (default: prod)");
+    reading->add_option("--port", wish_.port, "PostgreSQL port (default: 5432)")->check(CLI::Range(1, 65535));
+    arguments.text(reading, "--user", wish_.ssh.user,
+                   "SSH user (default: from ~/.ssh/config, which also supplies the port and jump host)");
+    arguments.text(reading, "--key", wish_.ssh.key, "SSH private key", fileKind);
     arguments.login(reading, common);
-    reading->footer("Then check, plan and deploy as ever: the data directory is renamed inside one restart.\n"
-                    "Exit codes: 0 it can be taken over, 3 a host did not answer, 4 something is in the way.");
+    reading->footer(
+        "Then run check, plan and deploy as usual. The deployment renames the data directory during a single "
+        "restart.\nExit codes: 0 the server can be adopted, 3 a host is unreachable, 4 there are blockers.");
     reading->callback([this, &code] { code = adopt(); });
 
     CLI::App *back =
-        app.add_subcommand("give-back", "Undo a take-over: the servers of before run again, with all rows");
+        app.add_subcommand("give-back", "Undo an adoption: run the original servers again, with all current data");
     arguments.common(back, common);
-    back->add_flag("-y,--yes", common.assumeYes, "Agree to the plan beforehand");
+    back->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     arguments.workflow(back, common);
     back->callback([this, &code] { code = giveBack(); });
 }
@@ -67,12 +69,12 @@ int AdoptCommands::adopt() const
             tell(describe(finding));
     }
     if (output_.isEmpty()) {
-        print(QStringLiteral("It can be taken over; -o FILE writes the project. Nothing was changed."));
+        print(QStringLiteral("The server can be adopted. Use -o FILE to write the project. Nothing was changed."));
         return Success;
     }
     if (const Result<> saved = saveProject(found->project, output_); !saved)
         return report(saved.error());
-    print(QStringLiteral("%1 is written, and no host was changed. Read it, then: howdahctl check %1").arg(output_));
+    print(QStringLiteral("Wrote %1. No host was changed. Review the file, then run: howdahctl check %1").arg(output_));
     return Success;
 }
 

@@ -24,8 +24,9 @@ Result<Database> databaseOf(const Project &project, const QString &name)
         known << database.name;
     }
     return fail(ErrorKind::Usage, QStringLiteral("the project has no database \"%1\"").arg(name),
-                known.isEmpty() ? QStringLiteral("it has none: databases that others made have roles of their own")
-                                : QStringLiteral("it has %1").arg(known.join(QStringLiteral(", "))));
+                known.isEmpty() ? QStringLiteral(
+                    "the project defines no databases; for a database created outside Howdah, use its own roles")
+                                : QStringLiteral("available databases: %1").arg(known.join(QStringLiteral(", "))));
 }
 
 } // namespace

@@ -21,8 +21,8 @@ Result<Secret> askNewSecret(const Session &session, const RequiredSecret &requir
                                  : promptSecret(QStringLiteral("New %1").arg(required.label), session.stop());
     if (value && !value->isEmpty())
         return *value;
-    return fail(ErrorKind::Usage, QStringLiteral("there is no new %1").arg(required.label),
-                QStringLiteral("answer the question at a terminal; or write it into %1 and deploy")
+    return fail(ErrorKind::Usage, QStringLiteral("no new %1 was entered").arg(required.label),
+                QStringLiteral("enter it at the prompt in a terminal, or store it in %1 and deploy")
                     .arg(session.secrets()->name()));
 }
 
@@ -34,10 +34,10 @@ int concludeDeployment(const Prepared &prepared, const Outcome &outcome, const D
     if (result.status)
         print(statusText(prepared.project, *result.status, result.status->isHealthy()).trimmed());
     for (const Proof &proof : result.proofs) {
-        print(QStringLiteral("Proof\n  written at %1 through %2 (%3)")
+        print(QStringLiteral("Verification\n  write at LSN %1 through %2 (%3)")
                   .arg(proof.position, proof.writtenThrough, proof.leaderAddress));
         if (!proof.readThrough.isEmpty())
-            print(QStringLiteral("  read through %1 (%2), which had replayed it")
+            print(QStringLiteral("  read through %1 (%2), which had replayed the write")
                       .arg(proof.readThrough, proof.replicaAddress));
     }
     if (const QString unmet = result.settings ? settingsText(*result.settings) : QString(); !unmet.isEmpty())
@@ -53,7 +53,7 @@ int concludeDeployment(const Prepared &prepared, const Outcome &outcome, const D
 std::optional<int> previewDeployment(const CommonOptions &common, const Plan &plan)
 {
     if (plan.isEmpty())
-        print(QStringLiteral("Nothing to do: every host is as the project wants it. Nothing was changed."));
+        print(QStringLiteral("Nothing to do: all hosts match the project. Nothing was changed."));
     else if (!common.assumeYes || !plan.blocked.empty())
         tell(planText(plan, false).trimmed());
     else if (const QString notes = notesText(plan); !notes.isEmpty())
@@ -64,7 +64,7 @@ std::optional<int> previewDeployment(const CommonOptions &common, const Plan &pl
 std::optional<int> previewUpdate(const CommonOptions &common, const Plan &plan)
 {
     if (plan.isEmpty()) {
-        print(QStringLiteral("Every host has the newest packages, and runs them. Nothing was changed."));
+        print(QStringLiteral("All hosts already run the latest packages. Nothing was changed."));
         return Success;
     }
     if (common.onlyCheck && plan.blocked.empty()) {

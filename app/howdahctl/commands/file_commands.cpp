@@ -17,7 +17,7 @@ namespace {
 /// What was taken, what was not and why, and what is still wrong with it.
 void tellImported(const ImportedProject &imported, const QString &secretsFile)
 {
-    tell(QStringLiteral("read as %1").arg(imported.origin));
+    tell(QStringLiteral("detected format: %1").arg(imported.origin));
     for (const Host &host : imported.project.hosts) {
         QStringList roles;
         for (const Role role : host.roles)
@@ -30,8 +30,9 @@ void tellImported(const ImportedProject &imported, const QString &secretsFile)
         tell(QStringLiteral("note: %1").arg(leftOutSecrets(imported)));
     else if (!secretsFile.isEmpty())
         tell(imported.secrets.isEmpty()
-                 ? QStringLiteral("%1 was not made: the files hold no password that Howdah uses").arg(secretsFile)
-                 : QStringLiteral("%1 has %2; name it in every command: --secrets %1")
+                 ? QStringLiteral("%1 was not created: the imported files contain no password that Howdah uses")
+                       .arg(secretsFile)
+                 : QStringLiteral("%1 contains %2; pass it to every command with --secrets %1")
                        .arg(secretsFile, imported.secrets.keys().join(QStringLiteral(", "))));
     for (const Finding &finding : validate(imported.project))
         tell(describe(finding));
@@ -43,8 +44,8 @@ Result<> requireAbsent(const QString &fileName)
 {
     if (fileName.isEmpty() || !QFileInfo::exists(fileName))
         return {};
-    return fail(ErrorKind::Usage, QStringLiteral("%1 is there already and is not overwritten").arg(fileName),
-                QStringLiteral("choose another name, or move it away"));
+    return fail(ErrorKind::Usage, QStringLiteral("%1 already exists and will not be overwritten").arg(fileName),
+                QStringLiteral("choose another name, or move the existing file"));
 }
 
 int runImport(const ImportOptions &options)
@@ -68,7 +69,7 @@ int runImport(const ImportOptions &options)
         return report(saved.error());
     }
     tellImported(*imported, options.secretsFile);
-    print(QStringLiteral("%1: %2 hosts of cluster %3")
+    print(QStringLiteral("%1: cluster %3 with %2 hosts")
               .arg(options.output, QString::number(project.hosts.size()), project.cluster));
     return Success;
 }
@@ -97,7 +98,7 @@ int runNew(const QString &output)
     project.postgres.databases.push_back({QStringLiteral("app"), QStringLiteral("app"), {}});
     if (Result<> saved = saveProject(project, output); !saved)
         return report(saved.error());
-    print(QStringLiteral("%1: write your hosts into it, then: howdahctl check %1").arg(output));
+    print(QStringLiteral("Created %1. Add your hosts to it, then run: howdahctl check %1").arg(output));
     return Success;
 }
 

@@ -62,7 +62,7 @@ int concludeOperation(const CommonOptions &common, const QString &title, const O
     if (!common.json)
         print(result && result->answer.answered == Answered::Scheduled
                   ? QStringLiteral("%1: scheduled").arg(title)
-                  : QStringLiteral("%1: done after %2 s").arg(title).arg(outcome.seconds(), 0, 'f', 1));
+                  : QStringLiteral("%1: done in %2 s").arg(title).arg(outcome.seconds(), 0, 'f', 1));
     return Success;
 }
 
@@ -74,7 +74,7 @@ Result<QJsonDocument> askLeader(Asked &asked, const QString &path)
     const Host *host = asked.session.project().findHost(member);
     if (host == nullptr || !asked.found.transports.contains(member))
         return fail(ErrorKind::Connect,
-                    QStringLiteral("no member of %1 can be asked").arg(asked.session.project().cluster));
+                    QStringLiteral("no member of cluster %1 is reachable").arg(asked.session.project().cluster));
     Result<RestAnswer> answer =
         ask(restAddressOf(asked.session.project(), member), RestRequest{QStringLiteral("GET"), path},
             *asked.found.transports.value(member), asked.session.stop());
@@ -89,8 +89,8 @@ int operate(const CommonOptions &common, const Operation &operation)
 {
     if (!common.secretsFile.isEmpty() && !QFileInfo::exists(common.secretsFile))
         return report(Error{ErrorKind::Usage,
-                            QStringLiteral("there is no secrets file %1").arg(common.secretsFile),
-                            QStringLiteral("name the one with which the cluster was deployed"),
+                            QStringLiteral("secrets file %1 does not exist").arg(common.secretsFile),
+                            QStringLiteral("specify the secrets file that was used to deploy the cluster"),
                             {}});
     const Result<Session> session = Session::open(common, Purpose::Tend, false);
     if (!session)
@@ -132,7 +132,7 @@ int showHistory(const CommonOptions &common)
         print(QStringLiteral("timeline %1 ended at %2: %3  %4  %5")
                   .arg(end.timeline)
                   .arg(lsnText(static_cast<quint64>(end.position)), end.reason, end.when.toString(Qt::ISODate),
-                       end.newLeader.isEmpty() ? QString() : QStringLiteral("then led by %1").arg(end.newLeader))
+                       end.newLeader.isEmpty() ? QString() : QStringLiteral("new leader: %1").arg(end.newLeader))
                   .trimmed());
     }
     return Success;

@@ -50,7 +50,7 @@ int changeConfig(const CommonOptions &common, const OperationArguments &given)
     QJsonObject changes;
     for (const QString &setting : given.settings) {
         if (!addSetting(changes, setting)) {
-            tell(QStringLiteral("howdahctl: \"%1\" is no KEY=VALUE").arg(setting));
+            tell(QStringLiteral("howdahctl: invalid setting \"%1\": expected KEY=VALUE").arg(setting));
             return UsageError;
         }
     }
@@ -87,7 +87,7 @@ CLI::App *OperationCommands::add(const char *name, const char *help)
 
 void OperationCommands::agreeing(CLI::App *command)
 {
-    command->add_flag("-y,--yes", common_.assumeYes, "Agree beforehand");
+    command->add_flag("-y,--yes", common_.assumeYes, "Do not ask for confirmation");
     arguments_.workflow(command, common_);
 }
 
@@ -98,11 +98,12 @@ void OperationCommands::run(const Operation &operation)
 
 void OperationCommands::addLeadership()
 {
-    CLI::App *switchover = add("switchover", "Hand leadership to a replica, without loss");
-    arguments_.text(switchover, "--candidate", given_.candidate,
-                    "The replica that shall lead; without it, the best one", memberKind);
-    arguments_.text(switchover, "--at", given_.at, "Later, at this time (ISO 8601 with its zone)", timeKind);
-    switchover->add_flag("--cancel", given_.cancel, "Cancel the scheduled one");
+    CLI::App *switchover = add("switchover", "Planned switchover: make a replica the leader without data loss");
+    arguments_.text(switchover, "--candidate", given_.candidate, "Replica to promote (default: the best candidate)",
+                    memberKind);
+    arguments_.text(switchover, "--at", given_.at, "Schedule the operation for this time (ISO 8601 with time zone)",
+                    timeKind);
+    switchover->add_flag("--cancel", given_.cancel, "Cancel the scheduled operation");
     agreeing(switchover);
     switchover->callback([this] {
         if (given_.cancel)
@@ -113,24 +114,26 @@ void OperationCommands::addLeadership()
             code_ = UsageError;
     });
 
-    CLI::App *failover = add("failover", "Make a replica leader although the leader is lost; may lose data");
-    arguments_.text(failover, "candidate", given_.candidate, "The member that shall lead", memberKind)->required();
-    arguments_.text(failover, "--confirm", common_.confirm, "The cluster's name: agrees to what may be lost",
-                    clusterKind);
+    CLI::App *failover = add("failover", "Manual failover: promote a replica when the leader is lost (may lose data)");
+    arguments_.text(failover, "candidate", given_.candidate, "Member to promote", memberKind)->required();
+    arguments_.text(failover, "--confirm", common_.confirm, "Cluster name, to confirm possible data loss", clusterKind);
     arguments_.workflow(failover, common_);
     failover->callback([this] { run(Failover{given_.candidate}); });
 }
 
 void OperationCommands::addMembers()
 {
-    CLI::App *restart = add("restart", "Restart PostgreSQL on one member, or on several one after another");
-    CLI::Option *one = arguments_.text(restart, "member", given_.member, "Which one", memberKind);
-    CLI::Option *several = arguments_.text(restart, "--role", given_.role, "replica: every replica; any: every member")
-                               ->check(CLI::IsMember({"replica", "any"}))
-                               ->excludes(one);
-    restart->add_flag("--pending", given_.onlyPending, "Only if it waits for a restart");
-    arguments_.text(restart, "--at", given_.at, "Later, at this time (ISO 8601 with its zone)", timeKind);
-    restart->add_flag("--cancel", given_.cancel, "Cancel the scheduled one");
+    CLI::App *restart = add("restart", "Restart PostgreSQL on one member, or run a rolling restart");
+    CLI::Option *one = arguments_.text(restart, "member", given_.member, "Member name", memberKind);
+    CLI::Option *several =
+        arguments_
+            .text(restart, "--role", given_.role, "Rolling restart of all replicas (replica) or all members (any)")
+            ->check(CLI::IsMember({"replica", "any"}))
+            ->excludes(one);
+    restart->add_flag("--pending", given_.onlyPending, "Restart only members with a pending restart");
+    arguments_.text(restart, "--at", given_.at, "Schedule the operation for this time (ISO 8601 with time zone)",
+                    timeKind);
+    restart->add_flag("--cancel", given_.cancel, "Cancel the scheduled operation");
     agreeing(restart);
     several->excludes(restart->get_option("--at"))->excludes(restart->get_option("--cancel"));
     restart->callback([this] {
@@ -148,43 +151,44 @@ void OperationCommands::addMembers()
             code_ = UsageError;
     });
 
-    CLI::App *reload = add("reload", "Have one member read its configuration again");
-    arguments_.text(reload, "member", given_.member, "Which one", memberKind)->required();
+    CLI::App *reload = add("reload", "Reload the configuration of a member");
+    arguments_.text(reload, "member", given_.member, "Member name", memberKind)->required();
     agreeing(reload);
     reload->callback([this] { run(Reload{given_.member}); });
 
-    CLI::App *reinit = add("reinit", "Copy a replica anew");
-    arguments_.text(reinit, "member", given_.member, "Which one", memberKind)->required();
+    CLI::App *reinit = add("reinit", "Reinitialize a replica");
+    arguments_.text(reinit, "member", given_.member, "Member name", memberKind)->required();
     agreeing(reinit);
     reinit->add_flag("--overwrite", given_.overwrite,
-                     "Copy over the old data: quicker, needs no room. Without it they are renamed and kept");
+                     "Overwrite the old data directory, which is faster and needs no extra disk space (default: rename "
+                     "and keep it)");
     reinit->add_flag("--from-leader", given_.fromLeader,
-                     "With --overwrite: from the leader, not from a backup (Patroni 4.1 and later)");
+                     "With --overwrite: copy from the leader instead of a backup (Patroni 4.1 or later)");
     arguments_.text(reinit, "--confirm", common_.confirm,
-                    "With --overwrite: the member's name, agrees to the loss of its data", clusterKind);
+                    "With --overwrite: member name, to confirm the loss of its data", clusterKind);
     reinit->callback([this] { run(Reinitialize{given_.member, given_.overwrite, given_.fromLeader}); });
 }
 
 void OperationCommands::addCluster()
 {
-    CLI::App *pause = add("pause", "Switch automatic failover off");
+    CLI::App *pause = add("pause", "Enter maintenance mode: pause automatic failover");
     agreeing(pause);
     pause->callback([this] { run(Pause{}); });
-    CLI::App *resume = add("resume", "Switch automatic failover on again");
+    CLI::App *resume = add("resume", "Leave maintenance mode: resume automatic failover");
     agreeing(resume);
     resume->callback([this] { run(Resume{}); });
 
-    CLI::App *config = add("config", "Show the dynamic configuration, or change it");
+    CLI::App *config = add("config", "Show or change Patroni's dynamic configuration");
     config->add_option_function<std::vector<std::string>>(
         "--set",
         [this](const std::vector<std::string> &settings) {
             for (const std::string &setting : settings)
                 given_.settings << QString::fromStdString(setting);
         },
-        "KEY=VALUE, KEY with dots for what is nested; null removes a key; may be repeated");
+        "Set KEY=VALUE; use dots for nested keys, and null to remove a key (can be repeated)");
     agreeing(config);
-    config->footer("The next deploy sets back what the project names or Howdah computes: write such a change into the "
-                   "project.");
+    config->footer("The next deployment reverts any setting that the project specifies or Howdah computes. Change "
+                   "those in the project file.");
     config->callback(
         [this] { code_ = given_.settings.isEmpty() ? showConfig(common_) : changeConfig(common_, given_); });
 }
@@ -192,10 +196,10 @@ void OperationCommands::addCluster()
 void OperationCommands::addServices()
 {
     for (const bool starts : {true, false}) {
-        CLI::App *order = starts ? add("start", "Start a service of a host")
-                                 : add("stop", "Stop a service of a host, until it is started or the host is");
-        arguments_.text(order, "host", given_.member, "Which host", hostKind)->required();
-        arguments_.text(order, "service", given_.source, "patroni (and PostgreSQL with it), etcd or haproxy")
+        CLI::App *order = starts ? add("start", "Start a service on a host")
+                                 : add("stop", "Stop a service on a host until you start it or the host reboots");
+        arguments_.text(order, "host", given_.member, "Host name", hostKind)->required();
+        arguments_.text(order, "service", given_.source, "patroni (includes PostgreSQL), etcd or haproxy")
             ->required()
             ->check(CLI::IsMember(serviceNames()));
         agreeing(order);
@@ -205,23 +209,25 @@ void OperationCommands::addServices()
 
 void OperationCommands::addRecords()
 {
-    CLI::App *backup = app_.add_subcommand("backup", "Take a backup now, and wait for its end");
+    CLI::App *backup = app_.add_subcommand("backup", "Take a backup now and wait for it to finish");
     arguments_.common(backup, common_);
     agreeing(backup); // to nothing: it is how every other operation is called in a script
-    arguments_.text(backup, "--type", given_.backupType, "full (without this) or diff")
+    arguments_.text(backup, "--type", given_.backupType, "Backup type: full or diff (default: full)")
         ->check(CLI::IsMember({"full", "diff"}));
     backup->callback([this] { code_ = makeBackup(common_, given_.backupType); });
 
-    CLI::App *logs = app_.add_subcommand("logs", "Show what a service of a host has logged");
+    CLI::App *logs = app_.add_subcommand("logs", "Show the log of a service on a host");
     arguments_.common(logs, common_);
-    arguments_.text(logs, "host", given_.member, "Which host", hostKind)->required();
-    arguments_.text(logs, "--of", given_.source, "patroni (without this), etcd or haproxy")
+    arguments_.text(logs, "host", given_.member, "Host name", hostKind)->required();
+    arguments_.text(logs, "--of", given_.source, "Service: patroni, etcd or haproxy (default: patroni)")
         ->check(CLI::IsMember(serviceNames()));
-    logs->add_option("-n,--lines", given_.lines, "So many of the last lines; else 200")->check(CLI::Range(1, 100000));
-    logs->add_flag("-f,--follow", given_.follow, "And those to come, until Ctrl-C");
+    logs->add_option("-n,--lines", given_.lines, "Number of most recent lines to show (default: 200)")
+        ->check(CLI::Range(1, 100000));
+    logs->add_flag("-f,--follow", given_.follow, "Follow the log until Ctrl-C");
     logs->callback([this] { code_ = showLogs(common_, given_.member, given_.source, given_.lines, given_.follow); });
 
-    CLI::App *history = add("history", "Show the timelines: who led, until when, and why it ended");
+    CLI::App *history =
+        add("history", "Show the timeline history: when and why each timeline ended, and the new leader");
     history->callback([this] { code_ = showHistory(common_); });
 }
 

@@ -16,7 +16,7 @@ int runPing(const CommonOptions &common)
     for (const Host &host : session->project().hosts) {
         if (found->facts.contains(host.name)) {
             const HostFacts &facts = found->facts[host.name];
-            print(QStringLiteral("%1  ok  %2, %3 cores, clock %4 ms")
+            print(QStringLiteral("%1  ok  %2, %3 cores, clock skew %4 ms")
                       .arg(host.name, -16)
                       .arg(facts.os.prettyName)
                       .arg(facts.cores)

@@ -21,7 +21,7 @@ void printDiagnosis(const RecoveryPicture &picture)
         print(QStringLiteral("  %1").arg(line));
     if (picture.steps.empty())
         return;
-    print(QStringLiteral("\nTo be done, in this order:"));
+    print(QStringLiteral("\nPlanned steps:"));
     int number = 0;
     for (const RecoveryStep &step : picture.steps)
         print(QStringLiteral("  %1. %2: %3").arg(++number).arg(step.title, step.reason));
@@ -45,7 +45,7 @@ QJsonObject resultJson(const RecoveryResult &result, double seconds)
 
 void printResult(const RecoveryResult &result, const Outcome &outcome)
 {
-    print(QStringLiteral("%1 leads on timeline %2, system identifier %3, after %4 s")
+    print(QStringLiteral("%1 is the leader on timeline %2 (system identifier %3); completed in %4 s")
               .arg(result.after.leader)
               .arg(result.timeline)
               .arg(result.systemIdentifier)
@@ -60,7 +60,8 @@ void printResult(const RecoveryResult &result, const Outcome &outcome)
     for (const QString &line : outcome.details)
         print(QStringLiteral("  %1").arg(line));
     if (!result.intoCopy.isEmpty())
-        print(QStringLiteral("To open it on its host, look into it, and close it again; then it can be removed:\n  %1")
+        print(QStringLiteral("To start, inspect and stop the restored data directory, run these commands on its host. "
+                             "You can remove it afterward:\n  %1")
                   .arg(result.intoCopy.join(QStringLiteral("\n  "))));
 }
 
@@ -71,8 +72,8 @@ void showOutcome(const CommonOptions &common, const std::optional<RecoveryResult
     else if (!common.json && !outcome.error)
         print(outcome.summary);
     if (!outcome.error && result && !result->after.isHealthy())
-        tell(QStringLiteral("howdahctl: the cluster is up but degraded; see howdahctl status. Run recover "
-                            "again when the missing hosts are back"));
+        tell(QStringLiteral("howdahctl: the cluster is up but degraded; see howdahctl status. Run recover again when "
+                            "the missing hosts are reachable"));
 }
 
 int runRecovery(const CommonOptions &common, const std::optional<RestoreOrder> &order)

@@ -45,12 +45,12 @@ QString sessionText(const ServerSession &session)
     if (!session.application.isEmpty())
         text += QStringLiteral(" (%1)").arg(session.application);
     text += QStringLiteral(", %1 for %2")
-                .arg(session.state.isEmpty() ? QStringLiteral("at work") : session.state,
+                .arg(session.state.isEmpty() ? QStringLiteral("active") : session.state,
                      durationText(session.stateSeconds));
     if (session.transactionSeconds && *session.transactionSeconds > session.stateSeconds)
         text += QStringLiteral(", in a transaction for %1").arg(durationText(*session.transactionSeconds));
     if (!session.waits.isEmpty())
-        text += QStringLiteral(", waits for %1").arg(session.waits);
+        text += QStringLiteral(", waiting for %1").arg(session.waits);
     if (!session.progress.isEmpty())
         text += QStringLiteral(", %1").arg(session.progress);
     const QString query = shortened(session.query);
@@ -60,18 +60,17 @@ QString sessionText(const ServerSession &session)
 QString activityText(const QString &member, const Activity &activity)
 {
     QStringList lines{QStringLiteral("%1: %2").arg(member, activity.states.isEmpty()
-                                                               ? QStringLiteral("no client is connected")
+                                                               ? QStringLiteral("no client connections")
                                                                : countsText(activity).join(QStringLiteral(", ")))};
     if (const ServerSession *oldest = oldestTransaction(activity))
-        lines
-            << QStringLiteral(
-                   "Oldest transaction: session %1, for %2; vacuum leaves what was deleted in the last %3 transactions")
-                   .arg(oldest->pid)
-                   .arg(durationText(*oldest->transactionSeconds))
-                   .arg(oldest->heldBack);
+        lines << QStringLiteral("Oldest transaction: session %1, open for %2; vacuum cannot remove dead rows from the "
+                                "last %3 transactions")
+                     .arg(oldest->pid)
+                     .arg(durationText(*oldest->transactionSeconds))
+                     .arg(oldest->heldBack);
     const std::vector<Waiting> tree = lockTree(activity);
     if (!tree.empty())
-        lines << QString() << QStringLiteral("Who blocks whom, blockers first:");
+        lines << QString() << QStringLiteral("Lock waits (blocking sessions first):");
     for (const Waiting &line : tree)
         lines << QString(2 + 2 * line.depth, QLatin1Char(' ')) + sessionText(*line.session);
     const auto isInTree = [&](const ServerSession &session) {
@@ -83,7 +82,7 @@ QString activityText(const QString &member, const Activity &activity)
             others << QStringLiteral("  ") + sessionText(session);
     }
     if (!others.isEmpty())
-        lines << QString() << QStringLiteral("At work, the longest transaction first:") << others;
+        lines << QString() << QStringLiteral("Active sessions (longest transaction first):") << others;
     if (activity.leftOut > 0)
         lines << QStringLiteral("  … and %1 more").arg(activity.leftOut);
     return lines.join(QLatin1Char('\n'));
@@ -91,11 +90,9 @@ QString activityText(const QString &member, const Activity &activity)
 
 QString queriesText(const QString &member, const TopQueries &top)
 {
-    QStringList lines{QStringLiteral("%1: the %2 of %3 queries that took most time")
-                          .arg(member)
-                          .arg(top.queries.size())
-                          .arg(top.known),
-                      QStringLiteral("  share       calls     mean ms  query")};
+    QStringList lines{
+        QStringLiteral("%1: top %2 of %3 queries by total time").arg(member).arg(top.queries.size()).arg(top.known),
+        QStringLiteral("  share       calls     mean ms  query")};
     for (const KnownQuery &query : top.queries)
         lines << QStringLiteral("%1 % %2 %3  %4@%5: %6")
                      .arg(100 * query.share, 5, 'f', 1)

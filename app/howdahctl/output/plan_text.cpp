@@ -85,7 +85,7 @@ QString changeText(const Change &change, bool withDiffs)
 QString planText(const Plan &plan, bool withDiffs)
 {
     if (plan.isEmpty())
-        return QStringLiteral("Nothing to do: every host is as the project wants it.\n");
+        return QStringLiteral("Nothing to do: all hosts match the project.\n");
     QString text;
     for (const Error &error : plan.blocked)
         text += QStringLiteral("BLOCKED  %1\n").arg(error.what)

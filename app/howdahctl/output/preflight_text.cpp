@@ -50,8 +50,7 @@ QString summary(const std::vector<PreflightItem> &items)
                          plural(count(items, Verdict::Warning), QStringLiteral("warning"))};
     if (const qsizetype unknown = count(items, Verdict::NotChecked); unknown > 0)
         parts << QStringLiteral("%1 not checked").arg(unknown);
-    const QString verdict = problems == 0 ? QStringLiteral("Nothing is in the way of a deployment")
-                                          : QStringLiteral("Not ready to be deployed");
+    const QString verdict = problems == 0 ? QStringLiteral("Ready to deploy") : QStringLiteral("Not ready to deploy");
     return QStringLiteral("%1: %2 (%3). Nothing was changed.\n")
         .arg(verdict, parts.join(QStringLiteral(", ")),
              plural(static_cast<qsizetype>(items.size()), QStringLiteral("check")));

@@ -63,7 +63,7 @@ void Progress::apply(const RunEvent &event)
                    },
                    [this](const StepSkipped &step) {
                        if (showsErrors_)
-                           line(step.host, QStringLiteral("- %1 not run: it needs %2")
+                           line(step.host, QStringLiteral("- %1 skipped: depends on %2")
                                                .arg(step.step.section(QLatin1Char('/'), 1), step.because));
                    },
                    [this](const StepCancelled &step) {

@@ -22,14 +22,14 @@ QString sourceMark(const MemberStatus &member)
     if (!member.inProject)
         return QStringLiteral("  NOT IN THE PROJECT");
     return member.patroniAnswers || !member.isListed() ? QString()
-                                                       : QStringLiteral("  NO ANSWER (last reported state)");
+                                                       : QStringLiteral("  NOT RESPONDING (last reported state)");
 }
 
 QString memberLine(const MemberStatus &member)
 {
-    const QString lag = member.takesWrites ? QStringLiteral("TAKES WRITES, TOO")
+    const QString lag = member.takesWrites ? QStringLiteral("SPLIT-BRAIN: ACCEPTS WRITES")
                         : member.ahead     ? size(*member.ahead) + QStringLiteral(" AHEAD of the leader")
-                        : member.cutOff    ? QStringLiteral("GETS NO WAL")
+                        : member.cutOff    ? QStringLiteral("NOT RECEIVING WAL")
                         : member.behind()  ? size(*member.behind()) + QStringLiteral(" behind")
                                            : QString();
     return QStringLiteral("  %1  %2  %3  %4  timeline %5  %6%7%8\n")
@@ -44,15 +44,15 @@ QString memberLine(const MemberStatus &member)
 
 QString etcdLine(const EtcdStatus &etcd)
 {
-    QString text = QStringLiteral("etcd\n  %1 of %2 voters healthy, quorum is %3")
+    QString text = QStringLiteral("etcd\n  %1 of %2 members healthy, quorum is %3")
                        .arg(etcd.healthy())
                        .arg(etcd.voters.size())
                        .arg(etcd.needed());
     if (etcd.isFull())
-        text += QStringLiteral(", and out of space");
-    text += etcd.spare() < 0 ? QStringLiteral(": quorum lost") : QStringLiteral(": may lose %1 more").arg(etcd.spare());
+        text += QStringLiteral(", out of space");
+    text += etcd.spare() < 0 ? QStringLiteral(": quorum lost") : QStringLiteral(": can lose %1 more").arg(etcd.spare());
     if (!etcd.leader.isEmpty())
-        text += QStringLiteral("; %1 leads, etcd %2, %3").arg(etcd.leader, etcd.version(), size(etcd.size()));
+        text += QStringLiteral("; leader %1, etcd %2, %3").arg(etcd.leader, etcd.version(), size(etcd.size()));
     return text + QLatin1Char('\n');
 }
 
@@ -60,9 +60,9 @@ QString balancerLines(const BalancerStatus &balancer)
 {
     QString text = QStringLiteral("HAProxy %1\n").arg(balancer.host);
     if (!balancer.runs)
-        return text + (balancer.reached ? QStringLiteral("  does not serve\n") : QStringLiteral("  not reached\n"));
+        return text + (balancer.reached ? QStringLiteral("  not running\n") : QStringLiteral("  unreachable\n"));
     if (!balancer.hasStatistics)
-        return text + QStringLiteral("  runs; its statistics could not be read\n");
+        return text + QStringLiteral("  running, but its statistics could not be read\n");
     for (const BalancedPort *port : {&balancer.primary, &balancer.replicas}) {
         QStringList servers;
         for (const BalancedServer &server : port->servers) {
@@ -71,8 +71,8 @@ QString balancerLines(const BalancerStatus &balancer)
         }
         text += QStringLiteral("  port %1  %2  %3\n")
                     .arg(port->port)
-                    .arg(servers.isEmpty() ? QStringLiteral("goes nowhere")
-                                           : QStringLiteral("goes to ") + servers.join(QStringLiteral(", ")),
+                    .arg(servers.isEmpty() ? QStringLiteral("no server available")
+                                           : QStringLiteral("routes to ") + servers.join(QStringLiteral(", ")),
                          QStringLiteral("%1 sessions").arg(port->sessions));
     }
     return text;
@@ -104,7 +104,7 @@ QString statusText(const Project &project, const ClusterStatus &status, bool isH
     for (const MemberStatus &member : status.members)
         text += memberLine(member);
     if (status.leader.isEmpty())
-        text += QStringLiteral("  There is no leader: nothing can be written.\n");
+        text += QStringLiteral("  The cluster has no leader and cannot accept writes.\n");
     text += etcdLine(status.etcd);
     for (const BalancerStatus &balancer : status.balancers)
         text += balancerLines(balancer);
@@ -127,22 +127,23 @@ QString statusText(const Project &project, const ClusterStatus &status, bool isH
     }
     if (!status.certificates.empty()) {
         const CertificateStatus &first = status.certificates.front();
-        text += QStringLiteral("Certificates\n  good until %1%2%3\n")
+        text += QStringLiteral("Certificates\n  valid until %1%2%3\n")
                     .arg(first.until.toString(Qt::ISODate),
                          status.certificates.size() > 1
-                             ? QStringLiteral(" (%1 on %2, the first to end)").arg(first.file, first.host)
+                             ? QStringLiteral(" (%1 on %2 expires first)").arg(first.file, first.host)
                              : QString(),
-                         first.renewalDue ? QStringLiteral(": deploy to renew") : QString());
+                         first.renewalDue ? QStringLiteral("; run deploy to renew") : QString());
     }
     const Database first = firstDatabase(project);
     if (const QString writing = connectionString(project, ConnectionForm::Uri, {first}); !writing.isEmpty())
-        text += QStringLiteral("Connect%1\n  read/write  %2\n  read-only   %3\n")
-                    .arg(project.security.tls
-                             ? QStringLiteral(" (ca.pem is %1 of any host)").arg(tlsAuthorityFile(project.cluster))
-                             : QString(),
-                         writing, connectionString(project, ConnectionForm::Uri, {first, true}));
+        text +=
+            QStringLiteral("Connect%1\n  read/write  %2\n  read-only   %3\n")
+                .arg(project.security.tls
+                         ? QStringLiteral(" (copy ca.pem from %1 on any host)").arg(tlsAuthorityFile(project.cluster))
+                         : QString(),
+                     writing, connectionString(project, ConnectionForm::Uri, {first, true}));
     if (!status.unreachable.isEmpty())
-        text += QStringLiteral("No answer from %1\n").arg(status.unreachable.join(QStringLiteral(", ")));
+        text += QStringLiteral("Unreachable: %1\n").arg(status.unreachable.join(QStringLiteral(", ")));
     return text;
 }
 
@@ -150,11 +151,11 @@ QString settingsText(const SettingsSeen &settings)
 {
     QString text;
     if (!settings.unmet.empty())
-        text += QStringLiteral("Settings that are not in force\n");
+        text += QStringLiteral("Settings not in effect\n");
     for (const UnmetSetting &setting : settings.unmet)
         text += QStringLiteral("  %1: %2; %3\n").arg(setting.member, settingText(setting), causeOf(setting));
     if (!settings.silent.isEmpty())
-        text += QStringLiteral("Whether all settings are in force was not seen on %1\n")
+        text += QStringLiteral("Could not verify that all settings are in effect on %1\n")
                     .arg(settings.silent.join(QStringLiteral(", ")));
     return text;
 }

@@ -23,21 +23,22 @@ std::optional<Consent> agreed(const CommonOptions &common, const Peril &peril, c
         const bool isNamed = !confirm.isEmpty() && confirm == peril.name; // whoever agrees to a loss agrees to none
         if (common.assumeYes || isNamed || (!common.noInput && promptYes(question)))
             return Consent();
-        tell(QStringLiteral("howdahctl: not agreed; nothing was changed (--yes agrees beforehand)"));
+        tell(QStringLiteral("howdahctl: not confirmed; nothing was changed (use --yes to skip the prompt)"));
         return std::nullopt;
     }
     for (const Loss &loss : peril.losses) {
-        tell(QStringLiteral("Lost for good: %1.").arg(loss.what));
+        tell(QStringLiteral("Will be permanently lost: %1.").arg(loss.what));
         if (!loss.facts.isEmpty())
             tell(joined(loss.facts));
     }
     QString typed = confirm;
     if (typed.isEmpty() && !common.noInput)
-        typed = promptLine(QStringLiteral("Type %1 to agree").arg(peril.name)).value_or(QString());
+        typed = promptLine(QStringLiteral("Type %1 to confirm").arg(peril.name)).value_or(QString());
     const Result<Consent> consent = Consent::typed(peril, typed);
     if (consent)
         return *consent;
-    tell(QStringLiteral("howdahctl: not agreed; nothing was changed (--confirm %1 agrees beforehand)").arg(peril.name));
+    tell(QStringLiteral("howdahctl: not confirmed; nothing was changed (use --confirm %1 to skip the prompt)")
+             .arg(peril.name));
     return std::nullopt;
 }
 
@@ -46,7 +47,7 @@ std::optional<Consent> agreed(const CommonOptions &common, const OperationForeca
     tell(seen.title);
     if (!seen.effects.isEmpty())
         tell(joined(seen.effects));
-    return agreed(common, seen.peril, confirm, QStringLiteral("Go on?"));
+    return agreed(common, seen.peril, confirm, QStringLiteral("Continue?"));
 }
 
 void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome)

@@ -133,10 +133,10 @@ bool TerminalInteraction::acceptHostKey(const HostKeyQuestion &question, const s
         return true;
     }
     return mayAsk_
-           && promptYes(QStringLiteral("The host key of %1 (%2) is not known.\n  %3 %4\nIs it the host you mean, and "
-                                       "shall the key be remembered?")
-                            .arg(question.host, question.address, question.keyType, question.fingerprint),
-                        stop);
+           && promptYes(
+               QStringLiteral("The host key of %1 (%2) is unknown.\n  %3 %4\nTrust this host and save its key?")
+                   .arg(question.host, question.address, question.keyType, question.fingerprint),
+               stop);
 }
 
 std::optional<Secret> TerminalInteraction::askSecret(const SecretQuestion &question, const std::stop_token &stop)

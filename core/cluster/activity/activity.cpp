@@ -89,7 +89,7 @@ Result<Activity> parseActivity(const QByteArray &output)
 {
     const QJsonDocument document = QJsonDocument::fromJson(output.trimmed());
     if (!document.isObject())
-        return fail(ErrorKind::Parse, ClusterText::tr("PostgreSQL did not tell what its sessions do"), {},
+        return fail(ErrorKind::Parse, ClusterText::tr("Could not parse the result of the pg_stat_activity query"), {},
                     QString::fromUtf8(output.left(200)).trimmed());
     Activity activity;
     const QJsonObject states = document[QLatin1String("states")].toObject();
@@ -147,7 +147,7 @@ Command endCommand(const Project &project, const ServerSession &session, Session
                            .arg(cancels ? QStringLiteral("pg_cancel_backend") : QStringLiteral("pg_terminate_backend"))
                            .arg(session.pid)
                            .arg(sqlLiteral(session.started)))
-        .shownAs((cancels ? ClusterText::tr("cancel the query of session %1") : ClusterText::tr("end session %1"))
+        .shownAs((cancels ? ClusterText::tr("cancel the query of session %1") : ClusterText::tr("terminate session %1"))
                      .arg(session.pid));
 }
 

@@ -40,18 +40,17 @@ Result<TopQueries> parseTopQueries(const QByteArray &output)
 {
     const QByteArray answer = output.trimmed();
     if (answer == "not-loaded")
-        return fail(ErrorKind::Blocked, ClusterText::tr("This server has not loaded pg_stat_statements"),
-                    ClusterText::tr(
-                        "add it to the extensions of the project and of a database, deploy, and restart the members"));
+        return fail(ErrorKind::Blocked, ClusterText::tr("pg_stat_statements is not loaded on this server"),
+                    ClusterText::tr("add pg_stat_statements to the project’s extensions and to those of a database, "
+                                    "then deploy and restart the members"));
     if (answer == "not-created")
-        return fail(
-            ErrorKind::Blocked,
-            ClusterText::tr(
-                "The extension pg_stat_statements is neither in the database postgres nor in the busiest others"),
-            ClusterText::tr("run CREATE EXTENSION pg_stat_statements in the database postgres, on the leader"));
+        return fail(ErrorKind::Blocked,
+                    ClusterText::tr("Extension pg_stat_statements is not installed in the postgres database or in the "
+                                    "other most active databases"),
+                    ClusterText::tr("run CREATE EXTENSION pg_stat_statements in the postgres database on the leader"));
     const QJsonDocument document = QJsonDocument::fromJson(answer);
     if (!document[QLatin1String("known")].isDouble())
-        return fail(ErrorKind::Parse, ClusterText::tr("PostgreSQL did not tell its queries"), {},
+        return fail(ErrorKind::Parse, ClusterText::tr("Could not parse the result of the pg_stat_statements query"), {},
                     Redactor().redact(QString::fromUtf8(answer)).left(200));
     TopQueries top;
     top.known = document[QLatin1String("known")].toInt();

@@ -26,15 +26,16 @@ std::optional<qint64> timeLeft(const HostFacts &facts, qint64 waits)
 QString wayToArchive(const Project &project, const QString &host, const HostFacts &facts)
 {
     if (project.backup.type == RepositoryType::None)
-        return AlertText::tr("Find the error of archive_command in the PostgreSQL log on %1. The command must work on "
-                             "every member.")
-            .arg(host);
+        return AlertText::
+            tr("Check the PostgreSQL log on %1 for the archive_command error. The command must work on every member.")
+                .arg(host);
     for (auto file = facts.files.cbegin(); file != facts.files.cend(); ++file) {
         if (file.key().endsWith(QLatin1String(".stop")) && file->kind == FileKind::File)
-            return AlertText::tr("Somebody has run “pgbackrest stop” on %1. If that is over, remove its stop file: %2")
-                .arg(host, file.key());
+            return AlertText::
+                tr("pgBackRest was disabled on %1 with “pgbackrest stop”. To enable it again, remove the stop file: %2")
+                    .arg(host, file.key());
     }
-    return AlertText::tr("Look at pgBackRest’s log on %1, and at the repository.").arg(host);
+    return AlertText::tr("Check the pgBackRest log on %1, and the repository.").arg(host);
 }
 
 void addArchiving(const AlertSight &sight, const QString &host, const HostFacts &facts, std::vector<Alert> &found)
@@ -47,27 +48,29 @@ void addArchiving(const AlertSight &sight, const QString &host, const HostFacts 
         return;
     const int files = live.waitingToArchive.value_or(0);
     const QString size = live.waitingBytes > 0 ? bytesText(live.waitingBytes) : QString();
-    QString what =
-        fails && files > 0
-            ? AlertText::tr("%1 could not archive %2: %3 WAL files wait on it.").arg(host, live.failedWal).arg(files)
-        : fails ? AlertText::tr("%1 could not archive %2.").arg(host, live.failedWal)
-                : AlertText::tr("%1: %2 WAL files (%3) wait to be archived, the oldest for %4.")
-                      .arg(host)
-                      .arg(files)
-                      .arg(size, spanText(waits));
+    QString what = fails && files > 0
+                       ? AlertText::tr("%1 could not archive %2; %3 WAL files are waiting to be archived.")
+                             .arg(host, live.failedWal)
+                             .arg(files)
+                   : fails ? AlertText::tr("%1 could not archive %2.").arg(host, live.failedWal)
+                           : AlertText::tr("%1: %2 WAL files (%3) are waiting to be archived, the oldest for %4.")
+                                 .arg(host)
+                                 .arg(files)
+                                 .arg(size, spanText(waits));
     constexpr qint64 day = 86400;
     const std::optional<qint64> left = timeLeft(facts, waits);
     const bool fillsSoon = left && *left < day;
     if (fillsSoon)
-        what += QLatin1Char(' ') + AlertText::tr("At this pace its disk is full in %1.").arg(spanText(*left));
+        what += QLatin1Char(' ') + AlertText::tr("At this rate, the disk will be full in %1.").arg(spanText(*left));
     const bool stands = fails || now - live.archivedAt >= sight.limits.archivingLate;
-    Alert alert = alertOn(
-        host, AlertKind::Archiving, stands || fillsSoon ? AlertLevel::Problem : AlertLevel::Warning, what,
-        fails    ? AlertText::tr("nothing after the last archived WAL can be restored, and the disk of the WAL fills")
-        : stands ? AlertText::tr("the repository does not answer: archive_command waits for it, and nothing after "
-                                 "the last archived WAL can be restored")
-                 : AlertText::tr("more is written than the repository takes in the same time"),
-        wayToArchive(sight.input.project, host, facts));
+    Alert alert =
+        alertOn(host, AlertKind::Archiving, stands || fillsSoon ? AlertLevel::Problem : AlertLevel::Warning, what,
+                fails ? AlertText::tr(
+                    "changes after the last archived WAL file cannot be restored, and the WAL disk is filling up")
+                : stands ? AlertText::tr("archive_command is blocked because the repository is not responding; changes "
+                                         "after the last archived WAL file cannot be restored")
+                         : AlertText::tr("WAL is being generated faster than it can be archived"),
+                wayToArchive(sight.input.project, host, facts));
     alert.since = QDateTime::fromSecsSinceEpoch(!fails                ? live.waitingSince
                                                 : live.archivedAt > 0 ? live.archivedAt
                                                                       : live.failedAt,
@@ -83,10 +86,11 @@ void addTimers(const Project &project, const HostFacts &facts, std::vector<Alert
         const bool isTimer = unit.key().startsWith(prefix) && unit.key().endsWith(QLatin1String(".timer"));
         if (!isTimer || unit->load != QLatin1String("loaded") || unit->active == QLatin1String("active"))
             continue;
-        found.push_back(alertOn(facts.host, AlertKind::BackupTimer, AlertLevel::Warning,
-                                AlertText::tr("Backups: the timer %1 is off on %2.").arg(unit.key(), facts.host),
-                                AlertText::tr("while %1 leads, nobody makes these backups").arg(facts.host),
-                                AlertText::tr("Deploy again: that switches it on.")));
+        found.push_back(
+            alertOn(facts.host, AlertKind::BackupTimer, AlertLevel::Warning,
+                    AlertText::tr("Backups: timer %1 is inactive on %2.").arg(unit.key(), facts.host),
+                    AlertText::tr("these scheduled backups do not run while %1 is the leader").arg(facts.host),
+                    AlertText::tr("Deploy again to enable it.")));
         found.back().subject = facts.host + unit.key();
     }
 }
@@ -97,12 +101,12 @@ void addMemberAccess(const ClusterStatus &status, const HostFacts &facts, std::v
     const QString fault = repositoryFaultOn(facts, status.cluster);
     if (fault.isEmpty() || !status.repositoryRead)
         return;
-    found.push_back(
-        alertOn(facts.host, AlertKind::RepositoryUnreadable, AlertLevel::Warning,
-                AlertText::tr("Backups: %1 cannot read the repository: %2.").arg(facts.host, fault),
-                AlertText::tr("archiving and backups fail while it is the leader, and it cannot run a restore"),
-                AlertText::tr("Deploy to restore its pgBackRest configuration. If the error remains, check that host's "
-                              "instance role and route to the bucket, or its mount of the repository.")));
+    found.push_back(alertOn(
+        facts.host, AlertKind::RepositoryUnreadable, AlertLevel::Warning,
+        AlertText::tr("Backups: %1 cannot read the repository: %2.").arg(facts.host, fault),
+        AlertText::tr("archiving and backups fail while this member is the leader, and it cannot run a restore"),
+        AlertText::tr("Deploy to restore the host's pgBackRest configuration. If the error persists, check the host's "
+                      "instance role and route to the bucket, or its repository mount.")));
 }
 
 /// The last time at which a backup of these types should have begun.
@@ -119,28 +123,28 @@ void addRepository(const AlertSight &sight, std::vector<Alert> &found)
     if (const QString &fault = sight.input.status.repositoryFault; !fault.isEmpty()) {
         const bool answered = std::any_of(sight.input.facts.begin(), sight.input.facts.end(),
                                           [](const HostFacts &facts) { return facts.backupInfo.has_value(); });
-        found.push_back(alertOn({}, AlertKind::RepositoryUnreadable,
-                                answered ? AlertLevel::Problem : AlertLevel::Unknown,
-                                AlertText::tr("Backups: the repository cannot be read: %1.").arg(fault),
-                                AlertText::tr("what it holds is not known"),
-                                AlertText::tr("Check hosts says whether it can be reached, and with which key.")));
+        found.push_back(
+            alertOn({}, AlertKind::RepositoryUnreadable, answered ? AlertLevel::Problem : AlertLevel::Unknown,
+                    AlertText::tr("Backups: could not read the repository: %1.").arg(fault),
+                    AlertText::tr("the available backups are unknown"),
+                    AlertText::tr("Run “Check hosts” to test the connection to the repository and the key.")));
         return;
     }
     if (!sight.input.status.repositoryRead) // not asked yet
         return;
     if (backups.empty()) {
-        found.push_back(alertOn({}, AlertKind::BackupMissing, AlertLevel::Problem,
-                                AlertText::tr("Backups: no backup yet."), {},
-                                AlertText::tr("Back up now: without a backup, archived WAL restores nothing.")));
+        found.push_back(alertOn(
+            {}, AlertKind::BackupMissing, AlertLevel::Problem, AlertText::tr("Backups: no backup has been taken yet."),
+            {}, AlertText::tr("Take a backup now. Archived WAL cannot be restored without a base backup.")));
         return;
     }
     if (backups.back().failed) {
         Alert alert =
             alertOn({}, AlertKind::BackupDamaged, AlertLevel::Problem,
-                    AlertText::tr("Backups: the newest one, %1, has pages whose checksums are wrong.")
+                    AlertText::tr("Backups: the newest backup, %1, contains pages with checksum errors.")
                         .arg(backups.back().label),
-                    AlertText::tr("the data on the leader’s disk are damaged, and older backups are removed in time"),
-                    AlertText::tr("Look at pgBackRest’s log for the files. Keep the last good backup."));
+                    AlertText::tr("data on the leader’s disk is corrupt, and older backups will eventually expire"),
+                    AlertText::tr("Check the pgBackRest log for the affected files. Keep the last good backup."));
         alert.since = QDateTime::fromSecsSinceEpoch(backups.back().stopped, Qt::UTC);
         found.push_back(alert);
     }
@@ -159,13 +163,14 @@ void addRepository(const AlertSight &sight, std::vector<Alert> &found)
         if (made)
             continue;
         const QString last = momentText(QDateTime::fromSecsSinceEpoch(backups.back().stopped));
-        Alert alert =
-            alertOn({}, AlertKind::BackupOverdue, AlertLevel::Warning,
-                    (full ? AlertText::tr("Backups: the full backup of %1 was not made; the last backup is of %2.")
-                          : AlertText::tr("Backups: the differential backup of %1 was not made; the last backup "
-                                          "is of %2."))
-                        .arg(momentText(*when), last),
-                    {}, AlertText::tr("Look at the backup timer’s log on the leader, or back up now."));
+        Alert alert = alertOn(
+            {}, AlertKind::BackupOverdue, AlertLevel::Warning,
+            (full ? AlertText::tr(
+                 "Backups: the full backup scheduled for %1 was missed; the last backup finished at %2.")
+                  : AlertText::tr(
+                      "Backups: the differential backup scheduled for %1 was missed; the last backup finished at %2."))
+                .arg(momentText(*when), last),
+            {}, AlertText::tr("Check the backup timer’s log on the leader, or take a backup now."));
         alert.subject = full ? QStringLiteral("full") : QStringLiteral("diff");
         alert.since = *when;
         found.push_back(alert);

@@ -28,11 +28,12 @@ void addBalancer(const AlertSight &sight, const BalancerStatus &balancer, std::v
     };
     if (!balancer.runs) {
         add(balancer.host,
-            balancer.listens
-                ? AlertText::tr("%1: haproxy is %2.").arg(balancer.host, balancer.unitState)
-                : AlertText::tr("%1: nothing listens on port %2.").arg(balancer.host).arg(balancer.primary.port),
-            AlertText::tr("clients cannot connect through it"),
-            AlertText::tr("Look at haproxy’s log on %1, and start it.").arg(balancer.host));
+            balancer.listens ? AlertText::tr("%1: the haproxy service is %2.").arg(balancer.host, balancer.unitState)
+                             : AlertText::tr("%1: no process is listening on port %2.")
+                                   .arg(balancer.host)
+                                   .arg(balancer.primary.port),
+            AlertText::tr("clients cannot connect through this load balancer"),
+            AlertText::tr("Check the HAProxy log on %1, then start HAProxy.").arg(balancer.host));
         return;
     }
     if (!balancer.hasStatistics || status.leader.isEmpty())
@@ -41,23 +42,24 @@ void addBalancer(const AlertSight &sight, const BalancerStatus &balancer, std::v
     // Whoever led last by what the others say may be without power.
     if (balancer.primary.up() == 0 && sight.input.facts.contains(status.leader))
         add(balancer.host,
-            AlertText::tr("%1: port %2 leads to nobody, although %3 leads.")
+            AlertText::tr("%1: port %2 has no available backend, although %3 is the leader.")
                 .arg(balancer.host)
                 .arg(balancer.primary.port)
                 .arg(status.leader),
             isDown ? AlertText::tr("PostgreSQL is down on %1, or has only just started").arg(status.leader)
-                   : AlertText::tr("its health checks of the members fail"),
+                   : AlertText::tr("HAProxy’s health checks of the members are failing"),
             isDown ? AlertText::tr("Resolve the alerts for %1 first.").arg(status.leader)
-                   : AlertText::tr("Check that %1 reaches port %2 of the members.")
+                   : AlertText::tr("Check that %1 can connect to port %2 on the members.")
                          .arg(balancer.host)
                          .arg(sight.input.project.patroni.restPort));
     if (balancer.replicas.up() == 0 && status.members.size() > 1)
         add(balancer.host + QStringLiteral("/readers"),
-            AlertText::tr("%1: port %2 leads to nobody: whoever reads there is locked out.")
+            AlertText::tr("%1: port %2 has no available backend, so read-only clients cannot connect.")
                 .arg(balancer.host)
                 .arg(balancer.replicas.port),
-            AlertText::tr("it has no replica that serves"),
-            AlertText::tr("Bring a replica back. Until then, port %1 takes readers, too.").arg(balancer.primary.port));
+            AlertText::tr("no replica is available to this load balancer"),
+            AlertText::tr("Bring a replica back online. Until then, read-only clients can use port %1.")
+                .arg(balancer.primary.port));
 }
 
 /// HAProxy's own checks ask Patroni on another port. A member that is silent to us, too, is not the load balancer's fault.
@@ -75,16 +77,17 @@ void addClosed(const AlertSight &sight, const BalancerStatus &balancer, std::vec
     if (members.isEmpty())
         return;
     const QString who = members.join(QStringLiteral(", "));
-    found.push_back(
-        alertOn(balancer.host, AlertKind::Balancer, AlertLevel::Problem,
-                AlertText::tr("%1 does not get through to PostgreSQL on %2: clients hang.").arg(balancer.host, who),
-                AlertText::tr("Patroni’s port %1 is open to it, PostgreSQL’s port %2 is not")
-                    .arg(sight.input.project.patroni.restPort)
-                    .arg(sight.input.project.postgres.port),
-                AlertText::tr("Let %1 reach port %2 of %3: a firewall between them, or one on %3, stops it.")
-                    .arg(balancer.host)
-                    .arg(sight.input.project.postgres.port)
-                    .arg(who)));
+    found.push_back(alertOn(
+        balancer.host, AlertKind::Balancer, AlertLevel::Problem,
+        AlertText::tr("%1 cannot connect to PostgreSQL on %2; client connections hang.").arg(balancer.host, who),
+        AlertText::tr("the load balancer can reach Patroni (port %1) but not PostgreSQL (port %2)")
+            .arg(sight.input.project.patroni.restPort)
+            .arg(sight.input.project.postgres.port),
+        AlertText::tr(
+            "Allow connections from %1 to port %2 on %3. A firewall on the network or on %3 is blocking them.")
+            .arg(balancer.host)
+            .arg(sight.input.project.postgres.port)
+            .arg(who)));
     found.back().subject = balancer.host + QStringLiteral("/closed");
 }
 
@@ -99,10 +102,10 @@ void addOutOfRotation(const AlertSight &sight, const BalancerStatus &balancer, s
             continue;
         Alert alert =
             alertOn(balancer.host, AlertKind::OutOfRotation, AlertLevel::Warning,
-                    AlertText::tr("%1 gets no clients from %2: HAProxy has it as %3.")
+                    AlertText::tr("%2 routes no clients to %1: its status in HAProxy is %3.")
                         .arg(member.name, balancer.host, server->status),
-                    server->check.isEmpty() ? QString() : AlertText::tr("its last health check: %1").arg(server->check),
-                    AlertText::tr("Check that %1 reaches port %2 of %3.")
+                    server->check.isEmpty() ? QString() : AlertText::tr("last health check: %1").arg(server->check),
+                    AlertText::tr("Check that %1 can connect to port %2 on %3.")
                         .arg(balancer.host)
                         .arg(sight.input.project.patroni.restPort)
                         .arg(member.name));

@@ -50,18 +50,19 @@ QString whyNobodyLeads(const AlertInput &input)
 {
     const ClusterStatus &status = input.status;
     if (status.etcd.spare() < 0 && status.etcdVoters > 0)
-        return AlertText::tr("etcd has no quorum, so Patroni cannot choose a leader");
+        return AlertText::tr("etcd has no quorum, so Patroni cannot elect a leader");
     if (status.etcd.isFull())
-        return AlertText::tr("etcd is out of space and grants no lease, so Patroni cannot choose a leader");
+        return AlertText::tr("etcd is out of space and cannot grant leases, so Patroni cannot elect a leader");
     if (status.paused)
-        return AlertText::tr("Patroni does not act: automatic failover is paused");
+        return AlertText::tr("automatic failover is paused, so Patroni does not elect a leader");
     if (noCandidateHasWatchdog(status))
         return AlertText::tr("Patroni requires a watchdog, and no running member can use one");
     if (const QStringList members = lockedOut(input); !members.isEmpty())
-        return AlertText::tr("another server has PostgreSQL’s port on %1").arg(members.join(QStringLiteral(", ")));
+        return AlertText::tr("another server is using the PostgreSQL port on %1")
+            .arg(members.join(QStringLiteral(", ")));
     const bool anyRuns = std::any_of(status.members.begin(), status.members.end(),
                                      [](const MemberStatus &member) { return servesIn(member.state); });
-    return anyRuns ? AlertText::tr("no member has taken over yet") : AlertText::tr("no member runs");
+    return anyRuns ? AlertText::tr("no member has been promoted yet") : AlertText::tr("no member is running");
 }
 
 QStringList notServing(const ClusterStatus &status)
@@ -81,7 +82,7 @@ Alert nobodyReached(const AlertInput &input)
     const Error &first = input.failures.first();
     return about(AlertKind::NobodyReached, AlertLevel::Problem,
                  first.kind == ErrorKind::Parse || first.kind == ErrorKind::RemoteExit
-                     ? AlertText::tr("No host tells how it is: %1").arg(first.what)
+                     ? AlertText::tr("Could not read the status of any host: %1").arg(first.what)
                      : AlertText::tr("This computer cannot reach any host: %1").arg(first.what),
                  {},
                  first.hint.isEmpty() ? AlertText::tr("Check this computer’s network, the jump host and the SSH agent.")
@@ -108,8 +109,8 @@ std::optional<Alert> notDeployed(const AlertInput &input)
     if (members.empty() || !isNowhere)
         return std::nullopt;
     return about(AlertKind::NotDeployed, AlertLevel::Notice,
-                 AlertText::tr("Nothing of cluster %1 is on its hosts yet.").arg(input.project.cluster), {},
-                 AlertText::tr("Deploy it (Review in the window, or howdahctl deploy)."));
+                 AlertText::tr("Cluster %1 has not been deployed yet.").arg(input.project.cluster), {},
+                 AlertText::tr("Deploy it from the Review page of the desktop app, or with howdahctl deploy."));
 }
 
 void judgePause(Alert &alert, const QDateTime &now, const AlertLimits &limits)
@@ -131,13 +132,14 @@ void addStore(const AlertSight &sight, std::vector<Alert> &found)
     Alert alert =
         about(AlertKind::StoreSilent, status.store.failsafe ? AlertLevel::Warning : AlertLevel::Problem,
               status.store.failsafe
-                  ? AlertText::tr("Patroni does not reach etcd; %1 goes on in failsafe mode.")
+                  ? AlertText::tr("Patroni cannot reach etcd; %1 is running in failsafe mode.")
                         .arg(status.leader.isEmpty() ? AlertText::tr("the leader") : status.leader)
-                  : AlertText::tr("Patroni does not reach etcd: the leader becomes read-only after ttl (%1 s).")
+                  : AlertText::tr("Patroni cannot reach etcd; the leader becomes read-only when ttl (%1 s) expires.")
                         .arg(sight.input.status.patroni.ttl),
-              status.store.failsafe ? AlertText::tr("every member confirms the leader; the loss of one more ends that")
-                                    : AlertText::tr("what is shown of the members comes from each of them alone"),
-              AlertText::tr("Look at etcd’s logs, and at the network between the members."));
+              status.store.failsafe
+                  ? AlertText::tr("the leader is demoted as soon as it cannot reach one of the other members")
+                  : AlertText::tr("the member states shown come from each member directly, not from etcd"),
+              AlertText::tr("Check the etcd logs and the network between the members."));
     alert.since = status.store.seen;
     found.push_back(alert);
 }
@@ -148,32 +150,34 @@ QString wayToALeader(const AlertSight &sight, const std::optional<HeldElection> 
     if (held)
         return wayOutOf(*held, notServing(status));
     if (status.etcd.spare() < 0)
-        return AlertText::tr("Bring the etcd members back; Patroni then chooses by itself.");
+        return AlertText::tr("Bring the etcd members back online. Patroni then elects a leader automatically.");
     if (status.etcd.isFull())
-        return AlertText::tr("Make room in etcd (Recover in the menu Cluster, or howdahctl recover).");
+        return AlertText::tr("Free space in etcd with Recover in the Cluster menu, or with howdahctl recover.");
     if (const std::optional<Alert> unmounted = firstUnmountedMember(sight.input))
         return AlertText::tr("Do not fail over yet: %1 may have the latest commits, and its data disk is not mounted.")
                    .arg(unmounted->host)
                + QLatin1Char(' ') + unmounted->next;
     if (status.paused)
-        return AlertText::tr("Resume automatic failover, or fail over to a member that you choose.");
+        return AlertText::tr("Resume automatic failover, or fail over manually.");
     if (noCandidateHasWatchdog(status))
         return watchdogRemedy(status);
     if (!lockedOut(sight.input).isEmpty())
-        return AlertText::tr("Deploy again: the plan names that server, and keeps Debian’s own away for good.");
-    return AlertText::tr("Wait for Patroni’s election, up to ttl; then look at the members’ logs, or fail over.");
+        return AlertText::tr("Deploy again. The plan identifies the conflicting server, and permanently disables it if "
+                             "it is Debian’s default cluster.");
+    return AlertText::tr("Wait up to ttl seconds for Patroni to elect a leader. If none is elected, check the members’ "
+                         "logs or fail over manually.");
 }
 
 void addNoLeader(const AlertSight &sight, std::vector<Alert> &found)
 {
     const QDateTime &seen = sight.input.leaderSeen;
     const std::optional<HeldElection> held = heldElection(sight.input.status, sight.input.facts);
-    Alert alert = about(
-        AlertKind::NoLeader, AlertLevel::Problem,
-        seen.isValid()
-            ? AlertText::tr("There is no leader: clients cannot write since %1.").arg(clockText(seen, sight.input.now))
-            : AlertText::tr("There is no leader: clients cannot write."),
-        held ? causeOf(*held) : whyNobodyLeads(sight.input), wayToALeader(sight, held));
+    Alert alert =
+        about(AlertKind::NoLeader, AlertLevel::Problem,
+              seen.isValid() ? AlertText::tr("The cluster has no leader; clients have been unable to write since %1.")
+                                   .arg(clockText(seen, sight.input.now))
+                             : AlertText::tr("The cluster has no leader; clients cannot write."),
+              held ? causeOf(*held) : whyNobodyLeads(sight.input), wayToALeader(sight, held));
     alert.since = seen;
     found.push_back(alert);
 }
@@ -186,12 +190,13 @@ void addLeadership(const AlertSight &sight, std::vector<Alert> &found)
     if (status.leader.isEmpty() && !status.members.empty() && wasTold(sight.input))
         addNoLeader(sight, found);
     if (status.paused)
-        found.push_back(about(
-            AlertKind::Paused, AlertLevel::Warning,
-            status.leader.isEmpty()
-                ? AlertText::tr("Automatic failover is paused.")
-                : AlertText::tr("Automatic failover is paused: if %1 dies, nobody takes over.").arg(status.leader),
-            {}, AlertText::tr("Resume when the work is done.")));
+        found.push_back(
+            about(AlertKind::Paused, AlertLevel::Warning,
+                  status.leader.isEmpty()
+                      ? AlertText::tr("Automatic failover is paused.")
+                      : AlertText::tr("Automatic failover is paused; if %1 fails, no replica will be promoted.")
+                            .arg(status.leader),
+                  {}, AlertText::tr("Resume automatic failover when maintenance is complete.")));
     addStore(sight, found);
     if (status.scheduled)
         found.push_back(
@@ -199,7 +204,7 @@ void addLeadership(const AlertSight &sight, std::vector<Alert> &found)
                   AlertText::tr("A switchover to %1 is scheduled for %2.")
                       .arg(status.scheduled->to.isEmpty() ? AlertText::tr("the best replica") : status.scheduled->to,
                            clockText(status.scheduled->at, sight.input.now)),
-                  {}, AlertText::tr("It can be cancelled until then.")));
+                  {}, AlertText::tr("You can cancel the switchover until then.")));
 }
 
 namespace {
@@ -208,17 +213,18 @@ void addVoter(const EtcdVoterStatus &voter, const AlertLimits &limits, std::vect
 {
     if (voter.corrupt) {
         Alert alert = about(AlertKind::EtcdAlarm, AlertLevel::Problem,
-                            AlertText::tr("etcd on %1 found its data corrupt.").arg(voter.host),
+                            AlertText::tr("etcd on %1 has detected data corruption.").arg(voter.host),
                             AlertText::tr("alarm %1").arg(QStringLiteral("CORRUPT")),
-                            AlertText::tr("Remove this etcd member and add it anew with an empty directory."));
+                            AlertText::tr("Remove this etcd member, then add it again with an empty data directory."));
         alert.subject = alert.host = voter.host;
         found.push_back(alert);
     }
     if (voter.size > limits.etcdSize) {
-        Alert alert = about(AlertKind::EtcdSize, AlertLevel::Warning,
-                            AlertText::tr("etcd on %1 holds %2; it stops writing at its quota, 2 GiB by default.")
-                                .arg(voter.host, bytesText(voter.size)),
-                            {}, AlertText::tr("Compact and defragment it."));
+        Alert alert = about(
+            AlertKind::EtcdSize, AlertLevel::Warning,
+            AlertText::tr("The etcd database on %1 has grown to %2; etcd rejects writes at its quota (default: 2 GiB).")
+                .arg(voter.host, bytesText(voter.size)),
+            {}, AlertText::tr("Compact and defragment etcd."));
         alert.subject = alert.host = voter.host;
         found.push_back(alert);
     }
@@ -234,11 +240,11 @@ void addFullEtcd(const EtcdStatus &etcd, std::vector<Alert> &found)
     }
     const QString cause =
         who.isEmpty() ? AlertText::tr("alarm %1").arg(QStringLiteral("NOSPACE"))
-                      : AlertText::tr("alarm %1 of %2").arg(QStringLiteral("NOSPACE"), who.join(QStringLiteral(", ")));
+                      : AlertText::tr("alarm %1 on %2").arg(QStringLiteral("NOSPACE"), who.join(QStringLiteral(", ")));
     found.push_back(
         about(AlertKind::EtcdAlarm, AlertLevel::Problem,
-              AlertText::tr("etcd is out of space: it takes no writes, so nobody could take over the cluster."), cause,
-              AlertText::tr("Make room in etcd (Recover in the menu Cluster, or howdahctl recover).")));
+              AlertText::tr("etcd is out of space and rejects writes, so failover is not possible."), cause,
+              AlertText::tr("Free space in etcd with Recover in the Cluster menu, or with howdahctl recover.")));
 }
 
 /// "; pg2 says: …" of each that has said something.
@@ -263,21 +269,23 @@ void addLostQuorum(const AlertSight &sight, std::vector<Alert> &found)
     const bool areApart = running.size() >= etcd.needed();
     const QString who = (areApart ? running : missing).join(QStringLiteral(", "));
     const QString effect = sight.input.status.failsafeMode
-                               ? AlertText::tr("a running leader goes on only while every member confirms it")
-                               : AlertText::tr("a running leader becomes read-only after ttl");
-    const QString cause = areApart ? AlertText::tr("%1 run, and do not reach each other").arg(who)
-                                   : AlertText::tr("no vote of %1").arg(who) + wordsOfAll(sight.input, missing);
-    found.push_back(
-        about(AlertKind::QuorumLost, AlertLevel::Problem,
-              AlertText::tr("etcd: %1 of %2 run, %3 have to agree: Patroni cannot choose a leader.")
-                  .arg(running.size())
-                  .arg(etcd.voters.size())
-                  .arg(etcd.needed()),
-              effect + QStringLiteral("; ") + cause,
-              areApart ? AlertText::tr("Let them reach each other on TCP %1.").arg(sight.input.project.etcd.peerPort)
-                       : AlertText::tr("Start etcd on %1; nothing else is needed once enough vote. If it is gone for "
-                                       "good, recover the cluster (Recover in the menu Cluster, or howdahctl recover).")
-                             .arg(who)));
+                               ? AlertText::tr("the current leader keeps its role only while it can reach every member")
+                               : AlertText::tr("the current leader becomes read-only when ttl expires");
+    const QString cause = areApart
+                              ? AlertText::tr("the etcd members on %1 are running but cannot reach each other").arg(who)
+                              : AlertText::tr("etcd is unavailable on %1").arg(who) + wordsOfAll(sight.input, missing);
+    found.push_back(about(
+        AlertKind::QuorumLost, AlertLevel::Problem,
+        AlertText::tr("etcd has no quorum (%1 of %2 members running, %3 required); Patroni cannot elect a leader.")
+            .arg(running.size())
+            .arg(etcd.voters.size())
+            .arg(etcd.needed()),
+        effect + QStringLiteral("; ") + cause,
+        areApart ? AlertText::tr("Allow connections between the etcd members on TCP port %1.")
+                       .arg(sight.input.project.etcd.peerPort)
+                 : AlertText::tr("Start etcd on %1; no other action is needed once quorum is restored. If the loss is "
+                                 "permanent, use Recover in the Cluster menu, or howdahctl recover.")
+                       .arg(who)));
 }
 
 } // namespace
@@ -305,13 +313,14 @@ void addEtcd(const AlertSight &sight, std::vector<Alert> &found)
         return;
     }
     const QString who = silent.join(QStringLiteral(", "));
-    found.push_back(
-        about(AlertKind::QuorumWeak, AlertLevel::Warning,
-              etcd.spare() == 0
-                  ? AlertText::tr("etcd: %1 of %2 vote: it survives no more failures.").arg(etcd.healthy()).arg(all)
-                  : AlertText::tr("etcd: %1 of %2 vote.").arg(etcd.healthy()).arg(all),
-              AlertText::tr("no vote of %1").arg(who) + wordsOfAll(sight.input, silent),
-              AlertText::tr("Look at etcd’s log on %1.").arg(who)));
+    found.push_back(about(AlertKind::QuorumWeak, AlertLevel::Warning,
+                          etcd.spare() == 0
+                              ? AlertText::tr("%1 of %2 etcd members are healthy. One more failure loses quorum.")
+                                    .arg(etcd.healthy())
+                                    .arg(all)
+                              : AlertText::tr("%1 of %2 etcd members are healthy.").arg(etcd.healthy()).arg(all),
+                          AlertText::tr("etcd is unavailable on %1").arg(who) + wordsOfAll(sight.input, silent),
+                          AlertText::tr("Check the etcd log on %1.").arg(who)));
 }
 
 } // namespace howdah

@@ -18,10 +18,10 @@ Alert brokenServer(const QString &member, const LoginFault &fault)
     const bool lostMemory = fault.reason.contains(QLatin1String("could not open shared memory segment"));
     return alertOn(
         member, AlertKind::NoConnections, AlertLevel::Problem,
-        AlertText::tr("%1 takes no new connections: %2.").arg(member, fault.reason),
+        AlertText::tr("%1 is not accepting new connections: %2.").arg(member, fault.reason),
         lostMemory
-            ? AlertText::tr("the server’s files in /dev/shm were removed, for example by RemoveIPC of systemd-logind")
-            : AlertText::tr("Patroni sees nothing of it, as it keeps its connection"),
+            ? AlertText::tr("the server’s files in /dev/shm were removed, for example by systemd-logind (RemoveIPC)")
+            : AlertText::tr("Patroni does not detect this because it reuses an existing connection"),
         (lostMemory
              ? AlertText::tr("Restart PostgreSQL: howdahctl restart PROJECT %1.")
              : AlertText::tr("Fix the error. If logins still fail, restart PostgreSQL: howdahctl restart PROJECT %1."))
@@ -41,35 +41,34 @@ void addLoginFault(const AlertSight &sight, const MemberStatus &member, std::vec
         }
         found.push_back(alertOn(
             member.name, AlertKind::NoConnections, AlertLevel::Problem,
-            AlertText::tr("%1 takes no new connections: %2.").arg(member.name, fault.reason),
-            AlertText::tr("Patroni sees nothing of it, as it keeps its connection"),
-            leads ? AlertText::tr(
-                        "Look at the load, the memory and the disks of %1. If it stays so, switch the host off: "
-                        "another member takes over.")
+            AlertText::tr("%1 is not accepting new connections: %2.").arg(member.name, fault.reason),
+            AlertText::tr("Patroni does not detect this because it reuses an existing connection"),
+            leads ? AlertText::tr("Check the load, memory and disks on %1. If the problem persists, power off the host "
+                                  "to trigger a failover.")
                         .arg(member.name)
-                  : AlertText::tr("Look at the load, the memory and the disks of %1, and at PostgreSQL’s log.")
-                        .arg(member.name)));
+                  : AlertText::tr("Check the load, memory and disks on %1, and the PostgreSQL log.").arg(member.name)));
         return;
     case LoginFault::Kind::Full:
-        found.push_back(
-            alertOn(member.name, AlertKind::NoConnections, AlertLevel::Problem,
-                    AlertText::tr("%1 takes no new connections: every one is in use.").arg(member.name), fault.reason,
-                    AlertText::tr("End sessions that do nothing, or stop the application that opens so many.")));
+        found.push_back(alertOn(
+            member.name, AlertKind::NoConnections, AlertLevel::Problem,
+            AlertText::tr("%1 is not accepting new connections: all connection slots are in use.").arg(member.name),
+            fault.reason,
+            AlertText::tr("Terminate idle sessions, or stop the application that is opening too many connections.")));
         return;
     case LoginFault::Kind::Barred:
-        found.push_back(alertOn(
-            member.name, AlertKind::NoConnections, AlertLevel::Unknown,
-            AlertText::tr("%1: PostgreSQL lets nobody in who could tell how it is: %2.").arg(member.name, fault.reason),
-            {},
-            AlertText::tr("Let the system’s user postgres log in over the local socket (“local all postgres "
-                          "peer” in pg_hba.conf).")));
+        found.push_back(alertOn(member.name, AlertKind::NoConnections, AlertLevel::Unknown,
+                                AlertText::tr("%1: PostgreSQL rejected the login used for health checks: %2.")
+                                    .arg(member.name, fault.reason),
+                                {},
+                                AlertText::tr("Allow the operating system user postgres to log in over the local "
+                                              "socket (“local all postgres peer” in pg_hba.conf).")));
         return;
     case LoginFault::Kind::Unseen: break;
     }
     found.push_back(
         alertOn(member.name, AlertKind::NoConnections, AlertLevel::Unknown,
-                AlertText::tr("Whether %1 takes connections could not be tried: %2.").arg(member.name, fault.reason),
-                {}, AlertText::tr("Run psql on %1 as the user postgres.").arg(member.name)));
+                AlertText::tr("Could not check whether %1 accepts connections: %2.").arg(member.name, fault.reason), {},
+                AlertText::tr("Run psql on %1 as the postgres user.").arg(member.name)));
 }
 
 void addConnectionsOf(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
@@ -82,15 +81,17 @@ void addConnectionsOf(const AlertSight &sight, const MemberStatus &member, std::
         || *member.sessions < sight.limits.connectionsWarning * *member.maxSessions)
         return;
     const LivePostgres live = sight.input.facts.value(member.name).live.value_or(LivePostgres());
-    const QString what = member.isFull() ? AlertText::tr("%1 takes no new connections: %2 of %3 are in use.")
-                                         : AlertText::tr("%1: %2 of %3 connections are in use.");
-    found.push_back(
-        alertOn(member.name, member.isFull() ? AlertKind::NoConnections : AlertKind::ConnectionsUsed,
-                member.isFull() ? AlertLevel::Problem : AlertLevel::Warning,
-                what.arg(member.name).arg(*member.sessions).arg(live.connections),
-                live.reserved > 0 ? AlertText::tr("the last %1 are for superusers").arg(live.reserved) : QString(),
-                AlertText::tr("End sessions that do nothing, or stop the application that opens so many. To raise "
-                              "max_connections takes a restart.")));
+    const QString what = member.isFull()
+                             ? AlertText::tr("%1 is not accepting new connections: %2 of %3 connections are in use.")
+                             : AlertText::tr("%1: %2 of %3 connections are in use.");
+    found.push_back(alertOn(
+        member.name, member.isFull() ? AlertKind::NoConnections : AlertKind::ConnectionsUsed,
+        member.isFull() ? AlertLevel::Problem : AlertLevel::Warning,
+        what.arg(member.name).arg(*member.sessions).arg(live.connections),
+        live.reserved > 0 ? AlertText::tr("the last %1 connections are reserved for superusers").arg(live.reserved)
+                          : QString(),
+        AlertText::tr("Terminate idle sessions, or stop the application that is opening too many connections. "
+                      "Increasing max_connections requires a restart.")));
 }
 
 } // namespace

@@ -11,15 +11,13 @@ void addDamage(const AlertSight &sight, const QString &host, const DamagedPages 
     const bool leads = host == sight.input.status.leader;
     Alert alert = alertOn(
         host, AlertKind::DamagedData, AlertLevel::Problem,
-        AlertText::tr("%1: %n page(s) of the database %2 were damaged when they were read.", nullptr,
-                      static_cast<int>(damaged.pages))
+        AlertText::tr("%1: %n corrupt page(s) detected in database %2.", nullptr, static_cast<int>(damaged.pages))
             .arg(host, damaged.database),
-        AlertText::tr("their checksum is wrong: its disk, its memory or a program has changed the data"),
-        leads ? AlertText::tr("Switch over to a member without such an alert, then copy %1 anew (reinitialize). Keep "
-                              "the last good backup.")
+        AlertText::tr("checksum verification failed; the disk, the memory or another program has altered the data"),
+        leads ? AlertText::tr("Switch over to a member that does not have this alert, then reinitialize %1. Keep the "
+                              "last good backup.")
                     .arg(host)
-              : AlertText::tr("Copy %1 anew (reinitialize). If it happens again, its disk or its memory is at fault.")
-                    .arg(host));
+              : AlertText::tr("Reinitialize %1. If the corruption recurs, its disk or memory is faulty.").arg(host));
     alert.since = QDateTime::fromSecsSinceEpoch(damaged.seen, Qt::UTC);
     found.push_back(alert);
 }
@@ -33,13 +31,12 @@ void addAge(const AlertSight &sight, const QString &host, const AgedDatabase &ag
     found.push_back(alertOn(
         host, AlertKind::TransactionNumbers,
         aged.age < sight.limits.agedProblem ? AlertLevel::Warning : AlertLevel::Problem,
-        AlertText::tr("The database %1 takes no more writes after another %2 million transactions.")
+        AlertText::tr("Transaction ID wraparound: database %1 stops accepting writes in %2 million transactions.")
             .arg(aged.name, QLocale().toString(std::max<qint64>(0, end - aged.age) / 1'000'000)),
-        AlertText::tr("autovacuum does not get to its oldest rows: a transaction that stays open, a prepared one or a "
-                      "replication slot holds it back, or it is too slow"),
-        AlertText::tr(
-            "End what holds it back (pg_stat_activity, pg_prepared_xacts, pg_replication_slots), then VACUUM (FREEZE) "
-            "in %1.")
+        AlertText::tr("autovacuum is not freezing the oldest rows: it is too slow, or is held back by a long-running "
+                      "transaction, a prepared transaction or a replication slot"),
+        AlertText::tr("Find and remove the blocker (pg_stat_activity, pg_prepared_xacts, pg_replication_slots), then "
+                      "run VACUUM (FREEZE) in %1.")
             .arg(aged.name)));
 }
 
@@ -56,12 +53,13 @@ void addData(const AlertSight &sight, std::vector<Alert> &found)
         if (live->aged && !live->inRecovery)
             addAge(sight, member.name, *live->aged, found);
         if (live->replayPaused)
-            found.push_back(alertOn(
-                member.name, AlertKind::ReplayPaused, AlertLevel::Warning,
-                AlertText::tr("%1 applies nothing of what the leader writes: its replay is paused.").arg(member.name),
-                AlertText::tr(
-                    "somebody has called pg_wal_replay_pause(); who reads there sees old data, and its disk fills"),
-                AlertText::tr("On %1: SELECT pg_wal_replay_resume().").arg(member.name)));
+            found.push_back(
+                alertOn(member.name, AlertKind::ReplayPaused, AlertLevel::Warning,
+                        AlertText::tr("WAL replay is paused on %1; changes from the leader are not being applied.")
+                            .arg(member.name),
+                        AlertText::tr("pg_wal_replay_pause() was called; queries on this replica return stale data, "
+                                      "and its disk is filling up"),
+                        AlertText::tr("Run on %1: SELECT pg_wal_replay_resume().").arg(member.name)));
     }
 }
 

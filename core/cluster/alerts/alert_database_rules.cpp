@@ -24,7 +24,7 @@ void addSequenceAlert(const AlertLimits &limits, const SequenceFact &sequence, s
                             AlertText::tr("Sequence %1 in database %2 has used %3 % of its range.")
                                 .arg(sequence.name, sequence.database,
                                      QString::number(static_cast<int>(std::min(sequence.used, 1.0) * 100))),
-                            AlertText::tr("inserts fail when it reaches the limit"), next.arg(sql)));
+                            AlertText::tr("inserts will fail when the sequence reaches its limit"), next.arg(sql)));
     found.back().subject = sequence.database + QLatin1Char('/') + sequence.name;
 }
 
@@ -88,7 +88,7 @@ void addUnsafeSetting(const ClusterFacts &facts, const SafeSetting &safe, std::v
 void addDatabaseAlerts(const AlertSight &sight, std::vector<Alert> &found)
 {
     const QString noVacuum = AlertText::tr("autovacuum does not remove dead rows or update statistics");
-    const QString hidesDamage = AlertText::tr("queries ignore damaged pages and can return wrong results");
+    const QString hidesDamage = AlertText::tr("queries ignore corrupt pages and can return wrong results");
     for (const SafeSetting &safe : std::initializer_list<SafeSetting>{
              {"fsync", "on", AlertLevel::Problem, AlertText::tr("a power failure can corrupt the database")},
              {"full_page_writes", "on", AlertLevel::Warning,

@@ -14,13 +14,13 @@ QString causeOfFilling(const HostFacts &facts, const Mount &mount)
 {
     QStringList causes;
     if (facts.live && facts.live->waitingToArchive.value_or(0) > 16)
-        causes << AlertText::tr("%1 WAL files wait to be archived").arg(*facts.live->waitingToArchive);
+        causes << AlertText::tr("%1 WAL files are waiting to be archived").arg(*facts.live->waitingToArchive);
     constexpr qint64 share = 20; // what a replica that follows needs is less than that part of a disk
     if (facts.live && facts.live->slot && facts.live->slot->bytes > mount.size / share)
-        causes << AlertText::tr("the replication slot %1 keeps %2 of WAL, for somebody who does not fetch it")
+        causes << AlertText::tr("replication slot %1 retains %2 of WAL that its consumer has not read")
                       .arg(facts.live->slot->name, bytesText(facts.live->slot->bytes));
     if (!facts.oldCopies.isEmpty())
-        causes << AlertText::tr("old copies of the data lie beside them (%1): remove those that nobody needs")
+        causes << AlertText::tr("old data directories are using space (%1); remove those that you no longer need")
                       .arg(facts.oldCopies.join(QStringLiteral(", ")));
     return causes.join(QStringLiteral("; "));
 }
@@ -45,15 +45,17 @@ std::vector<Disk> disksOf(const Project &project, const Host &host, const HostFa
     if (host.has(Role::Postgres)) {
         for (const Mount &mount : dataMounts(project, facts))
             add(facts.mountAt(mount.target), causeOfFilling(facts, mount),
-                AlertText::tr(
-                    "Make room or grow the disk: PostgreSQL stops when it is full. Delete nothing in pg_wal."));
+                AlertText::tr("Free space or enlarge the disk; PostgreSQL stops when it is full. Do not delete files "
+                              "in pg_wal."));
     }
     if (host.has(Role::Etcd))
         add(mountOf(QStringLiteral("/var/lib/etcd"), facts), {},
-            AlertText::tr("Make room or grow the disk: etcd ends when it is full, and its vote is gone."));
+            AlertText::tr("Free space or enlarge the disk; when it is full, this etcd member stops and no longer "
+                          "counts toward quorum."));
     for (const char *path : {"/", "/var", "/var/log"})
         add(mountOf(QLatin1String(path), facts), {},
-            AlertText::tr("Make room or grow the disk: the system and the services write their files and logs there."));
+            AlertText::tr(
+                "Free space or enlarge the disk; the operating system and services write their files and logs to it."));
     return disks;
 }
 
@@ -77,7 +79,7 @@ void addDisk(const QString &host, const Disk &disk, const AlertLimits &limits, s
         const double used = usedOf(mount.available, mount.size);
         if (const std::optional<AlertLevel> level = levelOfBytes(mount, used, limits)) {
             found.push_back(alertOn(host, AlertKind::DiskFilling, *level,
-                                    AlertText::tr("%1: %2 is %3 % full, %4 are left.")
+                                    AlertText::tr("%1: %2 is %3 % full (%4 free).")
                                         .arg(host, mount.target)
                                         .arg(qRound(used * 100))
                                         .arg(bytesText(mount.available)),
@@ -89,12 +91,10 @@ void addDisk(const QString &host, const Disk &disk, const AlertLimits &limits, s
         const bool isProblem = usedOf(mount.freeInodes, mount.inodes) >= limits.diskProblem;
         found.push_back(
             alertOn(host, AlertKind::DiskFilling, isProblem ? AlertLevel::Problem : AlertLevel::Warning,
-                    AlertText::tr("%1: %2 has room for %3 more files only, however large it is.")
-                        .arg(host, mount.target)
-                        .arg(mount.freeInodes),
-                    AlertText::tr("its inodes are used up by many small files"),
-                    AlertText::tr("Find the directory with most files (du --inodes -x %1), and remove what nobody "
-                                  "needs.")
+                    AlertText::tr("%1: %2 has only %3 free inodes.").arg(host, mount.target).arg(mount.freeInodes),
+                    AlertText::tr("a large number of small files is using up the inodes"),
+                    AlertText::tr("Find the directory with the most files (du --inodes -x %1), and remove the files "
+                                  "that you do not need.")
                         .arg(mount.target)));
         found.back().subject = host + mount.target + QStringLiteral("#files");
     }

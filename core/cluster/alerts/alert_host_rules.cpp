@@ -23,14 +23,15 @@ bool isLastWayIn(const AlertInput &input, const QString &host)
 QString missedByClients(const AlertInput &input, const QString &host)
 {
     if (input.status.leader == host && input.status.paused)
-        return AlertText::tr("it is the leader, and automatic failover is paused: if it is down, clients cannot write "
-                             "until you resume or fail over");
+        return AlertText::tr("this host is the leader, and automatic failover is paused; if it is down, clients cannot "
+                             "write until you resume or fail over");
     if (input.status.leader == host)
-        return AlertText::tr("it leads: if it is down, nobody can write until another member takes over, within %1 s")
-            .arg(input.status.patroni.ttl + input.status.patroni.loopWait);
+        return AlertText::
+            tr("this host is the leader; if it is down, clients cannot write until a replica is promoted, within %1 s")
+                .arg(input.status.patroni.ttl + input.status.patroni.loopWait);
     if (isLastWayIn(input, host))
-        return AlertText::tr("no other load balancer is there: if it is down, clients that come through it are locked "
-                             "out");
+        return AlertText::tr(
+            "no other load balancer is available; if this host is down, clients that use it cannot connect");
     return {};
 }
 
@@ -41,12 +42,13 @@ void addUnreached(const AlertInput &input, std::vector<Alert> &found)
         const QString missed = isSilent ? missedByClients(input, it.key()) : QString();
         QStringList causes{missed, it->evidence};
         causes.removeAll({});
-        found.push_back(
-            alertOn(it.key(), AlertKind::HostNotReached, missed.isEmpty() ? AlertLevel::Unknown : AlertLevel::Problem,
-                    isSilent ? AlertText::tr("%1 is not reached: %2").arg(it.key(), it->what)
-                             : AlertText::tr("%1 does not tell how it is: %2").arg(it.key(), it->what),
-                    causes.join(QStringLiteral("; ")),
-                    it->hint.isEmpty() ? AlertText::tr("Is the host on, and is its network up?") : it->hint));
+        found.push_back(alertOn(
+            it.key(), AlertKind::HostNotReached, missed.isEmpty() ? AlertLevel::Unknown : AlertLevel::Problem,
+            isSilent ? AlertText::tr("%1 is unreachable: %2").arg(it.key(), it->what)
+                     : AlertText::tr("Could not read the status of %1: %2").arg(it.key(), it->what),
+            causes.join(QStringLiteral("; ")),
+            it->hint.isEmpty() ? AlertText::tr("Check that the host is powered on and connected to the network.")
+                               : it->hint));
     }
 }
 
@@ -62,22 +64,22 @@ void addClocks(const AlertSight &sight, std::vector<Alert> &found)
         const qint64 apart = host.clockSkew - reference->clockSkew;
         if (std::llabs(apart) <= sight.limits.clockWarning)
             continue;
-        found.push_back(
-            alertOn(host.host, AlertKind::ClockSkew,
-                    std::llabs(apart) > sight.limits.clockProblem ? AlertLevel::Problem : AlertLevel::Warning,
-                    (apart > 0 ? AlertText::tr("The clock of %1 is %2 s ahead of that of %3.")
-                               : AlertText::tr("The clock of %1 is %2 s behind that of %3."))
-                        .arg(host.host, seconds(apart), reference->host),
-                    host.timeSynchronized ? AlertText::tr("the host says that it is synchronized")
-                                          : AlertText::tr("no time service keeps it"),
-                    AlertText::tr("Leases of etcd and requests to S3 can fail: set up a time service.")));
+        found.push_back(alertOn(
+            host.host, AlertKind::ClockSkew,
+            std::llabs(apart) > sight.limits.clockProblem ? AlertLevel::Problem : AlertLevel::Warning,
+            (apart > 0 ? AlertText::tr("The clock on %1 is %2 s ahead of the clock on %3.")
+                       : AlertText::tr("The clock on %1 is %2 s behind the clock on %3."))
+                .arg(host.host, seconds(apart), reference->host),
+            host.timeSynchronized ? AlertText::tr("the host reports that its clock is synchronized")
+                                  : AlertText::tr("the clock is not synchronized by a time service"),
+            AlertText::tr("Set up time synchronization. Clock skew can cause etcd leases and S3 requests to fail.")));
     }
     if (const qint64 ours = reference->clockSkew; std::llabs(ours) > sight.limits.clockWarning)
         found.push_back(alertOn({}, AlertKind::ClockSkew, AlertLevel::Warning,
-                                (ours > 0 ? AlertText::tr("This computer’s clock is %1 s behind that of %2.")
-                                          : AlertText::tr("This computer’s clock is %1 s ahead of that of %2."))
+                                (ours > 0 ? AlertText::tr("This computer’s clock is %1 s behind the clock on %2.")
+                                          : AlertText::tr("This computer’s clock is %1 s ahead of the clock on %2."))
                                     .arg(seconds(ours), reference->host),
-                                {}, AlertText::tr("See which of the two is wrong: timedatectl.")));
+                                {}, AlertText::tr("Run timedatectl on both to find out which clock is wrong.")));
 }
 
 void addCertificates(const AlertSight &sight, std::vector<Alert> &found)
@@ -86,15 +88,15 @@ void addCertificates(const AlertSight &sight, std::vector<Alert> &found)
         const qint64 left = sight.input.now.secsTo(certificate.until);
         if (left > sight.limits.certificateWarning)
             continue;
-        Alert alert = alertOn(
-            certificate.host, AlertKind::CertificateEnds,
-            left < sight.limits.certificateProblem ? AlertLevel::Problem : AlertLevel::Warning,
-            left > 0 ? AlertText::tr("%1: the certificate %2 ends in %3.")
-                           .arg(certificate.host, certificate.file, spanText(left))
-                     : AlertText::tr("%1: the certificate %2 has ended.").arg(certificate.host, certificate.file),
-            {},
-            certificate.isOwn ? AlertText::tr("Deploy again: that makes a new one.")
-                              : AlertText::tr("Give the project a new one, and deploy again."));
+        Alert alert =
+            alertOn(certificate.host, AlertKind::CertificateEnds,
+                    left < sight.limits.certificateProblem ? AlertLevel::Problem : AlertLevel::Warning,
+                    left > 0 ? AlertText::tr("%1: certificate %2 expires in %3.")
+                                   .arg(certificate.host, certificate.file, spanText(left))
+                             : AlertText::tr("%1: certificate %2 has expired.").arg(certificate.host, certificate.file),
+                    {},
+                    certificate.isOwn ? AlertText::tr("Deploy again to renew the certificate.")
+                                      : AlertText::tr("Add a new certificate to the project, then deploy again."));
         alert.subject = certificate.host + certificate.file;
         found.push_back(alert);
     }

@@ -18,7 +18,8 @@ QString causeOfLag(const HostFacts &facts, const AlertLimits &limits)
     if (!facts.live || !facts.live->oldest || facts.live->oldest->seconds < limits.longTransaction)
         return {};
     const OldestTransaction &oldest = *facts.live->oldest;
-    return AlertText::tr("a transaction is open on it for %1 (pid %2, user %3) and may hold replay back")
+    return AlertText::tr(
+               "a transaction has been open on this replica for %1 (PID %2, user %3) and may be delaying WAL replay")
         .arg(spanText(oldest.seconds))
         .arg(oldest.pid)
         .arg(oldest.user);
@@ -51,12 +52,13 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
     const qint64 behind = member.behind().value_or(0);
     const std::optional<LivePostgres> live = sight.input.facts.value(member.name).live;
     if (behind <= limit && member.cutOff)
-        found.push_back(alertOn(member.name, AlertKind::Lag, AlertLevel::Warning,
-                                AlertText::tr("%1 gets no WAL, although it says that it streams.").arg(member.name),
-                                AlertText::tr("no member has a connection of it; its readers see old data"),
-                                AlertText::tr("It connects anew within a minute. If not, look at its network and at "
-                                              "PostgreSQL’s log on %1.")
-                                    .arg(member.name)));
+        found.push_back(alertOn(
+            member.name, AlertKind::Lag, AlertLevel::Warning,
+            AlertText::tr("%1 is not receiving WAL, although it reports that it is streaming.").arg(member.name),
+            AlertText::tr("no member has a replication connection from this replica; queries on it return stale data"),
+            AlertText::tr("The replica should reconnect within a minute. If it does not, check the network and the "
+                          "PostgreSQL log on %1.")
+                .arg(member.name)));
     if (behind <= limit || member.name == status.leader
         || (live && live->replayPaused)) // which has an alert of its own
         return;
@@ -64,19 +66,18 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
                           AlertText::tr("%1 is %2 behind the leader.").arg(member.name, bytesText(behind)),
                           causeOfLag(sight.input.facts.value(member.name), sight.limits), {});
     if (followsNobody(status, member, sight.input.facts)) {
-        alert.cause =
-            AlertText::tr("nobody streams WAL to it: it reads the archive, cannot reach the leader, or its data "
-                          "went another way");
-        alert.next = AlertText::tr("If it does not catch up, look at PostgreSQL’s log on %1. Where it asks in vain for "
-                                   "WAL, or finds an incorrect prev-link, copy it anew.")
+        alert.cause = AlertText::tr("the replica is not streaming: it is restoring WAL from the archive, cannot reach "
+                                    "the leader, or has diverged");
+        alert.next = AlertText::tr("If the replica does not catch up, check the PostgreSQL log on %1. If the log "
+                                   "reports unavailable WAL or an incorrect prev-link, reinitialize the replica.")
                          .arg(member.name);
     } else if (member.lag.value_or(behind) > limit) {
-        alert.next = AlertText::tr("It cannot take over beyond %1. Look at its disks, its network and long queries.")
+        alert.next = AlertText::tr("A replica that lags by more than %1 is not a failover candidate. Check its disks, "
+                                   "network and long-running queries.")
                          .arg(bytesText(limit));
     } else {
-        alert.next =
-            AlertText::tr("It has received the rest and can take over, but its readers see old data. Look at long "
-                          "queries on it.");
+        alert.next = AlertText::tr("The replica has received the WAL and can be promoted, but its queries return stale "
+                                   "data until replay catches up. Check it for long-running queries.");
     }
     found.push_back(alert);
 }
@@ -85,22 +86,20 @@ void addSecondWriter(const AlertSight &sight, const MemberStatus &member, std::v
 {
     // One that hangs still holds its port.
     const bool hangs = sight.input.facts.value(member.name).isListening(sight.input.project.patroni.restPort);
-    found.push_back(alertOn(
-        member.name, AlertKind::SecondWriter, AlertLevel::Problem,
-        AlertText::tr("Two servers take writes: %1 does, although %2 leads.")
-            .arg(member.name, sight.input.status.leader),
-        hangs ? AlertText::tr(
-            "its Patroni hangs, and PostgreSQL goes on as it was; what clients write there is lost when "
-            "it follows again")
-              : AlertText::tr("its Patroni does not run, and PostgreSQL goes on as it was; what clients write there is "
-                              "lost when it follows again"),
-        hangs
-            ? AlertText::tr("Stop it now: howdahctl stop PROJECT %1 patroni. Its data stay as they are; save what only "
-                            "they have before you start it again.")
-                  .arg(member.name)
-            : AlertText::tr("Keep clients away from it and save what they wrote there; then howdahctl start PROJECT %1 "
-                            "patroni makes it a replica.")
-                  .arg(member.name)));
+    found.push_back(
+        alertOn(member.name, AlertKind::SecondWriter, AlertLevel::Problem,
+                AlertText::tr("Split-brain: %1 is accepting writes, although %2 is the leader.")
+                    .arg(member.name, sight.input.status.leader),
+                hangs ? AlertText::tr("Patroni on this member is hung and has not demoted PostgreSQL; writes to it "
+                                      "will be lost when it rejoins as a replica")
+                      : AlertText::tr("Patroni on this member is not running and has not demoted PostgreSQL; writes to "
+                                      "it will be lost when it rejoins as a replica"),
+                hangs ? AlertText::tr("Stop the member now: howdahctl stop PROJECT %1 patroni. Its data is not "
+                                      "changed; save any rows that exist only there before you start it again.")
+                            .arg(member.name)
+                      : AlertText::tr("Block client access to the member and save the data written to it. Then run "
+                                      "howdahctl start PROJECT %1 patroni to make it a replica.")
+                            .arg(member.name)));
 }
 
 void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
@@ -113,23 +112,23 @@ void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector
     if (!facts.patroni && facts.isListening(sight.input.project.patroni.restPort)) {
         found.push_back(
             alertOn(member.name, AlertKind::MemberMissing, AlertLevel::Problem,
-                    AlertText::tr("Patroni on %1 hangs: it runs, and does not answer.").arg(member.name),
-                    AlertText::tr("its PostgreSQL goes on as it was, and nobody looks after it"),
-                    AlertText::tr("Stop it and start it again: howdahctl stop PROJECT %1 patroni, then howdahctl "
-                                  "start PROJECT %1 patroni.")
+                    AlertText::tr("Patroni on %1 is running but not responding.").arg(member.name),
+                    AlertText::tr("PostgreSQL on this member keeps its current state and is no longer managed"),
+                    AlertText::tr(
+                        "Restart Patroni: howdahctl stop PROJECT %1 patroni, then howdahctl start PROJECT %1 patroni.")
                         .arg(member.name)));
         return;
     }
     const QString words = lastWordsOf(sight.input, member.name);
-    found.push_back(alertOn(member.name, AlertKind::MemberMissing, AlertLevel::Problem,
-                            listed
-                                ? AlertText::tr("%1 is not in the cluster: Patroni does not list it.").arg(member.name)
-                                : AlertText::tr("No Patroni answers on %1.").arg(member.name),
-                            !words.isEmpty() ? words
-                            : !listed        ? QString()
-                            : facts.patroni  ? AlertText::tr("its own Patroni answers")
-                                             : AlertText::tr("no Patroni answers on it"),
-                            AlertText::tr("Look at Patroni’s log on %1, and start its service.").arg(member.name)));
+    found.push_back(
+        alertOn(member.name, AlertKind::MemberMissing, AlertLevel::Problem,
+                listed ? AlertText::tr("%1 is missing from Patroni’s list of cluster members.").arg(member.name)
+                       : AlertText::tr("Patroni on %1 is not responding.").arg(member.name),
+                !words.isEmpty() ? words
+                : !listed        ? QString()
+                : facts.patroni  ? AlertText::tr("Patroni on this host is responding")
+                                 : AlertText::tr("Patroni on this host is not responding"),
+                AlertText::tr("Check the Patroni log on %1, then start the Patroni service.").arg(member.name)));
 }
 
 Alert stateAlert(const AlertInput &input, const MemberStatus &member)
@@ -140,12 +139,13 @@ Alert stateAlert(const AlertInput &input, const MemberStatus &member)
     const bool failed = member.state.contains(QLatin1String("fail")) || member.state == QLatin1String("crashed");
     return alertOn(
         member.name, AlertKind::MemberState, failed ? AlertLevel::Problem : AlertLevel::Warning,
-        AlertText::tr("%1: %2, PostgreSQL does not serve.").arg(member.name, member.state),
-        isIdle ? AlertText::tr("after pg_rewind it waits for the leader’s next write, and nothing is written")
-               : lastWordsOf(input, member.name),
-        isIdle   ? AlertText::tr("Write something on %1; SELECT txid_current() is enough.").arg(input.status.leader)
-        : failed ? AlertText::tr("Look at the logs of Patroni and PostgreSQL on %1.").arg(member.name)
-                 : AlertText::tr("Wait; if it stays so, look at its logs."));
+        AlertText::tr("PostgreSQL on %1 is not accepting connections (state: %2).").arg(member.name, member.state),
+        isIdle
+            ? AlertText::tr("after pg_rewind, the replica is waiting for the next write on the leader, which is idle")
+            : lastWordsOf(input, member.name),
+        isIdle   ? AlertText::tr("Generate WAL on %1, for example with SELECT txid_current().").arg(input.status.leader)
+        : failed ? AlertText::tr("Check the Patroni and PostgreSQL logs on %1.").arg(member.name)
+                 : AlertText::tr("Wait. If the state does not change, check the member’s logs."));
 }
 
 void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
@@ -171,9 +171,9 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
     addLag(sight, member, found);
     if (member.pendingRestart)
         found.push_back(alertOn(member.name, AlertKind::PendingRestart, AlertLevel::Warning,
-                                AlertText::tr("%1 waits for a restart.").arg(member.name),
-                                AlertText::tr("settings were changed that take effect with a restart"),
-                                AlertText::tr("Restart it when that suits.")));
+                                AlertText::tr("%1 has a pending restart.").arg(member.name),
+                                AlertText::tr("changed settings require a restart to take effect"),
+                                AlertText::tr("Restart the member at a convenient time.")));
 }
 
 /// Patroni elects by position alone, so such a member comes first.
@@ -187,16 +187,15 @@ void addAhead(const AlertSight &sight, std::vector<Alert> &found)
         const bool othersFollow = std::any_of(members.begin(), members.end(), [&](const MemberStatus &other) {
             return other.name != sight.input.status.leader && other.replayBehind;
         });
-        found.push_back(
-            alertOn(member.name, AlertKind::Ahead, AlertLevel::Problem,
-                    AlertText::tr("%1 is %2 ahead of the leader: its data went another way.")
-                        .arg(member.name, bytesText(*member.ahead)),
-                    AlertText::tr("it wrote WAL of its own and follows nobody; if the leader is lost now, it takes "
-                                  "over without the last rows"),
-                    othersFollow ? AlertText::tr("Copy it anew now: howdahctl reinit PROJECT %1.").arg(member.name)
-                                 : AlertText::tr("Nobody else follows the leader, so this may be the only copy of "
-                                                 "the last rows. Compare them before you copy %1 anew.")
-                                       .arg(member.name)));
+        found.push_back(alertOn(
+            member.name, AlertKind::Ahead, AlertLevel::Problem,
+            AlertText::tr("%1 has diverged: it is %2 ahead of the leader.").arg(member.name, bytesText(*member.ahead)),
+            AlertText::tr("the member has written its own WAL and is not replicating; if the leader fails now, it is "
+                          "promoted without the latest commits"),
+            othersFollow ? AlertText::tr("Reinitialize the member now: howdahctl reinit PROJECT %1.").arg(member.name)
+                         : AlertText::tr("No other replica is following the leader, so this member may have the only "
+                                         "copy of the latest commits. Compare the data before you reinitialize %1.")
+                               .arg(member.name)));
     }
 }
 
@@ -207,13 +206,13 @@ void addLeftSlots(const AlertSight &sight, std::vector<Alert> &found)
         const HostFacts facts = sight.input.facts.value(member.name);
         if (member.ownSlots.isEmpty() || !facts.live->inRecovery)
             continue;
-        found.push_back(alertOn(member.name, AlertKind::LeftSlot, AlertLevel::Warning,
-                                AlertText::tr("%1 keeps WAL for a logical replication slot: %2.")
-                                    .arg(member.name, member.ownSlots.join(QStringLiteral(", "))),
-                                AlertText::tr("it was left behind when another member took over, and its disk fills"),
-                                AlertText::tr("If nobody reads through it there, drop it on %1: SELECT "
-                                              "pg_drop_replication_slot('%2').")
-                                    .arg(member.name, member.ownSlots.first())));
+        found.push_back(alertOn(
+            member.name, AlertKind::LeftSlot, AlertLevel::Warning,
+            AlertText::tr("%1 is retaining WAL for a logical replication slot: %2.")
+                .arg(member.name, member.ownSlots.join(QStringLiteral(", "))),
+            AlertText::tr("the slot was left behind by a leader change, and the disk is filling up"),
+            AlertText::tr("If the slot has no consumer on %1, drop it there: SELECT pg_drop_replication_slot('%2').")
+                .arg(member.name, member.ownSlots.first())));
     }
 }
 
@@ -228,11 +227,11 @@ void addTimelines(const AlertSight &sight, std::vector<Alert> &found)
         if (member.timeline != 0 && member.timeline != leader->timeline)
             found.push_back(
                 alertOn(member.name, AlertKind::Timeline, AlertLevel::Warning,
-                        AlertText::tr("%1 is on timeline %2, the leader on %3.")
+                        AlertText::tr("%1 is on timeline %2, but the leader is on timeline %3.")
                             .arg(member.name)
                             .arg(member.timeline)
                             .arg(leader->timeline),
-                        AlertText::tr("it did not follow the last change of leader; after a crash of the old leader, "
+                        AlertText::tr("the replica did not follow the last leader change; if the old leader crashed, "
                                       "it may be waiting for the rest of an incomplete WAL record"),
                         AlertText::tr("If the cluster is idle, run SELECT txid_current(), pg_switch_wal() on %1 "
                                       "several times. If %2 stays on the old timeline, reinitialize it.")

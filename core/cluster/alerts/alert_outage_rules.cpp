@@ -52,7 +52,7 @@ std::optional<Alert> unmountedMember(const AlertInput &input, const QString &hos
     return alertOn(
         host, AlertKind::MemberMissing, AlertLevel::Problem,
         AlertText::tr("PostgreSQL cannot start on %1: %2 is not mounted.").arg(host, mountPoint),
-        AlertText::tr("the data directory is on that disk, which was missing or late at boot, or was unmounted"),
+        AlertText::tr("the data directory is on that disk, which was unmounted or was not available in time at boot"),
         unmountedDiskAdvice(host, mountPoint, !unmountedFstabEntry(mountPoint, facts).isEmpty()));
 }
 
@@ -81,7 +81,7 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
         return problem(
             AlertText::tr("PostgreSQL is stopped on %1, and Patroni does not start it while the cluster is paused.")
                 .arg(member.name),
-            AlertText::tr("Resume automatic failover: in Monitor, or howdahctl resume PROJECT."));
+            AlertText::tr("Resume automatic failover in Monitor, or with howdahctl resume PROJECT."));
     if (!facts.lastWords.contains(input.project.patroniUnit()))
         return std::nullopt;
     // Patroni's state cycles through "starting", "start failed" and "stopped", so the alert does not mention it.

@@ -28,7 +28,8 @@ void addNotInProject(const AlertSight &sight, std::vector<Alert> &found)
             member.name, AlertKind::NotInProject, AlertLevel::Warning,
             isLeader ? AlertText::tr("The leader %1 is not in the project.").arg(member.name)
                      : AlertText::tr("%1 is a member of the cluster but is not in the project.").arg(member.name),
-            AlertText::tr("the project file may be out of date; only what Patroni reports about this member is known"),
+            AlertText::tr(
+                "the project file may be out of date; Patroni is the only source of information about this member"),
             AlertText::tr("Open the current project file, or add %1 to the project as a database host.")
                 .arg(member.name));
         if (const QStringList hosts = balancersWithout(status, member.name); isLeader && !hosts.isEmpty()) {

@@ -14,12 +14,12 @@ QString takeFullBackup()
 void addMissingWal(const ArchiveCheck &archive, std::vector<Alert> &found)
 {
     if (archive.backupDiverged)
-        found.push_back(
-            alertOn({}, AlertKind::ArchiveGap, AlertLevel::Problem,
-                    AlertText::tr("Backups: the newest backup, %1, is not in the history of the cluster's timeline %2.")
-                        .arg(archive.backup)
-                        .arg(archive.timeline),
-                    AlertText::tr("it cannot be restored to the present"), takeFullBackup()));
+        found.push_back(alertOn(
+            {}, AlertKind::ArchiveGap, AlertLevel::Problem,
+            AlertText::tr("Backups: the newest backup, %1, is not in the history of the cluster's timeline %2.")
+                .arg(archive.backup)
+                .arg(archive.timeline),
+            AlertText::tr("this backup cannot be recovered to the current state of the cluster"), takeFullBackup()));
     if (archive.missing.count > 0)
         found.push_back(
             alertOn({}, AlertKind::ArchiveGap, AlertLevel::Problem,
@@ -87,7 +87,7 @@ void addRestoreAlerts(const AlertSight &sight, std::vector<Alert> &found)
             AlertText::tr("Backups: the newest backup, %1, cannot be restored: %2 is missing (%3 missing in total).")
                 .arg(backup.backup, backup.missing.first)
                 .arg(backup.missing.count),
-            AlertText::tr("files were removed from the repository, for example by a lifecycle rule of the bucket"),
+            AlertText::tr("files were removed from the repository, for example by a bucket lifecycle rule"),
             takeFullBackup()));
     const QString &fault = archive.fault.isEmpty() ? backup.fault : archive.fault;
     if (!fault.isEmpty() && leader->live && status.repositoryFault.isEmpty()) {

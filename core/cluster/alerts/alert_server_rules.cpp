@@ -19,20 +19,21 @@ void addPort(const AlertSight &sight, const MemberStatus &member, const HostFact
     if (!stranger.isEmpty() && !servesIn(member.state)) {
         found.push_back(alertOn(
             member.name, AlertKind::PortTaken, AlertLevel::Problem,
-            AlertText::tr("%1 cannot start: %2 has port %3.").arg(member.name, stranger).arg(port),
-            AlertText::tr("it is no server of this cluster"),
+            AlertText::tr("%1 cannot start: port %3 is in use by %2.").arg(member.name, stranger).arg(port),
+            AlertText::tr("that server does not belong to this cluster"),
             isDebians
-                ? AlertText::tr("Deploy again: that stops it and keeps it from starting with the host. Its data stay.")
-                : AlertText::tr("Stop it, and keep it from starting with the host.")));
+                ? AlertText::tr("Deploy again to stop the conflicting server and disable it at boot. Its data is kept.")
+                : AlertText::tr("Stop the conflicting server and disable it at boot.")));
         return;
     }
     for (const PackagedCluster &rival : rivals)
-        found.push_back(alertOn(member.name, AlertKind::PortTaken, AlertLevel::Warning,
-                                AlertText::tr("At the next boot of %1, PostgreSQL %2 takes port %3.")
-                                    .arg(member.name, rival.name)
-                                    .arg(port),
-                                AlertText::tr("Debian starts it before this cluster’s server, which then cannot start"),
-                                AlertText::tr("Deploy again: that keeps it from starting. Its data stay.")));
+        found.push_back(alertOn(
+            member.name, AlertKind::PortTaken, AlertLevel::Warning,
+            AlertText::tr("At the next boot of %1, PostgreSQL %2 will occupy port %3.")
+                .arg(member.name, rival.name)
+                .arg(port),
+            AlertText::tr("Debian starts that server first, which prevents this cluster’s server from starting"),
+            AlertText::tr("Deploy again to disable the conflicting server. Its data is kept.")));
 }
 
 /// What runs now and would not after a power cut.
@@ -44,9 +45,9 @@ void addBoot(const Project &project, const Host &host, const HostFacts &facts, s
         if (unit.active != QLatin1String("active") || !off.contains(unit.enabled))
             continue;
         found.push_back(alertOn(host.name, AlertKind::NotAtBoot, AlertLevel::Warning,
-                                AlertText::tr("On %1, %2 does not start with the host.").arg(host.name, name),
-                                AlertText::tr("somebody has switched that off; it runs until the next boot"),
-                                AlertText::tr("Deploy again: that switches it on.")));
+                                AlertText::tr("%1: %2 is not enabled at boot.").arg(host.name, name),
+                                AlertText::tr("the unit was disabled; it keeps running only until the next reboot"),
+                                AlertText::tr("Deploy again to enable it.")));
         found.back().subject = host.name + name;
     }
 }

@@ -33,19 +33,18 @@ Alert alertOf(const std::vector<UnmetSetting> &settings)
     if (std::any_of(settings.begin(), settings.end(), isGrave))
         alert.level = AlertLevel::Problem;
     alert.host = first.member;
-    alert.what = AlertText::tr("%1 does not go by the cluster’s settings: %2.")
+    alert.what = AlertText::tr("Settings on %1 differ from the cluster configuration: %2.")
                      .arg(first.member, all.join(QStringLiteral(", ")));
     alert.cause = causeOf(first);
     alert.next =
-        first.why == Why::AwaitsRestart ? AlertText::tr("Restart it when that suits.")
+        first.why == Why::AwaitsRestart ? AlertText::tr("Restart the member at a convenient time.")
         : first.why == Why::Alone
-            ? AlertText::tr("Take it back on %1 (ALTER SYSTEM RESET %2; SELECT pg_reload_conf()), or give "
-                            "it to all members: it can be a parameter of the project.")
+            ? AlertText::tr("Reset the parameter on %1 (ALTER SYSTEM RESET %2; SELECT pg_reload_conf()), or add it to "
+                            "the project to apply it to all members.")
                   .arg(first.member, first.name)
         : first.why == Why::Overridden
-            ? AlertText::tr("Deploy to set it back, or put the value into the project: then all members have it.")
-            : AlertText::tr(
-                "Correct it in the project, and deploy: a value that PostgreSQL cannot read is marked there.");
+            ? AlertText::tr("Deploy to revert the change, or add the value to the project to apply it to all members.")
+            : AlertText::tr("Correct the value in the project, where invalid values are marked, then deploy.");
     return alert;
 }
 
@@ -57,12 +56,13 @@ void addFaults(const HostFacts &member, std::vector<Alert> &found)
         alert.level = AlertLevel::Problem;
         alert.subject = member.host + fault.file;
         alert.host = member.host;
-        alert.what = AlertText::tr("%1: PostgreSQL does not take line %2 of %3: %4.")
+        alert.what = AlertText::tr("%1: PostgreSQL rejected line %2 of %3: %4.")
                          .arg(member.host)
                          .arg(fault.line)
                          .arg(fault.file, fault.error);
-        alert.cause = AlertText::tr("it goes on with what it read before, and could not start again");
-        alert.next = AlertText::tr("Correct it before the next restart.");
+        alert.cause =
+            AlertText::tr("PostgreSQL is still running with the previous configuration, but would fail to restart");
+        alert.next = AlertText::tr("Correct the file before the next restart.");
         found.push_back(alert);
     }
 }

@@ -38,15 +38,15 @@ std::optional<Alert> slotAlert(const AlertSight &sight, const QString &host, con
     const bool nearLimit = slot.safe && *slot.safe < slot.retained;
     if (owner != members.end() || (!nearLimit && (slot.active || slot.retained < sight.limits.slotRetention)))
         return std::nullopt;
-    return alertOn(
-        host, AlertKind::SlotRetention, AlertLevel::Warning,
-        (slot.active ? AlertText::tr("%1: replication slot %2 retains %3 of WAL.")
-                     : AlertText::tr("%1: replication slot %2 is inactive and retains %3 of WAL."))
-            .arg(host, slot.name, bytesText(slot.retained)),
-        slot.safe ? AlertText::tr("it is invalidated after another %1").arg(bytesText(std::max<qint64>(0, *slot.safe)))
-                  : AlertText::tr("WAL accumulates until the disk is full"),
-        AlertText::tr("Check that its consumer is running and keeps up.") + QLatin1Char(' ')
-            + dropSlotHint(host, slot.name));
+    return alertOn(host, AlertKind::SlotRetention, AlertLevel::Warning,
+                   (slot.active ? AlertText::tr("%1: replication slot %2 retains %3 of WAL.")
+                                : AlertText::tr("%1: replication slot %2 is inactive and retains %3 of WAL."))
+                       .arg(host, slot.name, bytesText(slot.retained)),
+                   slot.safe ? AlertText::tr("the slot will be invalidated after another %1 of WAL")
+                                   .arg(bytesText(std::max<qint64>(0, *slot.safe)))
+                             : AlertText::tr("WAL accumulates until the disk is full"),
+                   AlertText::tr("Check that the slot’s consumer is running and keeping up.") + QLatin1Char(' ')
+                       + dropSlotHint(host, slot.name));
 }
 
 } // namespace

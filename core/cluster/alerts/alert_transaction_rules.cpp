@@ -17,15 +17,16 @@ void addSessionAlerts(const AlertLimits &limits, const QString &host, const Serv
                       std::vector<Alert> &found)
 {
     if (const auto &idle = risks.idleInTransaction; idle && idle->seconds >= limits.longTransaction)
-        found.push_back(alertOn(host, AlertKind::IdleTransaction, AlertLevel::Warning,
-                                AlertText::tr("%1: session %2 of %3 has been idle in a transaction for %4.")
-                                    .arg(host, QString::number(idle->pid), idle->user, spanText(idle->seconds)),
-                                AlertText::tr("it keeps its locks and can prevent VACUUM from removing dead rows"),
-                                terminateHint(host, QString::number(idle->pid))));
+        found.push_back(
+            alertOn(host, AlertKind::IdleTransaction, AlertLevel::Warning,
+                    AlertText::tr("%1: session %2 (user %3) has been idle in transaction for %4.")
+                        .arg(host, QString::number(idle->pid), idle->user, spanText(idle->seconds)),
+                    AlertText::tr("the session holds its locks and can prevent VACUUM from removing dead rows"),
+                    terminateHint(host, QString::number(idle->pid))));
     if (const auto &wait = risks.lockWait; wait && wait->seconds >= limits.lockWaitLong)
         found.push_back(
             alertOn(host, AlertKind::LockWait, AlertLevel::Warning,
-                    AlertText::tr("%1: session %2 of %3 has been waiting for a lock for %4.")
+                    AlertText::tr("%1: session %2 (user %3) has been waiting for a lock for %4.")
                         .arg(host, QString::number(wait->pid), wait->user, spanText(wait->seconds)),
                     AlertText::tr("other sessions may queue behind it until all connections are in use"),
                     AlertText::tr("Find and end the blocking transaction: howdahctl activity PROJECT %1.").arg(host)));
@@ -33,13 +34,13 @@ void addSessionAlerts(const AlertLimits &limits, const QString &host, const Serv
 
 void addHorizonAlert(const QString &host, const HorizonFact &horizon, std::vector<Alert> &found)
 {
-    QString holder = AlertText::tr("session %1 holds back the xmin horizon").arg(horizon.name);
+    QString holder = AlertText::tr("session %1 is holding back the xmin horizon").arg(horizon.name);
     QString next = terminateHint(host, horizon.name);
     if (horizon.holder == HorizonFact::Holder::Standby) {
-        holder = AlertText::tr("standby %1 holds back the xmin horizon").arg(horizon.name);
+        holder = AlertText::tr("standby %1 is holding back the xmin horizon").arg(horizon.name);
         next = AlertText::tr("End the oldest transaction on that standby.");
     } else if (horizon.holder == HorizonFact::Holder::Slot) {
-        holder = AlertText::tr("replication slot %1 holds back the xmin horizon").arg(horizon.name);
+        holder = AlertText::tr("replication slot %1 is holding back the xmin horizon").arg(horizon.name);
         next = AlertText::tr("Start the slot's consumer or end its oldest transaction. Drop the slot if it is unused.");
     }
     found.push_back(alertOn(host, AlertKind::XminHorizon, AlertLevel::Warning,
@@ -65,7 +66,8 @@ void addTransactionAlerts(const AlertSight &sight, std::vector<Alert> &found)
                 facts.key(), AlertKind::PreparedTransaction, AlertLevel::Warning,
                 AlertText::tr("Prepared transaction %1 in database %2 has been open for %3.")
                     .arg(sqlLiteral(prepared->gid), prepared->database, spanText(prepared->seconds)),
-                AlertText::tr("it keeps its locks and prevents VACUUM from removing dead rows, even after a restart"),
+                AlertText::tr("the transaction holds its locks and prevents VACUUM from removing dead rows, even after "
+                              "a restart"),
                 AlertText::tr("Check the outcome with its transaction manager. Then run COMMIT PREPARED %1 or ROLLBACK "
                               "PREPARED %1 in that database.")
                     .arg(sqlLiteral(prepared->gid))));

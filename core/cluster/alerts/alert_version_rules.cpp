@@ -10,8 +10,8 @@ namespace {
 Alert notInForce(const Host &host, AlertKind kind, const QString &what)
 {
     return alertOn(host.name, kind, AlertLevel::Warning, what,
-                   AlertText::tr("what the update has mended takes effect with a restart"),
-                   AlertText::tr("Bring it into force, one host after another: howdahctl update PROJECT."));
+                   AlertText::tr("the updated software takes effect only after a restart"),
+                   AlertText::tr("Apply it with a rolling update: howdahctl update PROJECT."));
 }
 
 void addOlderThanInstalled(const Host &host, const HostFacts &facts, std::vector<Alert> &found)
@@ -23,13 +23,13 @@ void addOlderThanInstalled(const Host &host, const HostFacts &facts, std::vector
                               facts.installed.value(QStringLiteral("postgresql%1-server").arg(server.majorVersion()))));
     if (!server.isNull() && installed > server)
         found.push_back(notInForce(host, AlertKind::OutdatedPostgres,
-                                   AlertText::tr("%1 runs PostgreSQL %2, and %3 is installed.")
+                                   AlertText::tr("%1 is running PostgreSQL %2, but %3 is installed.")
                                        .arg(host.name, server.toString(), installed.toString())));
     const QVersionNumber patroni = runningPatroni(facts);
     const QVersionNumber newer = upstreamVersion(facts.installed.value(QStringLiteral("patroni")));
     if (!patroni.isNull() && newer > patroni)
         found.push_back(notInForce(host, AlertKind::OutdatedPatroni,
-                                   AlertText::tr("%1 runs Patroni %2, and %3 is installed.")
+                                   AlertText::tr("%1 is running Patroni %2, but %3 is installed.")
                                        .arg(host.name, patroni.toString(), newer.toString())));
 }
 
@@ -45,9 +45,10 @@ void addReplacedFiles(const Project &project, const Host &host, const HostFacts 
     look(Role::Etcd, "etcd", project.etcd.clientPort);
     look(Role::Haproxy, "HAProxy", project.haproxy.primaryPort);
     if (!old.isEmpty())
-        found.push_back(notInForce(host, AlertKind::OutdatedCode,
-                                   AlertText::tr("%1 still runs code that an update has replaced: %2.")
-                                       .arg(host.name, old.join(QStringLiteral(", ")))));
+        found.push_back(
+            notInForce(host, AlertKind::OutdatedCode,
+                       AlertText::tr("%1 is still running binaries or libraries that an update has replaced: %2.")
+                           .arg(host.name, old.join(QStringLiteral(", ")))));
 }
 
 /// The oldest first.
@@ -59,13 +60,14 @@ QString doubtOfPostgres(const HostsByVersion &hosts, const QString &leader)
 {
     return leader.isEmpty() || hosts.first().contains(leader)
                ? QString()
-               : AlertText::tr("the leader is newer than a replica, which may not understand all of its WAL");
+               : AlertText::tr(
+                   "the leader runs a newer version than a replica, which may be unable to replay all of its WAL");
 }
 
 QString doubtOfPatroni(const HostsByVersion &hosts, const QString &)
 {
     return hosts.firstKey() < QVersionNumber(3, 1) && hosts.lastKey().majorVersion() >= 4
-               ? AlertText::tr("with Patroni 4 beside one before 3.1, a failover may not happen")
+               ? AlertText::tr("failover may not work when Patroni 4 is mixed with versions before 3.1")
                : QString();
 }
 
@@ -73,7 +75,7 @@ QString doubtOfEtcd(const HostsByVersion &hosts, const QString &)
 {
     const QVersionNumber &oldest = hosts.firstKey();
     return hosts.lastKey() >= QVersionNumber(oldest.majorVersion(), oldest.minorVersion() + 2)
-               ? AlertText::tr("voters of etcd may be one minor version apart, and no more")
+               ? AlertText::tr("etcd members must not differ by more than one minor version")
                : QString();
 }
 
@@ -91,11 +93,11 @@ void addMixed(const AlertInput &input, const QString &program, QVersionNumber (*
     for (auto it = hosts.begin(); it != hosts.end(); ++it)
         where << AlertText::tr("%1 on %2").arg(it.key().toString(), it.value().join(QStringLiteral(", ")));
     const QString doubt = doubtOf(hosts, input.status.leader);
-    found.push_back(
-        alertOn({}, AlertKind::MixedVersions, doubt.isEmpty() ? AlertLevel::Notice : AlertLevel::Warning,
-                AlertText::tr("%1 runs in several versions: %2.").arg(program, where.join(QStringLiteral("; "))),
-                doubt.isEmpty() ? AlertText::tr("not every host is updated yet; these versions work together") : doubt,
-                AlertText::tr("Bring the others up to date: howdahctl update PROJECT.")));
+    found.push_back(alertOn(
+        {}, AlertKind::MixedVersions, doubt.isEmpty() ? AlertLevel::Notice : AlertLevel::Warning,
+        AlertText::tr("The hosts run different versions of %1: %2.").arg(program, where.join(QStringLiteral("; "))),
+        doubt.isEmpty() ? AlertText::tr("some hosts have not been updated yet; these versions are compatible") : doubt,
+        AlertText::tr("Update the remaining hosts: howdahctl update PROJECT.")));
     found.back().subject = program;
 }
 

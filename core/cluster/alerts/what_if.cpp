@@ -29,7 +29,7 @@ CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &stat
 {
     CandidateVerdict verdict{member.name, false, {}, member.lag};
     if (!member.isListed()) {
-        verdict.reason = Words::tr("not reached");
+        verdict.reason = Words::tr("unreachable");
         return verdict;
     }
     if (!servesIn(member.state)) {
@@ -38,11 +38,11 @@ CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &stat
     }
     if (member.ahead) {
         verdict.lossBytes.reset();
-        verdict.reason = Words::tr("it has WAL of its own, and lacks what the leader wrote since");
+        verdict.reason = Words::tr("it has diverged and lacks the leader’s later commits");
         return verdict;
     }
     if (member.noFailover) {
-        verdict.reason = Words::tr("tag nofailover");
+        verdict.reason = Words::tr("tagged nofailover");
         return verdict;
     }
     // One that streams follows the leader, even where Patroni still names the timeline of before.
@@ -50,29 +50,31 @@ CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &stat
     if (member.timeline != 0 && member.timeline < newest && member.state != QLatin1String("streaming")) {
         verdict.lossBytes.reset();
         verdict.reason =
-            Words::tr("it is on timeline %1, and lacks what was written on %2").arg(member.timeline).arg(newest);
+            Words::tr("it is on timeline %1 and lacks the commits on timeline %2").arg(member.timeline).arg(newest);
         return verdict;
     }
     const bool synchronous = isSynchronous(member.role);
     if (status.patroni.synchronousMode != SynchronousMode::Off && !synchronous) {
-        verdict.reason = Words::tr("it is not synchronous");
+        verdict.reason = Words::tr("it is not a synchronous standby");
         return verdict;
     }
     if (member.lag && *member.lag > status.patroni.maximumLagOnFailover) {
-        verdict.reason = Words::tr("more than maximum_lag_on_failover behind (%1)").arg(bytesText(*member.lag));
+        verdict.reason =
+            Words::tr("its replication lag (%1) exceeds maximum_lag_on_failover").arg(bytesText(*member.lag));
         return verdict;
     }
     verdict.can = true;
     if (synchronous) {
         verdict.lossBytes = 0;
-        verdict.reason = Words::tr("nothing is lost");
+        verdict.reason = Words::tr("no data is lost");
     } else if (!member.lag) {
-        verdict.reason = Words::tr("what is lost is not known");
+        verdict.reason = Words::tr("the potential data loss is unknown");
     } else {
         // The lag is measured against what the leader last told etcd, and it has written on since.
-        const QString behind = *member.lag > 0
-                                   ? Words::tr("its lag of %1 and the last writes").arg(bytesText(*member.lag))
-                                   : Words::tr("the last writes");
+        const QString behind =
+            *member.lag > 0
+                ? Words::tr("%1 of unreplicated WAL and the most recent commits").arg(bytesText(*member.lag))
+                : Words::tr("the most recent commits");
         verdict.reason = Words::tr("%1 may be lost").arg(behind);
     }
     return verdict;
@@ -98,15 +100,19 @@ const MemberStatus *winsByPosition(const ClusterStatus &status)
 
 QString quorumSentence(const HostLoss &loss)
 {
-    return Words::tr("etcd keeps %1 of the %2 votes that it needs").arg(loss.votersLeft).arg(loss.votersNeeded);
+    return Words::tr("etcd is left with %1 healthy member(s) and needs %2 for quorum")
+        .arg(loss.votersLeft)
+        .arg(loss.votersNeeded);
 }
 
 QString withoutQuorum(const HostLoss &loss, const QString &leader)
 {
     return loss.serviceGoesOn
-               ? Words::tr("%1 goes on leading while every member confirms it. %2, so nobody could take over.")
+               ? Words::tr(
+                     "%1 remains the leader as long as it can reach every member. %2, so failover is not possible.")
                      .arg(leader, quorumSentence(loss))
-               : Words::tr("nobody leads. %1, so Patroni gives up leadership and writes stop until enough are back.")
+               : Words::tr("the cluster has no leader. %1, so Patroni demotes the leader and writes stop until quorum "
+                           "is restored.")
                      .arg(quorumSentence(loss));
 }
 
@@ -140,12 +146,12 @@ namespace {
 QString withoutReplica(const ClusterStatus &status, const QString &replica)
 {
     if (stopsWrites(status, replica))
-        return Words::tr("writes stop: strict synchronous mode wants a replica, and there is no other.");
+        return Words::tr("writes stop, because strict synchronous mode requires a replica and no other is available.");
     const bool isLast = std::none_of(status.members.begin(), status.members.end(), [&](const MemberStatus &member) {
         return member.name != replica && member.name != status.leader && servesIn(member.state);
     });
-    return (isLast ? Words::tr("%1 goes on leading, alone: the next loss has nobody to take over.")
-                   : Words::tr("%1 goes on leading; its readers move to the other replicas."))
+    return (isLast ? Words::tr("%1 remains the leader, with no replica left to fail over to.")
+                   : Words::tr("%1 remains the leader; read-only clients move to the other replicas."))
         .arg(status.leader);
 }
 
@@ -168,7 +174,7 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
     const bool quorum = status.etcd.voters.empty() || loss.votersLeft >= loss.votersNeeded;
     const bool isBalanced = !host->has(Role::Haproxy) || isBalancedWithout(project, status, name);
     const bool leads = status.leader == name;
-    const QString ifDies = Words::tr("If %1 dies now: ").arg(name);
+    const QString ifDies = Words::tr("If %1 fails now: ").arg(name);
 
     if (!quorum) {
         // In failsafe mode the leader asks every member that it knew, so the loss of one ends that.
@@ -180,25 +186,25 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
         loss.candidates = candidateVerdicts(status, name);
         if (const MemberStatus *ahead = winsByPosition(status)) {
             loss.serviceGoesOn = false;
-            loss.sentence =
-                ifDies
-                + Words::tr("%1 takes over, because its WAL ends last, and rows that it never had are lost. "
-                            "Copy it anew before that.")
-                      .arg(ahead->name);
+            loss.sentence = ifDies
+                            + Words::tr("%1 is promoted because it has the highest WAL position, and the commits that "
+                                        "it never received are lost. Reinitialize it to prevent this.")
+                                  .arg(ahead->name);
             return loss;
         }
         if (status.paused || loss.candidates.empty() || !loss.candidates.front().can) {
             loss.serviceGoesOn = false;
-            loss.sentence = ifDies
-                            + (status.paused ? Words::tr("nobody takes over, because automatic failover is paused.")
-                                             : Words::tr("nobody takes over: no replica can."));
+            loss.sentence =
+                ifDies
+                + (status.paused ? Words::tr("no replica is promoted, because automatic failover is paused.")
+                                 : Words::tr("no replica is eligible for promotion."));
             return loss;
         }
         const OutageEstimate outage = outageAfterDeath(status.patroni);
         loss.outageFrom = outage.least;
         loss.outageTo = outage.most;
         loss.sentence = ifDies
-                        + Words::tr("%1 takes over in about %2 to %3 s, %4.")
+                        + Words::tr("%1 is promoted in about %2 to %3 s; %4.")
                               .arg(loss.candidates.front().member)
                               .arg(loss.outageFrom)
                               .arg(loss.outageTo)
@@ -211,11 +217,10 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
     }
     if (host->has(Role::Haproxy)) {
         loss.serviceGoesOn = isBalanced;
-        loss.sentence =
-            ifDies
-            + (isBalanced
-                   ? Words::tr("clients go on through the other load balancers.")
-                   : Words::tr("clients cannot connect: there is no other load balancer. The cluster itself goes on."));
+        loss.sentence = ifDies
+                        + (isBalanced ? Words::tr("clients connect through the other load balancers.")
+                                      : Words::tr("clients cannot connect, because there is no other load balancer. "
+                                                  "The cluster itself keeps running."));
         return loss;
     }
     if (host->has(Role::Postgres)) {
@@ -223,7 +228,7 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
         loss.sentence = ifDies + withoutReplica(status, name);
         return loss;
     }
-    loss.sentence = ifDies + Words::tr("the cluster goes on; %1.").arg(quorumSentence(loss));
+    loss.sentence = ifDies + Words::tr("the cluster keeps running; %1.").arg(quorumSentence(loss));
     return loss;
 }
 

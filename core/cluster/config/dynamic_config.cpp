@@ -87,7 +87,7 @@ Result<QJsonObject> configFromText(const QString &text, const QJsonObject &befor
         return QJsonObject();
     if (read->kind != YamlValue::Kind::Map)
         return fail(errorAt(QStringLiteral("configuration"), read->position,
-                            ClusterText::tr("the configuration is a list of keys and values")));
+                            ClusterText::tr("the configuration must be a mapping of keys to values")));
     return jsonOf(*read, before).toObject();
 }
 

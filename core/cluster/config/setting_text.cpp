@@ -15,9 +15,9 @@ struct SettingWords {
 QString settingText(const UnmetSetting &setting)
 {
     if (setting.inForce.isEmpty() && setting.why == UnmetSetting::Why::Refused)
-        return SettingWords::tr("%1 is not known to the server").arg(setting.name);
+        return SettingWords::tr("%1 is not recognized by the server").arg(setting.name);
     if (setting.why == UnmetSetting::Why::Alone)
-        return SettingWords::tr("%1 is %2 there alone").arg(setting.name, setting.inForce);
+        return SettingWords::tr("%1 is %2 on this member only").arg(setting.name, setting.inForce);
     if (!setting.next.isEmpty())
         return SettingWords::tr("%1 will be %2 after a restart instead of %3")
             .arg(setting.name, setting.next, setting.wanted);
@@ -28,14 +28,16 @@ QString causeOf(const UnmetSetting &setting)
 {
     switch (setting.why) {
     case UnmetSetting::Why::Alone:
-        return stopsWrites(setting) ? SettingWords::tr("ALTER SYSTEM has set it there; nobody can write with it")
-                                    : SettingWords::tr("ALTER SYSTEM has set it there; another leader goes without it");
+        return stopsWrites(setting)
+                   ? SettingWords::tr("set with ALTER SYSTEM on this member; this value prevents writes")
+                   : SettingWords::tr(
+                       "set with ALTER SYSTEM on this member; the value will not apply after a leader change");
     case UnmetSetting::Why::Overridden:
-        return SettingWords::tr("ALTER SYSTEM has set it there, in %1").arg(setting.file);
-    case UnmetSetting::Why::AwaitsRestart: return SettingWords::tr("it takes effect with a restart");
+        return SettingWords::tr("overridden with ALTER SYSTEM on this member, in %1").arg(setting.file);
+    case UnmetSetting::Why::AwaitsRestart: return SettingWords::tr("the setting requires a restart to take effect");
     case UnmetSetting::Why::Refused: break;
     }
-    return SettingWords::tr("Patroni did not hand it to the server as it is written");
+    return SettingWords::tr("Patroni did not pass the value to PostgreSQL as written");
 }
 
 } // namespace howdah

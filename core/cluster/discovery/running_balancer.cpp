@@ -56,19 +56,20 @@ void takeBalancer(RunningCluster &running, const QString &address, const HostFac
     Project &project = running.project;
     const QString config = haproxyFile.content ? QString::fromUtf8(haproxyFile.content->reveal()) : QString();
     if (!config.contains(QString::fromUtf8(haproxyMark(project.cluster)))) {
-        running.notes
-            << (haproxyFile.problem.isEmpty()
-                    ? ClusterText::tr("%1 is no load balancer of this cluster: it stays a client.").arg(address)
-                    : ClusterText::tr("HAProxy's file on %1 cannot be read: %2").arg(address, haproxyFile.problem));
+        running.notes << (haproxyFile.problem.isEmpty()
+                              ? ClusterText::tr(
+                                    "%1 is not a load balancer of this cluster, so it is treated as a client.")
+                                    .arg(address)
+                              : ClusterText::tr("Could not read the HAProxy configuration on %1: %2")
+                                    .arg(address, haproxyFile.problem));
         return;
     }
     hostAt(QStringList{address} + facts.addresses, facts.hostname, project).roles.insert(Role::Haproxy);
     project.postgres.clientNetworks.removeAll(
         address + (address.contains(QLatin1Char(':')) ? QLatin1String("/128") : QLatin1String("/32")));
     if (const QStringList unread = takeListeners(config, project.haproxy); !unread.isEmpty())
-        running.notes << ClusterText::tr(
-                             "HAProxy's file on %1 was changed by hand, and these ports could not be read from it: %2. "
-                             "Set them on the Network page.")
+        running.notes << ClusterText::tr("The HAProxy configuration on %1 was edited manually, and these ports could "
+                                         "not be read from it: %2. Set them on the Network page.")
                              .arg(address, unread.join(QStringLiteral(", ")));
 }
 

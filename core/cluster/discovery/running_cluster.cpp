@@ -48,7 +48,7 @@ void addEtcd(RunningCluster &running, const HostFacts &facts)
 {
     Project &project = running.project;
     if (!facts.etcdMembers || facts.etcdMembers->isEmpty()) {
-        running.notes << ClusterText::tr("etcd did not answer on this host: add the etcd members on the Hosts page.");
+        running.notes << ClusterText::tr("etcd did not respond on this host. Add the etcd members on the Hosts page.");
         return;
     }
     for (const QJsonValue member : *facts.etcdMembers) {
@@ -141,13 +141,14 @@ void takeClients(RunningCluster &running, const HostFacts &facts)
             running.possibleBalancers << match.captured(2);
     }
     if (running.possibleBalancers.isEmpty())
-        running.notes << ClusterText::tr("Patroni knows no load balancers: add them on the Hosts page.");
+        running.notes << ClusterText::tr(
+            "No load balancers were found in the Patroni configuration. Add them on the Hosts page.");
 }
 
 void takeMemberDatabases(RunningCluster &running, const HostFacts &member)
 {
     if (!member.postgres) {
-        running.notes << ClusterText::tr("Its databases could not be read: name them on the PostgreSQL page.");
+        running.notes << ClusterText::tr("Could not read the list of databases. Add them on the PostgreSQL page.");
         return;
     }
     std::vector<Database> found;
@@ -183,15 +184,19 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
 {
     if (!facts.patroniCluster || !facts.patroni)
         return fail(
-            ErrorKind::Connect, ClusterText::tr("No Patroni answers on port %1 of %2.").arg(restPort).arg(address),
-            facts.patroni ? ClusterText::tr("It answers, but does not list its members: is it older than version 3?")
-                          : ClusterText::tr("Is this a member of the cluster, and is this the port of its REST API?"));
+            ErrorKind::Connect,
+            ClusterText::tr("Patroni is not responding on port %1 of %2.").arg(restPort).arg(address),
+            facts.patroni
+                ? ClusterText::tr(
+                    "Patroni responds but does not list the cluster members. Check that it is version 3 or later.")
+                : ClusterText::tr(
+                    "Check that this host is a cluster member and that the port is Patroni’s REST API port."));
     const QJsonArray members = facts.patroniCluster->value(QLatin1String("members")).toArray();
     if (std::any_of(members.begin(), members.end(), [](const QJsonValue &member) {
             return parseMemberRole(member[QLatin1String("role")].toString()) == MemberRole::StandbyLeader;
         }))
         return fail(ErrorKind::Blocked, ClusterText::tr("%1 is a member of a standby cluster.").arg(address),
-                    ClusterText::tr("Howdah watches clusters that take writes: connect to the one that it copies."));
+                    ClusterText::tr("Standby clusters are not supported. Connect to the primary cluster instead."));
     RunningCluster running{newProject(), {}};
     Project &project = running.project;
     project.ssh = access;
@@ -226,14 +231,12 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
     addEtcd(running, facts);
 
     if (project.cluster.isEmpty())
-        running.notes << ClusterText::tr(
-            "This Patroni does not tell the name of its cluster: enter it on the Hosts page.");
+        running.notes << ClusterText::tr("Patroni does not report the cluster name. Enter it on the Hosts page.");
     if (project.postgres.firstLeader.isEmpty())
-        running.notes << ClusterText::tr("The cluster has no leader at the moment.");
+        running.notes << ClusterText::tr("The cluster currently has no leader.");
     if (!elsewhere.isEmpty())
-        running.notes << ClusterText::tr(
-                             "%1: reached at the addresses that the cluster uses; change them on the Hosts page if "
-                             "this computer needs others.")
+        running.notes << ClusterText::tr("Howdah connects to %1 at the addresses that the cluster uses internally. If "
+                                         "this computer needs different addresses, change them on the Hosts page.")
                              .arg(elsewhere.join(QStringLiteral(", ")));
     takeClients(running, facts);
     return running;
@@ -251,8 +254,8 @@ void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const
         takeDataDisk(member, project);
     } else {
         takeForeignPlaces(member, project);
-        running.notes << ClusterText::tr("Howdah did not make this cluster: it can be watched and steered, and not "
-                                         "deployed to. “Take over PostgreSQL…” moves it to Howdah.");
+        running.notes << ClusterText::tr("This cluster was not deployed by Howdah. You can monitor and manage it, but "
+                                         "you cannot deploy to it until you adopt it.");
     }
     takeMemberDatabases(running, member);
     // The package's own file names a repository, too, and no stanza.
@@ -260,7 +263,7 @@ void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const
     if (!backups.contains("\n[" + project.cluster.toUtf8() + ']')
         || !takeRepository(project.backup, repositoryOptions(backups)))
         running.notes << ClusterText::tr(
-            "No backups were found: if there are some, describe them on the Backups page.");
+            "No backup configuration was found. If the cluster has backups, configure them on the Backups page.");
 }
 
 } // namespace howdah

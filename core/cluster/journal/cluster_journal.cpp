@@ -109,7 +109,7 @@ Result<> ClusterJournal::append(const JournalEntry &entry) const
         (endsWithinLine(file_) ? "\n" : "") + QJsonDocument(toJson(entry)).toJson(QJsonDocument::Compact) + '\n';
     if (!file.open(QIODevice::Append | QIODevice::Unbuffered) || file.write(line) != line.size())
         return fail(ErrorKind::Io,
-                    ClusterText::tr("the journal %1 could not be written: %2").arg(file_, file.errorString()));
+                    ClusterText::tr("could not write event history file %1: %2").arg(file_, file.errorString()));
     file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
     return {};
 }
@@ -124,11 +124,11 @@ std::vector<JournalEntry> ClusterJournal::read(const QDateTime &since, QStringLi
     if (!file.exists())
         return {};
     if (!file.open(QIODevice::ReadOnly)) {
-        lack(ClusterText::tr("The journal %1 could not be read: %2").arg(file_, file.errorString()));
+        lack(ClusterText::tr("Could not read event history file %1: %2").arg(file_, file.errorString()));
         return {};
     }
     if (file.size() > readAtMost) {
-        lack(ClusterText::tr("Of the journal %1 only the end was read").arg(file_));
+        lack(ClusterText::tr("Only the most recent part of event history file %1 was read").arg(file_));
         file.seek(file.size() - readAtMost);
         file.readLine(); // the rest of a line that was cut
     }
@@ -136,7 +136,7 @@ std::vector<JournalEntry> ClusterJournal::read(const QDateTime &since, QStringLi
     while (!file.atEnd()) {
         const std::optional<JournalEntry> entry = journalEntry(QJsonDocument::fromJson(file.readLine()).object());
         if (!entry)
-            lack(ClusterText::tr("The journal %1 has damaged lines").arg(file_));
+            lack(ClusterText::tr("Event history file %1 contains corrupt lines").arg(file_));
         else if ((entry->to.isValid() ? entry->to : entry->from) >= since)
             found.push_back(*entry);
     }

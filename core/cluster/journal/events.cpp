@@ -35,8 +35,12 @@ void addTerms(const EventSources &sources, std::vector<ClusterEvent> &events)
         leader = end.newLeader;
     }
     if (!sources.leader.isEmpty() && began.isValid())
-        events.push_back(
-            {EventLane::Leader, began, {}, termText(sources.leader, sources.timeline), Words::tr("leads now"), false});
+        events.push_back({EventLane::Leader,
+                          began,
+                          {},
+                          termText(sources.leader, sources.timeline),
+                          Words::tr("current leader"),
+                          false});
 }
 
 void addBackups(const EventSources &sources, std::vector<ClusterEvent> &events)
@@ -58,9 +62,9 @@ void addJournal(const EventSources &sources, std::vector<ClusterEvent> &events)
             watched ? EventLane::Watched : EventLane::Members, entry.from, entry.to, entry.what, entry.outcome,
             entry.kind == JournalEntry::Kind::Raised};
         if (watched)
-            event.text = Words::tr("watched");
+            event.text = Words::tr("monitored");
         if (!entry.who.isEmpty())
-            event.detail = Words::tr("%1; asked for by %2").arg(entry.outcome, entry.who);
+            event.detail = Words::tr("%1; requested by %2").arg(entry.outcome, entry.who);
         events.push_back(std::move(event));
     }
 }

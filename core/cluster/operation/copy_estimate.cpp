@@ -29,15 +29,15 @@ CopyEstimate copyEstimate(const ClusterStatus &status)
     QStringList sentences;
     if (lastBackupSize(status) > 0) {
         estimate.bytes = lastBackupSize(status);
-        sentences << Words::tr("There is about %1 to copy: the databases at the last backup.")
+        sentences << Words::tr("About %1 must be copied (the database size at the last backup).")
                          .arg(bytesText(*estimate.bytes));
     } else if (leader != nullptr && leader->diskUsed) {
         estimate.bytes = leader->diskUsed;
-        sentences << Words::tr("There is at most %1 to copy: that much is used on the disks of %2's data.")
+        sentences << Words::tr("At most %1 must be copied (the space used on the data disks of %2).")
                          .arg(bytesText(*estimate.bytes), leader->name);
     }
     if (!estimate.bytes) {
-        estimate.text = Words::tr("How much there is to copy is not known.");
+        estimate.text = Words::tr("The amount of data to copy is unknown.");
         return estimate;
     }
     if (full != nullptr) {
@@ -45,11 +45,11 @@ CopyEstimate copyEstimate(const ClusterStatus &status)
         estimate.time =
             std::chrono::seconds(static_cast<qint64>(static_cast<double>(took) * static_cast<double>(*estimate.bytes)
                                                      / static_cast<double>(full->databaseSize)));
-        sentences << Words::tr("At the pace of the last full backup that takes about %1.")
+        sentences << Words::tr("At the speed of the last full backup, this takes about %1.")
                          .arg(spanText(estimate.time->count()));
     } else {
         estimate.time = std::chrono::seconds(*estimate.bytes / assumedPace);
-        sentences << Words::tr("At %1 a second that takes about %2.")
+        sentences << Words::tr("At %1 per second, this takes about %2.")
                          .arg(bytesText(assumedPace), spanText(estimate.time->count()));
     }
     estimate.text = sentences.join(QLatin1Char(' '));

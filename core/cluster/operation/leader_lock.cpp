@@ -19,13 +19,12 @@ Error leaderNotInProject(const QString &leader)
 
 Error silentLockHolder(const QString &leader, int ttl, bool paused)
 {
-    const QString what =
-        paused ? Words::tr("%1 does not answer but holds the leader lock for up to %2 s; automatic failover is paused, "
-                           "so fail over or resume when the lock has expired")
-               : Words::tr("%1 does not answer but holds the leader lock; Patroni is waiting up to %2 s for the lock "
-                           "to expire before it elects a new leader");
+    const QString what = paused ? Words::tr("%1 is not responding but holds the leader lock for up to %2 s; automatic "
+                                            "failover is paused, so fail over or resume when the lock has expired")
+                                : Words::tr("%1 is not responding but holds the leader lock; Patroni is waiting up to "
+                                            "%2 s for the lock to expire before it elects a new leader");
     return refusal(what.arg(leader).arg(ttl),
-                   Words::tr("wait for the lock to expire. If it does not, %1 is still running and renews it: check "
+                   Words::tr("wait for the lock to expire. If it does not, %1 is still running and renewing it: check "
                              "the connection from this computer to %1")
                        .arg(leader));
 }

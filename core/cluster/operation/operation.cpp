@@ -101,8 +101,8 @@ QString leftOpen(const Operation &operation, const ClusterStatus &now)
     if (member == nullptr || restart->at.isValid() || !member->pendingRestart)
         return {};
     const QString what = settingsText(member->pending);
-    return what.isEmpty() ? Words::tr("%1 waits for another restart").arg(member->name)
-                          : Words::tr("%1 waits for another restart: %2").arg(member->name, what);
+    return what.isEmpty() ? Words::tr("%1 still has a pending restart").arg(member->name)
+                          : Words::tr("%1 still has a pending restart: %2").arg(member->name, what);
 }
 
 std::chrono::seconds settleLimit(const Operation &operation, const Project &project)

@@ -153,16 +153,18 @@ QString operationName(const Operation &operation)
             [](const Failover &one) { return QStringLiteral("failover to %1").arg(one.candidate); },
             [](const Restart &one) { return QStringLiteral("restart of %1").arg(one.member); },
             [](const RollingRestart &one) {
-                return one.of == RollingRestart::Of::All ? QStringLiteral("restart of all members")
-                                                         : QStringLiteral("restart of the replicas");
+                return one.of == RollingRestart::Of::All ? QStringLiteral("rolling restart of all members")
+                                                         : QStringLiteral("rolling restart of the replicas");
             },
             [](const Reload &one) { return QStringLiteral("reload of %1").arg(one.member); },
             [](const Reinitialize &one) { return QStringLiteral("reinitialization of %1").arg(one.member); },
             [](const Pause &) { return QStringLiteral("pause"); },
             [](const Resume &) { return QStringLiteral("resume"); },
-            [](const PatchConfig &) { return QStringLiteral("change of the configuration"); },
-            [](const CancelSwitchover &) { return QStringLiteral("cancelling the switchover"); },
-            [](const CancelRestart &one) { return QStringLiteral("cancelling the restart of %1").arg(one.member); },
+            [](const PatchConfig &) { return QStringLiteral("configuration change"); },
+            [](const CancelSwitchover &) { return QStringLiteral("cancellation of the switchover"); },
+            [](const CancelRestart &one) {
+                return QStringLiteral("cancellation of the restart of %1").arg(one.member);
+            },
             [](const ServiceOrder &one) {
                 return QStringLiteral("%1 of %2 on %3")
                     .arg(one.start ? QStringLiteral("start") : QStringLiteral("stop"),

@@ -19,19 +19,18 @@ std::optional<Error> unseen(const ClusterStatus &status, const QString &name)
 {
     const MemberStatus *member = memberOf(status, name);
     if (member == nullptr)
-        return refusal(Words::tr("%1 is no member of the cluster").arg(name), {});
+        return refusal(Words::tr("%1 is not a member of the cluster").arg(name), {});
     if (!member->inProject)
         return notInProject(name);
     if (member->isListed())
         return std::nullopt;
-    return refusal(Words::tr("Patroni on %1 gives no answer, and no other member lists it").arg(name),
-                   Words::tr("see howdahctl status"));
+    return refusal(Words::tr("Patroni on %1 is not responding, and no other member lists it").arg(name),
+                   Words::tr("check howdahctl status"));
 }
 
 QString lagText(const MemberStatus &member)
 {
-    return member.lag ? Words::tr("%1 bytes behind when last seen").arg(*member.lag)
-                      : Words::tr("its lag is not known");
+    return member.lag ? Words::tr("last known lag: %1 bytes").arg(*member.lag) : Words::tr("lag unknown");
 }
 
 bool choosesSource(const MemberStatus &member)
@@ -65,7 +64,7 @@ std::optional<Error> refusedSwitchover(const ClusterStatus &status, const QStrin
 {
     if (status.leader.isEmpty())
         return refusal(Words::tr("cluster %1 has no leader to switch over from").arg(status.cluster),
-                       Words::tr("a failover is what a cluster without a leader needs"));
+                       Words::tr("use a failover when the cluster has no leader"));
     if (const MemberStatus *candidate = memberOf(status, to); candidate != nullptr && !candidate->inProject)
         return notInProject(to);
     return uncheckedLeader(status);
@@ -74,11 +73,11 @@ std::optional<Error> refusedSwitchover(const ClusterStatus &status, const QStrin
 Error unfitCandidate(const ClusterStatus &status, const QString &to)
 {
     const MemberStatus *candidate = memberOf(status, to);
-    return refusal(Words::tr("%1 cannot take over: %2")
-                       .arg(to, candidate == nullptr  ? Words::tr("it is no member")
-                                : to == status.leader ? Words::tr("it is the leader")
+    return refusal(Words::tr("%1 cannot be promoted: %2")
+                       .arg(to, candidate == nullptr  ? Words::tr("it is not a member")
+                                : to == status.leader ? Words::tr("it is already the leader")
                                                       : Words::tr("its state is \"%1\"").arg(candidate->state)),
-                   Words::tr("name a running replica"));
+                   Words::tr("specify a running replica"));
 }
 
 OperationForecast forecastOf(const Switchover &operation, const Project &project, const ClusterStatus &status)
@@ -92,7 +91,7 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
     const QString to = !operation.candidate.isEmpty() ? operation.candidate
                        : anyCan                       ? verdicts.front().member
                                                       : QString();
-    const QString named = isOpen ? Words::tr("the replica that is best then") : to;
+    const QString named = isOpen ? Words::tr("the best replica at that time") : to;
     f.title = to.isEmpty() ? Words::tr("Switch over from %1").arg(status.leader)
                            : Words::tr("Switch over from %1 to %2")
                                  .arg(status.leader.isEmpty() ? Words::tr("(no leader)") : status.leader, named);
@@ -100,10 +99,10 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
     if (f.refused)
         return f;
     if (to.isEmpty()) {
-        f.refused = refusal(verdicts.empty()
-                                ? Words::tr("%1 has no replica that could take over").arg(status.cluster)
-                                : Words::tr("no replica of %1 can take over: %2").arg(status.cluster, whyNot(verdicts)),
-                            Words::tr("bring a replica back first"));
+        f.refused = refusal(
+            verdicts.empty() ? Words::tr("%1 has no replica to promote").arg(status.cluster)
+                             : Words::tr("no replica of %1 can be promoted: %2").arg(status.cluster, whyNot(verdicts)),
+            Words::tr("bring a replica back online first"));
         return f;
     }
     const MemberStatus *candidate = memberOf(status, to);
@@ -112,27 +111,30 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
         return f;
     }
     if (status.paused && operation.candidate.isEmpty()) {
-        f.refused = refusal(Words::tr("cluster %1 is paused: Patroni chooses nobody by itself").arg(status.cluster),
-                            Words::tr("name the candidate, or resume first"));
+        f.refused = refusal(
+            Words::tr("cluster %1 is paused, so Patroni does not choose a candidate automatically").arg(status.cluster),
+            Words::tr("specify a candidate, or resume automatic failover first"));
         return f;
     }
-    f.effects << (isOpen ? Words::tr("%1 is stopped cleanly; everything that it has committed reaches its successor.")
-                               .arg(status.leader)
-                         : Words::tr("%1 is stopped cleanly; everything that it has committed reaches %2 (%3).")
-                               .arg(status.leader, to, lagText(*candidate)))
-              << Words::tr("Writes fail for a few seconds, until %1 is promoted and HAProxy has seen it.").arg(named)
-              << Words::tr("%1 comes back as a replica by itself.").arg(status.leader)
-              << Words::tr("Open connections to the leader are closed.");
+    f.effects
+        << (isOpen ? Words::tr("%1 is shut down cleanly; all committed transactions are replicated to the new leader.")
+                         .arg(status.leader)
+                   : Words::tr("%1 is shut down cleanly; all committed transactions are replicated to %2 (%3).")
+                         .arg(status.leader, to, lagText(*candidate)))
+        << Words::tr("Writes fail for a few seconds, until %1 is promoted and HAProxy detects the change.").arg(named)
+        << Words::tr("%1 rejoins as a replica automatically.").arg(status.leader)
+        << Words::tr("Open connections to the leader are closed.");
     if (const QStringList left = memberOf(status, status.leader)->ownSlots; !left.isEmpty())
-        f.effects << Words::tr("Logical replication slots that stay behind: %1. Whoever reads through them has to be "
-                               "set up anew. Those in postgres.slots of the project go along.")
+        f.effects << Words::tr("These logical replication slots do not move to the new leader: %1. Their consumers "
+                               "must be set up again. Only slots listed in postgres.slots are moved.")
                          .arg(left.join(QStringLiteral(", ")));
     if (!operation.at.isValid() && project.backup.type != RepositoryType::None)
         f.effects << Words::tr("A running backup gets %1 s to finish; after that, the switchover cancels it.")
                          .arg(switchoverBackupWait.count());
     addPromotionEffects(f, isOpen ? QString() : to, status);
     if (operation.at.isValid())
-        f.effects << Words::tr("It happens at %1, if the cluster is healthy then.").arg(iso(operation.at));
+        f.effects
+            << Words::tr("The switchover runs at %1 if the cluster is healthy at that time.").arg(iso(operation.at));
     return f;
 }
 
@@ -145,8 +147,8 @@ void addAbsent(OperationForecast &f, const QString &candidate, const ClusterStat
             absent << member.name;
     }
     if (!absent.isEmpty())
-        f.effects << Words::tr(
-                         "Not seen serving, and possibly with later rows: %1. If one can come back soon, wait for it.")
+        f.effects << Words::tr("These members are unavailable and may have newer commits: %1. If one can be brought "
+                               "back soon, wait for it.")
                          .arg(absent.join(QStringLiteral(", ")));
 }
 
@@ -157,27 +159,29 @@ OperationForecast forecastOf(const Failover &operation, const Project &project, 
     f.title = Words::tr("Fail over to %1").arg(operation.candidate);
     f.peril = {
         project.cluster,
-        {{Words::tr("what the lost leader had committed and %1 has not received").arg(operation.candidate), {}}}};
+        {{Words::tr("transactions committed on the failed leader that %1 has not received").arg(operation.candidate),
+          {}}}};
     const MemberStatus *leader = memberOf(status, status.leader);
     if (leader != nullptr && servesIn(leader->state)) {
-        f.refused = uncheckedLeader(status).value_or(refusal(Words::tr("%1 leads and is healthy").arg(status.leader),
-                                                             Words::tr("a switchover does the same without loss")));
+        f.refused = uncheckedLeader(status).value_or(
+            refusal(Words::tr("%1 is the leader and is healthy").arg(status.leader),
+                    Words::tr("use a switchover to change the leader without data loss")));
         return f;
     }
     const MemberStatus *candidate = memberOf(status, operation.candidate);
     if (candidate == nullptr || !servesIn(candidate->state)) {
-        f.refused = refusal(Words::tr("%1 cannot take over: %2")
+        f.refused = refusal(Words::tr("%1 cannot be promoted: %2")
                                 .arg(operation.candidate, candidate == nullptr
-                                                              ? Words::tr("it is no member of the cluster")
+                                                              ? Words::tr("it is not a member of the cluster")
                                                               : Words::tr("its state is \"%1\"").arg(candidate->state)),
-                            Words::tr("name a member that runs"));
+                            Words::tr("specify a running member"));
         return f;
     }
-    f.effects << Words::tr(
-                     "%1 becomes leader whatever it lacks: %2. What the old leader had committed beyond that is lost.")
+    f.effects << Words::tr("%1 is promoted even if it is behind (%2). Commits that it has not received from the old "
+                           "leader are lost.")
                      .arg(candidate->name, lagText(*candidate))
-              << Words::tr("If the old leader still serves somewhere, switch it off first: two leaders would diverge.")
-              << Words::tr("The old leader is rewound, or made anew, when it comes back.");
+              << Words::tr("If the old leader is still running, shut it down first to prevent split-brain.")
+              << Words::tr("The old leader is rewound or reinitialized when it rejoins.");
     addAbsent(f, candidate->name, status);
     return f;
 }
@@ -189,19 +193,20 @@ void addOrder(OperationForecast &f, const MemberStatus &member, bool onlyPending
     if (leader == nullptr)
         return;
     const ReplicaRestart order = replicaRestart(member.pending, leader->pendingRestart);
-    const QString why = Words::tr("a replica needs at least what its leader %1 runs with, of %2")
+    const QString why = Words::tr("these settings must not be lower on a replica than on the leader, %1: %2")
                             .arg(leader->name, settingsText(order.afterLeader));
     if (onlyPending && order.isInVain) {
-        f.refused = refusal(Words::tr("%1 would go on waiting: %2").arg(member.name, why),
+        f.refused = refusal(Words::tr("%1 would still have a pending restart: %2").arg(member.name, why),
                             Words::tr("restart %1 first, then %2").arg(leader->name, member.name));
         return;
     }
     if (!order.untilReplayed.empty() && member.replayBehind.value_or(1) > 0)
-        f.effects << Words::tr("It goes on waiting for another one unless it has replayed the start of %1 by "
-                               "then, which lowered %2.")
+        f.effects << Words::tr("The replica will need another restart unless it has already replayed the WAL from the "
+                               "restart of %1, which lowered %2.")
                          .arg(leader->name, settingsText(order.untilReplayed));
     if (!order.afterLeader.empty())
-        f.effects << Words::tr("It goes on waiting for another restart: %1. Restart %2 first.").arg(why, leader->name);
+        f.effects
+            << Words::tr("The replica will need another restart, because %1. Restart %2 first.").arg(why, leader->name);
 }
 
 void addOrderOfLeader(OperationForecast &f, const MemberStatus &leader, const ClusterStatus &status)
@@ -213,8 +218,8 @@ void addOrderOfLeader(OperationForecast &f, const MemberStatus &leader, const Cl
     }
     const LeaderRestart order = leaderRestart(leader.pending, replicas);
     if (!order.replicasFirst.isEmpty())
-        f.effects << Words::tr("Restart %1 first: a replica that allows less than its leader, of %2, stops "
-                               "replaying until it is restarted.")
+        f.effects << Words::tr("Restart %1 first. A replica stops replaying WAL until it is restarted if these "
+                               "settings are lower than on the leader: %2.")
                          .arg(order.replicasFirst.join(Words::tr(" and ")), settingsText(order.raised));
 }
 
@@ -228,23 +233,23 @@ OperationForecast forecastOf(const Restart &operation, const Project &, const Cl
         return f;
     const MemberStatus *member = memberOf(status, operation.member);
     if (operation.onlyPending && !member->pendingRestart) {
-        f.refused = refusal(Words::tr("%1 waits for no restart").arg(operation.member), {});
+        f.refused = refusal(Words::tr("%1 has no pending restart").arg(operation.member), {});
         return f;
     }
     if (operation.member == status.leader) {
-        f.effects << Words::tr(
-            "It is the leader: writes stop until it is back. A switchover first keeps that to a few seconds.");
+        f.effects << Words::tr("This member is the leader, so writes stop until it has restarted. Switch over first to "
+                               "limit the downtime to a few seconds.");
         addOrderOfLeader(f, *member, status);
     } else {
         f.effects
-            << Words::tr("Only %1 restarts; there is no failover. Its readers are disconnected.").arg(operation.member);
+            << Words::tr("Only %1 restarts; there is no failover. Its clients are disconnected.").arg(operation.member);
         addOrder(f, *member, operation.onlyPending, status);
         if (f.refused)
             return f;
         addStrictStop(f, operation.member, status);
     }
     if (operation.at.isValid())
-        f.effects << Words::tr("It happens at %1.").arg(iso(operation.at));
+        f.effects << Words::tr("The restart runs at %1.").arg(iso(operation.at));
     return f;
 }
 
@@ -253,11 +258,11 @@ OperationForecast forecastOf(const RollingRestart &operation, const Project &pro
     OperationForecast f;
     const bool all = operation.of == RollingRestart::Of::All;
     f.danger = 1;
-    f.title = all ? Words::tr("Restart PostgreSQL on every member, one after another")
-                  : Words::tr("Restart PostgreSQL on every replica, one after another");
+    f.title = all ? Words::tr("Rolling restart of PostgreSQL on all members")
+                  : Words::tr("Rolling restart of PostgreSQL on all replicas");
     const std::vector<Operation> turns = turnsOf(operation, status);
     if (turns.empty()) {
-        f.refused = refusal(operation.onlyPending ? Words::tr("nobody waits for a restart")
+        f.refused = refusal(operation.onlyPending ? Words::tr("no member has a pending restart")
                                                   : Words::tr("there is no member to restart"),
                             {});
         return f;
@@ -265,15 +270,16 @@ OperationForecast forecastOf(const RollingRestart &operation, const Project &pro
     QStringList order;
     for (const Operation &turn : turns)
         order << std::get<Restart>(turn).member;
-    f.effects << Words::tr("In this order: %1.").arg(order.join(QStringLiteral(", ")))
-              << Words::tr("The next one begins when the one before serves again; the first that does not ends it.");
+    f.effects << Words::tr("Restart order: %1.").arg(order.join(QStringLiteral(", ")))
+              << Words::tr("Each member is restarted after the previous one accepts connections again. The rolling "
+                           "restart stops at the first failure.");
     for (const MemberStatus &member : status.members) {
         if (!member.inProject)
             f.effects << Words::tr("%1 is not in the project and is not restarted.").arg(member.name);
     }
     if (order.contains(status.leader))
-        f.effects
-            << Words::tr("%1 leads: writes stop until it is back. Nobody takes over meanwhile.").arg(status.leader);
+        f.effects << Words::tr("%1 is the leader, so writes stop until it has restarted. There is no failover.")
+                         .arg(status.leader);
     else if (const OperationForecast first = forecastOf(std::get<Restart>(turns.front()), project, status);
              first.refused)
         f.refused = first.refused;
@@ -282,8 +288,9 @@ OperationForecast forecastOf(const RollingRestart &operation, const Project &pro
 
 OperationForecast forecastOf(const Reload &operation, const Project &, const ClusterStatus &status)
 {
-    OperationForecast f{Words::tr("Reload the configuration of %1").arg(operation.member),
-                        {Words::tr("Settings that need no restart take effect; nothing is interrupted.")}};
+    OperationForecast f{
+        Words::tr("Reload the configuration of %1").arg(operation.member),
+        {Words::tr("Settings that do not require a restart take effect. Connections are not interrupted.")}};
     f.refused = unseen(status, operation.member);
     return f;
 }
@@ -297,7 +304,7 @@ Loss lossOf(const MemberStatus &member, const ClusterStatus &status)
         loss.facts << Words::tr("timeline %1, %2").arg(member.timeline).arg(member.state);
     const MemberStatus *leader = memberOf(status, status.leader);
     if (leader != nullptr && member.timeline > 0 && member.timeline < leader->timeline)
-        loss.facts << Words::tr("left behind on timeline %1: what was written there last may exist nowhere else")
+        loss.facts << Words::tr("still on timeline %1; the last commits on that timeline may not exist anywhere else")
                           .arg(member.timeline);
     if (const std::optional<qint64> behind = member.behind())
         loss.facts << Words::tr("%1 behind the leader").arg(bytesText(*behind));
@@ -310,30 +317,31 @@ Loss lossOf(const MemberStatus &member, const ClusterStatus &status)
 std::optional<Error> refusedCopy(const Reinitialize &operation, const MemberStatus &member, const ClusterStatus &status)
 {
     if (operation.fromLeader && !choosesSource(member))
-        return refusal(
-            Words::tr("Patroni %1 on %2 copies from where the configuration says").arg(member.patroni, member.name),
-            Words::tr("it can be told to copy from the leader since version 4.1"));
+        return refusal(Words::tr("Patroni %1 on %2 can reinitialize only from the configured source")
+                           .arg(member.patroni, member.name),
+                       Words::tr("reinitializing from the leader requires Patroni 4.1 or later"));
     if (operation.overwrite)
         return std::nullopt;
     if (operation.fromLeader)
-        return refusal(
-            Words::tr("Patroni can be told to copy from the leader only when the copy overwrites the old data"),
-            Words::tr("let it overwrite them, or let the configuration say from where"));
+        return refusal(Words::tr("forcing a reinitialization from the leader requires overwriting the old data"),
+                       Words::tr("choose to overwrite the old data, or use the configured source"));
     if (member.dataDirectory.isEmpty())
-        return refusal(Words::tr("%1 has no data that can be read, so there is nothing to keep").arg(member.name),
-                       Words::tr("let the copy overwrite what is there"));
+        return refusal(Words::tr("%1 has no readable data directory to keep").arg(member.name),
+                       Words::tr("reinitialize with the option to overwrite the old data"));
     // A program that copies goes on without its Patroni, and would write into the next copy.
     if (member.state == QLatin1String("creating replica"))
-        return refusal(Words::tr("%1 is being copied at this moment").arg(member.name),
-                       Words::tr("wait for it, or let another copy overwrite what it has"));
+        return refusal(Words::tr("%1 is already being initialized").arg(member.name),
+                       Words::tr("wait for it to finish, or start again with the option to overwrite the old data"));
     const qint64 needed = lastBackupSize(status);
     if (member.freeBesideData && *member.freeBesideData <= needed)
-        return refusal(Words::tr("%1 has no room for a copy of %2 beside the old data: %3 are free")
-                           .arg(member.name, bytesText(needed), bytesText(*member.freeBesideData)),
-                       Words::tr("make room, or let the copy overwrite the old data"));
+        return refusal(
+            Words::tr("not enough disk space on %1 to keep the old data: the new copy needs %2, and %3 is free")
+                .arg(member.name, bytesText(needed), bytesText(*member.freeBesideData)),
+            Words::tr("free disk space, or choose to overwrite the old data"));
     if (status.paused)
-        return refusal(Words::tr("the cluster is paused, and Patroni copies to no empty directory until it is resumed"),
-                       Words::tr("resume it first, or let the copy overwrite the old data"));
+        return refusal(
+            Words::tr("the cluster is paused, and Patroni does not initialize an empty data directory while paused"),
+            Words::tr("resume automatic failover first, or choose to overwrite the old data"));
     return std::nullopt;
 }
 
@@ -341,9 +349,9 @@ OperationForecast forecastOf(const Reinitialize &operation, const Project &proje
 {
     OperationForecast f;
     f.danger = 2;
-    f.title = Words::tr("Copy %1 anew").arg(operation.member);
+    f.title = Words::tr("Reinitialize %1").arg(operation.member);
     if (operation.member == status.leader) {
-        f.refused = refusal(Words::tr("%1 is the leader: its data is the cluster's").arg(operation.member),
+        f.refused = refusal(Words::tr("%1 is the leader and cannot be reinitialized").arg(operation.member),
                             Words::tr("switch over first"));
         return f;
     }
@@ -354,7 +362,7 @@ OperationForecast forecastOf(const Reinitialize &operation, const Project &proje
     if (f.refused)
         return f;
     if (status.leader.isEmpty()) {
-        f.refused = refusal(Words::tr("there is no leader to copy from"), {});
+        f.refused = refusal(Words::tr("the cluster has no leader to reinitialize from"), {});
         return f;
     }
     f.refused = refusedCopy(operation, *member, status);
@@ -363,38 +371,39 @@ OperationForecast forecastOf(const Reinitialize &operation, const Project &proje
     const bool fromBackup =
         !operation.fromLeader && project.backup.type != RepositoryType::None && project.backup.replicasFromBackup;
     const QString source =
-        fromBackup ? Words::tr("the backup repository, else from %1").arg(status.leader) : status.leader;
+        fromBackup ? Words::tr("the backup repository, or from %1 if that fails").arg(status.leader) : status.leader;
     if (operation.overwrite) {
-        f.effects << Words::tr("The data of %1 is removed by Patroni and copied anew, from %2.")
+        f.effects << Words::tr("Patroni deletes the data directory of %1 and reinitializes it from %2.")
                          .arg(operation.member, source);
         f.peril = {operation.member, {lossOf(*member, status)}};
     } else {
-        f.effects << Words::tr("The data of %1 is copied anew, from %2. The old data stay beside it as "
-                               "%3.before-copy-<time>, until you remove them.")
+        f.effects << Words::tr("%1 is reinitialized from %2. The old data directory is kept as %3.before-copy-<time> "
+                               "until you remove it.")
                          .arg(operation.member, source, member->dataDirectory);
     }
     f.effects << copyEstimate(status).text
-              << Words::tr("Until that is done %1 can neither serve readers nor take over.").arg(operation.member);
+              << Words::tr("Until this completes, %1 cannot serve read queries or be promoted.").arg(operation.member);
     addStrictStop(f, operation.member, status);
     return f;
 }
 
 OperationForecast forecastOf(const Pause &, const Project &, const ClusterStatus &status)
 {
-    OperationForecast f{Words::tr("Pause automatic failover of %1").arg(status.cluster),
-                        {Words::tr("If %1 dies, nobody takes over until you resume.").arg(status.leader)},
-                        1};
+    OperationForecast f{
+        Words::tr("Pause automatic failover for %1").arg(status.cluster),
+        {Words::tr("If %1 fails, no replica is promoted until you resume automatic failover.").arg(status.leader)},
+        1};
     if (status.paused)
-        f.refused = refusal(Words::tr("cluster %1 is paused already").arg(status.cluster), {});
+        f.refused = refusal(Words::tr("cluster %1 is already paused").arg(status.cluster), {});
     return f;
 }
 
 OperationForecast forecastOf(const Resume &, const Project &, const ClusterStatus &status)
 {
     OperationForecast f{
-        Words::tr("Resume automatic failover of %1").arg(status.cluster),
+        Words::tr("Resume automatic failover for %1").arg(status.cluster),
         {Words::tr(
-            "Patroni takes over again: it starts members that are stopped, and elects a leader if there is none.")}};
+            "Patroni resumes managing the cluster: it starts stopped members and elects a leader if there is none.")}};
     if (!status.paused)
         f.refused = refusal(Words::tr("cluster %1 is not paused").arg(status.cluster), {});
     return f;
@@ -405,31 +414,32 @@ OperationForecast forecastOf(const PatchConfig &operation, const Project &, cons
     OperationForecast f;
     f.danger = 1;
     f.title = Words::tr("Change the dynamic configuration of %1").arg(status.cluster);
-    f.effects << Words::tr("Every member takes it over within loop_wait seconds.");
+    f.effects << Words::tr("Every member applies the change within loop_wait seconds.");
     const ConfigEffect effect = configEffect(operation.changes);
     const auto tell = [&](const QStringList &settings, const QString &sentence) {
         if (!settings.isEmpty())
             f.effects << sentence.arg(settings.join(QStringLiteral(", ")));
     };
-    tell(effect.restart, Words::tr("Waits for a restart of each member, which you choose: %1."));
+    tell(effect.restart, Words::tr("Takes effect when you restart each member: %1."));
     tell(effect.reload, Words::tr("Takes effect without a restart: %1."));
-    tell(effect.patroni, Words::tr("Patroni itself goes by it from its next look on: %1."));
+    tell(effect.patroni, Words::tr("Takes effect in Patroni’s next HA loop: %1."));
     if (effect.hostRules)
-        f.effects << Words::tr("The rules that let clients in are replaced as a whole; whoever is connected stays so.");
+        f.effects << Words::tr("All pg_hba.conf rules are replaced. Existing connections are not affected.");
     if (operation.changes.isEmpty())
-        f.refused = refusal(Words::tr("nothing would change"), {});
+        f.refused = refusal(Words::tr("there are no changes to apply"), {});
     return f;
 }
 
 OperationForecast forecastOf(const CancelSwitchover &, const Project &, const ClusterStatus &status)
 {
-    return {Words::tr("Cancel the scheduled switchover of %1").arg(status.cluster), {Words::tr("The leader stays.")}};
+    return {Words::tr("Cancel the scheduled switchover of %1").arg(status.cluster),
+            {Words::tr("The leader does not change.")}};
 }
 
 OperationForecast forecastOf(const CancelRestart &operation, const Project &, const ClusterStatus &status)
 {
     OperationForecast f{Words::tr("Cancel the scheduled restart of %1").arg(operation.member),
-                        {Words::tr("It keeps running.")}};
+                        {Words::tr("The member keeps running.")}};
     f.refused = unseen(status, operation.member);
     return f;
 }
@@ -441,8 +451,8 @@ void addStrictStop(OperationForecast &f, const QString &replica, const ClusterSt
     if (!stopsWrites(status, replica))
         return;
     f.danger = std::max(f.danger, 2);
-    f.effects << Words::tr("Nothing can be written until then: the synchronous mode is strict, and there is no other "
-                           "replica.");
+    f.effects << Words::tr("Writes are blocked until this replica is back, because synchronous mode is strict and "
+                           "there is no other replica.");
 }
 
 Operation decided(const Operation &operation, const ClusterStatus &status)

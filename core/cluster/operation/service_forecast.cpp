@@ -39,14 +39,14 @@ void stopPatroni(OperationForecast &f, const QString &host, const ClusterStatus 
 {
     if (status.paused) {
         f.danger = 2;
-        f.effects << Words::tr("The cluster is paused: only Patroni ends. PostgreSQL on %1 goes on running, and "
-                               "nobody watches over it.")
+        f.effects << Words::tr(
+                         "The cluster is paused, so only Patroni stops. PostgreSQL on %1 keeps running unmanaged.")
                          .arg(host);
         return;
     }
     if (host != status.leader) {
-        f.effects << Words::tr("PostgreSQL on %1 is shut down; its readers are disconnected.").arg(host)
-                  << Words::tr("Until it is started again %1 cannot take over, and falls behind.").arg(host);
+        f.effects << Words::tr("PostgreSQL on %1 is shut down, and its clients are disconnected.").arg(host)
+                  << Words::tr("Until it is started again, %1 falls behind and cannot be promoted.").arg(host);
         addStrictStop(f, host, status);
         return;
     }
@@ -54,10 +54,10 @@ void stopPatroni(OperationForecast &f, const QString &host, const ClusterStatus 
     const std::vector<CandidateVerdict> next = candidateVerdicts(status, host);
     f.effects << Words::tr("PostgreSQL on %1, the leader, is shut down cleanly.").arg(host)
               << (!next.empty() && next.front().can
-                      ? Words::tr("%1 takes over; writes fail for a few seconds. A switchover first does the same "
-                                  "while it can still be called off.")
+                      ? Words::tr("%1 is promoted, and writes fail for a few seconds. Switching over first has the "
+                                  "same effect, and can still be canceled.")
                             .arg(next.front().member)
-                      : Words::tr("Nobody can take over: nothing can be written until it is started again."));
+                      : Words::tr("No replica can be promoted, so writes fail until this member is started again."));
 }
 
 void stopEtcd(OperationForecast &f, const QString &host, const ClusterStatus &status)
@@ -65,19 +65,18 @@ void stopEtcd(OperationForecast &f, const QString &host, const ClusterStatus &st
     // One that does not vote already takes no vote away.
     const auto left = std::count_if(status.etcd.voters.begin(), status.etcd.voters.end(),
                                     [&](const EtcdVoterStatus &voter) { return voter.healthy && voter.host != host; });
-    f.effects << Words::tr("%1 of %2 voters are left, and %3 are needed.")
+    f.effects << Words::tr("%1 of %2 etcd members remain; quorum requires %3.")
                      .arg(left)
                      .arg(status.etcd.voters.size())
                      .arg(status.etcd.needed());
     if (left >= status.etcd.needed())
         return;
     f.danger = 2;
-    f.effects << (status.failsafeMode
-                      ? Words::tr("Without a quorum the leader goes on only while every member confirms it, and nobody "
-                                  "takes over.")
-                      : Words::tr(
-                            "Without a quorum the leader becomes read-only after ttl (%1 s), and nobody takes over.")
-                            .arg(status.patroni.ttl));
+    f.effects << (status.failsafeMode ? Words::tr("Without quorum, the leader keeps its role only while it can reach "
+                                                  "every member, and failover is not possible.")
+                                      : Words::tr("Without quorum, the leader becomes read-only when ttl (%1 s) "
+                                                  "expires, and failover is not possible.")
+                                            .arg(status.patroni.ttl));
 }
 
 void stopHaproxy(OperationForecast &f, const QString &host, const ClusterStatus &status)
@@ -87,12 +86,13 @@ void stopHaproxy(OperationForecast &f, const QString &host, const ClusterStatus 
         if (balancer.host != host && balancer.runs)
             others << balancer.host;
     }
-    f.effects << Words::tr("Clients that come through %1 are disconnected.").arg(host);
+    f.effects << Words::tr("Clients connected through %1 are disconnected.").arg(host);
     if (others.isEmpty())
         f.danger = 2;
-    f.effects << (others.isEmpty()
-                      ? Words::tr("No other load balancer runs: clients reach the databases only directly.")
-                      : Words::tr("%1 goes on for those who know of it.").arg(others.join(QStringLiteral(", "))));
+    f.effects << (others.isEmpty() ? Words::tr(
+                      "No other load balancer is running, so clients can only connect to the members directly.")
+                                   : Words::tr("Clients that are configured to use %1 can still connect.")
+                                         .arg(others.join(QStringLiteral(", "))));
 }
 
 } // namespace
@@ -127,18 +127,19 @@ OperationForecast forecastOf(const ServiceOrder &order, const Project &project, 
     const Host *host = project.findHost(order.host);
     const QLatin1String service(serviceOf(order.role).name);
     if (host == nullptr || !host->has(order.role))
-        return refuse(Words::tr("the project has no %1 on %2").arg(service, order.host), {});
+        return refuse(Words::tr("the project does not define %1 on %2").arg(service, order.host), {});
     if (status.unreachable.contains(order.host))
-        return refuse(Words::tr("%1 does not answer").arg(order.host), {});
+        return refuse(Words::tr("%1 is not responding").arg(order.host), {});
     const bool serves = isServing(order, status);
     if (serves && order.start)
-        return refuse(Words::tr("%1 runs on %2 already").arg(service, order.host), {});
+        return refuse(Words::tr("%1 is already running on %2").arg(service, order.host), {});
     // What hangs or cannot start is stopped all the same.
     if (order.start) {
         f.effects << (order.role == Role::Postgres
-                          ? Words::tr("PostgreSQL comes back with it, as a replica while another member leads.")
-                      : order.role == Role::Etcd ? Words::tr("It votes again as soon as it has caught up.")
-                                                 : Words::tr("Clients can come through it again."));
+                          ? Words::tr("Patroni starts PostgreSQL, as a replica if another member is the leader.")
+                      : order.role == Role::Etcd
+                          ? Words::tr("The etcd member counts toward quorum again as soon as it has caught up.")
+                          : Words::tr("Clients can connect through this load balancer again."));
         return f;
     }
     switch (order.role) {
@@ -146,7 +147,7 @@ OperationForecast forecastOf(const ServiceOrder &order, const Project &project, 
     case Role::Etcd: stopEtcd(f, order.host, status); break;
     case Role::Haproxy: stopHaproxy(f, order.host, status); break;
     }
-    f.effects << Words::tr("It stays off until it is started here, or the host is.");
+    f.effects << Words::tr("The service stays stopped until you start it or the host reboots.");
     return f;
 }
 

@@ -62,27 +62,28 @@ QString unhealthyText(const ClusterStatus &status)
         return {};
     QStringList parts;
     if (!status.unreachable.isEmpty())
-        parts << ClusterText::tr("%1 did not answer").arg(status.unreachable.join(ClusterText::tr(" and ")));
+        parts << ClusterText::tr("%1 did not respond").arg(status.unreachable.join(ClusterText::tr(" and ")));
     if (status.leader.isEmpty())
-        parts << ClusterText::tr("it has no leader");
+        parts << ClusterText::tr("there is no leader");
     for (const MemberStatus &member : status.members) {
         if (!member.inProject)
             parts << ClusterText::tr("%1 is not in the project").arg(member.name);
         else if (member.state == QLatin1String("missing"))
-            parts << ClusterText::tr("no member lists %1").arg(member.name);
+            parts << ClusterText::tr("%1 is missing from Patroni’s member list").arg(member.name);
         else if (member.name == status.leader && !member.patroniAnswers && !status.unreachable.contains(member.name))
-            parts << ClusterText::tr("Patroni on %1 does not answer").arg(member.name);
+            parts << ClusterText::tr("Patroni on %1 is not responding").arg(member.name);
         else if (member.state != QLatin1String("running") && member.state != QLatin1String("streaming"))
-            parts << ClusterText::tr("%1 is: %2").arg(member.name, member.state);
+            parts << ClusterText::tr("%1 is in state \"%2\"").arg(member.name, member.state);
         else if (!member.takesClients().value_or(!member.loginFault))
-            parts << ClusterText::tr("%1 takes no new connections").arg(member.name);
+            parts << ClusterText::tr("%1 is not accepting new connections").arg(member.name);
     }
     if (status.etcdHealthy != status.etcdVoters)
-        parts << ClusterText::tr("%1 of %2 etcd voters are healthy").arg(status.etcdHealthy).arg(status.etcdVoters);
+        parts << ClusterText::tr("%1 of %2 etcd members are healthy").arg(status.etcdHealthy).arg(status.etcdVoters);
     if (!status.etcd.alarms.isEmpty())
-        parts << ClusterText::tr("etcd takes no writes (alarm %1)").arg(status.etcd.alarms.join(QStringLiteral(", ")));
+        parts << ClusterText::tr("etcd is rejecting writes (alarm %1)")
+                     .arg(status.etcd.alarms.join(QStringLiteral(", ")));
     if (parts.isEmpty())
-        parts << ClusterText::tr("its members are on different timelines");
+        parts << ClusterText::tr("the members are on different timelines");
     return parts.join(QStringLiteral("; "));
 }
 
@@ -92,13 +93,13 @@ QString unhealthyHint(const ClusterStatus &status, const QString &projectFile)
         return member.state == QLatin1String("in archive recovery");
     });
     if (!isCatchingUp(status) || recovers == status.members.end())
-        return ClusterText::tr("howdahctl status %1 shows how it goes on; howdahctl logs %1 MEMBER says why")
+        return ClusterText::tr(
+                   "check the current state with howdahctl status %1, and find the cause with howdahctl logs %1 MEMBER")
             .arg(projectFile);
     // Patroni ends the crash recovery of a copy that was never started as if it led: it then has a checkpoint that the leader has not.
-    return ClusterText::tr(
-               "%1 runs and does not stream; howdahctl logs says why. If it repeats \"invalid record length\", the "
-               "member's WAL went another way than the leader's, as after a power cut right behind its first copy: "
-               "copy it anew with howdahctl reinit %2 %1")
+    return ClusterText::tr("%1 is running but not streaming; find the cause with howdahctl logs. If the log repeats "
+                           "\"invalid record length\", the member has diverged from the leader, for example after a "
+                           "power failure right after it was initialized. Reinitialize it with howdahctl reinit %2 %1")
         .arg(recovers->name, projectFile);
 }
 

@@ -57,12 +57,12 @@ std::optional<HeldElection> heldElection(const ClusterStatus &status, const Clus
 QString causeOf(const HeldElection &held)
 {
     if (held.lost != 0)
-        return HeldWords::tr("the cluster went on to timeline %1, and no member that runs was there: %2 is on %3")
+        return HeldWords::tr("the cluster reached timeline %1, but no running member did; %2 is on timeline %3")
             .arg(held.lost)
             .arg(held.newest.name)
             .arg(held.newest.timeline);
-    return HeldWords::tr("%1 is on the older timeline %2, and its WAL ends farther than that of %3 on %4; so Patroni "
-                         "lets neither lead")
+    return HeldWords::tr("%1 is on the older timeline %2 but has a higher WAL position than %3 on timeline %4, so "
+                         "Patroni promotes neither")
         .arg(held.other.name)
         .arg(held.other.timeline)
         .arg(held.newest.name)
@@ -74,17 +74,17 @@ QString wayOutOf(const HeldElection &held, const QStringList &missing)
     const QString &name = held.newest.name;
     const QString who = missing.join(QStringLiteral(", "));
     if (held.lost != 0 && !who.isEmpty())
-        return HeldWords::tr(
-                   "Bring back %1: the newest rows are there alone. Only if that is impossible, go on without "
-                   "them: howdahctl failover PROJECT %2.")
+        return HeldWords::tr("Bring %1 back online; no running member has the latest commits. Only if that is "
+                             "impossible, fail over and lose those commits: howdahctl failover PROJECT %2.")
             .arg(who, name);
-    const QString failover = HeldWords::tr("This does not end by itself: howdahctl failover PROJECT %1. Of those who "
-                                           "run, it has the newest rows; copy "
-                                           "nobody anew before.")
-                                 .arg(name);
-    return who.isEmpty() ? failover
-                         : HeldWords::tr("If you can, bring back %1 first, which may have newer rows.").arg(who)
-                               + QLatin1Char(' ') + failover;
+    const QString failover =
+        HeldWords::tr("A manual failover is required: howdahctl failover PROJECT %1. That member has the latest "
+                      "commits of all running members. Do not reinitialize any member until the failover completes.")
+            .arg(name);
+    return who.isEmpty()
+               ? failover
+               : HeldWords::tr("If possible, bring %1 back online first, in case it has newer commits.").arg(who)
+                     + QLatin1Char(' ') + failover;
 }
 
 } // namespace howdah

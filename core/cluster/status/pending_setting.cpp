@@ -63,7 +63,7 @@ QString settingsText(const std::vector<PendingSetting> &settings)
 {
     QStringList parts;
     for (const PendingSetting &setting : settings)
-        parts << QStringLiteral("%1 (%2 to %3)").arg(setting.name, setting.from, setting.to);
+        parts << QStringLiteral("%1 (from %2 to %3)").arg(setting.name, setting.from, setting.to);
     return parts.join(QStringLiteral(", "));
 }
 

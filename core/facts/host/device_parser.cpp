@@ -94,7 +94,7 @@ Result<> addSignatures(const QByteArray &json, std::vector<BlockDevice> &devices
         const QString name = string(signature, "device");
         const QString type = string(signature, "type");
         if (name.isEmpty() || type.isEmpty())
-            return brokenSection("signatures", QStringLiteral("a signature without device or type"), json);
+            return brokenSection("signatures", QStringLiteral("signature has no device or type"), json);
         const bool isTable =
             QStringList{QStringLiteral("dos"), QStringLiteral("gpt"), QStringLiteral("PMBR")}.contains(type);
         for (BlockDevice &device : devices) {
@@ -181,7 +181,7 @@ Result<std::vector<BlockDevice>> parseDevices(const DeviceSections &sections)
     if (!root)
         return fail(root.error());
     if (!root->value(QLatin1String("blockdevices")).isArray())
-        return brokenSection("lsblk", QStringLiteral("no blockdevices"), sections.lsblk);
+        return brokenSection("lsblk", QStringLiteral("\"blockdevices\" is missing"), sections.lsblk);
     const QJsonArray disks = root->value(QLatin1String("blockdevices")).toArray();
     for (const QJsonValue &disk : disks)
         collect(disk.toObject(), devices);

@@ -56,7 +56,7 @@ Result<FileFact> parseRecord(const QByteArray &section, const QByteArrayList &re
     file.linkTarget = text(record[6]);
     file.empty = record[7] == "empty";
     if (!modeIsNumber || !sizeIsNumber || (record[8] != "." && record[8] != "!"))
-        return brokenSection(section, QStringLiteral("a broken record"), record[0]);
+        return brokenSection(section, QStringLiteral("malformed record"), record[0]);
     const QByteArray content = contents.value(record[0]);
     if (record[8] == "." && (content.size() == file.size || content.size() - 1 == file.size))
         file.content = Secret(content.left(file.size));
@@ -74,11 +74,12 @@ Result<> parseFiles(const QByteArray &section, const QByteArrayList &asked, cons
                     const QByteArray &content, const QByteArray &errors, QMap<QString, FileFact> &files)
 {
     if (const std::optional<QString> message = noAnswerIn(errors))
-        return fail(ErrorKind::Parse, FactsText::tr("its files could not be read: %1").arg(*message),
-                    FactsText::tr("Is the host overloaded, or does a file system hang there? Then run again."));
+        return fail(
+            ErrorKind::Parse, FactsText::tr("could not read files on the host: %1").arg(*message),
+            FactsText::tr("Check whether the host is overloaded or a file system is not responding, then try again."));
     const QByteArrayList found = entries(records);
     if (found.size() % entriesOfARecord != 0)
-        return brokenSection(section, QStringLiteral("an incomplete record"), found.isEmpty() ? "" : found.last());
+        return brokenSection(section, QStringLiteral("incomplete record"), found.isEmpty() ? "" : found.last());
     const Contents contents = contentsByPath(content);
     QByteArrayList missing = asked;
     for (qsizetype i = 0; i < found.size(); i += entriesOfARecord) {
@@ -87,7 +88,7 @@ Result<> parseFiles(const QByteArray &section, const QByteArrayList &asked, cons
         if (!file)
             return fail(file.error());
         if (!missing.removeOne(record[0]))
-            return brokenSection(section, QStringLiteral("a path that was not asked for"), record[0]);
+            return brokenSection(section, QStringLiteral("unexpected path"), record[0]);
         files.insert(text(record[0]), *file);
     }
 
@@ -110,7 +111,7 @@ Result<> parseFiles(const QByteArray &section, const QByteArrayList &asked, cons
         }
     }
     if (missing.size() > absences)
-        return brokenSection(section, QStringLiteral("not every path was looked at"), errors);
+        return brokenSection(section, QStringLiteral("some paths were not checked"), errors);
     for (const QByteArray &path : missing)
         files.insert(text(path), FileFact());
     return {};

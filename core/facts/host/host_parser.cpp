@@ -46,7 +46,7 @@ Result<> parseHost(const QByteArray &body, HostFacts &facts)
             bool isNumber = false;
             facts.clock = value.toLongLong(&isNumber);
             if (!isNumber)
-                return brokenSection("host", QStringLiteral("no clock in milliseconds"), line);
+                return brokenSection("host", QStringLiteral("clock value is not in milliseconds"), line);
         } else if (key == "hostname") {
             facts.hostname = text(value);
         } else if (key == "machine-id") {

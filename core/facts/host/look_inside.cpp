@@ -36,7 +36,7 @@ Command lookInsideCommand(const BlockDevice &device)
                              QStringLiteral("-c"), hostScript("look_inside.sh"), QStringLiteral("howdah"), device.path,
                              device.signature, quietOptions(device.signature)})
         .within(std::chrono::seconds(90))
-        .shownAs(FactsText::tr("mount %1 read-only, look inside, unmount").arg(device.path));
+        .shownAs(FactsText::tr("mount %1 read-only, inspect it, unmount").arg(device.path));
 }
 
 Result<DiskInside> parseInside(const BlockDevice &device, const QByteArray &output)
@@ -72,8 +72,8 @@ Result<DiskInside> parseInside(const BlockDevice &device, const QByteArray &outp
             found.back().sizes.insert(value.toUInt(), words.at(2).toLongLong() * 1024);
     }
     if (!whole)
-        return fail(ErrorKind::Parse, FactsText::tr("Looking inside %1 ended early").arg(device.path),
-                    FactsText::tr("Look again; the host may be busy."));
+        return fail(ErrorKind::Parse, FactsText::tr("The inspection of %1 did not complete").arg(device.path),
+                    FactsText::tr("The host may be busy. Try again."));
     for (const RawDataDirectory &raw : found)
         inside.dataDirectories.push_back(readDataDirectory(raw));
     return inside;
@@ -92,11 +92,11 @@ QStringList insideText(const DiskInside &inside)
             databases << (database.size < 0 ? database.name
                                             : QStringLiteral("%1 (%2)").arg(database.name, bytesText(database.size)));
         if (!databases.isEmpty())
-            lines << FactsText::tr("databases %1").arg(databases.join(QStringLiteral(", ")));
+            lines << FactsText::tr("databases: %1").arg(databases.join(QStringLiteral(", ")));
     }
     if (inside.dataDirectories.empty())
-        lines << (inside.names.isEmpty() ? FactsText::tr("its filesystem is empty")
-                                         : FactsText::tr("in it %1").arg(inside.names.join(QStringLiteral(", "))));
+        lines << (inside.names.isEmpty() ? FactsText::tr("empty file system")
+                                         : FactsText::tr("contents: %1").arg(inside.names.join(QStringLiteral(", "))));
     return lines << FactsText::tr("%1 of %2 in use").arg(bytesText(inside.used), bytesText(inside.size));
 }
 
@@ -107,8 +107,9 @@ Result<DiskInside> lookInside(const QString &host, const BlockDevice &device, Tr
     if (!output)
         return fail(output.error());
     if (output->status != 0)
-        return fail(ErrorKind::RemoteExit, FactsText::tr("%1 on %2 could not be looked into").arg(device.path, host),
-                    FactsText::tr("The filesystem may be damaged, or was not unmounted cleanly. Nothing was written."),
+        return fail(ErrorKind::RemoteExit, FactsText::tr("could not inspect %1 on %2").arg(device.path, host),
+                    FactsText::tr(
+                        "The file system may be damaged or may not have been unmounted cleanly. Nothing was written."),
                     QString::fromUtf8(output->err.trimmed().split('\n').last()));
     return parseInside(device, output->out);
 }

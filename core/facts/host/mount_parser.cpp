@@ -24,7 +24,7 @@ Result<std::vector<Mount>> parseMounts(const QByteArray &json)
         mount.size = sizeOf(filesystem.value(QLatin1String("size")));
         mount.available = sizeOf(filesystem.value(QLatin1String("avail")));
         if (mount.target.isEmpty())
-            return brokenSection("mounts", QStringLiteral("a filesystem without target"), json);
+            return brokenSection("mounts", QStringLiteral("file system has no mount point"), json);
         mounts.push_back(std::move(mount));
     }
     return mounts;

@@ -26,7 +26,7 @@ Result<> setProperty(UnitFact &unit, const QByteArray &key, const QByteArray &va
     } else if (key == "ActiveEnterTimestamp") {
         const std::optional<qint64> since = parseUnitTime(value);
         if (!since)
-            return brokenSection("units", QStringLiteral("an unknown form of time"), value);
+            return brokenSection("units", QStringLiteral("unrecognized timestamp format"), value);
         unit.activeSince = *since;
     }
     return {};
@@ -68,7 +68,7 @@ Result<QMap<QString, UnitFact>> parseUnits(const QByteArray &body)
         if (line.isEmpty()) {
             finish();
         } else if (equals < 0) {
-            return brokenSection("units", QStringLiteral("a line without ="), line);
+            return brokenSection("units", QStringLiteral("line has no \"=\""), line);
         } else if (line.startsWith("Names=")) {
             names = text(line.mid(equals + 1)).split(QLatin1Char(' '), Qt::SkipEmptyParts);
         } else if (const Result<> set = setProperty(unit, line.left(equals), line.mid(equals + 1)); !set) {

@@ -31,20 +31,20 @@ QString userOf(const Requirement &requirement)
 MemberDifference missingOn(const QString &host, const Requirement &requirement)
 {
     const QString &kind = requirement.kind;
-    QString what = FactsText::tr("%1 lacks a writable directory %2, which %3 uses.");
+    QString what = FactsText::tr("%1 has no writable directory %2, which %3 uses.");
     QString hint = FactsText::tr("Create the directory on %1, owned by postgres.");
     if (kind == QLatin1String("library") || kind == QLatin1String("icu")) {
-        what = FactsText::tr("%1 lacks the library %2, which %3 uses.");
-        hint = FactsText::tr("Install its package on %1, in the version that the database uses.");
+        what = FactsText::tr("%1 is missing library %2, which %3 uses.");
+        hint = FactsText::tr("On %1, install the library's package in the version that the database uses.");
     } else if (kind == QLatin1String("locale") || kind == QLatin1String("collation")) {
-        what = FactsText::tr("%1 lacks the locale %2, which %3 uses.");
+        what = FactsText::tr("%1 is missing locale %2, which %3 uses.");
         hint = FactsText::tr("Install or generate the locale on %1. If PostgreSQL is running there, restart it.");
     } else if (kind == QLatin1String("dictionary")) {
-        what = FactsText::tr("%1 lacks the text search file %2, which %3 uses.");
-        hint = FactsText::tr("Copy it from the leader to the tsearch_data directory of PostgreSQL on %1.");
+        what = FactsText::tr("%1 is missing text search file %2, which %3 uses.");
+        hint = FactsText::tr("Copy the file from the leader to PostgreSQL's tsearch_data directory on %1.");
     } else if (kind == QLatin1String("file")) {
-        what = FactsText::tr("%1 lacks the file %2, which %3 uses.");
-        hint = FactsText::tr("Copy it from the leader to %1, readable by postgres.");
+        what = FactsText::tr("%1 is missing file %2, which %3 uses.");
+        hint = FactsText::tr("Copy the file from the leader to %1 and make it readable by postgres.");
     }
     return {DifferenceKind::Missing, requirement.name, true, what.arg(host, requirement.name, userOf(requirement)),
             hint.arg(host)};
@@ -59,7 +59,8 @@ MemberDifference otherVersionOn(const QString &host, const Requirement &own, con
             FactsText::tr("The text search file %1 differs between %2 and the leader %3.").arg(own.name, host, leader),
             FactsText::tr("Use the same file on all members.")};
     return {DifferenceKind::Version, own.kind, false,
-            FactsText::tr("%1 sorts text with %2 and the leader %3 with %4, so indexes in %5 may return wrong results.")
+            FactsText::tr("Collation versions differ: %1 uses %2 and the leader %3 uses %4, so indexes in %5 may "
+                          "return wrong results.")
                 .arg(host, own.found, leader, leaders.found, userOf(own)),
             FactsText::tr("Use the same operating system release on all members, or run REINDEX after a promotion.")};
 }
@@ -79,7 +80,7 @@ void compareRequirements(const HostFacts &member, const HostFacts &leader, Diffe
                                                               : otherVersionOn(member.host, own, leader.host, *same);
         if (same->found.isEmpty()) {
             difference.critical = own.kind != QLatin1String("file"); // the leader runs without it
-            difference.hint = FactsText::tr("Provide it on %1 as on %2.").arg(leader.host, member.host);
+            difference.hint = FactsText::tr("Install or create it on %1 to match %2.").arg(leader.host, member.host);
         }
         if (!reported.contains(difference.subject))
             found.push_back(difference);
@@ -95,8 +96,8 @@ void addLeadersLibraries(const HostFacts &leader, Differences &found)
             continue;
         found.push_back(missingOn(leader.host, one));
         found.back().critical = false; // it may belong to functions that are no longer called
-        found.back().hint = FactsText::tr("Install that version of its package on all members, or run ALTER EXTENSION "
-                                          "… UPDATE in the database.");
+        found.back().hint = FactsText::tr(
+            "Install that version of the extension on all members, or run ALTER EXTENSION … UPDATE in the database.");
     }
 }
 
@@ -164,7 +165,7 @@ MemberDifference archiveDifference(const HostFacts &member, const HostFacts &lea
         return difference;
     }
     difference.what =
-        (difference.critical ? FactsText::tr("As leader, %1 would discard WAL instead of archiving it as %2 does.")
+        (difference.critical ? FactsText::tr("If promoted, %1 would discard WAL instead of archiving it as %2 does.")
                              : FactsText::tr("%1 has different archive settings than the leader %2."))
             .arg(member.host, leader.host);
     difference.hint = copy.arg(names, leader.host, member.host);
@@ -248,7 +249,7 @@ void compareRepositoryAccess(const HostFacts &member, const HostFacts &leader, D
             {DifferenceKind::Repository,
              {},
              true,
-             FactsText::tr("%1 cannot read the backup repository, so as leader it could not archive WAL: %2")
+             FactsText::tr("%1 cannot read the backup repository, so it could not archive WAL if promoted: %2")
                  .arg(member.host, error),
              FactsText::tr("Check the network route and the credentials for the repository on %1.").arg(member.host)});
 }
@@ -263,8 +264,7 @@ std::vector<MemberDifference> compareWithLeader(const HostFacts &member, const H
             {DifferenceKind::Unknown,
              {},
              false,
-             FactsText::tr("Not all databases on %1 could be read, so the comparison of the members is "
-                           "incomplete.")
+             FactsText::tr("Some databases on %1 could not be read, so the member comparison is incomplete.")
                  .arg(member.host),
              FactsText::tr("Check that the user postgres can connect to every database on %1.").arg(member.host)});
     if (member.host == leader.host) {

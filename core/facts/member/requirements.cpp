@@ -15,7 +15,7 @@ Command checkingRequirements(const std::vector<Requirement> &requirements, const
         input += QStringLiteral("check\t%1\t%2\t%3\t%4\n").arg(one.kind, one.name, one.setting, one.object);
     return Command::script(hostScript(script))
         .withInput(input.toUtf8())
-        .shownAs(FactsText::tr("look for the libraries, locales, dictionaries and paths that the leader uses"));
+        .shownAs(FactsText::tr("check for the libraries, locales, dictionaries and paths that the leader uses"));
 }
 
 } // namespace

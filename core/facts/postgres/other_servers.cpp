@@ -20,11 +20,10 @@ std::vector<PackagedCluster> rivalsFor(int port, const HostFacts &facts)
 QString describe(const PackagedCluster &cluster)
 {
     if (!cluster.hasData)
-        return FactsText::tr("PostgreSQL %1 without any data of its own in %2")
-            .arg(cluster.name, cluster.dataDirectory);
+        return FactsText::tr("PostgreSQL %1 (no user data in %2)").arg(cluster.name, cluster.dataDirectory);
     if (cluster.databases.isEmpty())
-        return FactsText::tr("PostgreSQL %1 with somebody's data in %2").arg(cluster.name, cluster.dataDirectory);
-    return FactsText::tr("PostgreSQL %1 with the databases %2 in %3")
+        return FactsText::tr("PostgreSQL %1 (user data in %2)").arg(cluster.name, cluster.dataDirectory);
+    return FactsText::tr("PostgreSQL %1 (databases %2 in %3)")
         .arg(cluster.name, cluster.databases, cluster.dataDirectory);
 }
 

@@ -9,7 +9,7 @@ Result<std::vector<PackagedCluster>> parsePackagedClusters(const QByteArray &bod
     constexpr qsizetype fields = 7;
     const QByteArrayList records = entries(body);
     if (records.size() % fields != 0)
-        return brokenSection("packaged-clusters", QStringLiteral("an incomplete record"), body);
+        return brokenSection("packaged-clusters", QStringLiteral("incomplete record"), body);
     std::vector<PackagedCluster> clusters;
     for (qsizetype i = 0; i < records.size(); i += fields)
         clusters.push_back({text(records[i]), records[i + 1].toInt(), text(records[i + 2]), text(records[i + 3]),

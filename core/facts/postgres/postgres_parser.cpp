@@ -100,7 +100,7 @@ Result<QMap<QString, ControlData>> parseControlData(const QByteArray &body)
 {
     const QByteArrayList records = entries(body);
     if (records.size() % 3 != 0)
-        return brokenSection("control", QStringLiteral("an incomplete record"), body);
+        return brokenSection("control", QStringLiteral("incomplete record"), body);
     QMap<QString, ControlData> control;
     for (qsizetype i = 0; i < records.size(); i += 3)
         control.insert(text(records[i]), controlData(records[i + 1], records[i + 2]));

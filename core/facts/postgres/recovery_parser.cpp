@@ -61,7 +61,7 @@ Result<QMap<QString, WalFact>> parseWal(const QByteArray &body)
 {
     const QByteArrayList records = entries(body);
     if (records.size() % 6 != 0)
-        return brokenSection("wal", QStringLiteral("an incomplete record"), body);
+        return brokenSection("wal", QStringLiteral("incomplete record"), body);
     QMap<QString, WalFact> found;
     for (qsizetype i = 0; i < records.size(); i += 6) {
         WalFact wal;

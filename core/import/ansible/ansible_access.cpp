@@ -40,11 +40,12 @@ void takeJumpHost(const ValueReader &variables, Host &host, QStringList &notes)
             continue;
         }
         const ValueReader::Found found = variables.find(key);
-        const QString note = ImportText::tr("%1:%2: %3 was not carried over: put such options into ~/.ssh/config, a "
-                                            "jump host into ssh.jump_host.")
-                                 .arg(found.file)
-                                 .arg(found.value->position.line)
-                                 .arg(key);
+        const QString note =
+            ImportText::tr(
+                "%1:%2: %3 was not imported. Put SSH options in ~/.ssh/config and a jump host in ssh.jump_host.")
+                .arg(found.file)
+                .arg(found.value->position.line)
+                .arg(key);
         if (!notes.contains(note))
             notes << note;
     }

@@ -53,12 +53,13 @@ void placeEtcd(HostRoles &roles, bool onBalancers, QStringList &notes)
     };
     if (has(Role::Etcd)) {
         if (onBalancers)
-            notes << ImportText::tr("etcd runs where the inventory's own group says; use_external_dcs was not needed.");
+            notes << ImportText::tr(
+                "etcd was assigned to the hosts in the inventory's etcd group; use_external_dcs was ignored.");
         return;
     }
     if (onBalancers && !has(Role::Haproxy)) {
         notes << ImportText::tr(
-            "use_external_dcs is on and there is no HAProxy host: etcd was placed on the PostgreSQL hosts.");
+            "use_external_dcs is enabled but there is no HAProxy host, so etcd was assigned to the PostgreSQL hosts.");
         onBalancers = false;
     }
     for (auto &[host, runs] : roles) {
@@ -78,7 +79,7 @@ HostRoles rolesOf(const ClusterHosts &hosts, const FoundSettings &settings, QStr
         for (const int host : hosts.haproxy)
             roles[host].insert(Role::Haproxy);
     } else if (!hosts.haproxy.empty()) {
-        notes << ImportText::tr("with_haproxy_load_balancing is off: the group balancers was left out.");
+        notes << ImportText::tr("with_haproxy_load_balancing is disabled, so the balancers group was not imported.");
     }
     placeEtcd(roles, settings.etcdOnBalancers, notes);
     return roles;
@@ -93,7 +94,7 @@ void takeFirstLeader(const ClusterHosts &hosts, const HostRoles &roles, Gathered
         return;
     gathered.project.postgres.firstLeader = names.front();
     if (names.size() > 1)
-        gathered.notes << ImportText::tr("Several hosts are called master (%1): the cluster begins with %2.")
+        gathered.notes << ImportText::tr("Several hosts are marked as master (%1); %2 will be the initial leader.")
                               .arg(names.join(QStringLiteral(", ")), names.front());
 }
 
@@ -118,19 +119,18 @@ void noteWhatRemains(Gathered &gathered)
         return host.clusterAddress.isEmpty() && !isPrivateAddress(host.address);
     });
     if (publicOnly && hosts.size() > 1)
-        gathered.notes << ImportText::tr("The hosts reach each other by the addresses that SSH uses; on EC2 set "
-                                         "cluster_address to the private ones.");
+        gathered.notes << ImportText::tr("The hosts connect to each other through their SSH addresses. On EC2, set "
+                                         "cluster_address to each host's private address.");
     const bool mayMove = std::any_of(hosts.begin(), hosts.end(), [](const Host &host) {
         return std::any_of(host.devices.begin(), host.devices.end(),
                            [](const QString &device) { return !device.startsWith(QLatin1String("/dev/disk/")); });
     });
     if (mayMove)
         gathered.notes << ImportText::tr(
-            "Device names such as /dev/xvdb can change with a reboot: better name the disks "
-            "by /dev/disk/by-id in hosts[].devices.");
+            "Device names such as /dev/xvdb can change after a reboot. Use /dev/disk/by-id paths in hosts[].devices.");
     if (!gathered.project.withRole(Role::Haproxy).empty())
-        gathered.notes << ImportText::tr("HAProxy's statistics page listens on 127.0.0.1; for another address set "
-                                         "haproxy.stats_bind and haproxy.stats_user.");
+        gathered.notes << ImportText::tr("The HAProxy statistics page listens on 127.0.0.1. To use another address, "
+                                         "set haproxy.stats_bind and haproxy.stats_user.");
 }
 
 } // namespace
@@ -162,20 +162,21 @@ Result<QString> importAnsible(const InventorySource &source, const QStringList &
     } else {
         if (otherwise.isEmpty() && !variableFiles.isEmpty())
             return fail(errorAt(variableFiles.front(), {}, ImportText::tr("the variable postgresql_cluster is missing"),
-                                ImportText::tr("It holds name, primary_port, replica_port, patroni_port and "
-                                               "datadir_parent. Or name the cluster: --cluster NAME.")));
+                                ImportText::tr("Define it with the keys name, primary_port, replica_port, patroni_port "
+                                               "and datadir_parent, or specify --cluster NAME.")));
         if (otherwise.isEmpty())
-            return fail(errorAt(source.inventory.file, {}, ImportText::tr("nothing names the cluster"),
-                                ImportText::tr("Give its variables as a second file, or name it: --cluster NAME.")));
+            return fail(errorAt(source.inventory.file, {}, ImportText::tr("no cluster name was found"),
+                                ImportText::tr("Add the variables file as a second file, or specify --cluster NAME.")));
         gathered.project.cluster = clusterNameOf(otherwise, gathered.notes);
     }
     const QString &name = gathered.project.cluster;
     if (QStringList ignored;
         hosts->cluster.isEmpty() && !source.cluster.isEmpty() && clusterNameOf(source.cluster, ignored) != name)
         return fail(errorAt(source.inventory.file, {},
-                            ImportText::tr("the files describe the cluster %1, and not %2").arg(name, source.cluster)));
+                            ImportText::tr("the files describe cluster %1, not %2").arg(name, source.cluster)));
     if (!hosts->cluster.isEmpty())
-        gathered.notes << ImportText::tr("The hosts are those of the groups of \"%1\".").arg(hosts->cluster);
+        gathered.notes
+            << ImportText::tr("The hosts were imported from the groups of cluster \"%1\".").arg(hosts->cluster);
 
     const HostRoles roles = rolesOf(*hosts, settings, gathered.notes);
     const auto nameOf = [](const ValueReader &host) {
@@ -187,9 +188,9 @@ Result<QString> importAnsible(const InventorySource &source, const QStringList &
     placeDisks(settings.disks, gathered.project);
     noteTheRest(source, roles, *variables, gathered);
     noteWhatRemains(gathered);
-    return playbook == Playbook::Autobase   ? ImportText::tr("an inventory of autobase")
-           : playbook == Playbook::Backrest ? ImportText::tr("an inventory of the pg-patroni-backrest playbook")
-                                            : ImportText::tr("an inventory of Ansible");
+    return playbook == Playbook::Autobase   ? ImportText::tr("an autobase inventory")
+           : playbook == Playbook::Backrest ? ImportText::tr("a pg-patroni-backrest inventory")
+                                            : ImportText::tr("an Ansible inventory");
 }
 
 } // namespace howdah::importing

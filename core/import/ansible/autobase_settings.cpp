@@ -203,19 +203,20 @@ void noteFeatures(const ValueReader &variables, QStringList &notes)
             without << what.arg(value->text);
     };
     flagged("pgbouncer_install", QStringLiteral("PgBouncer"));
-    flagged("wal_g_install", ImportText::tr("backups by WAL-G"));
-    flagged("pg_probackup_install", ImportText::tr("backups by pg_probackup"));
+    flagged("wal_g_install", ImportText::tr("WAL-G backups"));
+    flagged("pg_probackup_install", ImportText::tr("pg_probackup backups"));
     flagged("netdata_install", QStringLiteral("Netdata"));
-    named("cluster_vip", ImportText::tr("the virtual address %1 (with one of your own, set postgres.listen to all)"));
+    named("cluster_vip",
+          ImportText::tr("the virtual IP address %1 (if you manage one yourself, set postgres.listen to all)"));
     variables.accept(key("dcs_type"), {key("etcd")});
     if (variables.withoutMarking().text(key("dcs_type")) == QLatin1String("consul"))
-        without << ImportText::tr("Consul, in whose place is etcd");
+        without << ImportText::tr("Consul (replaced by etcd)");
     else
-        flagged("dcs_exists", ImportText::tr("an etcd that is there already"));
+        flagged("dcs_exists", ImportText::tr("an existing etcd cluster"));
     if (!variables.maps(key("postgresql_schemas")).empty() || !variables.maps(key("postgresql_privs")).empty())
         without << ImportText::tr("schemas and privileges");
     if (!without.isEmpty())
-        notes << ImportText::tr("Howdah does not have: %1.").arg(without.join(QStringLiteral("; ")));
+        notes << ImportText::tr("Not supported by Howdah: %1.").arg(without.join(QStringLiteral("; ")));
 }
 
 } // namespace
@@ -228,7 +229,7 @@ FoundSettings takeAutobase(const VariableView &view, const QString &otherwise, G
     const QString name = variables.text(key("patroni_cluster_name")).value_or(otherwise);
     if (name.isEmpty())
         gathered.notes << ImportText::tr(
-            "Nothing names the cluster (patroni_cluster_name): it got autobase's own name.");
+            "patroni_cluster_name is not set, so the cluster was given the autobase default name.");
     project.cluster = clusterNameOf(name.isEmpty() ? QStringLiteral("postgres-cluster") : name, gathered.notes);
     project.packages.source = variables.flag(key("install_postgresql_repo")).value_or(true)
                                   ? PackageSource::Pgdg
@@ -247,8 +248,8 @@ FoundSettings takeAutobase(const VariableView &view, const QString &otherwise, G
     noteFeatures(variables, gathered.notes);
     if (!variables.flag(key("tls_cert_generate")).value_or(true)) {
         project.security.plainClients = true;
-        gathered.notes << ImportText::tr("The cluster had no TLS: the new one has, and takes clients without it, too "
-                                         "(security.plain_clients).");
+        gathered.notes << ImportText::tr("The source cluster did not use TLS. The new cluster uses TLS but also "
+                                         "accepts unencrypted client connections (security.plain_clients).");
     }
     takeClients(view, gathered);
     gathered.notes << faults.notes();

@@ -69,9 +69,10 @@ public:
         if (!cluster.isEmpty())
             return hostsOf(cluster);
         if (!clusters.isEmpty())
-            return fail(errorAt(inventory_.file, {},
-                                ImportText::tr("the inventory holds several clusters: %1").arg(fewOf(clusters.keys())),
-                                ImportText::tr("Choose one: --cluster %1.").arg(clusters.firstKey())));
+            return fail(
+                errorAt(inventory_.file, {},
+                        ImportText::tr("the inventory contains several clusters: %1").arg(fewOf(clusters.keys())),
+                        ImportText::tr("Select one, for example with --cluster %1.").arg(clusters.firstKey())));
         return fail(nobody());
     }
 
@@ -179,9 +180,9 @@ private:
         }
         if (!empty.isEmpty())
             return errorAt(inventory_.file, {},
-                           ImportText::tr("the groups of PostgreSQL hosts are empty: %1").arg(fewOf(empty)),
-                           ImportText::tr("Write your hosts into them; a # before a line makes it a comment."));
-        return errorAt(inventory_.file, {}, ImportText::tr("no group of PostgreSQL hosts was found"),
+                           ImportText::tr("the PostgreSQL host groups are empty: %1").arg(fewOf(empty)),
+                           ImportText::tr("Add your hosts to these groups. Lines that start with # are comments."));
+        return errorAt(inventory_.file, {}, ImportText::tr("no PostgreSQL host group was found"),
                        ImportText::tr("Name the groups [master], [replica] and [haproxy], as the playbook does."));
     }
 };
@@ -239,9 +240,9 @@ QStringList leftOut(const Inventory &inventory, const std::vector<int> &taken)
             markVariables(group.variables);
         const QString hosts = omittedHosts(names, kept);
         if (group.position.line == 0)
-            notes << ImportText::tr("Hosts without a group were left out: %1.").arg(hosts);
+            notes << ImportText::tr("Ungrouped hosts were not imported: %1.").arg(hosts);
         else
-            notes << ImportText::tr("%1:%2: not imported from the group %3, including their variables: %4.")
+            notes << ImportText::tr("%1:%2: these hosts of group %3 and their variables were not imported: %4.")
                          .arg(inventory.file, QString::number(group.position.line), group.name, hosts);
     }
     return notes;

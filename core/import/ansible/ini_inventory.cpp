@@ -36,8 +36,8 @@ public:
                 return failed(1, ImportText::tr("the line is not valid UTF-8"),
                               ImportText::tr("Save the file as UTF-8."));
             if (hasNoncharacter(line))
-                return failed(1, ImportText::tr("the line holds a code point that is no character"),
-                              ImportText::tr("Is this a text file? Write the line anew."));
+                return failed(1, ImportText::tr("the line contains a Unicode noncharacter"),
+                              ImportText::tr("Check that this is a text file, and retype the line."));
             if (const Result<> taken = takeLine(line); !taken)
                 return fail(taken.error());
         }
@@ -83,8 +83,8 @@ private:
         const qsizetype column = line.indexOf(trimmed) + 1;
         static const QRegularExpression host(QStringLiteral(R"(\A\[[^\]]*\][^\s#;])"));
         if (trimmed.startsWith(QLatin1Char('[')) && !host.match(trimmed).hasMatch())
-            return failed(column, ImportText::tr("\"%1\" is not a section").arg(trimmed),
-                          ImportText::tr("Ansible knows [group], [group:children] and [group:vars]."));
+            return failed(column, ImportText::tr("invalid section header \"%1\"").arg(trimmed),
+                          ImportText::tr("Valid section headers are [group], [group:children] and [group:vars]."));
         switch (section_) {
         case Section::Hosts: return takeHosts(line);
         case Section::Children: return takeChild(line, column);
@@ -102,8 +102,8 @@ private:
         else if (kind == QLatin1String("vars"))
             section_ = Section::Variables;
         else
-            return failed(1, ImportText::tr("unknown kind of section \":%1\"").arg(kind),
-                          ImportText::tr("Ansible knows [group], [group:children] and [group:vars]."));
+            return failed(1, ImportText::tr("unknown section type \":%1\"").arg(kind),
+                          ImportText::tr("Valid section headers are [group], [group:children] and [group:vars]."));
         group_ = inventory_.group(name, {line_, 1});
         return {};
     }
@@ -117,8 +117,8 @@ private:
             return {};
         const InventoryWord &pattern = words->front();
         if (pattern.text.contains(QLatin1Char('=')) || pattern.text.endsWith(QLatin1Char(':')))
-            return failed(pattern.column, ImportText::tr("\"%1\" stands where a host name belongs").arg(pattern.text),
-                          ImportText::tr("A line begins with the host; variables of a group belong in [%1:vars].")
+            return failed(pattern.column, ImportText::tr("expected a host name, found \"%1\"").arg(pattern.text),
+                          ImportText::tr("Start each line with a host name. Put group variables in [%1:vars].")
                               .arg(nameOf(group_)));
         Variables variables;
         for (std::size_t i = 1; i < words->size(); ++i) {
@@ -126,7 +126,7 @@ private:
             const qsizetype equals = word.text.indexOf(QLatin1Char('='));
             if (equals <= 0)
                 return failed(word.column, ImportText::tr("\"%1\" is not of the form variable=value").arg(word.text),
-                              ImportText::tr("Put a value with blanks in quotes."));
+                              ImportText::tr("Quote values that contain spaces."));
             variables.insert(word.text.left(equals),
                              variable(word.text.left(equals), word.text.mid(equals + 1), word.column));
         }
@@ -151,8 +151,8 @@ private:
             variables.insert(port, variable(port, pattern->port, word.column));
         named_ += static_cast<int>(pattern->names.size());
         if (named_ > mostInventoryHosts)
-            return failed(word.column, ImportText::tr("more than %1 hosts").arg(mostInventoryHosts),
-                          ImportText::tr("Import a copy with the cluster's own groups."));
+            return failed(word.column, ImportText::tr("the inventory has more than %1 hosts").arg(mostInventoryHosts),
+                          ImportText::tr("Import a copy that contains only this cluster's groups."));
         for (const QString &name : pattern->names) {
             const int number = inventory_.host(name, {line_, word.column});
             inventory_.addHost(group_, number);
@@ -169,7 +169,7 @@ private:
     {
         const Result<std::vector<InventoryWord>> words = splitInventoryLine(line);
         if (!words || words->size() != 1)
-            return failed(column, ImportText::tr("[%1:children] takes one group a line").arg(nameOf(group_)));
+            return failed(column, ImportText::tr("[%1:children] must list one group per line").arg(nameOf(group_)));
         references_.push_back({group_, words->front().text, {line_, static_cast<int>(column)}});
         return {};
     }
@@ -192,7 +192,7 @@ private:
             const int child = inventory_.findGroup(reference.child);
             if (child < 0)
                 return fail(errorAt(fileName_, reference.position,
-                                    ImportText::tr("[%1:children] names the group \"%2\", which does not exist")
+                                    ImportText::tr("[%1:children] refers to group \"%2\", which does not exist")
                                         .arg(nameOf(reference.parent), reference.child)));
             inventory_.addChild(reference.parent, child);
         }

@@ -19,8 +19,8 @@ Result<QStringList> expandRange(const QString &first, const QString &last, int s
     const int to = last.toInt(&lastIsNumber, 10);
     const bool letters = first.size() == 1 && last.size() == 1 && first[0].isLetter() && last[0].isLetter();
     if ((!numbers || !lastIsNumber) && !letters)
-        return fail(ErrorKind::Usage, ImportText::tr("\"%1\" is not a range").arg(range),
-                    ImportText::tr("Ranges are written [1:3], [01:10] or [a:c]."));
+        return fail(ErrorKind::Usage, ImportText::tr("invalid range \"%1\"").arg(range),
+                    ImportText::tr("Write a range as [1:3], [01:10] or [a:c]."));
     const int begin = numbers ? from : first[0].unicode();
     const int end = numbers ? to : last[0].unicode();
     if (begin > end || step < 1)
@@ -28,7 +28,7 @@ Result<QStringList> expandRange(const QString &first, const QString &last, int s
     if ((end - begin) / step >= mostInventoryHosts)
         return fail(
             ErrorKind::Usage,
-            ImportText::tr("the range \"%1\" stands for more than %2 hosts").arg(range).arg(mostInventoryHosts));
+            ImportText::tr("the range \"%1\" expands to more than %2 hosts").arg(range).arg(mostInventoryHosts));
     const qsizetype width = first.startsWith(QLatin1Char('0')) ? first.size() : 0;
     QStringList names;
     for (int i = begin; i <= end; i += step)
@@ -81,7 +81,7 @@ Result<std::vector<InventoryWord>> splitInventoryLine(const QString &line)
             words.back().text.append(unescaped(line, i, quote));
     }
     if (!quote.isNull())
-        return fail(ErrorKind::Usage, ImportText::tr("a quote (%1) is not closed").arg(quote));
+        return fail(ErrorKind::Usage, ImportText::tr("unterminated quote (%1)").arg(quote));
     return words;
 }
 
@@ -128,7 +128,7 @@ Result<HostPattern> expandHostPattern(const QString &text)
             return fail(values.error());
         if (expanded.names.size() * values->size() > mostInventoryHosts)
             return fail(ErrorKind::Usage,
-                        ImportText::tr("\"%1\" stands for more than %2 hosts").arg(text).arg(mostInventoryHosts));
+                        ImportText::tr("\"%1\" expands to more than %2 hosts").arg(text).arg(mostInventoryHosts));
         const QString before = pattern.mid(at, match.capturedStart() - at);
         QStringList longer;
         for (const QString &name : expanded.names) {

@@ -56,13 +56,13 @@ Result<QString> chosenCluster(const Clusters &clusters, const InventorySource &s
     const QString &file = source.inventory.file;
     const QString names = fewOf(clusters.keys());
     if (clusters.isEmpty())
-        return fail(errorAt(file, {}, ImportText::tr("no group with hosts has a pg_cluster")));
+        return fail(errorAt(file, {}, ImportText::tr("no host group defines pg_cluster")));
     if (source.cluster.isEmpty() && clusters.size() > 1)
-        return fail(errorAt(file, {}, ImportText::tr("the inventory holds several clusters: %1").arg(names),
-                            ImportText::tr("Choose one: --cluster %1.").arg(clusters.firstKey())));
+        return fail(errorAt(file, {}, ImportText::tr("the inventory contains several clusters: %1").arg(names),
+                            ImportText::tr("Select one, for example with --cluster %1.").arg(clusters.firstKey())));
     if (!source.cluster.isEmpty() && !clusters.contains(source.cluster))
         return fail(errorAt(file, {}, ImportText::tr("the inventory has no cluster \"%1\"").arg(source.cluster),
-                            ImportText::tr("It has: %1.").arg(names)));
+                            ImportText::tr("Available clusters: %1.").arg(names)));
     return source.cluster.isEmpty() ? clusters.firstKey() : source.cluster;
 }
 
@@ -89,8 +89,8 @@ HostRoles rolesOfPigsty(const std::vector<Member> &members, const Inventory &inv
         return roles;
     }
     if (!voters.empty())
-        notes << ImportText::tr(
-            "The hosts of etcd serve other clusters, too: the members of this one get an etcd of their own.");
+        notes << ImportText::tr("The inventory's etcd hosts also serve other clusters, so this cluster gets its own "
+                                "etcd on its PostgreSQL hosts.");
     for (auto &[host, runs] : roles)
         runs.insert(Role::Etcd);
     return roles;
@@ -148,7 +148,7 @@ Result<QString> importPigsty(const InventorySource &source, Gathered &gathered)
             host.tags.noLoadBalance = host.tags.noLoadBalance || host.name == offline;
     }
     noteTheRest(source, roles, first.variables, gathered);
-    return ImportText::tr("an inventory of pigsty");
+    return ImportText::tr("a Pigsty inventory");
 }
 
 } // namespace howdah::importing

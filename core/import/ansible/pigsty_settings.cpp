@@ -50,16 +50,15 @@ void takePigstyServer(const ValueReader &variables, Gathered &gathered)
     }
     // Whoever names dozens has a catalogue at hand; of it the databases' own are wanted.
     if (single.size() > mostExtensions)
-        gathered.notes << ImportText::tr(
-                              "Of pg_extensions, only those that a database uses were imported. Add any others "
-                              "that you need to postgres.extensions: %1.")
+        gathered.notes << ImportText::tr("Only the pg_extensions entries that a database uses were imported. Add any "
+                                         "others that you need to postgres.extensions: %1.")
                               .arg(single.join(QStringLiteral(", ")));
     else
         for (const QString &name : single)
             addExtension(project, name);
     if (!collections.isEmpty())
-        gathered.notes << ImportText::tr("Collections of extensions have no counterpart: name those that you use in "
-                                         "postgres.extensions (%1).")
+        gathered.notes << ImportText::tr("Extension groups were not imported (%1). List the individual extensions that "
+                                         "you use in postgres.extensions.")
                               .arg(collections.join(QStringLiteral(", ")));
 }
 
@@ -164,13 +163,13 @@ void takePigsty(const VariableView &view, Gathered &gathered)
     takePigstyBackups(variables, gathered);
     QStringList without;
     if (variables.flag(called("pg_vip_enabled")).value_or(false))
-        without << ImportText::tr("the virtual address %1 (with one of your own, set postgres.listen to all)")
+        without << ImportText::tr("the virtual IP address %1 (if you manage one yourself, set postgres.listen to all)")
                        .arg(variables.text(called("pg_vip_address")).value_or(QString()));
     if (variables.flag(called("pgbouncer_enabled")).value_or(true))
         without << ImportText::tr(
-            "PgBouncer, which its ports 5433 and 5434 lead to: applications come to PostgreSQL itself");
+            "PgBouncer (behind Pigsty's ports 5433 and 5434), so applications connect to PostgreSQL without a pooler");
     if (!without.isEmpty())
-        gathered.notes << ImportText::tr("Howdah does not have: %1.").arg(without.join(QStringLiteral("; ")));
+        gathered.notes << ImportText::tr("Not supported by Howdah: %1.").arg(without.join(QStringLiteral("; ")));
     gathered.notes << faults.notes();
 }
 

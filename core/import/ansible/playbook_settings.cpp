@@ -13,7 +13,7 @@ const auto playbookKey = QStringLiteral("postgresql_cluster");
 /// postgresql_cluster is a map in some versions of the playbook, a list of one map or of one map a key in others.
 Result<YamlValue> clusterMap(const ValueReader::Found &found)
 {
-    const auto hint = ImportText::tr("It holds name, primary_port, replica_port, patroni_port and datadir_parent.");
+    const auto hint = ImportText::tr("Its keys are name, primary_port, replica_port, patroni_port and datadir_parent.");
     const YamlValue &value = *found.value;
     if (value.kind == YamlValue::Kind::Map)
         return value;
@@ -21,12 +21,13 @@ Result<YamlValue> clusterMap(const ValueReader::Found &found)
     merged.position = value.position;
     for (const YamlValue &item : value.items) {
         if (item.kind != YamlValue::Kind::Map)
-            return fail(errorAt(found.file, item.position, ImportText::tr("postgresql_cluster must hold maps"), hint));
+            return fail(errorAt(found.file, item.position,
+                                ImportText::tr("the items of postgresql_cluster must be maps"), hint));
         for (const YamlEntry &entry : item.entries) {
             if (merged.find(entry.key) != nullptr)
-                return fail(errorAt(found.file, entry.position,
-                                    ImportText::tr("postgresql_cluster describes a second cluster"),
-                                    ImportText::tr("A project is one cluster: import each from a file of its own.")));
+                return fail(errorAt(
+                    found.file, entry.position, ImportText::tr("postgresql_cluster defines more than one cluster"),
+                    ImportText::tr("A project describes one cluster. Import each cluster from a separate file.")));
             merged.entries.push_back(entry);
         }
     }
@@ -53,7 +54,7 @@ Result<> takeCluster(const VariableView &variables, ImportFaults &faults, Gather
         return fail(*faults.error());
     if (!name)
         return fail(errorAt(found.file, map->position, ImportText::tr("postgresql_cluster has no name"),
-                            ImportText::tr("Give it one, such as prod.")));
+                            ImportText::tr("Add a name, such as prod.")));
     project.cluster = clusterNameOf(*name, gathered.notes);
     project.postgres.dataParent = withoutTrailingSlash(parent.value_or(QString()).trimmed());
     return {};
@@ -66,7 +67,7 @@ std::vector<FoundDisk> takeDisks(const ValueReader &variables, bool ownershipOnl
         const std::optional<QString> point = disk.text(QStringLiteral("mount_point"));
         if (!point)
             disk.refuse({}, ImportText::tr("a disk has no mount_point"),
-                        ImportText::tr("Each has mount_point, device_raw and device_formatted."));
+                        ImportText::tr("Each disk needs mount_point, device_raw and device_formatted."));
         const ValueReader devices = ownershipOnly ? disk.withoutMarking() : disk;
         // lsblk shows "xvdb", the playbook's users write either form.
         QString device = devices.text(QStringLiteral("device_raw")).value_or(QString());
@@ -102,18 +103,18 @@ Result<FoundSettings> takePlaybook(const VariableView &variables, Gathered &gath
         project.disks.mode = ownershipOnly ? DiskMode::OwnershipOnly : DiskMode::FormatAndMount;
         settings.disks = disks;
     } else if (addDisk || addDisks) {
-        gathered.notes << ImportText::tr("add_disk is on and disk_list is empty: no disks were carried over.");
+        gathered.notes << ImportText::tr("add_disk is enabled but disk_list is empty, so no disks were imported.");
     }
     project.postgres.extensions = {QStringLiteral("postgis")};
-    gathered.notes << ImportText::tr("PostGIS is installed as the playbook did; for TimescaleDB add \"timescaledb\" to "
-                                     "postgres.extensions.");
+    gathered.notes << ImportText::tr(
+        "PostGIS will be installed, as in the playbook. For TimescaleDB, add \"timescaledb\" to postgres.extensions.");
     if (project.backup.type == RepositoryType::None)
         project.backup.encrypt = false; // as the playbook's repositories are
     noteMissingBackups(gathered);
-    gathered.notes << ImportText::tr("Clients other than the project's hosts are let in by postgres.client_networks "
-                                     "only.");
-    gathered.notes << ImportText::tr("The playbook updated the operating system and rebooted; switch on os.upgrade and "
-                                     "os.allow_reboot for the same.");
+    gathered.notes << ImportText::tr(
+        "Clients other than the project's hosts can connect only from the networks in postgres.client_networks.");
+    gathered.notes << ImportText::tr("The playbook upgraded the operating system and rebooted the hosts. To do the "
+                                     "same, enable os.upgrade and os.allow_reboot.");
     return settings;
 }
 

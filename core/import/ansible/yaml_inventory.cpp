@@ -83,8 +83,9 @@ private:
             return failed(entry.position, pattern.error().what, pattern.error().hint);
         named_ += static_cast<int>(pattern->names.size());
         if (named_ > mostInventoryHosts)
-            return failed(entry.position, ImportText::tr("more than %1 hosts").arg(mostInventoryHosts),
-                          ImportText::tr("Import a copy with the cluster's own groups."));
+            return failed(entry.position,
+                          ImportText::tr("the inventory has more than %1 hosts").arg(mostInventoryHosts),
+                          ImportText::tr("Import a copy that contains only this cluster's groups."));
         markBareName(entry.value);
         Variables variables;
         if (!pattern->port.isEmpty())

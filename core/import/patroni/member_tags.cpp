@@ -17,8 +17,8 @@ void takeTag(const ValueReader &tags, const char *name, const Host &host, bool &
     const std::optional<bool> meant = booleanOf(*word);
     into = !tags.find(key).value->isPlain || meant.value_or(true);
     if (into && meant != true)
-        notes << ImportText::tr("The tag %1 of %2 is the text \"%3\", which Patroni treats as true; it was imported as "
-                                "true.")
+        notes << ImportText::tr(
+                     "Tag %1 of %2 is the string \"%3\", which Patroni treats as true; it was imported as true.")
                      .arg(key, host.name, *word);
 }
 

@@ -44,13 +44,14 @@ Result<QString> chosen(const PatroniSource &source)
 {
     const QStringList names = clustersOf(source);
     if (!source.cluster.isEmpty() && !names.isEmpty() && !names.contains(source.cluster))
-        return fail(ErrorKind::Usage, ImportText::tr("the files do not speak of the cluster %1").arg(source.cluster),
-                    ImportText::tr("They have: %1.").arg(fewOf(names)));
+        return fail(ErrorKind::Usage, ImportText::tr("cluster %1 was not found in the files").arg(source.cluster),
+                    ImportText::tr("Available clusters: %1.").arg(fewOf(names)));
     if (source.cluster.isEmpty() && names.size() != 1)
-        return fail(ErrorKind::Usage,
-                    names.isEmpty() ? ImportText::tr("nothing names the cluster (scope)")
-                                    : ImportText::tr("the files are of several clusters: %1").arg(fewOf(names)),
-                    ImportText::tr("Name the one to take: --cluster %1.").arg(names.value(0, QStringLiteral("NAME"))));
+        return fail(
+            ErrorKind::Usage,
+            names.isEmpty() ? ImportText::tr("no cluster name (scope) was found")
+                            : ImportText::tr("the files describe several clusters: %1").arg(fewOf(names)),
+            ImportText::tr("Specify the cluster to import: --cluster %1.").arg(names.value(0, QStringLiteral("NAME"))));
     return source.cluster.isEmpty() ? names.front() : source.cluster;
 }
 
@@ -146,8 +147,8 @@ void placeVoters(const QStringList &voters, Gathered &gathered)
         project.hosts.push_back(host);
     }
     if (!apart.isEmpty())
-        gathered.notes << ImportText::tr("These hosts have etcd alone: %1. If other clusters use it, remove them, and "
-                                         "give the members the role etcd.")
+        gathered.notes << ImportText::tr("These hosts run only etcd: %1. If other clusters use that etcd, remove these "
+                                         "hosts from the project and assign the etcd role to the PostgreSQL hosts.")
                               .arg(apart.join(QStringLiteral(", ")));
     if (!voters.isEmpty())
         return;
@@ -228,7 +229,7 @@ Result<> takePatroniMembers(const std::vector<ValueReader> &configurations, cons
     }
     for (const ListedMember &listed : source.members) {
         if (!listed.cluster.isEmpty() && listed.cluster != cluster) {
-            gathered.notes << ImportText::tr("The members of the cluster %1 were not imported.").arg(listed.cluster);
+            gathered.notes << ImportText::tr("The members of cluster %1 were not imported.").arg(listed.cluster);
             continue;
         }
         if (Result<> taken = takeListed(listed, faults, gathered); !taken)
@@ -264,7 +265,7 @@ void takeWholeCluster(const ValueReader &configuration, const PatroniSource &sou
     takePatroniSettings(configuration, sharedSettings(configuration, source, faults), gathered);
     for (const char *other : {"consul", "zookeeper", "exhibitor", "kubernetes", "raft"}) {
         if (configuration.find(QLatin1String(other)).value != nullptr)
-            gathered.notes << ImportText::tr("etcd takes the place of %1.").arg(QLatin1String(other));
+            gathered.notes << ImportText::tr("The new cluster uses etcd instead of %1.").arg(QLatin1String(other));
     }
 }
 
@@ -273,8 +274,8 @@ void takeWholeCluster(const ValueReader &configuration, const PatroniSource &sou
 Result<QString> importPatroni(const PatroniSource &source, Gathered &gathered)
 {
     if (source.members.size() > mostMembers)
-        return fail(ErrorKind::Usage, ImportText::tr("the list has more than %1 members").arg(mostMembers),
-                    ImportText::tr("Give what `patronictl list` prints for this one cluster."));
+        return fail(ErrorKind::Usage, ImportText::tr("the member list has more than %1 members").arg(mostMembers),
+                    ImportText::tr("Import the output of `patronictl list` for this cluster only."));
     const Result<QString> cluster = chosen(source);
     if (!cluster)
         return fail(cluster.error());
@@ -298,19 +299,20 @@ Result<QString> importPatroni(const PatroniSource &source, Gathered &gathered)
     if (const Result<> taken = takePatroniMembers(configurations, source, *cluster, faults, gathered); !taken)
         return fail(taken.error());
     if (project.hosts.empty())
-        return fail(ErrorKind::Usage, ImportText::tr("the files name no member of the cluster %1").arg(*cluster),
-                    ImportText::tr("Save what `patronictl list` prints, and give it as a second file."));
+        return fail(ErrorKind::Usage, ImportText::tr("no members of cluster %1 were found in the files").arg(*cluster),
+                    ImportText::tr("Save the output of `patronictl list` and add it as a second file."));
     if (source.members.empty() && source.configurations.size() == 1)
-        gathered.notes << ImportText::tr("A patroni.yml knows one member: for the others give what `patronictl list` "
-                                         "prints as a second file, or the patroni.yml of each.");
+        gathered.notes << ImportText::tr(
+            "A patroni.yml describes only one member. To import the others, add the output of `patronictl list` as a "
+            "second file, or add each member's patroni.yml.");
     placeVoters(voters, gathered);
-    gathered.notes << ImportText::tr(
-        "SSH uses the addresses of the members; set the user and, where it is another one, each address.");
-    gathered.notes << ImportText::tr("Patroni does not know databases and load balancers: fill in postgres.databases, "
-                                     "and give a host the role haproxy.");
+    gathered.notes << ImportText::tr("The members' addresses are also used for SSH. Set the SSH user, and change the "
+                                     "address of any host that uses a different one for SSH.");
+    gathered.notes << ImportText::tr("A Patroni configuration does not include databases or load balancers. Fill in "
+                                     "postgres.databases and assign the haproxy role to a host.");
     noteMissingBackups(gathered);
     gathered.notes << faults.notes() << gathered.secrets.notes();
-    return ImportText::tr("a configuration of Patroni");
+    return ImportText::tr("a Patroni configuration");
 }
 
 } // namespace howdah::importing

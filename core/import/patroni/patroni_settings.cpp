@@ -96,8 +96,8 @@ void takePatroniServer(const ValueReader &postgresql, Gathered &gathered)
         postgresql.mark(word("bin_dir"));
     postgres.version = versionIn(programs) != 0 ? versionIn(programs) : versionIn(data);
     if (postgres.version != 0)
-        gathered.notes << ImportText::tr("PostgreSQL %1 was found in the paths. Where the hosts' Debian has another "
-                                         "version, set packages.source to pgdg.")
+        gathered.notes << ImportText::tr("PostgreSQL %1 was detected from the paths. If the hosts' distribution ships "
+                                         "a different version, set packages.source to pgdg.")
                               .arg(postgres.version);
 }
 
@@ -197,8 +197,8 @@ void takePatroniSettings(const ValueReader &configuration, const ValueReader &sh
     // The parameter ssl may be set in a file that was not given.
     if (!requiresTls(rules) && !postgresBool(project.postgres.parameters.value(word("ssl"))).value_or(false)) {
         project.security.plainClients = true;
-        gathered.notes << ImportText::tr(
-            "PostgreSQL had no TLS: the new cluster has, and takes clients without it, too (security.plain_clients).");
+        gathered.notes << ImportText::tr("The source server did not use TLS. The new cluster uses TLS but also accepts "
+                                         "unencrypted client connections (security.plain_clients).");
     }
     takeClientRules(rules, gathered);
     if (const std::optional<ValueReader> watchdog = configuration.map(word("watchdog")))

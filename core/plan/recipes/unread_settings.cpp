@@ -24,8 +24,8 @@ void UnreadSettings::expect(StepBuilder &step, bool changes)
 {
     if (runs_ && changes && !any_)
         step.add(Act::always(
-            (what_ == Of::Settings ? PlanText::tr("Note that %1 has yet to read its settings")
-                                   : PlanText::tr("Note that %1 has yet to start with its new program"))
+            (what_ == Of::Settings ? PlanText::tr("Mark the configuration of %1 as not yet loaded")
+                                   : PlanText::tr("Mark %1 as needing a restart for its new binary"))
                 .arg(unit_),
             {writeFilesCommand({{markOf(unit_, what_), Secret(QByteArray("its settings were changed\n"))}})}));
     any_ = any_ || changes;
@@ -34,8 +34,8 @@ void UnreadSettings::expect(StepBuilder &step, bool changes)
 void UnreadSettings::settle(StepBuilder &step) const
 {
     if ((runs_ && any_) || marked_)
-        step.follow((what_ == Of::Settings ? PlanText::tr("Note that %1 has read its settings")
-                                           : PlanText::tr("Note that %1 runs its new program"))
+        step.follow((what_ == Of::Settings ? PlanText::tr("Mark the configuration of %1 as loaded")
+                                           : PlanText::tr("Mark %1 as running its new binary"))
                         .arg(unit_),
                     Command::program({QStringLiteral("rm"), QStringLiteral("-f"), markOf(unit_, what_)}));
 }

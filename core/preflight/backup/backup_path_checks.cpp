@@ -22,24 +22,24 @@ void fact_check::backupPath(const PreflightInput &input, PreflightItems &items)
             continue;
         if (mount == nullptr)
             items.notChecked(host->name, "backup-path",
-                             PreflightText::tr("the host does not tell on which filesystem %1 lies").arg(backup.path));
+                             PreflightText::tr("could not determine which file system contains %1").arg(backup.path));
         else if (mount->options.split(QLatin1Char(',')).contains(QStringLiteral("ro")))
-            items.problem(
-                host->name, "backup-path",
-                PreflightText::tr("%1 lies on %2, which is mounted read-only").arg(backup.path, mount->target),
-                PreflightText::tr("mount it read-write for every PostgreSQL host"));
+            items.problem(host->name, "backup-path",
+                          PreflightText::tr("%1 is on %2, which is mounted read-only").arg(backup.path, mount->target),
+                          PreflightText::tr("mount it read-write on every PostgreSQL host"));
         else if (members.size() > 1 && !isShared(*mount))
-            items.warning(
-                host->name, "backup-path",
-                PreflightText::tr("%1 lies on the host's own %2 (%3): a backup made here is not seen by the other "
-                                  "members, and dies with the host")
-                    .arg(backup.path, mount->target, mount->type),
-                PreflightText::tr("mount the same network filesystem there on every PostgreSQL host, or use S3"));
+            items.warning(host->name, "backup-path",
+                          PreflightText::tr("%1 is on the local file system %2 (%3): other members cannot read backups "
+                                            "taken here, and losing the host loses its backups")
+                              .arg(backup.path, mount->target, mount->type),
+                          PreflightText::tr(
+                              "mount the same network file system at that path on every PostgreSQL host, or use S3"));
         else
-            items.ok(host->name, "backup-path",
-                     directory.kind == FileKind::Absent
-                         ? PreflightText::tr("%1 will be made on %2 (%3)").arg(backup.path, mount->target, mount->type)
-                         : PreflightText::tr("%1 is there, on %2 (%3)").arg(backup.path, mount->target, mount->type));
+            items.ok(
+                host->name, "backup-path",
+                directory.kind == FileKind::Absent
+                    ? PreflightText::tr("%1 will be created on %2 (%3)").arg(backup.path, mount->target, mount->type)
+                    : PreflightText::tr("%1 exists on %2 (%3)").arg(backup.path, mount->target, mount->type));
     }
 }
 

@@ -29,15 +29,14 @@ BucketFault regionFault(const HttpAnswer &answer, const S3Settings &s3)
     const QString region = otherRegion(answer);
     const QString endpoint = element(answer, "Endpoint");
     if (region.isEmpty() || region == s3.region)
-        return {PreflightText::tr("bucket %1 is not served at %2%3")
+        return {PreflightText::tr("bucket %1 is not available at %2%3")
                     .arg(s3.bucket, s3.endpoint,
-                         endpoint.isEmpty() ? QString() : PreflightText::tr(", but at %1").arg(endpoint)),
-                PreflightText::tr("set backup.s3.endpoint and backup.s3.region to those of the bucket")};
-    return {PreflightText::tr("bucket %1 is in region %2, not in %3").arg(s3.bucket, region, s3.region),
+                         endpoint.isEmpty() ? QString() : PreflightText::tr("; its endpoint is %1").arg(endpoint)),
+                PreflightText::tr("set backup.s3.endpoint and backup.s3.region to the bucket's endpoint and region")};
+    return {PreflightText::tr("bucket %1 is in region %2, not %3").arg(s3.bucket, region, s3.region),
             PreflightText::tr("set backup.s3.region to %1%2")
-                .arg(region, s3.endpoint.contains(s3.region)
-                                 ? PreflightText::tr(", and the endpoint to that of this region")
-                                 : QString())};
+                .arg(region, s3.endpoint.contains(s3.region) ? PreflightText::tr(", and use that region's endpoint")
+                                                             : QString())};
 }
 
 BucketFault clockFault(const HttpAnswer &answer, const QString &host)
@@ -56,22 +55,22 @@ BucketFault clockFault(const HttpAnswer &answer, const QString &host)
         apart = PreflightText::tr(" (%1 min %2)")
                     .arg(std::llabs(theirs.secsTo(ours)) / 60)
                     .arg(ours < theirs ? PreflightText::tr("behind") : PreflightText::tr("ahead"));
-    return {PreflightText::tr("the clock of %1 is too far from the S3 server's%2").arg(host, apart),
-            PreflightText::tr("set the clock, and let a time service keep it (os.time_sync)")};
+    return {PreflightText::tr("the clock on %1 differs too much from the S3 server's clock%2").arg(host, apart),
+            PreflightText::tr("correct the clock and enable time synchronization (os.time_sync)")};
 }
 
 /// The message names the missing permission, which may be one of KMS.
 BucketFault accessFault(const HttpAnswer &answer, const S3Settings &s3)
 {
     const QString message = element(answer, "Message").left(500);
-    QString what = PreflightText::tr("the keys are valid, and may not do this in bucket %1").arg(s3.bucket);
+    QString what = PreflightText::tr("the credentials are valid, but access to bucket %1 was denied").arg(s3.bucket);
     if (!message.isEmpty())
         what += QStringLiteral(": ") + message;
     if (message.contains(QLatin1String("kms"), Qt::CaseInsensitive))
         return {what, PreflightText::tr(
                           "the bucket is encrypted with KMS: allow kms:GenerateDataKey and kms:Decrypt on its key")};
-    return {what, PreflightText::tr("its policy must allow s3:PutObject, s3:GetObject and s3:DeleteObject below "
-                                    "the path, and s3:ListBucket on the bucket")};
+    return {what, PreflightText::tr("the access policy must allow s3:PutObject, s3:GetObject and s3:DeleteObject under "
+                                    "the backup path, and s3:ListBucket on the bucket")};
 }
 
 std::optional<BucketFault> namedFault(const QString &code, const HttpAnswer &answer, const S3Settings &s3,
@@ -81,27 +80,28 @@ std::optional<BucketFault> namedFault(const QString &code, const HttpAnswer &ans
         return clockFault(answer, host);
     if (code == QLatin1String("InvalidAccessKeyId"))
         return BucketFault{
-            PreflightText::tr("the S3 server does not know the access key"),
+            PreflightText::tr("the S3 server does not recognize the access key"),
             PreflightText::tr(
-                "correct backup/s3-key in the secret store; was the key deleted, or is it of another provider?")};
+                "correct the secret backup/s3-key; the key may have been deleted or may belong to another provider")};
     if (code == QLatin1String("SignatureDoesNotMatch"))
-        return BucketFault{PreflightText::tr("the secret key is not the one of the access key"),
-                           PreflightText::tr("correct backup/s3-key-secret in the secret store")};
+        return BucketFault{PreflightText::tr("the secret key does not match the access key"),
+                           PreflightText::tr("correct the secret backup/s3-key-secret")};
     if (code == QLatin1String("ExpiredToken") || code == QLatin1String("InvalidToken"))
-        return BucketFault{PreflightText::tr("the keys are temporary ones (%1)").arg(code),
-                           PreflightText::tr("backups need keys that last, or backup.s3.credentials: instance-role")};
+        return BucketFault{
+            PreflightText::tr("the S3 credentials are temporary (%1)").arg(code),
+            PreflightText::tr("use long-term access keys, or set backup.s3.credentials to instance-role")};
     if (code == QLatin1String("NoSuchBucket"))
-        return BucketFault{PreflightText::tr("there is no bucket %1 at %2").arg(s3.bucket, s3.endpoint),
-                           PreflightText::tr("create it (Howdah does not), or correct backup.s3.bucket; with an own S3 "
-                                             "server, is uri_style: path meant?")};
+        return BucketFault{PreflightText::tr("bucket %1 does not exist at %2").arg(s3.bucket, s3.endpoint),
+                           PreflightText::tr("create the bucket (Howdah does not create buckets) or correct "
+                                             "backup.s3.bucket; a self-hosted S3 server may need uri_style: path")};
     if (code == QLatin1String("AccessDenied") || code == QLatin1String("AllAccessDisabled"))
         return accessFault(answer, s3);
     if (code == QLatin1String("AuthorizationHeaderMalformed") || code == QLatin1String("PermanentRedirect")
         || code == QLatin1String("TemporaryRedirect") || code == QLatin1String("IllegalLocationConstraintException"))
         return regionFault(answer, s3);
     if (code == QLatin1String("QuotaExceeded") || code == QLatin1String("XMinioStorageFull") || answer.status == 507)
-        return BucketFault{PreflightText::tr("the S3 server has no room left (%1)").arg(code),
-                           PreflightText::tr("make room there, or raise the bucket's quota")};
+        return BucketFault{PreflightText::tr("the S3 server is out of space (%1)").arg(code),
+                           PreflightText::tr("free up space on the server, or raise the bucket's quota")};
     return std::nullopt;
 }
 
@@ -118,12 +118,13 @@ std::optional<BucketFault> faultOf(const HttpAnswer &answer, const S3Settings &s
         return regionFault(answer, s3);
     if (code.isEmpty())
         return BucketFault{
-            PreflightText::tr("%1 answers with HTTP %2 and does not speak S3").arg(s3.endpoint).arg(answer.status),
-            PreflightText::tr("is it the endpoint of the S3 API (not of a console or a proxy), and is its port %1?")
+            PreflightText::tr("%1 returned HTTP %2, which is not an S3 response").arg(s3.endpoint).arg(answer.status),
+            PreflightText::tr(
+                "check that the endpoint is the S3 API (not a console or a proxy) and that its port is %1")
                 .arg(s3.port)};
     return BucketFault{
-        PreflightText::tr("the S3 server refuses with %1: %2").arg(code, element(answer, "Message").left(200)),
-        answer.status >= 500 ? PreflightText::tr("the server itself has a fault; check again later") : QString()};
+        PreflightText::tr("the S3 server returned error %1: %2").arg(code, element(answer, "Message").left(200)),
+        answer.status >= 500 ? PreflightText::tr("this is a server-side error; try again later") : QString()};
 }
 
 BucketFault connectionFault(const QString &said, const S3Settings &s3, const QString &host)
@@ -134,50 +135,50 @@ BucketFault connectionFault(const QString &said, const S3Settings &s3, const QSt
     const QString server = s3.uriStyle == S3UriStyle::Host ? s3.bucket + QLatin1Char('.') + s3.endpoint : s3.endpoint;
     const QString where = QStringLiteral("%1:%2").arg(server).arg(s3.port);
     if (contains("certificate.*(has )?expired|certificate is not yet valid"))
-        return {PreflightText::tr("the certificate of %1 has expired, or the clock of %2 is wrong").arg(where, host),
-                PreflightText::tr("renew the certificate; compare the clocks")};
+        return {PreflightText::tr("the certificate of %1 has expired, or the clock on %2 is wrong").arg(where, host),
+                PreflightText::tr("renew the certificate, or correct the clock")};
     if (contains(
             "hostname mismatch|no alternative certificate|does not match target|not valid for|ip address mismatch"))
         return {
-            PreflightText::tr("the certificate of %1 is for another name").arg(where),
+            PreflightText::tr("the certificate of %1 does not match the host name").arg(where),
             s3.uriStyle == S3UriStyle::Host
                 ? PreflightText::tr("set backup.s3.uri_style to path, or use a certificate for *.%1").arg(s3.endpoint)
-                : PreflightText::tr("set backup.s3.endpoint to the name that stands in the certificate")};
+                : PreflightText::tr("set backup.s3.endpoint to the host name in the certificate")};
     if (contains("self.signed certificate|unable to get (local )?issuer|unable to verify the first|unknown "
                  "ca|certificate verify failed")
         || (contains("error setting certificate") && !contains("/dev/fd/3"))) // curl, of a host without any authority
-        return {
-            PreflightText::tr("%1 does not trust the certificate of %2").arg(host, where),
-            s3.caFile.isEmpty() ? PreflightText::tr(
-                "set backup.s3.ca_file to the certificate of its authority; is ca-certificates installed on the host?")
-                                : PreflightText::tr("%1 is not the authority that issued it").arg(s3.caFile)};
+        return {PreflightText::tr("%1 does not trust the certificate of %2").arg(host, where),
+                s3.caFile.isEmpty()
+                    ? PreflightText::tr("set backup.s3.ca_file to the issuing CA's certificate, or check that "
+                                        "ca-certificates is installed on the host")
+                    : PreflightText::tr("the certificate was not issued by the CA in %1").arg(s3.caFile)};
     if (contains("error setting certificate|error adding trust anchors|no start line|not enough data|cadata|loading "
                  "CAfile|error loading|X509_load_cert"))
-        return {PreflightText::tr("the authority's certificate in %1 cannot be used").arg(s3.caFile),
-                PreflightText::tr("it must be a PEM file: -----BEGIN CERTIFICATE-----")};
+        return {PreflightText::tr("could not load the CA certificate in %1").arg(s3.caFile),
+                PreflightText::tr("use a PEM file (-----BEGIN CERTIFICATE-----)")};
     if (contains("could not resolve|not known|name resolution|no address associated|getaddrinfo|bio_lookup"))
-        return {PreflightText::tr("%1 does not know the name %2").arg(host, server),
-                s3.uriStyle == S3UriStyle::Host ? PreflightText::tr(
-                    "correct backup.s3.endpoint, or set backup.s3.uri_style to path if the server has "
-                    "no names for buckets; else mend the host's DNS")
-                                                : PreflightText::tr("correct backup.s3.endpoint, or the host's DNS")};
+        return {PreflightText::tr("%1 could not resolve the host name %2").arg(host, server),
+                s3.uriStyle == S3UriStyle::Host
+                    ? PreflightText::tr("correct backup.s3.endpoint or the host's DNS configuration; if the server has "
+                                        "no per-bucket host names, set backup.s3.uri_style to path")
+                    : PreflightText::tr("correct backup.s3.endpoint or the host's DNS configuration")};
     if (contains("timed out|timeout"))
-        return {
-            PreflightText::tr("%1 gives no answer to %2").arg(where, host),
-            PreflightText::tr("allow TCP %1 from the PostgreSQL hosts to it; backups do not use a proxy").arg(s3.port)};
+        return {PreflightText::tr("the connection from %2 to %1 timed out").arg(where, host),
+                PreflightText::tr(
+                    "allow TCP port %1 from the PostgreSQL hosts to the S3 server; backups do not use a proxy")
+                    .arg(s3.port)};
     if (contains("refused|errno=111"))
-        return {PreflightText::tr("%1 refuses the connection").arg(where),
-                PreflightText::tr("does the S3 server run, and is its port %1?").arg(s3.port)};
+        return {PreflightText::tr("%1 refused the connection").arg(where),
+                PreflightText::tr("check that the S3 server is running and listening on port %1").arg(s3.port)};
     if (contains("no route|unreachable"))
         return {PreflightText::tr("%1 has no route to %2").arg(host, where),
-                PreflightText::tr("the PostgreSQL hosts must reach the S3 server")};
+                PreflightText::tr("make the S3 server reachable from the PostgreSQL hosts")};
     if (contains("wrong version number|record layer|unknown protocol|packet length too long|http request"))
-        return {PreflightText::tr("%1 does not speak TLS").arg(where),
+        return {PreflightText::tr("%1 does not accept TLS connections").arg(where),
                 PreflightText::tr("backups always use TLS: set backup.s3.port to the server's TLS port")};
-    return {
-        PreflightText::tr("%1 cannot talk to %2: %3")
-            .arg(host, where, said.isEmpty() ? PreflightText::tr("no reason was given") : said.simplified().right(200)),
-        {}};
+    return {PreflightText::tr("%1 could not communicate with %2: %3")
+                .arg(host, where, said.isEmpty() ? PreflightText::tr("unknown error") : said.simplified().right(200)),
+            {}};
 }
 
 } // namespace howdah

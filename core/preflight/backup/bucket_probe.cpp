@@ -98,8 +98,8 @@ private:
         }
         if (output->status == noSender)
             return tl::unexpected(NoAnswer{Verdict::NotChecked,
-                                           {PreflightText::tr("%1 has neither curl nor python3 nor openssl to ask the "
-                                                              "bucket with; making the stanza will prove it")
+                                           {PreflightText::tr("%1 has no curl, python3 or openssl to test the bucket "
+                                                              "with; access is verified when the stanza is created")
                                                 .arg(facts_.host),
                                             {}}});
         QString said = QString::fromUtf8(output->err).trimmed();
@@ -136,20 +136,23 @@ void judgeVersions(Probe &probe, const HttpAnswer &put, const QString &host, con
     if (version.isEmpty() || version == "null") {
         items.warning(
             host, "bucket",
-            PreflightText::tr("bucket %1 keeps no versions: whoever takes over a member can remove every backup")
+            PreflightText::tr(
+                "versioning is disabled on bucket %1: an attacker who compromises a member can delete all backups")
                 .arg(s3.bucket),
-            PreflightText::tr("switch on its versions; the manual's page Backups has rights for the key"));
+            PreflightText::tr(
+                "enable versioning on the bucket; see the manual for the permissions that the access key needs"));
         return;
     }
     if (const auto ended = probe.removeVersion(version))
-        items.warning(host, "bucket",
-                      PreflightText::tr(
-                          "the key may end versions of bucket %1: whoever takes over a member can remove every backup")
-                          .arg(s3.bucket),
-                      PreflightText::tr("take s3:DeleteObjectVersion from the key; pgBackRest does not need it"));
+        items.warning(
+            host, "bucket",
+            PreflightText::tr("the access key can delete object versions in bucket %1: an attacker who compromises a "
+                              "member can delete all backups")
+                .arg(s3.bucket),
+            PreflightText::tr("revoke s3:DeleteObjectVersion from the access key; pgBackRest does not need it"));
     else if (ended.error().verdict == Verdict::Problem)
         items.ok(host, "bucket",
-                 PreflightText::tr("what is removed from bucket %1 stays there as a version that the key cannot end")
+                 PreflightText::tr("bucket %1 keeps deleted objects as versions, which the access key cannot delete")
                      .arg(s3.bucket));
 }
 
@@ -170,17 +173,18 @@ void carryOut(Probe &probe, const QString &host, const S3Settings &s3, Preflight
     else if (!got->body.contains(probe.content()))
         failed(PreflightText::tr("reading from bucket %1").arg(s3.bucket),
                {Verdict::Problem,
-                {PreflightText::tr("what was just written is read back differently"),
-                 PreflightText::tr("is it one store, and does no cache stand before it?")}});
+                {PreflightText::tr("the test object differs from the data that was written"),
+                 PreflightText::tr("check that the endpoint is a single object store with no cache in front of it")}});
     if (const auto listed = probe.list(); !listed)
         failed(PreflightText::tr("listing bucket %1").arg(s3.bucket), listed.error());
     if (const auto removed = probe.remove(); !removed)
-        failed(PreflightText::tr("deleting %1 from bucket %2, where it remains").arg(probe.key(), s3.bucket),
+        failed(PreflightText::tr("deleting %1 from bucket %2 (the object was left behind)").arg(probe.key(), s3.bucket),
                removed.error());
     if (!whole)
         return;
-    items.ok(host, "bucket",
-             PreflightText::tr("writes, reads, lists and deletes in bucket %1 at %2").arg(s3.bucket, s3.endpoint));
+    items.ok(
+        host, "bucket",
+        PreflightText::tr("can write, read, list and delete objects in bucket %1 at %2").arg(s3.bucket, s3.endpoint));
     judgeVersions(probe, *put, host, s3, items);
 }
 
@@ -196,13 +200,15 @@ std::vector<PreflightItem> probeBucket(const Project &project, const HostFacts &
     if (s3.credentials == S3Credentials::InstanceRole) {
         items.notChecked(
             facts.host, "bucket",
-            PreflightText::tr("bucket %1 is used with the instance's own role; making the stanza will prove it")
+            PreflightText::tr(
+                "bucket %1 is accessed with the instance role; access is verified when the stanza is created")
                 .arg(s3.bucket));
     } else if (inputs.secrets.value(QLatin1String(secret_name::s3Key)).isEmpty()
                || inputs.secrets.value(QLatin1String(secret_name::s3KeySecret)).isEmpty()) {
-        items.notChecked(facts.host, "bucket",
-                         PreflightText::tr("the keys of bucket %1 are not in the secret store").arg(s3.bucket),
-                         PreflightText::tr("put backup/s3-key and backup/s3-key-secret there (--secrets FILE)"));
+        items.notChecked(
+            facts.host, "bucket",
+            PreflightText::tr("the access keys for bucket %1 are not in the secret store").arg(s3.bucket),
+            PreflightText::tr("add backup/s3-key and backup/s3-key-secret to the secret store (--secrets FILE)"));
     } else {
         Probe probe(project, facts, inputs, transport, std::move(stop));
         carryOut(probe, facts.host, s3, items);
@@ -230,7 +236,7 @@ std::vector<PreflightItem> probeLifecycle(const Project &project, const HostFact
     if (const int status = rules.error().status; status != 404 && status != 501)
         items.notChecked(
             facts.host, "bucket",
-            PreflightText::tr("the lifecycle rules of bucket %1 cannot be read").arg(project.backup.s3.bucket),
+            PreflightText::tr("could not read the lifecycle rules of bucket %1").arg(project.backup.s3.bucket),
             PreflightText::tr("grant s3:GetLifecycleConfiguration to the key, or verify that no rule deletes current "
                               "objects in %1")
                 .arg(project.backup.path));

@@ -16,9 +16,9 @@ QString typed(const FirewallFact &firewall, const QString &cluster, const std::v
     QStringList commands = openingCommands(firewall, cluster, rules);
     const qsizetype all = commands.size();
     if (all > mostCommands)
-        commands = commands.mid(0, mostCommands) << PreflightText::tr("… (%1 in all)").arg(all);
+        commands = commands.mid(0, mostCommands) << PreflightText::tr("… (%1 in total)").arg(all);
     const QString keep = firewall.kind == FirewallKind::Nftables
-                             ? PreflightText::tr("; and the same into the file that is loaded when the host starts")
+                             ? PreflightText::tr("; also add these rules to the file that is loaded at boot")
                          : firewall.kind == FirewallKind::Iptables ? QStringLiteral("; netfilter-persistent save")
                                                                    : QString();
     return commands.join(QStringLiteral("; ")) + keep;
@@ -27,10 +27,10 @@ QString typed(const FirewallFact &firewall, const QString &cluster, const std::v
 QString why(const FirewallFact &firewall, FirewallSetting setting)
 {
     if (setting == FirewallSetting::Leave)
-        return PreflightText::tr("security.firewall is leave");
+        return PreflightText::tr("security.firewall is set to leave");
     return firewall.kind == FirewallKind::Iptables
-               ? PreflightText::tr("its rules belong to iptables, and Howdah does not write among them")
-               : PreflightText::tr("nothing known loads its rules when the host starts (nftables.service does not)");
+               ? PreflightText::tr("its rules are managed by iptables, which Howdah does not modify")
+               : PreflightText::tr("neither nftables.service nor another known service loads its rules at boot");
 }
 
 /// What Howdah leaves alone, it cannot judge: another rule may let them in. Those among the hosts are tried, clients are not.
@@ -39,19 +39,21 @@ void checkClosed(const Project &project, const HostFacts &facts, const FirewallF
 {
     const std::vector<FirewallRule> missing = withoutRule(firewall, needed);
     if (missing.empty()) {
-        items.ok(facts.host, "firewall", PreflightText::tr("%1 lets in who must come in").arg(name(firewall)));
+        items.ok(facts.host, "firewall", PreflightText::tr("%1 allows all required connections").arg(name(firewall)));
         return;
     }
     const bool isManaged = project.security.firewall == FirewallSetting::Open && canBeOpened(firewall, facts);
     if (isManaged)
-        items.ok(facts.host, "firewall",
-                 PreflightText::tr("%1 is active; the deployment lets in %2").arg(name(firewall), describe(missing)));
-    else
-        items.warning(
+        items.ok(
             facts.host, "firewall",
-            PreflightText::tr("%1 is active and is left as it is, because %2; no rule of this cluster lets in %3")
-                .arg(name(firewall), why(firewall, project.security.firewall), describe(missing)),
-            PreflightText::tr("unless other rules let them in: %1").arg(typed(firewall, project.cluster, missing)));
+            PreflightText::tr("%1 is active; the deployment will allow %2").arg(name(firewall), describe(missing)));
+    else
+        items.warning(facts.host, "firewall",
+                      PreflightText::tr(
+                          "%1 is active and will not be changed, because %2; this cluster has no rule that allows %3")
+                          .arg(name(firewall), why(firewall, project.security.firewall), describe(missing)),
+                      PreflightText::tr("unless other rules allow these connections, run: %1")
+                          .arg(typed(firewall, project.cluster, missing)));
 }
 
 } // namespace

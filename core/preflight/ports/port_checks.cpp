@@ -33,13 +33,14 @@ void checkHost(const Project &project, const Host &host, const HostFacts &facts,
             if (isPlannersOwn(port, project, facts))
                 break;
             const QString process = listenerAt(port, facts)->process;
-            items.problem(host.name, "ports",
-                          PreflightText::tr("port %1 (%2) is taken by %3")
-                              .arg(port.port)
-                              .arg(name(port.user), process.isEmpty() ? PreflightText::tr("another process") : process),
-                          PreflightText::tr("stop it (ss -ltnp 'sport = :%1' shows it), or set %2 to another port")
-                              .arg(port.port)
-                              .arg(QLatin1String(servicePort(port.user).field)));
+            items.problem(
+                host.name, "ports",
+                PreflightText::tr("port %1 (%2) is in use by %3")
+                    .arg(port.port)
+                    .arg(name(port.user), process.isEmpty() ? PreflightText::tr("another process") : process),
+                PreflightText::tr("stop the process (find it with ss -ltnp 'sport = :%1'), or set %2 to another port")
+                    .arg(port.port)
+                    .arg(QLatin1String(servicePort(port.user).field)));
             break;
         }
         }
@@ -48,7 +49,7 @@ void checkHost(const Project &project, const Host &host, const HostFacts &facts,
     if (!free.isEmpty())
         parts << PreflightText::tr("%1 free").arg(free.join(QStringLiteral(", ")));
     if (!ours.isEmpty())
-        parts << PreflightText::tr("%1 served by this cluster").arg(ours.join(QStringLiteral(", ")));
+        parts << PreflightText::tr("%1 in use by this cluster").arg(ours.join(QStringLiteral(", ")));
     if (!parts.isEmpty())
         items.ok(host.name, "ports", parts.join(QStringLiteral("; ")));
 }

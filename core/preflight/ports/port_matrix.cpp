@@ -47,7 +47,8 @@ QString obstacle(const PortProbe &probe, const Doors &doors)
     if (doors.failed.contains(probe.to))
         return doors.failed.value(probe.to);
     const QString why = doors.closed.value(probe.to).value(probe.port);
-    return why.isEmpty() ? QString() : PreflightText::tr("the port could not be opened there (%1)").arg(why);
+    return why.isEmpty() ? QString()
+                         : PreflightText::tr("could not open a test listener on the target host (%1)").arg(why);
 }
 
 auto placeOf(const PortProbe &probe, const PortPlan &plan)
@@ -58,7 +59,7 @@ auto placeOf(const PortProbe &probe, const PortPlan &plan)
 std::vector<PortResult> runProbes(const std::vector<PortProbe> &probes, Transport *transport,
                                   const std::stop_token &stop)
 {
-    QString why = PreflightText::tr("there is no connection to the host");
+    QString why = PreflightText::tr("not connected to the host");
     if (transport != nullptr) {
         const Result<CommandOutput> output = transport->run(probeCommand(probes), stop);
         if (output)

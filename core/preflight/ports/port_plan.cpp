@@ -95,7 +95,8 @@ PortResult judgeProbe(const PortProbe &probe, int status, const QString &said)
     if (contains("not known") || contains("name resolution") || contains("no address associated"))
         return {probe, Reach::NoName, {}};
     return {probe, Reach::NotTried,
-            said.isEmpty() ? PreflightText::tr("the attempt ended with status %1").arg(status) : said.right(200)};
+            said.isEmpty() ? PreflightText::tr("the connection test exited with code %1").arg(status)
+                           : said.right(200)};
 }
 
 } // namespace howdah

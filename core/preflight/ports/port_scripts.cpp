@@ -53,7 +53,7 @@ Command endListenerCommand(const QString &token, qint64 process)
     return Command::script(hostScript("stop_listener.sh"), {token, QString::number(process)})
         .as(QString())
         .within(5s)
-        .shownAs(PreflightText::tr("end the listener, process %1").arg(process));
+        .shownAs(PreflightText::tr("stop the test listener (process %1)").arg(process));
 }
 
 Command probeCommand(const std::vector<PortProbe> &probes)
@@ -71,10 +71,9 @@ Command probeCommand(const std::vector<PortProbe> &probes)
 
 std::vector<PortResult> parseProbes(const std::vector<PortProbe> &probes, const CommandOutput &output)
 {
-    const QString why =
-        output.status == 127
-            ? PreflightText::tr("the host has no bash")
-            : PreflightText::tr("no outcome was told (%1)").arg(QString::fromUtf8(output.err.trimmed().right(200)));
+    const QString why = output.status == 127 ? PreflightText::tr("bash is not installed on the host")
+                                             : PreflightText::tr("the connection test returned no result (%1)")
+                                                   .arg(QString::fromUtf8(output.err.trimmed().right(200)));
     std::vector<PortResult> results;
     results.reserve(probes.size());
     for (const PortProbe &probe : probes)

@@ -57,60 +57,67 @@ PreflightItem itemOf(const Project &project, const Group &group)
                               .arg(group.services.join(QStringLiteral(", ")));
     const bool isOutside = group.probe.to.isEmpty();
     const QString allow =
-        isOutside ? PreflightText::tr("allow TCP %1 from %2 to %3")
+        isOutside ? PreflightText::tr("allow TCP port %1 from %2 to %3")
                         .arg(group.ports.join(QStringLiteral(", ")), sourceAddress(project, group), group.probe.address)
-                  : PreflightText::tr("allow TCP %1 from %2 on %3")
+                  : PreflightText::tr("allow TCP port %1 from %2 on %3")
                         .arg(group.ports.join(QStringLiteral(", ")), sourceAddress(project, group), group.probe.to);
     if (!group.opens.isEmpty()) {
         item.verdict = Verdict::Ok;
-        item.text = PreflightText::tr("%1 is closed on %2 by its %3 now; the deployment opens it")
+        item.text = PreflightText::tr("%1 currently blocks %2 with %3; the deployment will allow the connection")
                         .arg(target(group), ports, group.opens);
         return item;
     }
     switch (group.reach) {
     case Reach::Open:
         item.verdict = Verdict::Ok;
-        item.text = PreflightText::tr("reaches %1 on %2").arg(target(group), group.ports.join(QStringLiteral(", ")));
+        item.text = PreflightText::tr("can reach %1 on %2").arg(target(group), group.ports.join(QStringLiteral(", ")));
         break;
     case Reach::Dropped:
         item.text =
-            PreflightText::tr("%1 gives no answer on %2: packets are dropped on the way").arg(target(group), ports);
+            PreflightText::tr("%1 is not responding on %2: packets are being dropped").arg(target(group), ports);
         item.hint =
             allow
-            + PreflightText::tr(", in its own firewall (nft, ufw, firewalld) and in any between (security groups)");
+            + PreflightText::tr(
+                ", both in the host firewall (nft, ufw, firewalld) and in any network firewall (security groups)");
         break;
     case Reach::Refused:
         item.text = PreflightText::tr("%1 refuses connections on %2").arg(target(group), ports);
         if (isOutside)
-            item.hint = PreflightText::tr("is the endpoint's name and port right, and does the service run?");
+            item.hint = PreflightText::tr("check the endpoint's host name and port, and that the service is running");
         else if (group.probe.token.isEmpty())
-            item.hint = PreflightText::tr("the service runs and does not listen at %1, or a firewall rejects: %2")
-                            .arg(group.probe.address, allow);
+            item.hint =
+                PreflightText::tr(
+                    "the service is running but not listening on %1, or a firewall is rejecting the connection: %2")
+                    .arg(group.probe.address, allow);
         else
-            item.hint = PreflightText::tr("something listened there, so a firewall rejects: %1").arg(allow);
+            item.hint =
+                PreflightText::tr("the port has a listener, so a firewall is rejecting the connection: %1").arg(allow);
         break;
     case Reach::NoRoute:
-        item.text = PreflightText::tr("no route to %1 for %2").arg(target(group), ports);
+        item.text = PreflightText::tr("no route to %1 on %2").arg(target(group), ports);
         item.hint =
-            PreflightText::tr("is that address in a network that %1 can reach? A firewall may answer so too: %2")
+            PreflightText::tr("check that %1 can reach the network of that address; if a firewall is the cause, %2")
                 .arg(group.probe.from, allow);
         break;
     case Reach::NoName:
-        item.text = PreflightText::tr("%1 is not known here").arg(group.probe.address);
-        item.hint = isOutside
-                        ? PreflightText::tr("correct the name, or this host's DNS (/etc/resolv.conf); with an own "
-                                            "S3 server, is uri_style: path meant?")
-                        : PreflightText::tr("set cluster_address of %1 to its address, or make the name known on %2")
-                              .arg(group.probe.to, group.probe.from);
+        item.text = PreflightText::tr("could not resolve the host name %1").arg(group.probe.address);
+        item.hint =
+            isOutside
+                ? PreflightText::tr("correct the name or this host's DNS configuration (/etc/resolv.conf); a "
+                                    "self-hosted S3 server may need uri_style: path")
+                : PreflightText::tr("set cluster_address of %1 to its IP address, or make the name resolvable on %2")
+                      .arg(group.probe.to, group.probe.from);
         break;
     case Reach::Stranger:
-        item.text = PreflightText::tr("what answers at %1 on %2 is not that host").arg(target(group), ports);
-        item.hint = PreflightText::tr("does another machine have the address %1, or does a proxy stand in between?")
-                        .arg(group.probe.address);
+        item.text =
+            PreflightText::tr("connections to %1 on %2 are answered by a different machine").arg(target(group), ports);
+        item.hint =
+            PreflightText::tr("check whether another machine has the address %1 or a proxy intercepts the connection")
+                .arg(group.probe.address);
         break;
     case Reach::NotTried:
         item.verdict = Verdict::NotChecked;
-        item.text = PreflightText::tr("%1 not tried on %2: %3")
+        item.text = PreflightText::tr("the connection to %1 on %2 was not tested: %3")
                         .arg(target(group), group.ports.join(QStringLiteral(", ")), group.detail);
         break;
     }

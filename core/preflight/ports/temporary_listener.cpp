@@ -17,7 +17,8 @@ Result<QMap<int, QString>> TemporaryListener::waitUntilReady(std::chrono::steady
 {
     std::unique_lock lock(mutex_);
     if (!settled_.wait_until(lock, stop, limit, [this] { return outcome_.has_value(); }))
-        return fail(ErrorKind::Timeout, PreflightText::tr("the listener on %1 was not ready in time").arg(host_.name));
+        return fail(ErrorKind::Timeout,
+                    PreflightText::tr("timed out waiting for the test listener on %1").arg(host_.name));
     return *outcome_;
 }
 
@@ -49,11 +50,12 @@ void TemporaryListener::listen(const std::stop_token &stop)
         settle(fail(output.error()));
     else if (output->status == noInterpreter)
         settle(fail(ErrorKind::RemoteExit,
-                    PreflightText::tr("%1 has neither python3 nor perl to open a port with").arg(host_.name)));
+                    PreflightText::tr("%1 needs python3 or perl to open a test listener").arg(host_.name)));
     else
-        settle(fail(ErrorKind::RemoteExit,
-                    PreflightText::tr("the listener on %1 ended with status %2").arg(host_.name).arg(output->status),
-                    {}, QString::fromUtf8(output->err).trimmed().right(200)));
+        settle(
+            fail(ErrorKind::RemoteExit,
+                 PreflightText::tr("the test listener on %1 exited with code %2").arg(host_.name).arg(output->status),
+                 {}, QString::fromUtf8(output->err).trimmed().right(200)));
 }
 
 void TemporaryListener::settle(Result<QMap<int, QString>> outcome)

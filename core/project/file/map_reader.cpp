@@ -24,13 +24,13 @@ QString found(const YamlValue &value)
 
 QString secretText(const QString &where)
 {
-    return ReaderText::tr("\"%1\" is a secret, and secrets do not belong in the project file").arg(where);
+    return ReaderText::tr("\"%1\" is a secret and must not be stored in the project file").arg(where);
 }
 
 QString secretHint()
 {
-    return ReaderText::tr("Remove the line: secrets are kept in the keychain, or in the file that --secrets names. If "
-                          "others have seen this file, change the secret.");
+    return ReaderText::tr("Remove the line. Secrets are stored in the keychain or in the file specified with "
+                          "--secrets. If others have seen this file, change the secret.");
 }
 
 } // namespace
@@ -59,7 +59,7 @@ MapReader::MapReader(const YamlValue &value, QString path, ReadFaults &faults)
 
 void MapReader::text(const QString &key, QString &into)
 {
-    if (const YamlValue *value = takeScalar(key, ReaderText::tr("text"), EmptyText::Valid))
+    if (const YamlValue *value = takeScalar(key, ReaderText::tr("a string"), EmptyText::Valid))
         into = value->text;
 }
 
@@ -90,7 +90,7 @@ void MapReader::integer(const QString &key, int &into)
 
 void MapReader::integer(const QString &key, qint64 &into)
 {
-    const QString expected = ReaderText::tr("a whole number");
+    const QString expected = ReaderText::tr("an integer");
     const YamlValue *value = takeScalar(key, expected);
     if (value == nullptr)
         return;
@@ -113,7 +113,7 @@ void MapReader::texts(const QString &key, QStringList &into)
     }
     into.clear();
     for (const YamlValue &item : value->items) {
-        if (isText(QStringLiteral("%1[%2]").arg(pathOf(key)).arg(into.size()), item, ReaderText::tr("text"),
+        if (isText(QStringLiteral("%1[%2]").arg(pathOf(key)).arg(into.size()), item, ReaderText::tr("a string"),
                    EmptyText::Valid))
             into.append(item.text);
     }
@@ -130,7 +130,8 @@ void MapReader::textMap(const QString &key, QMap<QString, QString> &into)
     }
     into.clear();
     for (const YamlEntry &entry : value->entries) {
-        if (isText(pathOf(key) + QLatin1Char('.') + entry.key, entry.value, ReaderText::tr("text"), EmptyText::Valid))
+        if (isText(pathOf(key) + QLatin1Char('.') + entry.key, entry.value, ReaderText::tr("a string"),
+                   EmptyText::Valid))
             into.insert(entry.key, entry.value.text);
     }
 }
@@ -189,7 +190,7 @@ void MapReader::finish()
         const QString near = nearestWord(entry.key, known_);
         faults_.add(Severity::Problem, unknownKeyRule, where, entry.position,
                     ReaderText::tr("unknown key \"%1\"").arg(where),
-                    near.isEmpty() ? ReaderText::tr("Known here: %1.").arg(known_.join(QStringLiteral(", ")))
+                    near.isEmpty() ? ReaderText::tr("Valid keys here: %1.").arg(known_.join(QStringLiteral(", ")))
                                    : ReaderText::tr("Did you mean \"%1\"?").arg(near));
     }
 }
@@ -203,7 +204,7 @@ std::optional<int> MapReader::formerInteger(const QString &key)
     bool ok = false;
     const int number = value->text.toInt(&ok);
     if (!ok)
-        wrongType(pathOf(key), *value, ReaderText::tr("a whole number"));
+        wrongType(pathOf(key), *value, ReaderText::tr("an integer"));
     return ok ? std::optional(number) : std::nullopt;
 }
 
@@ -224,8 +225,9 @@ const YamlValue *MapReader::take(const QString &key)
     known_.append(key);
     const YamlValue *value = value_.find(key);
     if (value != nullptr && !value->tag.isEmpty() && value->kind != YamlValue::Kind::Text) {
-        wrongValue(pathOf(key), value->position, ReaderText::tr("\"%1\" has the tag %2").arg(pathOf(key), value->tag),
-                   ReaderText::tr("Tags are not supported; remove it."));
+        wrongValue(pathOf(key), value->position,
+                   ReaderText::tr("\"%1\" has the YAML tag %2").arg(pathOf(key), value->tag),
+                   ReaderText::tr("YAML tags are not supported; remove the tag."));
         return nullptr;
     }
     return value;
@@ -252,10 +254,11 @@ void MapReader::wrongType(const QString &where, const YamlValue &value, const QS
 {
     QString hint;
     if (value.kind == YamlValue::Kind::Null)
-        hint = empty == EmptyText::Valid ? ReaderText::tr("Remove the line for the default, or write \"\" for none.")
-                                         : ReaderText::tr("Write a value, or remove the line for the default.");
-    wrongValue(where, value.position,
-               ReaderText::tr("\"%1\" must be %2, and %3 was found").arg(where, expected, found(value)), hint);
+        hint = empty == EmptyText::Valid
+                   ? ReaderText::tr("Remove the line to use the default, or write \"\" for an empty value.")
+                   : ReaderText::tr("Specify a value, or remove the line to use the default.");
+    wrongValue(where, value.position, ReaderText::tr("\"%1\" must be %2; found %3").arg(where, expected, found(value)),
+               hint);
 }
 
 bool MapReader::isText(const QString &where, const YamlValue &value, const QString &expected, EmptyText empty)
@@ -265,13 +268,13 @@ bool MapReader::isText(const QString &where, const YamlValue &value, const QStri
         return false;
     }
     if (!value.tag.isEmpty()) {
-        wrongValue(where, value.position, ReaderText::tr("\"%1\" has the tag %2").arg(where, value.tag),
-                   ReaderText::tr("Tags are not supported; remove it."));
+        wrongValue(where, value.position, ReaderText::tr("\"%1\" has the YAML tag %2").arg(where, value.tag),
+                   ReaderText::tr("YAML tags are not supported; remove the tag."));
         return false;
     }
     if (value.text.contains(QLatin1String("PRIVATE KEY-----"))) {
         wrongValue(where, value.position, secretText(where),
-                   ReaderText::tr("Name the file of the private key instead."));
+                   ReaderText::tr("Specify the path of the private key file instead."));
         return false;
     }
     if (value.isPlain && !value.text.isEmpty() && QStringLiteral("“”„‘’‚«»‹›").contains(value.text.front()))
@@ -286,7 +289,7 @@ void MapReader::unknownChoice(const QString &key, const YamlValue &value, const 
 {
     const QString near = nearestWord(value.text, known);
     wrongValue(pathOf(key), value.position,
-               ReaderText::tr("\"%1\" must be one of %2, and %3 was found")
+               ReaderText::tr("\"%1\" must be one of %2; found %3")
                    .arg(pathOf(key), known.join(QStringLiteral(", ")), found(value)),
                near.isEmpty() ? QString() : ReaderText::tr("Did you mean \"%1\"?").arg(near));
 }

@@ -18,9 +18,9 @@ const auto formatKey = QStringLiteral("howdah");
 
 tl::unexpected<Error> notAProject(const QString &fileName, YamlPosition position, const QString &what)
 {
-    return fail(errorAt(
-        fileName, position, what,
-        ReaderText::tr("A project file begins with \"howdah: %1\"; `howdahctl new` writes one.").arg(projectFormat)));
+    return fail(errorAt(fileName, position, what,
+                        ReaderText::tr("A project file begins with \"howdah: %1\". Create one with `howdahctl new`.")
+                            .arg(projectFormat)));
 }
 
 Result<int> formatOf(const YamlValue &document, const QString &fileName)
@@ -28,14 +28,15 @@ Result<int> formatOf(const YamlValue &document, const QString &fileName)
     if (document.kind == YamlValue::Kind::Null)
         return notAProject(fileName, {}, ReaderText::tr("the file is empty"));
     if (document.kind != YamlValue::Kind::Map)
-        return notAProject(fileName, document.position, ReaderText::tr("the file is not a map of settings"));
+        return notAProject(fileName, document.position, ReaderText::tr("the file is not a YAML map of settings"));
     const YamlValue *format = document.find(formatKey);
     if (format == nullptr)
         return notAProject(fileName, document.position, ReaderText::tr("the key \"howdah\" is missing"));
     bool ok = false;
     const int number = format->text.toInt(&ok, 10);
     if (!ok || number < 1)
-        return notAProject(fileName, format->position, ReaderText::tr("\"howdah\" must be the number of the format"));
+        return notAProject(fileName, format->position,
+                           ReaderText::tr("\"howdah\" must be the file format version number"));
     return number;
 }
 
@@ -71,11 +72,12 @@ Result<ProjectReading> readProjectText(const QByteArray &text, const QString &fi
     switch (*format) {
     case 1: return readProjectV1(*document, fileName);
     default:
-        return fail(errorAt(fileName, document->find(formatKey)->position,
-                            ReaderText::tr("the file has format %1, and this Howdah reads formats up to %2")
-                                .arg(*format)
-                                .arg(projectFormat),
-                            ReaderText::tr("Open it with a newer Howdah.")));
+        return fail(
+            errorAt(fileName, document->find(formatKey)->position,
+                    ReaderText::tr("the file has format version %1, but this version of Howdah supports only up to %2")
+                        .arg(*format)
+                        .arg(projectFormat),
+                    ReaderText::tr("Open it with a newer version of Howdah.")));
     }
 }
 
@@ -83,11 +85,11 @@ Result<ProjectReading> readProject(const QString &fileName)
 {
     QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly))
-        return fail(ErrorKind::Io, ReaderText::tr("%1: cannot be read: %2").arg(fileName, file.errorString()));
+        return fail(ErrorKind::Io, ReaderText::tr("%1: could not read the file: %2").arg(fileName, file.errorString()));
     // One byte past the limit is enough for the parser to refuse; the rest of a disk image stays unread.
     const QByteArray text = file.read(yamlSizeLimit + 1);
     if (file.error() != QFileDevice::NoError)
-        return fail(ErrorKind::Io, ReaderText::tr("%1: cannot be read: %2").arg(fileName, file.errorString()));
+        return fail(ErrorKind::Io, ReaderText::tr("%1: could not read the file: %2").arg(fileName, file.errorString()));
     return readProjectText(text, fileName);
 }
 
@@ -111,8 +113,8 @@ Result<> saveProject(const Project &project, const QString &fileName)
     QSaveFile file(fileName);
     const QByteArray text = formatProject(project);
     if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size() || !file.commit())
-        return fail(ErrorKind::Io, ReaderText::tr("%1: cannot be written: %2").arg(fileName, file.errorString()),
-                    ReaderText::tr("The file is as it was before."));
+        return fail(ErrorKind::Io, ReaderText::tr("%1: could not write the file: %2").arg(fileName, file.errorString()),
+                    ReaderText::tr("The file was not changed."));
     return {};
 }
 

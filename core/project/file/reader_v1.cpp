@@ -27,7 +27,7 @@ void readRoles(MapReader &map, Host &host)
             host.roles.insert(*role);
         else
             map.complain(QStringLiteral("roles"), ReaderText::tr("unknown role \"%1\"").arg(name),
-                         ReaderText::tr("Roles are postgres, etcd and haproxy."));
+                         ReaderText::tr("Valid roles are postgres, etcd and haproxy."));
     }
 }
 
@@ -156,15 +156,16 @@ void carryOverRetention(MapReader &map, BackupSettings &backup)
     const std::optional<int> fulls = map.formerInteger(former);
     if (!fulls)
         return;
-    const QString what = ReaderText::tr("retain_days has taken the place of \"backup.retain_full\"");
+    const QString what = ReaderText::tr("\"backup.retain_full\" has been replaced by retain_days");
     if (map.has(QStringLiteral("retain_days"))) {
         map.replaced(former, what, ReaderText::tr("Remove the line: it has no effect."));
         return;
     }
     backup.retainDays = std::clamp(*fulls, 1, 1000) * mostDaysBetween(backup.fullSchedule);
-    map.replaced(former, what,
-                 ReaderText::tr("Write retain_days: %1 for the same: full backups are kept by days now.")
-                     .arg(backup.retainDays));
+    map.replaced(
+        former, what,
+        ReaderText::tr("Full backups are now retained by age. For equivalent retention, write retain_days: %1.")
+            .arg(backup.retainDays));
 }
 
 void readBackup(MapReader &map, BackupSettings &backup)

@@ -34,7 +34,7 @@ struct Refusal {
 
 QString nestedKeyText()
 {
-    return ReaderText::tr("a key must be a word, not a list or a map");
+    return ReaderText::tr("a key must be a string, not a list or a map");
 }
 
 qsizetype sizeOf(const YamlValue &value)
@@ -92,7 +92,7 @@ public:
         refuseAnchor(mark, anchor);
         const auto found = anchored_.constFind(anchor);
         if (found == anchored_.constEnd())
-            throw Refusal{mark, ReaderText::tr("a value holds itself"), {}};
+            throw Refusal{mark, ReaderText::tr("an alias refers to the value that contains it"), {}};
         count(sizeOf(*found), mark); // before it is copied: a few lines can stand for millions of values
         deliver(*found, mark);
     }
@@ -103,8 +103,8 @@ public:
         refuseAnchor(mark, anchor);
         YamlValue value = YamlValue::ofText(textOfUtf8(text));
         if (hasNoncharacter(value.text))
-            throw Refusal{mark, ReaderText::tr("the text holds a code point that is no character"),
-                          ReaderText::tr("Is this a text file? Write the value anew.")};
+            throw Refusal{mark, ReaderText::tr("the value contains a Unicode noncharacter"),
+                          ReaderText::tr("Check that this is a text file, and retype the value.")};
         value.tag = tagOf(tag);
         value.isPlain = tag == "?";
         value.position = positionOf(mark);
@@ -157,7 +157,7 @@ private:
     {
         if (anchor != 0 && !isForeign_)
             throw Refusal{mark, ReaderText::tr("anchors and aliases (&name, *name) are not supported"),
-                          ReaderText::tr("Write the value out in both places.")};
+                          ReaderText::tr("Repeat the value in both places.")};
     }
 
     void remember(YAML::anchor_t anchor, const YamlValue &value)
@@ -171,7 +171,7 @@ private:
         const int most = isForeign_ ? mostForeignValues : mostValues;
         count_ += values;
         if (count_ > most)
-            throw Refusal{mark, ReaderText::tr("more than %1 values").arg(most), {}};
+            throw Refusal{mark, ReaderText::tr("the file contains more than %1 values").arg(most), {}};
     }
 
     void open(YamlValue value, const YAML::Mark &mark, const std::string &tag, YAML::anchor_t anchor)
@@ -180,7 +180,7 @@ private:
         if (!frames_.empty() && frames_.back().value.kind == YamlValue::Kind::Map && !frames_.back().entry)
             throw Refusal{mark, nestedKeyText(), {}};
         if (frames_.size() >= deepest)
-            throw Refusal{mark, ReaderText::tr("nested more than %1 levels deep").arg(deepest), {}};
+            throw Refusal{mark, ReaderText::tr("values are nested more than %1 levels deep").arg(deepest), {}};
         value.tag = tagOf(tag);
         value.position = positionOf(mark);
         frames_.push_back({std::move(value), mark, std::nullopt, {}, anchor});
@@ -228,8 +228,8 @@ private:
                                          "aligned with the dash in line %1. Otherwise remove one of the two keys.")
                               .arg(parent.mark.line + 1)};
         if (parent.keys.contains(value.text))
-            throw Refusal{mark, ReaderText::tr("the key \"%1\" stands twice in the same map").arg(value.text),
-                          ReaderText::tr("Keep one of the two.")};
+            throw Refusal{mark, ReaderText::tr("duplicate key \"%1\"").arg(value.text),
+                          ReaderText::tr("Remove one of the two keys.")};
         parent.keys.insert(value.text);
         parent.entry = YamlEntry{value.text, value.position, {}};
     }
@@ -291,7 +291,7 @@ void correctColumns(YamlValue &value, Lines &lines)
 Error tabError(const QString &fileName, int line)
 {
     return errorAt(fileName, {line, 1}, ReaderText::tr("the line is indented with a tab"),
-                   ReaderText::tr("YAML allows only spaces there; replace the tab by spaces."));
+                   ReaderText::tr("YAML allows only spaces for indentation. Replace the tab with spaces."));
 }
 
 /// What yaml-cpp would read past, or complain about in words that help nobody.
@@ -313,8 +313,8 @@ std::optional<Error> refuseBytes(Lines &lines, const QString &fileName)
             if (byte < 0x20 && byte != '\t' && !lineEnd)
                 return errorAt(
                     fileName, lines.correct({number, static_cast<int>(i) + 1}),
-                    ReaderText::tr("a control character (0x%1) stands in the file").arg(byte, 2, 16, QLatin1Char('0')),
-                    ReaderText::tr("Is this a text file? Remove the character."));
+                    ReaderText::tr("the file contains a control character (0x%1)").arg(byte, 2, 16, QLatin1Char('0')),
+                    ReaderText::tr("Check that this is a text file, and remove the character."));
         }
     }
     return std::nullopt;
@@ -341,12 +341,12 @@ Error notWellFormed(Lines &lines, const QString &fileName, const YAML::Exception
     if (indentedByTab.match(QString::fromUtf8(line)).hasMatch())
         return tabError(fileName, exception.mark.line + 1);
     if (exception.msg == YAML::ErrorMsg::DOC_IN_SCALAR || exception.msg == YAML::ErrorMsg::EOF_IN_SCALAR)
-        return errorAt(fileName, lines.position(exception.mark), ReaderText::tr("a quote was opened and not closed"),
-                       ReaderText::tr("Look for it in the lines above."));
+        return errorAt(fileName, lines.position(exception.mark), ReaderText::tr("unterminated quoted string"),
+                       ReaderText::tr("Check the preceding lines for a missing closing quote."));
     if (const std::optional<YamlSlip> slip = slipAt(lines.all(), exception.mark.line, isAtToken(exception)))
         return slipError(fileName, *slip);
     return errorAt(fileName, lines.position(exception.mark),
-                   ReaderText::tr("not well-formed YAML: %1").arg(QString::fromStdString(exception.msg)),
+                   ReaderText::tr("invalid YAML: %1").arg(QString::fromStdString(exception.msg)),
                    ReaderText::tr("Check indentation, colons and quotes here and in the lines above."));
 }
 
@@ -354,8 +354,8 @@ Result<YamlValue> parse(const QByteArray &original, const QString &fileName, boo
 {
     if (original.size() > yamlSizeLimit)
         return fail(errorAt(fileName, {},
-                            ReaderText::tr("the file is larger than the limit of %1 bytes").arg(yamlSizeLimit),
-                            ReaderText::tr("Is this the right file?")));
+                            ReaderText::tr("the file exceeds the size limit of %1 bytes").arg(yamlSizeLimit),
+                            ReaderText::tr("Check that this is the right file.")));
     const QByteArray text = original.startsWith("\xEF\xBB\xBF") ? original.mid(3) : original;
     Lines lines(text);
     if (std::optional<Error> refused = refuseBytes(lines, fileName))
@@ -373,8 +373,8 @@ Result<YamlValue> parse(const QByteArray &original, const QString &fileName, boo
         if (parser.HandleNextDocument(second) && second.root.kind != YamlValue::Kind::Null) {
             if (const std::optional<YamlSlip> slip = unmarkedDocument(lines.all(), second.root.position))
                 return fail(slipError(fileName, *slip));
-            return fail(errorAt(fileName, second.root.position, ReaderText::tr("a second document begins here"),
-                                ReaderText::tr("One file holds one document; remove the line \"---\".")));
+            return fail(errorAt(fileName, second.root.position, ReaderText::tr("a second YAML document begins here"),
+                                ReaderText::tr("The file must contain a single document. Remove the \"---\" line.")));
         }
     } catch (const Refusal &refusal) {
         return fail(errorAt(fileName, lines.position(refusal.mark), refusal.what, refusal.hint));

@@ -16,16 +16,19 @@ const auto lookAlikes =
 
 QString nameOf(QChar blank)
 {
-    return blank == QChar(0x00A0) || blank == QChar(0x202F)
-               ? ReaderText::tr("a non-breaking space")
-               : ReaderText::tr("a special blank (U+%1)").arg(blank.unicode(), 4, 16, QLatin1Char('0')).toUpper();
+    return blank == QChar(0x00A0) || blank == QChar(0x202F) ? ReaderText::tr("a non-breaking space")
+                                                            : ReaderText::tr("a Unicode space character (U+%1)")
+                                                                  .arg(blank.unicode(), 4, 16, QLatin1Char('0'))
+                                                                  .toUpper();
 }
 
 YamlSlip lookAlikeAt(const QString &line, int number, qsizetype index)
 {
-    return {{number, static_cast<int>(index) + 1},
-            nameOf(line[index]) + ReaderText::tr(" stands here, which only looks like a blank"),
-            ReaderText::tr("Such characters come along from web pages and chats: type the blanks of the line anew.")};
+    return {
+        {number, static_cast<int>(index) + 1},
+        nameOf(line[index]) + ReaderText::tr(" is used here instead of a regular space"),
+        ReaderText::tr(
+            "Such characters often come from text copied from web pages or chats. Retype the spaces in this line.")};
 }
 
 bool isFence(const QByteArray &line)
@@ -43,8 +46,8 @@ bool isContent(const QByteArray &line)
 YamlSlip fenceAt(int number)
 {
     return {{number, 1},
-            ReaderText::tr("the line is a fence of Markdown (```)"),
-            ReaderText::tr("Remove it, and the one at the end of the text.")};
+            ReaderText::tr("the line is a Markdown code fence (```)"),
+            ReaderText::tr("Remove this line and the closing fence at the end of the file.")};
 }
 
 /// "*", "%", "@" and "`" mean something to YAML at the beginning of a value, and nowhere else.
@@ -55,7 +58,7 @@ std::optional<YamlSlip> unquotedValue(const QString &line, int number)
     if (!match.hasMatch())
         return std::nullopt;
     return YamlSlip{{number, static_cast<int>(match.capturedStart(1)) + 1},
-                    ReaderText::tr("a value that begins with %1 needs quotes").arg(match.captured(1)),
+                    ReaderText::tr("a value that begins with %1 must be quoted").arg(match.captured(1)),
                     ReaderText::tr("Put the whole value in quotes: \"%1…\".").arg(match.captured(1))};
 }
 
@@ -107,11 +110,10 @@ std::optional<YamlSlip> unmarkedDocument(const QByteArrayList &lines, YamlPositi
     const int number = static_cast<int>(first - lines.begin()) + 1;
     if (first != end && first->startsWith(' '))
         return YamlSlip{{number, 1},
-                        ReaderText::tr("the line is indented, and line %1 is not").arg(second.line),
-                        ReaderText::tr("Keys that belong together begin in the same column.")};
-    return YamlSlip{second,
-                    ReaderText::tr("the file is no YAML: the lines before this one are not of the form \"key: value\""),
-                    ReaderText::tr("Is this the right file?")};
+                        ReaderText::tr("this line is indented, but line %1 is not").arg(second.line),
+                        ReaderText::tr("Keys at the same level must start in the same column.")};
+    return YamlSlip{second, ReaderText::tr("invalid YAML: the preceding lines are not of the form \"key: value\""),
+                    ReaderText::tr("Check that this is the right file.")};
 }
 
 } // namespace howdah

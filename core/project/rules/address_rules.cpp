@@ -14,28 +14,29 @@ QString canonical(const QString &address)
 
 bool checkForm(const QString &address, const QString &field, const QString &host, Findings &findings)
 {
-    QString hint = Text::tr("Use a host name, an IPv4 or an IPv6 address.");
+    QString hint = Text::tr("Use a host name, an IPv4 address or an IPv6 address.");
     if (address.contains(QLatin1Char('@')))
-        hint = Text::tr("The user belongs in ssh.user.");
+        hint = Text::tr("Specify the user in ssh.user.");
     else if (address.contains(QLatin1String("://")))
-        hint = Text::tr("Leave out the scheme.");
+        hint = Text::tr("Remove the URL scheme.");
     else if (address.startsWith(QLatin1Char('[')))
-        hint = Text::tr("Write an IPv6 address without brackets; the port belongs in ssh.port.");
+        hint = Text::tr("Write an IPv6 address without brackets, and specify the port in ssh.port.");
     else if (address.count(QLatin1Char(':')) == 1)
-        hint = Text::tr("The port belongs in ssh.port.");
+        hint = Text::tr("Specify the port in ssh.port.");
     else if (address.contains(QLatin1Char('%')))
         hint = Text::tr("Link-local addresses with a zone do not work between hosts; use a routable one.");
     else if (address.contains(QLatin1Char('/')))
-        hint = Text::tr("Name one address, not a network.");
+        hint = Text::tr("Specify a single address, not a network.");
 
     const std::optional<QHostAddress> ip = parseIpAddress(address);
     if (!ip && !isHostName(address)) {
-        findings.problem("address", field, Text::tr("\"%1\" is not an address (%2)").arg(address, host), hint);
+        findings.problem("address", field, Text::tr("invalid address \"%1\" for host %2").arg(address, host), hint);
         return false;
     }
     if (ip && isUnspecified(*ip)) {
-        findings.problem("address", field, Text::tr("%1 stands for every address, not for %2").arg(address, host),
-                         Text::tr("Use the address of the host itself."));
+        findings.problem("address", field,
+                         Text::tr("the wildcard address %1 cannot be the address of %2").arg(address, host),
+                         Text::tr("Use the host's own address."));
         return false;
     }
     return true;
@@ -61,7 +62,7 @@ void checkAddresses(const Project &project, Findings &findings)
             path + (host.clusterAddress.isEmpty() ? QStringLiteral(".address") : QStringLiteral(".cluster_address"));
         if (host.address.isEmpty()) {
             findings.problem("address", addressField, Text::tr("%1 has no address").arg(host.name),
-                             Text::tr("Name where SSH connects to."));
+                             Text::tr("Specify the host name or IP address for SSH."));
             continue;
         }
         const bool addressGood = checkForm(host.address, addressField, host.name, findings);
@@ -77,16 +78,16 @@ void checkAddresses(const Project &project, Findings &findings)
             findings.problem(
                 "address-unique", addressField,
                 Text::tr("%1 and %2 have the same address %3").arg(doors.value(door), host.name, host.address),
-                Text::tr("A host stands in the file once, with all of its roles."));
+                Text::tr("List each host once, with all of its roles."));
         else if (memberGood && members.contains(member))
             findings.problem("address-unique", memberField,
-                             Text::tr("%1 and %2 would reach each other at the same address %3")
+                             Text::tr("%1 and %2 have the same cluster address %3")
                                  .arg(members.value(member), host.name, host.memberAddress()),
-                             Text::tr("Set cluster_address to the address that the other hosts see."));
+                             Text::tr("Set cluster_address to the address at which the other hosts reach this host."));
         else if (memberGood && project.hosts.size() > 1 && isLoopback(host.memberAddress()))
             findings.problem("address-loopback", memberField,
                              Text::tr("the other hosts cannot reach %1 at %2").arg(host.name, host.memberAddress()),
-                             Text::tr("Set cluster_address to the address that the other hosts see."));
+                             Text::tr("Set cluster_address to the address at which the other hosts reach this host."));
         doors.insert(door, host.name);
         members.insert(member, host.name);
     }

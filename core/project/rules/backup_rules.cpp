@@ -15,23 +15,24 @@ void checkEndpoint(const S3Settings &s3, Findings &findings)
     const bool isAddress = parseIpAddress(endpoint).has_value();
     if (endpoint.isEmpty())
         findings.problem("s3-endpoint", field, Text::tr("the S3 repository has no endpoint"),
-                         Text::tr("Name the host, such as s3.eu-central-1.amazonaws.com."));
+                         Text::tr("Specify a host name, such as s3.eu-central-1.amazonaws.com."));
     else if (endpoint.contains(QLatin1String("://")))
         findings.problem("s3-endpoint", field, Text::tr("\"%1\" is a URL, not a host name").arg(endpoint),
-                         Text::tr("Leave out the scheme; pgBackRest always speaks TLS."));
+                         Text::tr("Remove the URL scheme; pgBackRest always uses TLS."));
     else if (endpoint.contains(QLatin1Char('/')))
-        findings.problem("s3-endpoint", field, Text::tr("\"%1\" holds a path").arg(endpoint),
-                         Text::tr("The bucket belongs in backup.s3.bucket, the path in backup.path."));
+        findings.problem("s3-endpoint", field, Text::tr("the endpoint \"%1\" contains a path").arg(endpoint),
+                         Text::tr("Specify the bucket in backup.s3.bucket and the path in backup.path."));
     else if (!isAddress && endpoint.contains(QLatin1Char(':')))
-        findings.problem("s3-endpoint", field, Text::tr("\"%1\" holds a port").arg(endpoint),
-                         Text::tr("The port belongs in backup.s3.port."));
+        findings.problem("s3-endpoint", field, Text::tr("the endpoint \"%1\" contains a port").arg(endpoint),
+                         Text::tr("Specify the port in backup.s3.port."));
     else if (!isAddress && !isHostName(endpoint))
-        findings.problem("s3-endpoint", field, Text::tr("\"%1\" is not a host name").arg(endpoint),
-                         Text::tr("Name the host, such as s3.eu-central-1.amazonaws.com."));
+        findings.problem("s3-endpoint", field, Text::tr("\"%1\" is not a valid host name").arg(endpoint),
+                         Text::tr("Specify a host name, such as s3.eu-central-1.amazonaws.com."));
     else if (isAddress)
-        findings.warning("s3-endpoint", field,
-                         Text::tr("%1 is an address, and certificates are checked against names").arg(endpoint),
-                         Text::tr("Use the name that stands in the certificate."));
+        findings.warning(
+            "s3-endpoint", field,
+            Text::tr("%1 is an IP address, but certificates are verified against host names").arg(endpoint),
+            Text::tr("Use the host name in the server's certificate."));
 }
 
 void checkS3(const S3Settings &s3, Findings &findings)
@@ -41,25 +42,26 @@ void checkS3(const S3Settings &s3, Findings &findings)
     const auto field = QStringLiteral("backup.s3.bucket");
     if (s3.bucket.isEmpty())
         findings.problem("s3-bucket", field, Text::tr("the S3 repository has no bucket"),
-                         Text::tr("Name it; Howdah does not create buckets."));
+                         Text::tr("Specify an existing bucket; Howdah does not create buckets."));
     else if (!bucket.match(s3.bucket).hasMatch() || s3.bucket.contains(QLatin1String("..")))
-        findings.problem("s3-bucket", field, Text::tr("\"%1\" is not a bucket name").arg(s3.bucket),
-                         Text::tr("3 to 63 lower-case letters, digits, dots and dashes, without s3:// and path."));
+        findings.problem("s3-bucket", field, Text::tr("\"%1\" is not a valid bucket name").arg(s3.bucket),
+                         Text::tr("Use 3 to 63 lowercase letters, digits, dots and dashes, without s3:// or a path."));
     else if (s3.bucket.contains(QLatin1Char('.')) && s3.uriStyle == S3UriStyle::Host)
         findings.warning(
             "s3-bucket", field,
-            Text::tr("a dot in the bucket's name: certificates for *.%1 do not cover it").arg(s3.endpoint),
+            Text::tr("the bucket name contains a dot, so certificates for *.%1 do not match it").arg(s3.endpoint),
             Text::tr(
                 "Use a bucket without a dot, or set backup.s3.uri_style to path and use pgBackRest 2.58 or later."));
     checkEndpoint(s3, findings);
     if (!region.match(s3.region).hasMatch())
         findings.problem("s3-region", QStringLiteral("backup.s3.region"),
                          s3.region.isEmpty() ? Text::tr("the S3 repository has no region")
-                                             : Text::tr("\"%1\" is not a region").arg(s3.region),
-                         Text::tr("Name it as the provider does; own servers usually take us-east-1."));
+                                             : Text::tr("\"%1\" is not a valid region").arg(s3.region),
+                         Text::tr("Use the provider's region name; self-hosted servers usually accept us-east-1."));
     if (s3.port < 1 || s3.port > 65535)
-        findings.problem("port-range", QStringLiteral("backup.s3.port"), Text::tr("%1 is not a port").arg(s3.port),
-                         Text::tr("Use 1 to 65535."));
+        findings.problem("port-range", QStringLiteral("backup.s3.port"),
+                         Text::tr("%1 is not a valid port number").arg(s3.port),
+                         Text::tr("Use a port from 1 to 65535."));
 }
 
 void checkPosix(const Project &project, Findings &findings)
@@ -67,23 +69,24 @@ void checkPosix(const Project &project, Findings &findings)
     const QString &path = project.backup.path;
     const auto field = QStringLiteral("backup.path");
     if (isSystemPath(path)) {
-        findings.problem("backup-path", field, Text::tr("%1 belongs to the operating system").arg(path),
-                         Text::tr("Name the shared mount, such as /pgbackrest."));
+        findings.problem("backup-path", field, Text::tr("%1 is a system directory").arg(path),
+                         Text::tr("Specify a shared mount, such as /pgbackrest."));
         return;
     }
     for (const QString &point : project.disks.mountPoints) {
         if (isBelowOrEqual(path, point)) {
             findings.warning("backup-path", field,
-                             Text::tr("%1 is on the hosts' own disk %2: a backup dies with its host, and the "
-                                      "others do not see it")
+                             Text::tr("%1 is on the local disk %2: other hosts cannot read the backups, and losing a "
+                                      "host loses its backups")
                                  .arg(path, point),
-                             Text::tr("Name a mount that all PostgreSQL hosts share."));
+                             Text::tr("Specify a mount shared by all PostgreSQL hosts."));
             return;
         }
     }
     if (!project.postgres.dataParent.isEmpty() && isBelowOrEqual(path, project.postgres.dataParent))
-        findings.warning("backup-path", field, Text::tr("%1 lies beside the data it is to save").arg(path),
-                         Text::tr("Name a mount that all PostgreSQL hosts share."));
+        findings.warning("backup-path", field,
+                         Text::tr("the backup repository %1 is in the same location as the data it protects").arg(path),
+                         Text::tr("Specify a mount shared by all PostgreSQL hosts."));
 }
 
 void checkSchedule(const QString &schedule, const QString &field, Findings &findings)
@@ -97,16 +100,17 @@ void checkSchedule(const QString &schedule, const QString &field, Findings &find
     if (schedule.isEmpty())
         return;
     if (cron.match(schedule).hasMatch())
-        findings.problem("schedule", field, Text::tr("\"%1\" is a line for cron").arg(schedule),
-                         Text::tr("Write it for systemd: \"Sun *-*-* 01:00:00\"; test it with "
+        findings.problem("schedule", field,
+                         Text::tr("\"%1\" is a cron expression, not a systemd calendar event").arg(schedule),
+                         Text::tr("Use systemd calendar syntax, such as \"Sun *-*-* 01:00:00\", and test it with "
                                   "systemd-analyze calendar."));
     else if (!characters.match(schedule).hasMatch() || !meaning.match(schedule).hasMatch())
-        findings.problem("schedule", field, Text::tr("\"%1\" is not a calendar event").arg(schedule),
-                         Text::tr("Write it for systemd: \"Sun *-*-* 01:00:00\"; test it with "
+        findings.problem("schedule", field, Text::tr("\"%1\" is not a valid systemd calendar event").arg(schedule),
+                         Text::tr("Use systemd calendar syntax, such as \"Sun *-*-* 01:00:00\", and test it with "
                                   "systemd-analyze calendar."));
     else if (!parseCalendar(schedule))
         findings.warning("schedule-unusual", field,
-                         Text::tr("whether \"%1\" is a calendar event, only systemd can tell").arg(schedule),
+                         Text::tr("could not verify that \"%1\" is a valid systemd calendar event").arg(schedule),
                          Text::tr("Test it on a host: systemd-analyze calendar \"%1\".").arg(schedule));
 }
 
@@ -115,10 +119,11 @@ void checkRetention(const BackupSettings &backup, Findings &findings)
     const QString oneOrMore = Text::tr("Use 1 or more.");
     if (backup.retainDays < 1)
         findings.problem("retention", QStringLiteral("backup.retain_days"),
-                         Text::tr("backups cannot be kept for %1 days").arg(backup.retainDays), oneOrMore);
+                         Text::tr("invalid backup retention period: %1 days").arg(backup.retainDays), oneOrMore);
     if (backup.retainDifferential < 1)
-        findings.problem("retention", QStringLiteral("backup.retain_differential"),
-                         Text::tr("%1 backups cannot be kept").arg(backup.retainDifferential), oneOrMore);
+        findings.problem(
+            "retention", QStringLiteral("backup.retain_differential"),
+            Text::tr("invalid number of differential backups to retain: %1").arg(backup.retainDifferential), oneOrMore);
 }
 
 void checkSchedules(const BackupSettings &backup, Findings &findings)
@@ -129,9 +134,9 @@ void checkSchedules(const BackupSettings &backup, Findings &findings)
         return;
     findings.warning("no-schedule", QStringLiteral("backup.full_schedule"),
                      backup.differentialSchedule.isEmpty()
-                         ? Text::tr("no backups are scheduled; WAL piles up in the repository")
-                         : Text::tr("no full backups are scheduled; the first one is never expired"),
-                     Text::tr("Set it, such as \"Sun *-*-* 01:00:00\"."));
+                         ? Text::tr("no backups are scheduled, so WAL accumulates in the repository")
+                         : Text::tr("no full backups are scheduled, so the first full backup never expires"),
+                     Text::tr("Set a schedule, such as \"Sun *-*-* 01:00:00\"."));
 }
 
 } // namespace
@@ -141,18 +146,18 @@ void checkBackup(const Project &project, Findings &findings)
     const BackupSettings &backup = project.backup;
     if (backup.type == RepositoryType::None) {
         const bool isDescribed = !backup.s3.bucket.isEmpty();
-        findings.warning("no-backup", QStringLiteral("backup.type"),
-                         isDescribed
-                             ? Text::tr("no backups: backup.s3 describes a repository, and backup.type does not use it")
-                             : Text::tr("no backups: replicas copy every mistake at once"),
-                         isDescribed ? Text::tr("Set backup.type to s3.")
-                                     : Text::tr("Choose a bucket (s3) or a shared directory (posix) as backup.type."));
+        findings.warning(
+            "no-backup", QStringLiteral("backup.type"),
+            isDescribed ? Text::tr("backups are disabled: backup.s3 is configured, but backup.type is not s3")
+                        : Text::tr("backups are disabled: replicas do not protect against accidental data changes"),
+            isDescribed ? Text::tr("Set backup.type to s3.")
+                        : Text::tr("Set backup.type to s3 (bucket) or posix (shared directory)."));
         return;
     }
     if (!isPlainPath(backup.path))
         findings.problem("backup-path", QStringLiteral("backup.path"),
-                         Text::tr("\"%1\" is not a plain absolute path").arg(backup.path),
-                         Text::tr("Begin with / and use letters, digits, dots, dashes and underscores."));
+                         Text::tr("\"%1\" is not a valid absolute path").arg(backup.path),
+                         Text::tr("Start the path with / and use only letters, digits, dots, dashes and underscores."));
     else if (backup.type == RepositoryType::Posix)
         checkPosix(project, findings);
     if (backup.type == RepositoryType::S3)

@@ -28,10 +28,10 @@ bool checkExtensionName(const QString &extension, const QString &field, Findings
 {
     const QString meant = extensionMeantBy(extension);
     if (!isExtensionName(extension))
-        findings.problem("extension-name", field, Text::tr("\"%1\" is not an extension").arg(extension),
-                         Text::tr("Write it as CREATE EXTENSION takes it, such as postgis."));
+        findings.problem("extension-name", field, Text::tr("\"%1\" is not a valid extension name").arg(extension),
+                         Text::tr("Use the same name as in CREATE EXTENSION, such as postgis."));
     else if (!meant.isEmpty())
-        findings.problem("extension-misnamed", field, Text::tr("no extension is called \"%1\"").arg(extension),
+        findings.problem("extension-misnamed", field, Text::tr("unknown extension \"%1\"").arg(extension),
                          Text::tr("Did you mean \"%1\"?").arg(meant));
     else
         return true;
@@ -53,8 +53,8 @@ void checkOwner(const Database &database, const QString &field, Findings &findin
     if (database.owner.isEmpty())
         return;
     if (!isIdentifier(database.owner))
-        findings.problem("database-owner", field, Text::tr("\"%1\" is not a role name").arg(database.owner),
-                         Text::tr("Begin with a letter and use letters, digits, _, $ and -, at most 63."));
+        findings.problem("database-owner", field, Text::tr("\"%1\" is not a valid role name").arg(database.owner),
+                         Text::tr("Use up to 63 letters, digits, _, $ and -, starting with a letter."));
     else if (reserved.contains(database.owner) || database.owner.startsWith(QLatin1String("pg_")))
         findings.problem("database-owner", field, Text::tr("the role name \"%1\" is reserved").arg(database.owner),
                          Text::tr("Choose another owner for %1.").arg(database.name));
@@ -70,7 +70,7 @@ void checkDatabaseExtensions(const Database &database, const QString &path, cons
             && !installed.contains(listedAs(extension)) && !installed.contains(extension))
             findings.problem(
                 "extension-package", field,
-                Text::tr("the extension %1 of %2 is not installed on the hosts").arg(extension, database.name),
+                Text::tr("extension %1 of database %2 is not installed on the hosts").arg(extension, database.name),
                 Text::tr("Add \"%1\" to postgres.extensions.").arg(listedAs(extension)));
     }
 }
@@ -84,8 +84,8 @@ void checkUse(const PostgresSettings &postgres, Findings &findings)
 {
     if (postgres.databases.empty()) {
         findings.warning("no-database", QStringLiteral("postgres.databases"),
-                         Text::tr("no database: applications have none of their own, and no role to log in with"),
-                         Text::tr("Add one with its owner to postgres.databases."));
+                         Text::tr("no database is defined, so applications have no database or login role"),
+                         Text::tr("Add a database and its owner to postgres.databases."));
         return;
     }
     for (const QString &extension : postgres.extensions) {
@@ -96,8 +96,8 @@ void checkUse(const PostgresSettings &postgres, Findings &findings)
             });
         if (!isUsed && isExtensionName(extension) && extensionMeantBy(extension).isEmpty())
             findings.warning("extension-unused", QStringLiteral("postgres.extensions"),
-                             Text::tr("%1 is installed, and no database has it").arg(extension),
-                             Text::tr("Add it to the extensions of a database, or create it there yourself."));
+                             Text::tr("extension %1 is installed but not enabled in any database").arg(extension),
+                             Text::tr("Add it to a database's extensions, or run CREATE EXTENSION yourself."));
     }
 }
 
@@ -120,16 +120,15 @@ void checkDatabases(const Project &project, Findings &findings)
         const QString path = QStringLiteral("postgres.databases[%1]").arg(i);
         const QString field = path + QStringLiteral(".name");
         if (!isIdentifier(database.name))
-            findings.problem("database-name", field, Text::tr("\"%1\" is not a database name").arg(database.name),
-                             Text::tr("Begin with a letter and use letters, digits, _, $ and -, at most 63."));
+            findings.problem("database-name", field, Text::tr("\"%1\" is not a valid database name").arg(database.name),
+                             Text::tr("Use up to 63 letters, digits, _, $ and -, starting with a letter."));
         else if (reserved.contains(database.name))
             findings.problem("database-name", field,
                              Text::tr("the database name \"%1\" is reserved").arg(database.name),
                              Text::tr("Choose another one."));
         else if (names.contains(database.name))
-            findings.problem("database-unique", field,
-                             Text::tr("the database \"%1\" stands twice in the list").arg(database.name),
-                             Text::tr("Put its extensions into one entry."));
+            findings.problem("database-unique", field, Text::tr("database \"%1\" is listed twice").arg(database.name),
+                             Text::tr("Merge the two entries."));
         names.insert(database.name);
         checkOwner(database, path + QStringLiteral(".owner"), findings);
         checkDatabaseExtensions(database, path, postgres.extensions, findings);

@@ -20,14 +20,14 @@ void checkMountPoints(const Project &project, Findings &findings)
         const QString field = QStringLiteral("disks.mount_points[%1]").arg(i);
         const QString &point = points[i];
         if (isSystemPath(point))
-            findings.problem("mount-point", field, Text::tr("%1 belongs to the operating system").arg(point),
-                             Text::tr("Use a directory of its own, such as /data1."));
+            findings.problem("mount-point", field, Text::tr("%1 is a system directory").arg(point),
+                             Text::tr("Use a dedicated directory, such as /data1."));
         else if (!isPlainPath(point))
-            findings.problem("mount-point", field, Text::tr("\"%1\" is not a plain absolute path").arg(point),
-                             Text::tr("Begin with / and use letters, digits, dots, dashes and underscores, "
-                                      "without a / at the end."));
+            findings.problem("mount-point", field, Text::tr("\"%1\" is not a valid absolute path").arg(point),
+                             Text::tr("Start the path with / and use only letters, digits, dots, dashes and "
+                                      "underscores, with no trailing /."));
         else if (points.indexOf(point) < i)
-            findings.problem("mount-point-unique", field, Text::tr("%1 stands twice in the list").arg(point),
+            findings.problem("mount-point-unique", field, Text::tr("%1 is listed twice").arg(point),
                              Text::tr("Remove one of the two."));
     }
 }
@@ -41,19 +41,19 @@ void checkDevices(const Project &project, Findings &findings)
         for (auto it = host.devices.begin(); it != host.devices.end(); ++it) {
             const QString entry = field + QLatin1Char('.') + it.key();
             if (!project.disks.mountPoints.contains(it.key()))
-                findings.problem(
-                    "device-mount-point", entry,
-                    Text::tr("%1 has a device for %2, which is no mount point of the project").arg(host.name, it.key()),
-                    Text::tr("Add it to disks.mount_points, or remove the device."));
+                findings.problem("device-mount-point", entry,
+                                 Text::tr("%1 has a device for %2, which is not a mount point in the project")
+                                     .arg(host.name, it.key()),
+                                 Text::tr("Add the mount point to disks.mount_points, or remove the device."));
             if (!isDeviceName(it.value()))
                 findings.problem("device-name", entry,
-                                 Text::tr("\"%1\" is not a device (%2)").arg(it.value(), host.name),
-                                 Text::tr("Use a name below /dev, best one of /dev/disk/by-id."));
+                                 Text::tr("invalid device name \"%1\" for host %2").arg(it.value(), host.name),
+                                 Text::tr("Use a path under /dev, preferably in /dev/disk/by-id."));
             else if (used.contains(it.value()))
                 findings.problem("device-unique", entry,
-                                 Text::tr("%1 is named twice on %2: for %3 and for %4")
+                                 Text::tr("device %1 on %2 is assigned to both %3 and %4")
                                      .arg(it.value(), host.name, used.value(it.value()), it.key()),
-                                 Text::tr("Every mount point needs a device of its own."));
+                                 Text::tr("Use a separate device for each mount point."));
             used.insert(it.value(), it.key());
         }
         if (project.disks.mode != DiskMode::FormatAndMount || !host.has(Role::Postgres))
@@ -61,7 +61,7 @@ void checkDevices(const Project &project, Findings &findings)
         for (const QString &point : project.disks.mountPoints) {
             if (!host.devices.contains(point))
                 findings.problem("device-missing", field, Text::tr("%1 has no device for %2").arg(host.name, point),
-                                 Text::tr("Name the block device that is to be formatted there."));
+                                 Text::tr("Specify the block device to format for this mount point."));
         }
     }
 }
@@ -74,12 +74,13 @@ void checkWipePermissions(const Project &project, Findings &findings)
         const Host *host = project.findHost(permission.host);
         if (host == nullptr || !host->has(Role::Postgres))
             findings.problem("wipe-host", field + QStringLiteral(".host"),
-                             Text::tr("\"%1\" is not a PostgreSQL host of the project").arg(permission.host),
-                             Text::tr("Name one of the hosts, or remove the permission."));
+                             Text::tr("\"%1\" is not a PostgreSQL host in the project").arg(permission.host),
+                             Text::tr("Specify a PostgreSQL host, or remove the entry."));
         if (permission.deviceId.isEmpty())
-            findings.problem("wipe-device", field + QStringLiteral(".device"),
-                             Text::tr("the permission to wipe on %1 names no device").arg(permission.host),
-                             Text::tr("Name the device by its stable id, as the refusal of `howdahctl plan` does."));
+            findings.problem(
+                "wipe-device", field + QStringLiteral(".device"),
+                Text::tr("the wipe permission for %1 does not specify a device").arg(permission.host),
+                Text::tr("Specify the device by its stable ID, as shown in the error from `howdahctl plan`."));
     }
 }
 
@@ -88,21 +89,21 @@ void checkDataPlace(const Project &project, Findings &findings)
     const QString &parent = project.postgres.dataParent;
     const auto field = QStringLiteral("postgres.data_parent");
     if (!parent.isEmpty() && !isPlainPath(parent)) {
-        findings.problem("data-parent", field, Text::tr("\"%1\" is not a plain absolute path").arg(parent),
-                         Text::tr("Begin with / and use letters, digits, dots, dashes and underscores, without a "
-                                  "/ at the end."));
+        findings.problem("data-parent", field, Text::tr("\"%1\" is not a valid absolute path").arg(parent),
+                         Text::tr("Start the path with / and use only letters, digits, dots, dashes and underscores, "
+                                  "with no trailing /."));
         return;
     }
     if (!parent.isEmpty() && isSystemPath(parent)) {
-        findings.problem("data-parent", field, Text::tr("%1 belongs to the operating system").arg(parent),
-                         Text::tr("Use a directory of its own, such as /data1."));
+        findings.problem("data-parent", field, Text::tr("%1 is a system directory").arg(parent),
+                         Text::tr("Use a dedicated directory, such as /data1."));
         return;
     }
     if (project.disks.mode == DiskMode::None && parent.isEmpty() && !project.hosts.empty())
         findings.warning("system-disk", QStringLiteral("disks.mode"),
-                         Text::tr("the data get on the system's disk: a full one stops host and database alike, and no "
-                                  "later deployment moves them"),
-                         Text::tr("Give them a disk (disks.mode), or a directory on one (postgres.data_parent)."));
+                         Text::tr("the data directory will be on the system disk: a full disk stops both the host and "
+                                  "the database, and later deployments do not move the data"),
+                         Text::tr("Configure a data disk (disks.mode) or a directory on one (postgres.data_parent)."));
     if (project.disks.mode == DiskMode::None || project.disks.mountPoints.isEmpty())
         return;
     for (const QString &point : project.disks.mountPoints) {
@@ -111,13 +112,13 @@ void checkDataPlace(const Project &project, Findings &findings)
     }
     if (parent.isEmpty())
         findings.warning("data-parent", field,
-                         Text::tr("the data stay on the system disk, although the project has disks"),
-                         Text::tr("Set it to one of the mount points."));
+                         Text::tr("the data directory is on the system disk, although the project has data disks"),
+                         Text::tr("Set postgres.data_parent to one of the mount points."));
     else
         findings.problem("data-parent", field,
-                         Text::tr("%1 is on none of the project's disks (%2)")
+                         Text::tr("%1 is not on any of the project's disks (%2)")
                              .arg(parent, project.disks.mountPoints.join(QStringLiteral(", "))),
-                         Text::tr("Set it to a mount point or a directory below one."));
+                         Text::tr("Set postgres.data_parent to a mount point or a directory under one."));
 }
 
 } // namespace
@@ -130,12 +131,12 @@ void checkDisks(const Project &project, Findings &findings)
     checkDataPlace(project, findings);
     if (project.disks.mode != DiskMode::None && project.disks.mountPoints.isEmpty())
         findings.problem("mount-points", QStringLiteral("disks.mount_points"),
-                         Text::tr("disks are to be prepared, and no mount point is named"),
-                         Text::tr("Name at least one, or set disks.mode to none."));
+                         Text::tr("disk preparation is enabled, but no mount point is defined"),
+                         Text::tr("Add a mount point, or set disks.mode to none."));
     if (project.disks.mode == DiskMode::None && !project.disks.mountPoints.isEmpty())
         findings.warning("disks-unused", QStringLiteral("disks.mode"),
-                         Text::tr("mount points are named, and disks.mode none leaves them alone"),
-                         Text::tr("Set it to format or ownership, or remove the mount points."));
+                         Text::tr("the mount points are ignored because disks.mode is none"),
+                         Text::tr("Set disks.mode to format or ownership, or remove the mount points."));
 }
 
 } // namespace howdah::rules

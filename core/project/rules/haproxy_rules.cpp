@@ -14,20 +14,21 @@ void checkHaproxy(const Project &project, Findings &findings)
     const bool local = bind ? bind->isLoopback() : haproxy.statsBind == QLatin1String("localhost");
     const auto field = QStringLiteral("haproxy.stats_bind");
     if (!bind && !everywhere && !local)
-        findings.problem("stats-bind", field, Text::tr("\"%1\" is not an address").arg(haproxy.statsBind),
-                         Text::tr("Use 127.0.0.1, one address of the hosts, or *."));
+        findings.problem("stats-bind", field, Text::tr("\"%1\" is not a valid address").arg(haproxy.statsBind),
+                         Text::tr("Use 127.0.0.1, an address of the load balancer, or *."));
     else if (!local && haproxy.statsUser.isEmpty())
-        findings.problem("stats-open", field,
-                         Text::tr("the statistics page would be open to everybody at %1").arg(haproxy.statsBind),
-                         Text::tr("Set haproxy.stats_user, or keep 127.0.0.1."));
+        findings.problem(
+            "stats-open", field,
+            Text::tr("the statistics page would be accessible without authentication at %1").arg(haproxy.statsBind),
+            Text::tr("Set haproxy.stats_user, or keep 127.0.0.1."));
     else if (bind && !local && project.withRole(Role::Haproxy).size() > 1
              && haproxy.statsBind != QLatin1String("0.0.0.0") && haproxy.statsBind != QLatin1String("::"))
         findings.problem("stats-bind", field,
                          Text::tr("only one of the load balancers has the address %1").arg(haproxy.statsBind),
-                         Text::tr("Use 127.0.0.1 or *: every load balancer gets the same setting."));
+                         Text::tr("Use 127.0.0.1 or *, because the setting applies to all load balancers."));
     if (!haproxy.statsUser.isEmpty() && !user.match(haproxy.statsUser).hasMatch())
         findings.problem("stats-user", QStringLiteral("haproxy.stats_user"),
-                         Text::tr("\"%1\" is not a user name").arg(haproxy.statsUser),
+                         Text::tr("\"%1\" is not a valid user name").arg(haproxy.statsUser),
                          Text::tr("Use letters, digits, dots, dashes and underscores."));
 }
 

@@ -65,12 +65,12 @@ QString addressFault(const QString &address)
     if (words.contains(address) || parseIpNetwork(address) || first != address)
         return {};
     if (const std::optional<QHostAddress> one = parseIpAddress(address))
-        return Text::tr("For this one address write %1/%2.").arg(address).arg(addressBits(*one));
+        return Text::tr("For a single address, write %1/%2.").arg(address).arg(addressBits(*one));
     const QString name = address.startsWith(QLatin1Char('.')) ? address.mid(1) : address;
     static const QRegularExpression numbers(QStringLiteral(R"(\A[0-9./:]+\z)"));
     return isHostName(name) && !numbers.match(address).hasMatch()
                ? QString()
-               : Text::tr("Write a network as 10.1.0.0/16 or fd00:1::/32, or the word all.");
+               : Text::tr("Use a network in CIDR notation, such as 10.1.0.0/16 or fd00:1::/32, or the keyword all.");
 }
 
 bool isName(const QString &address)
@@ -85,19 +85,20 @@ QString methodFault(const HbaLine &line)
     const bool local = line.type == QLatin1String("local");
     const bool tls = line.type == QLatin1String("hostssl");
     if (line.method == QLatin1String("peer") && !local)
-        return Text::tr("peer asks the host who is logged in, and goes with the type local alone.");
+        return Text::tr("peer authentication is only supported for connection type local.");
     if (line.method == QLatin1String("gss") && local)
-        return Text::tr("gss goes over the network alone, with another type than local.");
+        return Text::tr("gss authentication is not supported for connection type local.");
     if (line.method == QLatin1String("cert") && !tls)
-        return Text::tr("cert needs TLS: use the type hostssl.");
+        return Text::tr("cert authentication requires TLS. Use connection type hostssl.");
     const QStringList names = optionNames(line);
     const bool prefix = hasAny(names, {"ldapprefix", "ldapsuffix"});
     const bool search = hasAny(names, {"ldapbasedn", "ldapsearchattribute", "ldapsearchfilter"});
     const bool url = names.contains(QLatin1String("ldapurl"));
     if (line.method == QLatin1String("ldap") && (prefix ? search || url : !url && !hasAny(names, {"ldapbasedn"})))
-        return Text::tr("ldap takes either ldapprefix and ldapsuffix, or ldapbasedn or ldapurl for a search.");
+        return Text::tr("ldap authentication requires either ldapprefix and ldapsuffix (simple bind), or ldapbasedn or "
+                        "ldapurl (search+bind).");
     if (hasAny(names, {"ldapsearchattribute"}) && hasAny(names, {"ldapsearchfilter"}))
-        return Text::tr("Of ldapsearchattribute and ldapsearchfilter leave one out.");
+        return Text::tr("Use either ldapsearchattribute or ldapsearchfilter, not both.");
     return {};
 }
 
@@ -123,36 +124,38 @@ void checkLine(const QString &text, const QString &field, Findings &findings)
                                      "\"hostssl app reports 10.1.0.0/16 scram-sha-256\".");
     const std::optional<HbaLine> line = parseHbaLine(text);
     if (control.match(text).hasMatch() || text.count(QLatin1Char('"')) % 2 != 0 || !line) {
-        findings.problem("hba", field, Text::tr("\"%1\" is not a line of pg_hba.conf").arg(text.simplified()), example);
+        findings.problem("hba", field, Text::tr("\"%1\" is not a valid pg_hba.conf line").arg(text.simplified()),
+                         example);
         return;
     }
     const auto refuse = [&](const QString &what, const QString &hint) { findings.problem("hba", field, what, hint); };
     const QStringList options = optionNames(*line);
     if (!types().contains(line->type))
-        refuse(Text::tr("\"%1\" is not a type of connection").arg(line->type),
-               Text::tr("Use %1.").arg(types().join(QStringLiteral(", "))));
+        refuse(Text::tr("invalid connection type \"%1\"").arg(line->type),
+               Text::tr("Valid values: %1.").arg(types().join(QStringLiteral(", "))));
     else if (const QString fault = line->address.isEmpty() ? QString() : addressFault(line->address); !fault.isEmpty())
-        refuse(Text::tr("\"%1\" is not an address of clients").arg(line->address), fault);
+        refuse(Text::tr("invalid client address \"%1\"").arg(line->address), fault);
     else if (line->method == QLatin1String("radius") || hasAny(options, {"ldapbindpasswd", "radiussecrets"}))
-        refuse(Text::tr("the rule needs a secret, and secrets do not belong in the project file"),
-               Text::tr("Use a method without one; ldap has ldapprefix and ldapsuffix for that."));
+        refuse(Text::tr("the rule requires a secret, which must not be stored in the project file"),
+               Text::tr("Use a method that needs no secret, such as ldap with ldapprefix and ldapsuffix."));
     else if (!methods().contains(line->method))
-        refuse(Text::tr("\"%1\" is not a method of authentication").arg(line->method),
-               Text::tr("Use %1.").arg(QStringList(methods().keys()).join(QStringLiteral(", "))));
+        refuse(Text::tr("invalid authentication method \"%1\"").arg(line->method),
+               Text::tr("Valid values: %1.").arg(QStringList(methods().keys()).join(QStringLiteral(", "))));
     else if (const QString method = methodFault(*line); !method.isEmpty())
-        refuse(Text::tr("PostgreSQL does not take %1 in \"%2\"").arg(line->method, text), method);
+        refuse(Text::tr("invalid use of authentication method %1 in \"%2\"").arg(line->method, text), method);
     else if (const QString option = optionFault(*line); !option.isEmpty())
-        refuse(Text::tr("\"%1\" is not an option of %2 here").arg(option, line->method),
-               Text::tr("Write options as NAME=VALUE, as PostgreSQL's manual has them for this method."));
+        refuse(
+            Text::tr("option \"%1\" is not valid for authentication method %2 in this rule").arg(option, line->method),
+            Text::tr("Write options as NAME=VALUE. The PostgreSQL manual lists the options of each method."));
     else if (line->method == QLatin1String("trust"))
-        findings.warning("hba-trust", field, Text::tr("\"%1\" lets in whoever comes, without a password").arg(text),
+        findings.warning("hba-trust", field, Text::tr("\"%1\" allows connections without a password").arg(text),
                          Text::tr("Use scram-sha-256."));
     else if (isName(line->address))
         findings.warning("hba-name", field,
-                         Text::tr("%1 is a name: PostgreSQL looks up the name of each client's address, and lets in "
-                                  "nobody whose entry is missing")
+                         Text::tr("%1 is a host name: PostgreSQL does a reverse DNS lookup of each client address and "
+                                  "rejects clients that have no DNS entry")
                              .arg(line->address),
-                         Text::tr("Write the address or the network."));
+                         Text::tr("Use an IP address or a network."));
 }
 
 } // namespace

@@ -21,18 +21,18 @@ void checkDefinition(const QString &definition, Findings &findings)
     const auto field = QStringLiteral("packages.repository.definition");
     if (definition.trimmed().isEmpty())
         findings.problem("repository", field, Text::tr("the custom repository has no definition"),
-                         Text::tr("Paste the text of its .sources (deb822) or .repo file."));
+                         Text::tr("Paste the contents of the repository's .sources (deb822) or .repo file."));
     else if (login.match(definition).hasMatch() || password.match(definition).hasMatch())
         findings.problem("repository-login", field,
-                         Text::tr("the definition holds a user name or password of the repository"),
-                         Text::tr("Secrets do not belong in the project file: name the user in "
-                                  "packages.repository.user, and Howdah asks for the password."));
+                         Text::tr("the repository definition contains a user name or password"),
+                         Text::tr("Secrets must not be stored in the project file. Set the user in "
+                                  "packages.repository.user; Howdah prompts for the password."));
     else if (oneLine.match(definition).hasMatch())
-        findings.problem("repository", field, Text::tr("the definition is of the old one-line form"),
-                         Text::tr("Write it as deb822: Types, URIs, Suites, Components, each on its line."));
+        findings.problem("repository", field, Text::tr("the repository definition uses the old one-line format"),
+                         Text::tr("Use the deb822 format, with Types, URIs, Suites and Components on separate lines."));
     else if (!source.match(definition).hasMatch())
-        findings.problem("repository", field, Text::tr("the definition names no address of a repository"),
-                         Text::tr("deb822 has a line \"URIs:\", a .repo file \"baseurl=\"."));
+        findings.problem("repository", field, Text::tr("the repository definition contains no URL"),
+                         Text::tr("Add a \"URIs:\" line (deb822) or a \"baseurl=\" line (.repo file)."));
 }
 
 void checkNames(const Project &project, Findings &findings)
@@ -45,13 +45,14 @@ void checkNames(const Project &project, Findings &findings)
         const QString field = QStringLiteral("packages.repository.names.") + it.key();
         const QStringList packages = it.value().split(QLatin1Char(' '), Qt::SkipEmptyParts);
         if (packages.isEmpty() || !std::all_of(packages.begin(), packages.end(), isPackageName))
-            findings.problem("package-name", field, Text::tr("\"%1\" is not a name of packages").arg(it.value()),
-                             Text::tr("Name them as apt or dnf know them, with blanks between."));
+            findings.problem("package-name", field,
+                             Text::tr("\"%1\" is not a valid list of package names").arg(it.value()),
+                             Text::tr("Use apt or dnf package names, separated by spaces."));
         else if (!components.contains(it.key()))
             findings.warning(
                 "package-component", field,
-                Text::tr("\"%1\" is neither a component nor one of the project's extensions").arg(it.key()),
-                Text::tr("Known are %1.").arg(components.join(QStringLiteral(", "))));
+                Text::tr("\"%1\" is not a known component or one of the project's extensions").arg(it.key()),
+                Text::tr("Valid names: %1.").arg(components.join(QStringLiteral(", "))));
     }
 }
 
@@ -64,38 +65,37 @@ void checkPackages(const Project &project, Findings &findings)
         checkDefinition(packages.repository.definition, findings);
     else if (packages.repository != CustomRepository())
         findings.warning("repository-unused", QStringLiteral("packages.repository"),
-                         Text::tr("the repository is described, and packages.source is not custom"),
+                         Text::tr("the repository is ignored because packages.source is not custom"),
                          Text::tr("Set packages.source to custom, or remove the repository."));
     if (!packages.repository.binDir.isEmpty() && !isPlainPath(packages.repository.binDir))
         findings.problem("bin-dir", QStringLiteral("packages.repository.bin_dir"),
-                         Text::tr("\"%1\" is not a plain absolute path").arg(packages.repository.binDir),
-                         Text::tr("Name the directory that holds the program postgres."));
+                         Text::tr("\"%1\" is not a valid absolute path").arg(packages.repository.binDir),
+                         Text::tr("Specify the directory that contains the postgres executable."));
     checkNames(project, findings);
     static const QRegularExpression proxy(QStringLiteral(R"(\Ahttps?://[^/\s@"']+/?\z)"));
     if (!packages.proxy.isEmpty() && !proxy.match(packages.proxy).hasMatch())
         findings.problem("package-proxy", QStringLiteral("packages.proxy"),
-                         Text::tr("\"%1\" is not the address of a proxy").arg(packages.proxy),
-                         Text::tr("Write it as http://proxy.example.net:3128, without user and password."));
+                         Text::tr("\"%1\" is not a valid proxy URL").arg(packages.proxy),
+                         Text::tr("Use the form http://proxy.example.net:3128, without a user name or password."));
     static const QRegularExpression user(QStringLiteral(R"(\A[^\s"'\\]+\z)"));
     if (!packages.repository.user.isEmpty() && !user.match(packages.repository.user).hasMatch())
         findings.problem("repository-user", QStringLiteral("packages.repository.user"),
-                         Text::tr("\"%1\" is not the name of a user").arg(packages.repository.user),
-                         Text::tr("Package managers take names without blanks and quotes."));
+                         Text::tr("\"%1\" is not a valid user name").arg(packages.repository.user),
+                         Text::tr("Use a name without spaces or quotes."));
     static const QRegularExpression plainAddress(QStringLiteral(R"(\bhttp://)"));
     if (!packages.repository.user.isEmpty() && plainAddress.match(packages.repository.definition).hasMatch())
-        findings.problem(
-            "repository-user", QStringLiteral("packages.repository.user"),
-            Text::tr("the repository is asked without TLS, which would show the password to everybody on the way"),
-            Text::tr("Give its address with https, or take the user out."));
+        findings.problem("repository-user", QStringLiteral("packages.repository.user"),
+                         Text::tr("the repository URL does not use TLS, so the password would be sent in clear text"),
+                         Text::tr("Use an https URL, or remove the user."));
     if (!packages.folder.isEmpty() && packages.source != PackageSource::Distribution)
         findings.problem("package-folder", QStringLiteral("packages.folder"),
-                         Text::tr("the packages come from a folder, and packages.source names another place"),
+                         Text::tr("packages.folder is set, but packages.source specifies another source"),
                          Text::tr("Remove one of the two."));
     for (qsizetype i = 0; i < packages.extra.size(); ++i) {
         if (!isPackageName(packages.extra[i]))
             findings.problem("package-name", QStringLiteral("packages.extra[%1]").arg(i),
-                             Text::tr("\"%1\" is not a package name").arg(packages.extra[i]),
-                             Text::tr("Name one package an entry, as apt or dnf know it."));
+                             Text::tr("\"%1\" is not a valid package name").arg(packages.extra[i]),
+                             Text::tr("Use one apt or dnf package name per entry."));
     }
 }
 

@@ -10,19 +10,19 @@ const QMap<QString, QString> &owned()
 {
     static const QString commandLine = Text::tr("Patroni sets it on PostgreSQL's command line");
     static const QString replication = Text::tr("Patroni sets it according to the member's role");
-    static const QString archiving = Text::tr("the backup settings decide it");
-    static const QString recovery = Text::tr("Howdah sets it during a restore alone");
-    static const QString place = Text::tr("Howdah knows the file by its usual place");
+    static const QString archiving = Text::tr("it is controlled by the backup settings");
+    static const QString recovery = Text::tr("Howdah sets it only during a restore");
+    static const QString place = Text::tr("Howdah expects the file in its default location");
     static const QMap<QString, QString> map{
         {QStringLiteral("listen_addresses"), commandLine},
-        {QStringLiteral("port"), Text::tr("postgres.port decides it")},
+        {QStringLiteral("port"), Text::tr("it is controlled by postgres.port")},
         {QStringLiteral("cluster_name"), commandLine},
         {QStringLiteral("hot_standby"), Text::tr("replicas must stay readable, so Patroni keeps it on")},
         {QStringLiteral("wal_log_hints"), Text::tr("pg_rewind needs it, so Patroni keeps it on")},
         {QStringLiteral("primary_conninfo"), replication},
         {QStringLiteral("primary_slot_name"), replication},
         {QStringLiteral("promote_trigger_file"), replication},
-        {QStringLiteral("synchronous_standby_names"), Text::tr("patroni.synchronous_mode decides it")},
+        {QStringLiteral("synchronous_standby_names"), Text::tr("it is controlled by patroni.synchronous_mode")},
         {QStringLiteral("synchronized_standby_slots"), replication},
         {QStringLiteral("archive_mode"), archiving},
         {QStringLiteral("archive_command"), archiving},
@@ -30,16 +30,17 @@ const QMap<QString, QString> &owned()
         {QStringLiteral("restore_command"), archiving},
         {QStringLiteral("archive_cleanup_command"), archiving},
         {QStringLiteral("recovery_end_command"), recovery},
-        {QStringLiteral("data_directory"), Text::tr("postgres.data_parent decides it")},
+        {QStringLiteral("data_directory"), Text::tr("it is controlled by postgres.data_parent")},
         {QStringLiteral("config_file"), place},
         {QStringLiteral("hba_file"), place},
         {QStringLiteral("ident_file"), place},
         {QStringLiteral("external_pid_file"), place},
-        {QStringLiteral("unix_socket_directories"), Text::tr("Patroni and pgBackRest use the usual one")},
+        {QStringLiteral("unix_socket_directories"),
+         Text::tr("Patroni and pgBackRest use the default socket directory")},
         {QStringLiteral("include"), place},
         {QStringLiteral("include_dir"), place},
         {QStringLiteral("include_if_exists"), place},
-        {QStringLiteral("data_checksums"), Text::tr("postgres.data_checksums decides it")},
+        {QStringLiteral("data_checksums"), Text::tr("it is controlled by postgres.data_checksums")},
     };
     return map;
 }
@@ -56,15 +57,14 @@ void checkValue(const Project &project, const QString &name, const QString &valu
 {
     // Values that PostgreSQL takes and that the cluster does not survive.
     if (name == QLatin1String("wal_level") && value != QLatin1String("replica") && value != QLatin1String("logical"))
-        findings.problem("parameter-value", field, Text::tr("wal_level %1 leaves no replicas").arg(value),
+        findings.problem("parameter-value", field, Text::tr("wal_level %1 does not support replication").arg(value),
                          Text::tr("Use replica or logical."));
     else if (name == QLatin1String("password_encryption") && value != QLatin1String("scram-sha-256"))
         findings.problem("parameter-value", field,
-                         Text::tr("password_encryption %1: the hosts accept scram-sha-256 alone").arg(value),
+                         Text::tr("password_encryption is %1, but the hosts accept only scram-sha-256").arg(value),
                          Text::tr("Remove the line."));
     else if ((name == QLatin1String("fsync") || name == QLatin1String("full_page_writes")) && isOff(value))
-        findings.warning("parameter-unsafe", field,
-                         Text::tr("%1 off: a crash of the host can destroy the data").arg(name),
+        findings.warning("parameter-unsafe", field, Text::tr("%1 is off: a host crash can corrupt the data").arg(name),
                          Text::tr("Remove the line."));
     else
         checkReadable(project, name, value, findings);
@@ -84,22 +84,22 @@ void checkParameters(const Project &project, Findings &findings)
         const QString name = it.key().toLower();
         QString reason = owned().value(name);
         if (project.security.tls && tlsParameters.contains(name))
-            reason = Text::tr("the section security decides it");
+            reason = Text::tr("it is controlled by the security settings");
         if (name.startsWith(QLatin1String("recovery_target")))
-            reason = Text::tr("Howdah sets it during a restore alone");
+            reason = Text::tr("Howdah sets it only during a restore");
         if (name != it.key() && form.match(name).hasMatch())
-            findings.problem("parameter-name", field, Text::tr("\"%1\" must be written in lower case").arg(it.key()),
+            findings.problem("parameter-name", field, Text::tr("\"%1\" must be lowercase").arg(it.key()),
                              Text::tr("Write it as %1.").arg(name));
         else if (!form.match(name).hasMatch())
-            findings.problem("parameter-name", field, Text::tr("\"%1\" is not a parameter").arg(it.key()),
-                             Text::tr("Write it as postgresql.conf has it, such as work_mem."));
+            findings.problem("parameter-name", field, Text::tr("\"%1\" is not a valid parameter name").arg(it.key()),
+                             Text::tr("Use the same name as in postgresql.conf, such as work_mem."));
         else if (!reason.isEmpty())
             findings.problem("parameter-owned", field,
                              Text::tr("the parameter %1 cannot be overridden: %2").arg(name, reason),
                              Text::tr("Remove the line."));
         else if (control.match(it.value()).hasMatch())
             findings.problem("parameter-value", field,
-                             Text::tr("the value of %1 holds a line break or another control character").arg(name),
+                             Text::tr("the value of %1 contains a line break or another control character").arg(name),
                              Text::tr("Write it on one line."));
         else
             checkValue(project, name, it.value(), field, findings);

@@ -27,11 +27,11 @@ Refusal refusedInRange(const ParameterRow &row, const QString &value, double num
         QStringLiteral("transaction_buffers")};
     constexpr int bank = 16;
     constexpr double leastRing = 128;
-    const QString refused = Text::tr("PostgreSQL does not take %1 %2").arg(row.name, value);
+    const QString refused = Text::tr("invalid value for parameter %1: %2").arg(row.name, value);
     if (pages.contains(row.name) && std::fmod(number, bank) != 0)
         return {refused, Text::tr("Use a multiple of %1.").arg(bank)};
     if (row.name == QLatin1String("vacuum_buffer_usage_limit") && number != 0 && number < leastRing)
-        return {refused, Text::tr("Use 0, or 128kB and more.")};
+        return {refused, Text::tr("Use 0, or at least 128kB.")};
     return {};
 }
 
@@ -42,8 +42,8 @@ Refusal refusedNumber(const ParameterRow &row, const QString &value)
         if (*number >= row.least && *number <= row.most)
             return refusedInRange(row, value, *number);
         const QString unit = row.form.unit.isEmpty() ? QString() : QStringLiteral(" × ") + row.form.unit;
-        return {Text::tr("%1 %2 is out of PostgreSQL’s range").arg(row.name, value),
-                Text::tr("It takes %1 to %2%3.")
+        return {Text::tr("%2 is outside the valid range for parameter %1").arg(row.name, value),
+                Text::tr("The valid range is %1 to %2%3.")
                     .arg(QString::number(row.least, 'g', 12), QString::number(row.most, 'g', 12), unit)};
     }
     // "64mb" and "1,1" can be taken in one way only.
@@ -58,7 +58,7 @@ Refusal refusedNumber(const ParameterRow &row, const QString &value)
             || (known == QLatin1String("min") && written == QLatin1String("m")))
             meant.replace(letters, unit);
     }
-    const QString text = Text::tr("PostgreSQL cannot read %1 as a value of %2").arg(value, row.name);
+    const QString text = Text::tr("invalid value for parameter %2: %1").arg(value, row.name);
     if (postgresNumber(meant, row.form))
         return {text, Text::tr("Write it as %1.").arg(meant)};
     if (!units.isEmpty())
@@ -78,8 +78,8 @@ Refusal refusedWord(const ParameterRow &row, const QString &value)
     if (words.contains(value, Qt::CaseInsensitive) || isLevel
         || (words.contains(QLatin1String("on")) && switches.contains(value, Qt::CaseInsensitive)))
         return {};
-    return {Text::tr("PostgreSQL cannot read %1 as a value of %2").arg(value, row.name),
-            Text::tr("It takes %1.").arg(words.join(QStringLiteral(", ")))};
+    return {Text::tr("invalid value for parameter %2: %1").arg(value, row.name),
+            Text::tr("Valid values: %1.").arg(words.join(QStringLiteral(", ")))};
 }
 
 Refusal refusalOf(const ParameterRow &row, const QString &value)
@@ -89,8 +89,8 @@ Refusal refusalOf(const ParameterRow &row, const QString &value)
     if (row.form.type == QLatin1String("enum"))
         return refusedWord(row, value);
     if (row.form.type == QLatin1String("bool") && !postgresBool(value))
-        return {Text::tr("PostgreSQL cannot read %1 as a value of %2").arg(value, row.name),
-                Text::tr("It takes %1.").arg(QStringLiteral("on, off"))};
+        return {Text::tr("invalid value for parameter %2: %1").arg(value, row.name),
+                Text::tr("Valid values: %1.").arg(QStringLiteral("on, off"))};
     return {};
 }
 
@@ -128,7 +128,7 @@ void unknownName(const Project &project, const QString &name, const QString &fie
     const QString text = version == 0 ? Text::tr("PostgreSQL has no parameter %1").arg(name)
                                       : Text::tr("PostgreSQL %1 has no parameter %2").arg(version).arg(name);
     const QString hint = meant.isEmpty() ? Text::tr("Remove the line: it has no effect.")
-                                         : Text::tr("Without effect. %1 was meant, perhaps.").arg(meant);
+                                         : Text::tr("The setting has no effect. Did you mean %1?").arg(meant);
     // A newer server, or one that somebody has changed, may have it.
     const bool isCertain = version != 0 && !isTooOld && version <= newestKnownPostgres()
                            && project.packages.source != PackageSource::Custom;
@@ -155,9 +155,8 @@ void checkExtensions(const QString &name, const QString &value, const QString &f
     }
     // Another version of the extension has others: what is more than a slip is taken as it stands.
     if (const QString meant = nearestWord(bare, known); !meant.isEmpty() && std::abs(meant.size() - bare.size()) <= 2)
-        findings.warning("parameter-unknown", field,
-                         Text::tr("%1 is no parameter of %2 that is known").arg(name, library),
-                         Text::tr("%1 was meant, perhaps.").arg(library + QLatin1Char('.') + meant));
+        findings.warning("parameter-unknown", field, Text::tr("%1 is not a known parameter of %2").arg(name, library),
+                         Text::tr("Did you mean %1?").arg(library + QLatin1Char('.') + meant));
 }
 
 /// What Patroni wants at least of a parameter that it hands to the server itself; else it takes its own.
@@ -178,7 +177,7 @@ void checkPatronisLeast(const ParameterRow &row, const QString &value, const QSt
         if (row.name == QLatin1String(known.name)
             && postgresNumber(value, row.form).value_or(known.least) < known.least)
             findings.warning("parameter-value", field,
-                             Text::tr("Patroni does not take %1 %2, and sets %3 instead")
+                             Text::tr("%1 = %2 is below Patroni's minimum, so Patroni uses %3 instead")
                                  .arg(row.name, value, QLatin1String(known.instead)),
                              Text::tr("Use %1 or more.").arg(QString::number(known.least) + row.form.unit));
     }

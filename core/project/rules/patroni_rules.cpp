@@ -27,11 +27,11 @@ void checkTiming(const PatroniSettings &patroni, Findings &findings)
     const qint64 needed = qint64(patroni.loopWait) + 2 * qint64(patroni.retryTimeout);
     if (sane && needed > patroni.ttl)
         findings.problem("patroni-timing", QStringLiteral("patroni.ttl"),
-                         Text::tr("loop_wait + 2 · retry_timeout is %1 s, more than the ttl of %2 s: a leader "
-                                  "that waits for etcd would lose its lock")
+                         Text::tr("loop_wait + 2 × retry_timeout (%1 s) exceeds ttl (%2 s): the leader could lose the "
+                                  "leader lock while waiting for etcd")
                              .arg(needed)
                              .arg(patroni.ttl),
-                         Text::tr("Raise ttl to %1, or lower the other two.").arg(needed));
+                         Text::tr("Raise ttl to %1, or lower loop_wait or retry_timeout.").arg(needed));
     constexpr int longestUsualTtl = 600;
     if (patroni.ttl > longestUsualTtl)
         findings.warning("patroni-ttl-long", QStringLiteral("patroni.ttl"),
@@ -48,16 +48,18 @@ void checkSynchronous(SynchronousMode mode, std::size_t members, Findings &findi
     const auto field = QStringLiteral("patroni.synchronous_mode");
     if (mode == SynchronousMode::Strict && members == 1)
         findings.problem("synchronous-members", field,
-                         Text::tr("strict with one PostgreSQL host: no write would ever be confirmed"),
-                         Text::tr("Use off, or add hosts."));
+                         Text::tr("strict synchronous mode with one PostgreSQL host: no write could ever commit"),
+                         Text::tr("Set the mode to off, or add hosts."));
     else if (mode == SynchronousMode::Strict && members == 2)
-        findings.warning("synchronous-members", field,
-                         Text::tr("strict with two PostgreSQL hosts: writes stop when either of them is down"),
-                         Text::tr("Use on, or add a third host."));
+        findings.warning(
+            "synchronous-members", field,
+            Text::tr("strict synchronous mode with two PostgreSQL hosts: writes stop when either host is down"),
+            Text::tr("Set the mode to on, or add a third host."));
     else if (mode == SynchronousMode::On && members == 1)
-        findings.warning("synchronous-members", field,
-                         Text::tr("on with one PostgreSQL host: there is no replica to wait for"),
-                         Text::tr("Add hosts, or use off."));
+        findings.warning(
+            "synchronous-members", field,
+            Text::tr("synchronous mode with one PostgreSQL host: there is no replica to act as synchronous standby"),
+            Text::tr("Add hosts, or set the mode to off."));
 }
 
 void checkForeign(const ForeignPatroni &foreign, Findings &findings)
@@ -67,12 +69,12 @@ void checkForeign(const ForeignPatroni &foreign, Findings &findings)
         return;
     if (!unit.match(foreign.unit).hasMatch())
         findings.problem("foreign-patroni", QStringLiteral("patroni.foreign.unit"),
-                         Text::tr("\"%1\" is no name of a service").arg(foreign.unit),
-                         Text::tr("Write it whole, such as patroni.service."));
+                         Text::tr("\"%1\" is not a valid systemd service name").arg(foreign.unit),
+                         Text::tr("Use the full unit name, such as patroni.service."));
     if (!isPlainPath(foreign.dataDirectory) || foreign.dataDirectory.endsWith(QLatin1Char('/')))
         findings.problem("foreign-patroni", QStringLiteral("patroni.foreign.data_dir"),
-                         Text::tr("\"%1\" is no path of a data directory").arg(foreign.dataDirectory),
-                         Text::tr("Write it whole and without blanks, such as /var/lib/postgresql/17/main."));
+                         Text::tr("\"%1\" is not a valid data directory path").arg(foreign.dataDirectory),
+                         Text::tr("Use an absolute path without spaces, such as /var/lib/postgresql/17/main."));
 }
 
 } // namespace
@@ -82,9 +84,10 @@ void checkPatroni(const Project &project, Findings &findings)
     checkTiming(project.patroni, findings);
     checkForeign(project.patroni.foreign, findings);
     if (project.patroni.maximumLagOnFailover < 0)
-        findings.problem("maximum-lag", QStringLiteral("patroni.maximum_lag_on_failover"),
-                         Text::tr("%1 bytes of lag cannot be").arg(project.patroni.maximumLagOnFailover),
-                         Text::tr("Use 0 or more; 1048576 is usual."));
+        findings.problem(
+            "maximum-lag", QStringLiteral("patroni.maximum_lag_on_failover"),
+            Text::tr("invalid maximum replication lag: %1 bytes").arg(project.patroni.maximumLagOnFailover),
+            Text::tr("Use 0 or more; a typical value is 1048576."));
     checkSynchronous(project.patroni.synchronousMode, project.withRole(Role::Postgres).size(), findings);
 }
 

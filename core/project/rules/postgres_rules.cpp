@@ -15,18 +15,19 @@ void checkVersion(int version, Findings &findings)
 {
     const auto field = QStringLiteral("postgres.version");
     if (version == endedVersion)
-        findings.warning("postgres-version-ended", field,
-                         Text::tr("PostgreSQL %1 has had no fixes since November 2026").arg(version),
-                         Text::tr("Move to a newer version. Until then, run in each database: REVOKE CREATE ON SCHEMA "
-                                  "public FROM PUBLIC; before PostgreSQL 15, every role may put functions there."));
+        findings.warning(
+            "postgres-version-ended", field,
+            Text::tr("PostgreSQL %1 reached end of life in November 2026").arg(version),
+            Text::tr("Upgrade to a newer version. Until then, run REVOKE CREATE ON SCHEMA public FROM PUBLIC in each "
+                     "database: before PostgreSQL 15, every role can create functions in that schema."));
     if (version == 0 || (version >= oldestPostgres && version <= highestVersion))
         return;
     if (version > 0 && version < oldestPostgres)
-        findings.problem("postgres-version", field, Text::tr("PostgreSQL %1 no longer gets fixes").arg(version),
+        findings.problem("postgres-version", field, Text::tr("PostgreSQL %1 has reached end of life").arg(version),
                          Text::tr("Use %1 or newer.").arg(oldestPostgres));
     else
-        findings.problem("postgres-version", field, Text::tr("%1 is not a major version").arg(version),
-                         Text::tr("Use a number such as 17, or leave it out for what the packages offer."));
+        findings.problem("postgres-version", field, Text::tr("%1 is not a valid PostgreSQL major version").arg(version),
+                         Text::tr("Use a number such as 17, or omit it to use the package source's default version."));
 }
 
 void checkClientNetworks(const QStringList &networks, Findings &findings)
@@ -37,18 +38,19 @@ void checkClientNetworks(const QStringList &networks, Findings &findings)
         if (!network) {
             const std::optional<QHostAddress> address = parseIpAddress(networks[i]);
             findings.problem(
-                "client-network", field, Text::tr("\"%1\" is not a network").arg(networks[i]),
-                address ? Text::tr("For this one address write %1/%2.").arg(networks[i]).arg(addressBits(*address))
-                        : Text::tr("Write it as 10.1.0.0/16 or fd00:1::/32."));
+                "client-network", field, Text::tr("\"%1\" is not a valid network").arg(networks[i]),
+                address ? Text::tr("For a single address, write %1/%2.").arg(networks[i]).arg(addressBits(*address))
+                        : Text::tr("Use CIDR notation, such as 10.1.0.0/16 or fd00:1::/32."));
         } else if (network->prefix == 0) {
             findings.problem("client-network-any", field,
-                             Text::tr("%1 lets the whole world try passwords").arg(networks[i]),
-                             Text::tr("Name the networks of the clients."));
+                             Text::tr("%1 allows login attempts from any address").arg(networks[i]),
+                             Text::tr("List only the networks of your clients."));
         } else if (network->address != network->base()) {
-            findings.warning(
-                "client-network-bits", field,
-                Text::tr("%1 means the whole network of /%2, not one address").arg(networks[i]).arg(network->prefix),
-                Text::tr("For one address use /%1.").arg(addressBits(network->address)));
+            findings.warning("client-network-bits", field,
+                             Text::tr("%1 matches the entire /%2 network, not a single address")
+                                 .arg(networks[i])
+                                 .arg(network->prefix),
+                             Text::tr("For a single address, use /%1.").arg(addressBits(network->address)));
         }
     }
 }
@@ -62,12 +64,13 @@ void checkServersToStop(const Project &project, Findings &findings)
         const Host *host = project.findHost(server.host);
         if (host == nullptr || !host->has(Role::Postgres))
             findings.problem("stop-host", field + QStringLiteral(".host"),
-                             Text::tr("\"%1\" is not a PostgreSQL host of the project").arg(server.host),
-                             Text::tr("Name one of the hosts, or remove the entry."));
+                             Text::tr("\"%1\" is not a PostgreSQL host in the project").arg(server.host),
+                             Text::tr("Specify a PostgreSQL host, or remove the entry."));
         if (!form.match(server.cluster).hasMatch())
-            findings.problem("stop-cluster", field + QStringLiteral(".cluster"),
-                             Text::tr("\"%1\" names no server").arg(server.cluster),
-                             Text::tr("Write version and name, as `pg_lsclusters` shows them on the host: 17/main."));
+            findings.problem(
+                "stop-cluster", field + QStringLiteral(".cluster"),
+                Text::tr("\"%1\" is not a valid server name").arg(server.cluster),
+                Text::tr("Use the version and name that `pg_lsclusters` shows on the host, such as 17/main."));
     }
 }
 
@@ -82,23 +85,24 @@ void checkPostgres(const Project &project, Findings &findings)
     checkServersToStop(project, findings);
     if (!locale.match(postgres.locale).hasMatch())
         findings.problem("locale", QStringLiteral("postgres.locale"),
-                         Text::tr("\"%1\" is not a locale").arg(postgres.locale),
-                         Text::tr("Use one that `locale -a` lists on the hosts; C.UTF-8 is everywhere."));
+                         Text::tr("\"%1\" is not a valid locale name").arg(postgres.locale),
+                         Text::tr("Use a locale that `locale -a` lists on the hosts; C.UTF-8 is always available."));
     if (postgres.firstLeader.isEmpty())
         return;
     const Host *leader = project.findHost(postgres.firstLeader);
     if (leader == nullptr)
         findings.problem("first-leader", QStringLiteral("postgres.first_leader"),
                          Text::tr("the project has no host \"%1\"").arg(postgres.firstLeader),
-                         Text::tr("Name a PostgreSQL host, or leave it out for the first one."));
+                         Text::tr("Specify a PostgreSQL host, or omit the setting to use the first one."));
     else if (!leader->has(Role::Postgres))
         findings.problem("first-leader", QStringLiteral("postgres.first_leader"),
-                         Text::tr("%1 does not have the role postgres").arg(postgres.firstLeader),
-                         Text::tr("Name a PostgreSQL host, or leave it out for the first one."));
+                         Text::tr("%1 does not have the postgres role").arg(postgres.firstLeader),
+                         Text::tr("Specify a PostgreSQL host, or omit the setting to use the first one."));
     else if (leader->tags.noFailover)
-        findings.problem("first-leader", QStringLiteral("postgres.first_leader"),
-                         Text::tr("%1 has nofailover, and never leads").arg(postgres.firstLeader),
-                         Text::tr("Name another PostgreSQL host, or leave it out for the first one that may."));
+        findings.problem(
+            "first-leader", QStringLiteral("postgres.first_leader"),
+            Text::tr("%1 is tagged nofailover and cannot be the leader").arg(postgres.firstLeader),
+            Text::tr("Specify another PostgreSQL host, or omit the setting to use the first eligible one."));
 }
 
 } // namespace howdah::rules

@@ -20,27 +20,27 @@ void checkSlots(const Project &project, Findings &findings)
         const QString path = QStringLiteral("postgres.slots[%1]").arg(i);
         if (!slotName.match(slot.name).hasMatch())
             findings.problem("slot-name", path + QStringLiteral(".name"),
-                             Text::tr("\"%1\" is not a name for a replication slot").arg(slot.name),
-                             Text::tr("Use small letters, digits and _, at most 63."));
+                             Text::tr("\"%1\" is not a valid replication slot name").arg(slot.name),
+                             Text::tr("Use up to 63 lowercase letters, digits and underscores."));
         else if (taken.contains(slot.name))
             findings.problem("slot-unique", path + QStringLiteral(".name"),
-                             Text::tr("the replication slot \"%1\" is there already").arg(slot.name),
-                             Text::tr("Choose another name; that of a member is its own slot’s."));
+                             Text::tr("the replication slot name \"%1\" is already in use").arg(slot.name),
+                             Text::tr("Choose another name. Each member's name is reserved for its own slot."));
         taken.insert(slot.name);
         if (!word.match(slot.database).hasMatch())
             findings.problem("slot-database", path + QStringLiteral(".database"),
-                             Text::tr("the replication slot %1 needs a database").arg(slot.name),
-                             Text::tr("Name the one whose changes are read through it."));
+                             Text::tr("replication slot %1 has no database").arg(slot.name),
+                             Text::tr("Set the database for this logical slot."));
         if (!word.match(slot.plugin).hasMatch())
             findings.problem("slot-plugin", path + QStringLiteral(".plugin"),
-                             Text::tr("\"%1\" is not an output plugin").arg(slot.plugin),
-                             Text::tr("Use pgoutput for subscriptions of PostgreSQL."));
+                             Text::tr("\"%1\" is not a valid output plugin name").arg(slot.plugin),
+                             Text::tr("Use pgoutput for PostgreSQL subscriptions."));
     }
     const QString level = project.postgres.parameters.value(QStringLiteral("wal_level"));
     if (!logicalSlots.empty() && !level.isEmpty() && level != QLatin1String("logical"))
         findings.problem("slot-level", QStringLiteral("postgres.parameters.wal_level"),
-                         Text::tr("with wal_level %1 there are no logical replication slots").arg(level),
-                         Text::tr("Leave it out: with postgres.slots it is logical."));
+                         Text::tr("wal_level %1 does not support logical replication slots").arg(level),
+                         Text::tr("Remove the parameter; wal_level is set to logical when postgres.slots is used."));
 }
 
 } // namespace howdah::rules

@@ -87,7 +87,7 @@ void Authentication::loadIdentities()
         if (code == SSH_OK || locked)
             identities_.push_back({path, KeyHandle(key), locked});
         else if (code != SSH_EOF)
-            tried_ << RemoteText::tr("key %1 (cannot be read)").arg(shown(path));
+            tried_ << RemoteText::tr("key %1 (unreadable)").arg(shown(path));
         else if (config_.identityFiles.size() == 1)
             tried_ << RemoteText::tr("key %1 (no such file)").arg(shown(path));
     }
@@ -130,7 +130,7 @@ int Authentication::tryAgent()
         patience_.token());
     if (!agent || ssh_set_agent_socket(session_.raw(), agent->release()) != SSH_OK)
         return SSH_AUTH_DENIED;
-    tried_ << RemoteText::tr("the agent's keys");
+    tried_ << RemoteText::tr("SSH agent keys");
     const int code = drive([&] {
         const auto before = std::chrono::steady_clock::now();
         const int tried = ssh_userauth_agent(session_.raw(), nullptr);
@@ -173,11 +173,11 @@ int Authentication::tryLocked(Identity &identity)
             return code;
         }
     }
-    const QString question = RemoteText::tr("passphrase of %1").arg(shown(identity.path));
+    const QString question = RemoteText::tr("passphrase for %1").arg(shown(identity.path));
     for (int attempt = 0; attempt < attempts; ++attempt) {
         const auto passphrase = askOnce(question, question);
         if (!passphrase) {
-            tried_ << RemoteText::tr("key %1 (its passphrase was not given)").arg(shown(identity.path));
+            tried_ << RemoteText::tr("key %1 (no passphrase entered)").arg(shown(identity.path));
             return SSH_AUTH_DENIED;
         }
         ssh_key key = nullptr;
@@ -218,7 +218,7 @@ int Authentication::answerQuestions()
         const QString prompt = QString::fromUtf8(ssh_userauth_kbdint_getprompt(session, index, &echo)).trimmed();
         const std::optional<Secret> answer = ask(prompt);
         if (!answer) {
-            tried_.last() += RemoteText::tr(" (no answer given)");
+            tried_.last() += RemoteText::tr(" (no response entered)");
             return SSH_AUTH_DENIED;
         }
         ssh_userauth_kbdint_setanswer(session, index, answer->reveal().constData());
@@ -229,13 +229,13 @@ int Authentication::answerQuestions()
 int Authentication::tryPassword()
 {
     const Endpoint &endpoint = session_.endpoint();
-    const QString question = RemoteText::tr("password of %1").arg(endpoint.user);
-    const QString key = RemoteText::tr("password of %1").arg(endpoint.text());
+    const QString question = RemoteText::tr("password for %1").arg(endpoint.user);
+    const QString key = RemoteText::tr("password for %1").arg(endpoint.text());
     tried_ << QStringLiteral("password");
     for (int attempt = 0; attempt < attempts; ++attempt) {
         const auto password = askOnce(key, question);
         if (!password) {
-            tried_.last() += RemoteText::tr(" (not given)");
+            tried_.last() += RemoteText::tr(" (not entered)");
             return SSH_AUTH_DENIED;
         }
         const int code =
@@ -289,20 +289,22 @@ tl::unexpected<Error> Authentication::refused(int methods) const
 {
     const Endpoint &endpoint = session_.endpoint();
     const QString tried =
-        tried_.isEmpty() ? RemoteText::tr("nothing, there is no key") : tried_.join(QStringLiteral(", "));
-    const QString what = RemoteText::tr("%1 does not let %2 in; tried: %3; the server offers: %4.")
-                             .arg(endpoint.text(), endpoint.user, tried, methodNames(methods));
+        tried_.isEmpty() ? RemoteText::tr("nothing (no key found)") : tried_.join(QStringLiteral(", "));
+    const QString what =
+        RemoteText::tr("SSH authentication failed for user %2 on %1. Tried: %3. The server accepts: %4.")
+            .arg(endpoint.text(), endpoint.user, tried, methodNames(methods));
     if (mayBeRefusedByFips())
-        return fail(ErrorKind::Auth, what,
-                    RemoteText::tr("The host seems to be in FIPS mode, which takes no Ed25519 key. Make another one "
-                                   "(`ssh-keygen -t ecdsa`), "
-                                   "add it to ~/.ssh/authorized_keys of %1 there, and name it in the project.")
-                        .arg(endpoint.user));
+        return fail(
+            ErrorKind::Auth, what,
+            RemoteText::tr(
+                "The host appears to be in FIPS mode, which rejects Ed25519 keys. Create an ECDSA key (`ssh-keygen -t "
+                "ecdsa`), add it to ~/.ssh/authorized_keys of %1 on the host, and set it in the project.")
+                .arg(endpoint.user));
     return fail(
         ErrorKind::Auth, what,
         RemoteText::tr(
-            "Is %1 the right user, and is your public key in its ~/.ssh/authorized_keys (`ssh-copy-id -p %2 %1@%3`)? "
-            "A key can be named in the project, in ~/.ssh/config, or loaded with ssh-add.")
+            "Check that %1 is the correct user and that your public key is in that user's ~/.ssh/authorized_keys "
+            "(`ssh-copy-id -p %2 %1@%3`). Set the key in the project or in ~/.ssh/config, or load it with ssh-add.")
             .arg(endpoint.user)
             .arg(endpoint.port)
             .arg(endpoint.address));
@@ -315,13 +317,14 @@ tl::unexpected<Error> Authentication::broken(int code) const
         return stopped(endpoint);
     if (code == SSH_AUTH_AGAIN)
         return noAnswer(endpoint, patience_.limit());
-    return fail(ErrorKind::Auth,
-                RemoteText::tr("%1 ended the login of %2; tried: %3.")
-                    .arg(endpoint.text(), endpoint.user, tried_.join(QStringLiteral(", "))),
-                RemoteText::tr(
-                    "Often too many keys were offered (MaxAuthTries): name the right one in the project. "
-                    "A host that is still starting, or PAM, refuses so as well: `journalctl -u ssh` on it says why."),
-                session_.lastError());
+    return fail(
+        ErrorKind::Auth,
+        RemoteText::tr("%1 closed the connection while authenticating user %2. Tried: %3.")
+            .arg(endpoint.text(), endpoint.user, tried_.join(QStringLiteral(", "))),
+        RemoteText::tr(
+            "This often means that too many keys were offered (MaxAuthTries): set the correct key in the project. PAM, "
+            "or a host that is still booting, can also cause it: check `journalctl -u ssh` on the host."),
+        session_.lastError());
 }
 
 } // namespace howdah::ssh

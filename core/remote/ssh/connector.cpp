@@ -41,8 +41,8 @@ tl::unexpected<Error> explained(Error error, const HostConfig &config, const QSt
         return fail(std::move(error));
     const QString by = config.jumpHost.isEmpty() ? QStringLiteral("ProxyCommand `%1`").arg(config.proxyCommand)
                                                  : RemoteText::tr("jump host %1").arg(config.jumpHost);
-    return fail(ErrorKind::Connect, RemoteText::tr("%1 cannot be reached through %2.").arg(config.endpoint.text(), by),
-                RemoteText::tr("From the jump host's side: is the host on, and does its port %1 answer?")
+    return fail(ErrorKind::Connect, RemoteText::tr("%1 is unreachable through %2.").arg(config.endpoint.text(), by),
+                RemoteText::tr("Check that the host is up and that port %1 is reachable from the jump host.")
                     .arg(config.endpoint.port),
                 said);
 }

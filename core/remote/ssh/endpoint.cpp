@@ -21,20 +21,19 @@ tl::unexpected<Error> stopped(const Endpoint &endpoint)
 
 tl::unexpected<Error> noAnswer(const Endpoint &endpoint, std::chrono::milliseconds limit)
 {
-    return fail(
-        ErrorKind::Timeout,
-        RemoteText::tr("%1 gave no answer within %2 s.")
-            .arg(endpoint.text())
-            .arg(static_cast<double>(limit.count()) / 1000),
-        RemoteText::tr("Is the host on, and does every firewall on the way let port %1 through?").arg(endpoint.port));
+    return fail(ErrorKind::Timeout,
+                RemoteText::tr("%1 did not respond within %2 s.")
+                    .arg(endpoint.text())
+                    .arg(static_cast<double>(limit.count()) / 1000),
+                RemoteText::tr("Check that the host is up and that no firewall blocks port %1.").arg(endpoint.port));
 }
 
 tl::unexpected<Error> connectionLost(const Endpoint &endpoint, const QString &during)
 {
     return fail(ErrorKind::Connect,
                 RemoteText::tr("The connection to %1 was lost while running `%2`.").arg(endpoint.text(), during),
-                RemoteText::tr("The command may still be running on the host. Is the host up (`ping %1`)? Then run "
-                               "again: what is already done stays done.")
+                RemoteText::tr("The command may still be running on the host. Check that the host is up (`ping %1`), "
+                               "then try again. Completed steps are kept.")
                     .arg(endpoint.address));
 }
 
@@ -42,18 +41,19 @@ tl::unexpected<Error> notConnected(const Endpoint &endpoint, const QString &befo
 {
     return fail(ErrorKind::Connect,
                 RemoteText::tr("The connection to %1 was lost before `%2` was started.").arg(endpoint.text(), before),
-                RemoteText::tr("Is the host up (`ping %1`)? Then run again: what is already done stays done.")
+                RemoteText::tr("Check that the host is up (`ping %1`), then try again. Completed steps are kept.")
                     .arg(endpoint.address));
 }
 
 tl::unexpected<Error> closedEarly(const Endpoint &endpoint, const QString &reason)
 {
-    return fail(ErrorKind::Connect,
-                RemoteText::tr("%1 closed the connection before it was set up.").arg(endpoint.text()),
-                RemoteText::tr("Either something else than sshd listens on port %1, or sshd takes no more connections "
-                               "(MaxStartups, PerSourcePenalties, fail2ban). Its log says which: `journalctl -u ssh`.")
-                    .arg(endpoint.port),
-                reason);
+    return fail(
+        ErrorKind::Connect,
+        RemoteText::tr("%1 closed the connection before the SSH handshake completed.").arg(endpoint.text()),
+        RemoteText::tr("Either a service other than sshd listens on port %1, or sshd is rejecting new connections "
+                       "(MaxStartups, PerSourcePenalties, fail2ban). Check `journalctl -u ssh` on the host.")
+            .arg(endpoint.port),
+        reason);
 }
 
 } // namespace howdah::ssh

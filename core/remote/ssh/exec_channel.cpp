@@ -76,10 +76,11 @@ Result<> ExecChannel::open(const QString &shown, const Patience &patience)
         if (patience.over())
             return ended(shown, patience);
     }
-    return fail(ErrorKind::Connect,
-                RemoteText::tr("%1 refuses to start another command.").arg(session_.endpoint().text()),
-                RemoteText::tr("Does its sshd_config set a low MaxSessions, or allow no sessions for this user?"),
-                session_.lastError());
+    return fail(
+        ErrorKind::Connect, RemoteText::tr("%1 refused to open another SSH session.").arg(session_.endpoint().text()),
+        RemoteText::tr(
+            "Check sshd_config on the host for a low MaxSessions value or a rule that denies sessions to this user."),
+        session_.lastError());
 }
 
 Result<> ExecChannel::start(const QByteArray &commandLine, const QString &shown, const Patience &patience)
@@ -93,10 +94,11 @@ Result<> ExecChannel::start(const QByteArray &commandLine, const QString &shown,
         return {};
     if (code == SSH_AGAIN || !session_.alive())
         return ended(shown, patience);
-    return fail(
-        ErrorKind::Connect, RemoteText::tr("%1 does not run commands for this login.").arg(session_.endpoint().text()),
-        RemoteText::tr("Does the account have a login shell, and does sshd_config leave it without ForceCommand?"),
-        session_.lastError());
+    return fail(ErrorKind::Connect,
+                RemoteText::tr("%1 refused to run a command for this user.").arg(session_.endpoint().text()),
+                RemoteText::tr(
+                    "Check that the account has a login shell and that sshd_config does not set ForceCommand for it."),
+                session_.lastError());
 }
 
 Result<> ExecChannel::talk(const QByteArray &input, const QString &shown, const Patience &patience)
@@ -114,8 +116,9 @@ Result<> ExecChannel::talk(const QByteArray &input, const QString &shown, const 
     deliver();
     deliver(Stream::Out, noise_.complaint());
     if (!hasStatus_)
-        return fail(ErrorKind::Connect, RemoteText::tr("%1 closed the channel of `%2` without saying how it ended.")
-                                            .arg(session_.endpoint().text(), shown));
+        return fail(ErrorKind::Connect,
+                    RemoteText::tr("%1 closed the SSH channel of `%2` without reporting an exit code.")
+                        .arg(session_.endpoint().text(), shown));
     return {};
 }
 
@@ -171,11 +174,12 @@ tl::unexpected<Error> ExecChannel::ended(const QString &shown, const Patience &p
     if (!session_.alive())
         return started_ ? connectionLost(endpoint, shown) : notConnected(endpoint, shown);
     return fail(ErrorKind::Timeout,
-                RemoteText::tr("`%1` did not end within %2 s on %3.")
+                RemoteText::tr("`%1` timed out after %2 s on %3.")
                     .arg(shown)
                     .arg(static_cast<double>(patience.limit().count()) / 1000)
                     .arg(endpoint.text()),
-                RemoteText::tr("It may still be running there."), QString::fromUtf8(output_.err.right(500)).trimmed());
+                RemoteText::tr("The command may still be running on the host."),
+                QString::fromUtf8(output_.err.right(500)).trimmed());
 }
 
 int ExecChannel::onData(ssh_session, ssh_channel, void *data, uint32_t size, int isErr, void *self)

@@ -80,16 +80,16 @@ Result<bool> askOpenSsh(const HostAddress &address, const SshOptions &options, c
     if (patience.stopped())
         return stopped(config.endpoint);
     if (program.status() != 0 && patience.expired()) {
-        return fail(ErrorKind::Timeout,
-                    RemoteText::tr("The SSH configuration for %1 (%2) was not read in time.")
-                        .arg(address.name, address.address),
-                    RemoteText::tr("Try `%1 -G %2` in a terminal: does a `Match exec` in it wait for something?")
-                        .arg(options.sshProgram, address.address));
+        return fail(
+            ErrorKind::Timeout,
+            RemoteText::tr("Timed out reading the SSH configuration for %1 (%2).").arg(address.name, address.address),
+            RemoteText::tr("Run `%1 -G %2` in a terminal, and check whether a `Match exec` command hangs.")
+                .arg(options.sshProgram, address.address));
     }
     if (program.status() != 0) {
         return fail(
             ErrorKind::Usage,
-            RemoteText::tr("The SSH configuration for %1 (%2) cannot be read.").arg(address.name, address.address),
+            RemoteText::tr("Could not read the SSH configuration for %1 (%2).").arg(address.name, address.address),
             RemoteText::tr("Try `%1 -G %2` in a terminal.").arg(options.sshProgram, address.address), program.said());
     }
     for (const QByteArray &line : output->split('\n'))
@@ -117,11 +117,10 @@ Result<> askLibssh(const HostAddress &address, const SshOptions &options, HostCo
     const QString file =
         options.configFile.isEmpty() ? QDir::homePath() + QStringLiteral("/.ssh/config") : options.configFile;
     if (address.jumpHost.isEmpty() && mentionsJump(file)) {
-        return fail(
-            ErrorKind::Usage,
-            RemoteText::tr("%1 names jump hosts (ProxyJump), and the program `%2` that understands them was not found.")
-                .arg(file, options.sshProgram),
-            RemoteText::tr("Install OpenSSH's client (Debian: openssh-client)."));
+        return fail(ErrorKind::Usage,
+                    RemoteText::tr("%1 uses jump hosts (ProxyJump), but the required program `%2` was not found.")
+                        .arg(file, options.sshProgram),
+                    RemoteText::tr("Install the OpenSSH client (Debian: openssh-client)."));
     }
     const SessionHandle session(ssh_new());
     ssh_options_set(session.get(), SSH_OPTIONS_HOST, address.address.toUtf8().constData());
@@ -161,8 +160,8 @@ Result<HostConfig> readHostConfig(const HostAddress &address, const SshOptions &
     if (address.address.isEmpty() || address.address.startsWith(QLatin1Char('-'))
         || meansMoreToAShell(address.address)) {
         return fail(ErrorKind::Usage,
-                    RemoteText::tr("%1 has no usable address (\"%2\").").arg(address.name, address.address),
-                    RemoteText::tr("Give the host a name or an IP address in the project."));
+                    RemoteText::tr("%1 has an invalid address (\"%2\").").arg(address.name, address.address),
+                    RemoteText::tr("Set a host name or an IP address for the host in the project."));
     }
     HostConfig config;
     config.alias = address.address;

@@ -28,7 +28,8 @@ Result<OfferedKey> offeredKey(const Session &session)
     const bool got = ssh_get_server_publickey(session.raw(), &key) == SSH_OK;
     const KeyHandle keyHandle(key);
     if (!got || ssh_get_publickey_hash(key, SSH_PUBLICKEY_HASH_SHA256, &bytes, &size) != SSH_OK)
-        return fail(ErrorKind::KeyChanged, RemoteText::tr("%1 shows no host key.").arg(session.endpoint().text()));
+        return fail(ErrorKind::KeyChanged,
+                    RemoteText::tr("%1 did not present a host key.").arg(session.endpoint().text()));
     const HashHandle hash(bytes);
     const TextHandle fingerprint(ssh_get_fingerprint_hash(SSH_PUBLICKEY_HASH_SHA256, hash.get(), size));
     char *exported = nullptr;
@@ -83,9 +84,9 @@ Result<> remember(const Session &session, const QString &path)
     const bool isNew = !file.exists();
     if (!exported || !file.open(QIODevice::ReadWrite | QIODevice::Append)) {
         return fail(ErrorKind::Io,
-                    RemoteText::tr("The host key of %1 could not be written to %2: %3.")
+                    RemoteText::tr("Could not write the host key of %1 to %2: %3.")
                         .arg(session.endpoint().name, path, file.errorString()),
-                    RemoteText::tr("The file must be writable for you."));
+                    RemoteText::tr("Make the file writable for your account."));
     }
     if (isNew)
         file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
@@ -93,7 +94,7 @@ Result<> remember(const Session &session, const QString &path)
     if (endsWithinLine(path))
         entry.prepend('\n');
     if (file.write(entry) != entry.size() || !file.flush())
-        return fail(ErrorKind::Io, RemoteText::tr("The host key of %1 could not be written to %2: %3.")
+        return fail(ErrorKind::Io, RemoteText::tr("Could not write the host key of %1 to %2: %3.")
                                        .arg(session.endpoint().name, path, file.errorString()));
     return {};
 }
@@ -101,13 +102,11 @@ Result<> remember(const Session &session, const QString &path)
 tl::unexpected<Error> changed(const Session &session, const OfferedKey &key, const QString &file)
 {
     return fail(ErrorKind::KeyChanged,
-                RemoteText::tr("%1 shows another host key than the one in %2: now %3 %4.")
+                RemoteText::tr("The host key of %1 does not match the one in %2. The host now presents %3 %4.")
                     .arg(session.endpoint().addressText(), file, key.type, key.fingerprint),
-                RemoteText::tr(
-                    "Either the host was installed anew or somebody stands in between. Compare on the host's console: "
-                    "`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. If that prints the new fingerprint, the host "
-                    "is genuine; only then remove the old key: "
-                    "`ssh-keygen -f %1 -R '%2'`.")
+                RemoteText::tr("Either the host was reinstalled, or this is a man-in-the-middle attack. On the host's "
+                               "console, run `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Only if it prints the "
+                               "new fingerprint, remove the old key: `ssh-keygen -f %1 -R '%2'`.")
                     .arg(file, knownName(session.endpoint())));
 }
 
@@ -126,10 +125,10 @@ Result<> checkHostKey(const Session &session, const HostConfig &config, Interact
             return fail(revoked.error());
         if (*revoked)
             return fail(ErrorKind::KeyChanged,
-                        RemoteText::tr("%1 shows a host key that was revoked in %2: %3 %4.")
+                        RemoteText::tr("%1 presented a host key that is marked as revoked in %2: %3 %4.")
                             .arg(session.endpoint().addressText(), source, key->type, key->fingerprint),
-                        RemoteText::tr("Whoever revoked it had a reason, such as a stolen key. Give the host new keys "
-                                       "(`ssh-keygen -A` after removing the old ones), or ask who revoked it."));
+                        RemoteText::tr("The key may be compromised. Generate new host keys (remove the old ones, then "
+                                       "run `ssh-keygen -A`), or find out why the key was revoked."));
     }
     ssh_known_hosts_e known = ssh_session_is_known_server(session.raw());
     if (known == SSH_KNOWN_HOSTS_UNKNOWN || known == SSH_KNOWN_HOSTS_NOT_FOUND) {
@@ -142,13 +141,14 @@ Result<> checkHostKey(const Session &session, const HostConfig &config, Interact
                 return remember(session, file);
             if (stop.stop_requested())
                 return stopped(endpoint);
-            return fail(ErrorKind::HostKey,
-                        RemoteText::tr("The host key of %1 is not known and was not accepted: %2 %3.")
-                            .arg(endpoint.addressText(), key->type, key->fingerprint),
-                        RemoteText::tr("Compare it with `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the "
-                                       "host's console, then accept it, "
-                                       "or add it to %1 with ssh-keyscan.")
-                            .arg(file));
+            return fail(
+                ErrorKind::HostKey,
+                RemoteText::tr("The host key of %1 is unknown and was not accepted: %2 %3.")
+                    .arg(endpoint.addressText(), key->type, key->fingerprint),
+                RemoteText::tr(
+                    "Compare the fingerprint with the output of `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on "
+                    "the host's console. Then accept the key, or add it to %1 with ssh-keyscan.")
+                    .arg(file));
         }
     }
     switch (known) {
@@ -157,9 +157,9 @@ Result<> checkHostKey(const Session &session, const HostConfig &config, Interact
     case SSH_KNOWN_HOSTS_OTHER: return changed(session, *key, file);
     default:
         return fail(ErrorKind::KeyChanged,
-                    RemoteText::tr("The host key of %1 could not be held against %2.")
+                    RemoteText::tr("Could not verify the host key of %1 against %2.")
                         .arg(session.endpoint().addressText(), file),
-                    RemoteText::tr("Is the file readable for you?"), session.lastError());
+                    RemoteText::tr("Check that your account can read the file."), session.lastError());
     }
 }
 

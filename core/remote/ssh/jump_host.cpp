@@ -56,16 +56,15 @@ QByteArray encoded(const QString &text)
 
 tl::unexpected<Error> hopFailed(const HostConfig &config, const QString &said)
 {
-    return fail(
-        ErrorKind::Connect,
-        RemoteText::tr("%1 cannot be reached: its jump host %2 did not let us through.")
-            .arg(config.endpoint.text(), config.jumpHost),
-        RemoteText::tr(
-            "Try `ssh -J %1 %2@%3 -p %4` in a terminal. The jump host's key must be in ~/.ssh/authorized_keys there, "
-            "and a key with a passphrase must be loaded (`ssh-add`): no questions are asked for a jump host.")
-            .arg(config.jumpHost, config.endpoint.user, config.endpoint.address)
-            .arg(config.endpoint.port),
-        said);
+    return fail(ErrorKind::Connect,
+                RemoteText::tr("%1 is unreachable: could not connect through jump host %2.")
+                    .arg(config.endpoint.text(), config.jumpHost),
+                RemoteText::tr("Try `ssh -J %1 %2@%3 -p %4` in a terminal. Your public key must be in "
+                               "~/.ssh/authorized_keys on the jump host. Load a passphrase-protected key with "
+                               "`ssh-add`, because Howdah does not prompt for jump host credentials.")
+                    .arg(config.jumpHost, config.endpoint.user, config.endpoint.address)
+                    .arg(config.endpoint.port),
+                said);
 }
 
 } // namespace
@@ -84,7 +83,7 @@ Result<ProxyStream> JumpHosts::open(const HostConfig &config, const HostAddress 
     int pair[2];
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pair) != 0)
         return fail(ErrorKind::Connect,
-                    RemoteText::tr("No descriptor is left for the connection to %1.").arg(config.endpoint.text()));
+                    RemoteText::tr("Could not connect to %1: out of file descriptors.").arg(config.endpoint.text()));
     Descriptor ours(pair[0]);
     const Descriptor theirs(pair[1]);
     ProxyStream stream;
@@ -181,7 +180,7 @@ Result<> JumpHosts::startMaster(Hop &hop, const HostConfig &config, const Patien
     int pair[2];
     if (pipe2(pair, O_CLOEXEC) != 0)
         return fail(ErrorKind::Connect,
-                    RemoteText::tr("No descriptor is left for the connection to %1.").arg(config.jumpHost));
+                    RemoteText::tr("Could not connect to %1: out of file descriptors.").arg(config.jumpHost));
     const Descriptor theirs(pair[0]);
     // One that was killed leaves its socket behind, and ssh would not replace it.
     QFile::remove(hop.socket);
@@ -200,7 +199,7 @@ Result<> JumpHosts::startMaster(Hop &hop, const HostConfig &config, const Patien
             hop.master.reset();
             if (patience.stopped())
                 return stopped(config.endpoint);
-            return hopFailed(config, said.isEmpty() ? RemoteText::tr("no answer in time") : said);
+            return hopFailed(config, said.isEmpty() ? RemoteText::tr("connection timed out") : said);
         }
         patience.pause(slice);
     }

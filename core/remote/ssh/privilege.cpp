@@ -44,8 +44,8 @@ bool noSuchAccount(const QString &said)
 
 tl::unexpected<Error> accountMissing(const QString &user, const Endpoint &endpoint, const QString &said)
 {
-    return fail(ErrorKind::RemoteExit, RemoteText::tr("There is no account %1 on %2.").arg(user, endpoint.name),
-                RemoteText::tr("The package that makes it is perhaps not installed yet."), said);
+    return fail(ErrorKind::RemoteExit, RemoteText::tr("Account %1 does not exist on %2.").arg(user, endpoint.name),
+                RemoteText::tr("The package that creates the account may not be installed yet."), said);
 }
 
 tl::unexpected<Error> sudoError(const QString &what, const QString &hint, const QString &evidence = {})
@@ -57,18 +57,21 @@ tl::unexpected<Error> sudoRefused(const QString &user, const Endpoint &endpoint,
 {
     const QString said = QString::fromUtf8(output.err).trimmed();
     const QString login = endpoint.user;
-    const QString rule = RemoteText::tr("Let the account in as root, or add a rule on the host: "
-                                        "`echo '%1 ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/howdah`.")
+    const QString rule = RemoteText::tr("Log in as root, or add a sudo rule on the host: `echo '%1 ALL=(ALL) NOPASSWD: "
+                                        "ALL' > /etc/sudoers.d/howdah`.")
                              .arg(login);
     if (said.contains(QLatin1String("must have a tty"))) {
-        return sudoError(RemoteText::tr("sudo on %1 wants a terminal for %2 (requiretty).").arg(endpoint.text(), login),
-                         RemoteText::tr("Add `Defaults:%1 !requiretty` to the host's sudoers.").arg(login), said);
+        return sudoError(
+            RemoteText::tr("sudo on %1 requires a terminal for user %2 (requiretty).").arg(endpoint.text(), login),
+            RemoteText::tr("Add `Defaults:%1 !requiretty` to the host's sudoers.").arg(login), said);
     }
     if (output.status == 127 || said.contains(QLatin1String("command not found")))
-        return sudoError(RemoteText::tr("There is no sudo on %1, and %2 is not root.").arg(endpoint.text(), login),
-                         RemoteText::tr("Install sudo on the host, or log in as root."), said);
-    return sudoError(RemoteText::tr("%1 may not use sudo to become %2 on %3.").arg(login, user, endpoint.text()), rule,
-                     said);
+        return sudoError(
+            RemoteText::tr("sudo is not installed on %1, and user %2 is not root.").arg(endpoint.text(), login),
+            RemoteText::tr("Install sudo on the host, or log in as root."), said);
+    return sudoError(
+        RemoteText::tr("User %1 is not allowed to use sudo to become %2 on %3.").arg(login, user, endpoint.text()),
+        rule, said);
 }
 
 } // namespace
@@ -129,8 +132,8 @@ Result<> Privilege::learnAccount(const Endpoint &endpoint, const Run &run)
                     said);
     if (output->status != 0 || !isNumber)
         return fail(ErrorKind::Parse,
-                    RemoteText::tr("%1 does not say which account it logs in to (`id -u`).").arg(endpoint.text()),
-                    RemoteText::tr("Does the account have a POSIX login shell?"), said);
+                    RemoteText::tr("Could not determine the user ID on %1 (`id -u`).").arg(endpoint.text()),
+                    RemoteText::tr("Check that the account has a POSIX login shell."), said);
     uid_ = uid;
     return {};
 }
@@ -160,7 +163,7 @@ Result<> Privilege::probe(const QString &user, const Endpoint &endpoint, const R
 Result<> Privilege::probeWithPassword(const QString &user, const Endpoint &endpoint, const Run &run,
                                       const std::stop_token &stop)
 {
-    const QString what = RemoteText::tr("sudo password of %1").arg(endpoint.user);
+    const QString what = RemoteText::tr("sudo password for %1").arg(endpoint.user);
     const QString key = QStringLiteral("sudo password of %1 on %2").arg(endpoint.user, endpoint.text());
     for (int attempt = 0; attempt < attempts; ++attempt) {
         if (!password_)
@@ -169,9 +172,9 @@ Result<> Privilege::probeWithPassword(const QString &user, const Endpoint &endpo
             return stopped(endpoint);
         if (!password_) {
             return sudoError(
-                RemoteText::tr("sudo on %1 wants the password of %2, and it was not given.")
+                RemoteText::tr("sudo on %1 requires a password for %2, but none was entered.")
                     .arg(endpoint.text(), endpoint.user),
-                RemoteText::tr("Run again and answer the question, or add a NOPASSWD rule for %1 on the host.")
+                RemoteText::tr("Try again and enter the password, or add a NOPASSWD rule for %1 on the host.")
                     .arg(endpoint.user));
         }
         Line line = lineFor(withLocale(QStringLiteral("true")), user, true);
@@ -192,9 +195,8 @@ Result<> Privilege::probeWithPassword(const QString &user, const Endpoint &endpo
         password_.reset();
         withPassword_.clear(); // proven with the one that is gone
     }
-    return sudoError(
-        RemoteText::tr("sudo on %1 does not accept the password of %2.").arg(endpoint.text(), endpoint.user),
-        RemoteText::tr("Try the password with `sudo -k; sudo true` on the host."));
+    return sudoError(RemoteText::tr("sudo on %1 rejected the password for %2.").arg(endpoint.text(), endpoint.user),
+                     RemoteText::tr("Try the password with `sudo -k; sudo true` on the host."));
 }
 
 } // namespace howdah::ssh

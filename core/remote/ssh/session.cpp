@@ -50,7 +50,7 @@ Result<std::unique_ptr<Session>> Session::open(int fd, const HostConfig &config,
     if (!handle) {
         close(fd);
         return fail(ErrorKind::Connect,
-                    RemoteText::tr("libssh cannot make a session for %1.").arg(config.endpoint.text()));
+                    RemoteText::tr("Could not create a libssh session for %1.").arg(config.endpoint.text()));
     }
     setOptions(handle.get(), fd, config, options);
     ssh_set_blocking(handle.get(), 0);
@@ -65,8 +65,7 @@ Result<std::unique_ptr<Session>> Session::open(int fd, const HostConfig &config,
     // A peer that ended the connection before its banner can be tried again, one that speaks another SSH cannot.
     if (ssh_get_serverbanner(session->raw()) == nullptr)
         return closedEarly(config.endpoint, session->lastError());
-    return fail(ErrorKind::Connect,
-                RemoteText::tr("%1 and this program could not agree on how to talk.").arg(config.endpoint.text()),
+    return fail(ErrorKind::Connect, RemoteText::tr("The SSH handshake with %1 failed.").arg(config.endpoint.text()),
                 RemoteText::tr("Compare the algorithms that the host's sshd_config and your ~/.ssh/config allow."),
                 session->lastError());
 }

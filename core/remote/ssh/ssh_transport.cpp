@@ -34,7 +34,9 @@ public:
     Result<CommandOutput> run(const Command &command, std::stop_token stop, const OutputSink &sink) override
     {
         if (command.mode() != CommandMode::Direct)
-            return fail(ErrorKind::Usage, QStringLiteral("`%1` is not a direct command.").arg(shownName(command)));
+            return fail(
+                ErrorKind::Usage,
+                QStringLiteral("Internal error: `%1` cannot be run as a direct SSH command.").arg(shownName(command)));
         const auto limit = std::chrono::duration_cast<std::chrono::milliseconds>(command.limit());
         const auto plainRun = [&](const QString &line, const QByteArray &input) {
             return execute(line, input, shownName(command), limit, stop, {});
@@ -76,7 +78,7 @@ private:
             return fail(
                 ErrorKind::Usage,
                 QStringLiteral("`%1` is too long for one command line (%2 KiB).").arg(shown).arg(bytes.size() / 1024),
-                QStringLiteral("This is a fault of the program: such text belongs into the input."));
+                QStringLiteral("This is a bug in Howdah: text of this size must be passed on standard input."));
         }
         if (stop.stop_requested())
             return ssh::stopped(endpoint_);

@@ -62,16 +62,16 @@ Result<Addresses> resolve(const Endpoint &endpoint, const Patience &patience)
     if (future.wait_for(std::chrono::milliseconds(0)) != std::future_status::ready) {
         return fail(
             ErrorKind::Timeout,
-            RemoteText::tr("The name %1 of %2 could not be looked up within %3 s.")
+            RemoteText::tr("Timed out after %3 s resolving %1, the address of %2.")
                 .arg(endpoint.address, endpoint.name)
                 .arg(static_cast<double>(patience.limit().count()) / 1000),
-            RemoteText::tr("Does this computer reach its name server? An IP address in the project avoids it."));
+            RemoteText::tr("Check that this computer can reach its DNS server, or use an IP address in the project."));
     }
     lookup = future.get();
     if (lookup.status != 0) {
         return fail(
             ErrorKind::Connect,
-            RemoteText::tr("The address of %1 is not known: %2 (%3).")
+            RemoteText::tr("Could not resolve %2, the address of %1: %3.")
                 .arg(endpoint.name, endpoint.address, QString::fromLocal8Bit(gai_strerror(lookup.status))),
             RemoteText::tr(
                 "Correct the address, add the name to DNS, /etc/hosts or ~/.ssh/config, or use the IP address."));
@@ -100,16 +100,18 @@ tl::unexpected<Error> cannotConnect(const Endpoint &endpoint, int error, const P
 {
     switch (error) {
     case ECONNREFUSED:
-        return fail(ErrorKind::Connect, RemoteText::tr("%1 refuses connections.").arg(endpoint.text()),
-                    RemoteText::tr("Is sshd running there (`systemctl status ssh` on its console), and is %1 its port?")
-                        .arg(endpoint.port));
+        return fail(
+            ErrorKind::Connect, RemoteText::tr("%1 refused the connection.").arg(endpoint.text()),
+            RemoteText::tr(
+                "Check that sshd is running (`systemctl status ssh` on the host's console) and listens on port %1.")
+                .arg(endpoint.port));
     case ETIMEDOUT: return noAnswer(endpoint, patience.limit());
     case EHOSTUNREACH:
     case ENETUNREACH:
-        return fail(
-            ErrorKind::Connect,
-            RemoteText::tr("There is no route to %1: %2.").arg(endpoint.text(), qt_error_string(error)),
-            RemoteText::tr("Is the host on, is this computer in the right network (VPN?), or is a jump host needed?"));
+        return fail(ErrorKind::Connect,
+                    RemoteText::tr("There is no route to %1: %2.").arg(endpoint.text(), qt_error_string(error)),
+                    RemoteText::tr("Check that the host is up, that this computer is on the correct network or VPN, "
+                                   "and whether a jump host is required."));
     default:
         return fail(ErrorKind::Connect,
                     RemoteText::tr("Cannot connect to %1: %2.").arg(endpoint.text(), qt_error_string(error)),

@@ -12,23 +12,22 @@ constexpr FailurePattern ofHost[] = {
     // The host itself.
     {u"No space left on device|You don't have enough free space in (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the disk is full"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Free space on the host (df -h shows where), then run again.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Free disk space on the host (check df -h), then try again.")},
     {u"Read-only file system", QT_TRANSLATE_NOOP("howdah::Diagnosis", "a file system on the host is read-only"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Look at dmesg for disk errors; repair and remount the file system, then run again.")},
+                       "Check dmesg for disk errors. Repair and remount the file system, then try again.")},
     {u"Out of memory: Killed process|Cannot allocate memory",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host ran out of memory"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Give the host more memory or lower the memory settings, then run again.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Add memory to the host or lower the memory settings, then try again.")},
 
     {u"Transaction for \\S+ is destructive \\(\\S+ has '\\w+' job queued",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host is going down: somebody reboots it or switches it off"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Wait until it is up again, then run again.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host is rebooting or shutting down"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Wait until the host is up, then try again.")},
 
     // Error codes of a backup.
     {u"^howdah-error repository-silent",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the backup repository does not answer, so no backup was started"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Check the repository's server, and the network between it and the leader.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the backup repository is not responding, so no backup was started"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the repository server and the network between it and the leader.")},
     {u"^howdah-error backup-not-leader",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "no backup was taken, because this member is no longer the leader"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Start the backup again.")},
@@ -47,17 +46,17 @@ constexpr FailurePattern ofHost[] = {
     {u"^howdah-error restore-incomplete (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the restore is incomplete: recovery ends at %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Nothing was written to the repository. Repair it and deploy again, or accept the loss: the "
-                       "next deploy shows it and requires the cluster name (--confirm).")},
+                       "Nothing was written to the repository. Repair the repository and deploy again, or accept the "
+                       "data loss: the next deployment shows the loss and requires the cluster name (--confirm).")},
     {u"^howdah-error restore-fetch (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "WAL file %1 could not be read from the repository"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Check access to the repository (howdahctl check) and try again. If the file is damaged, "
                        "replace it, or move it out of the repository to restore up to it.")},
     {u"^howdah-error restore-database (\".*?\") (.*)",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "database %1 does not open in the restored data: %2"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "If it was being dropped at the recovery target, choose an earlier target. "
-                                            "Otherwise install what it needs on this host.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "could not connect to database %1 in the restored data directory: %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "If the database was being dropped at the recovery target, choose an "
+                                            "earlier target. Otherwise install its dependencies on this host.")},
     {u"^howdah-error restore-damaged (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "every suitable backup is damaged: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Put the missing files back, for example from older versions in the "
@@ -70,93 +69,101 @@ constexpr FailurePattern ofHost[] = {
     // What the wait for a member has found out; the services complain of other things meanwhile.
     {u"^howdah-error data-unreadable (.+): (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the user postgres cannot read the data directory %1: %2"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Do not move or remove it. Check its owner and permissions, and dmesg for disk errors. If "
-                       "SELinux denies the access, run: sudo chcon -R -t postgresql_db_t %1. Then deploy again.")},
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "Do not move or remove the directory. Check its owner and permissions, and check dmesg for disk errors. If "
+         "SELinux denies access, run: sudo chcon -R -t postgresql_db_t %1. Then deploy again.")},
     {u"^howdah-error reinit-paused",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "the data directory is incomplete, and Patroni copies nothing while the cluster is paused"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Resume it (howdahctl resume), then run again.")},
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "the data directory is incomplete, and Patroni does not reinitialize a member in maintenance mode (paused)"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Resume the cluster (howdahctl resume), then try again.")},
     {u"^howdah-error reinit-no-leader",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "the data directory is incomplete, and nobody leads the cluster whose data could be copied"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Bring a leader back first: howdahctl recover reads what every member has left.")},
+                       "the data directory is incomplete, and the cluster has no leader to reinitialize it from"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "Recover the cluster first: howdahctl recover examines the data on every member and starts a leader.")},
     {u"^howdah-error rewind-no-leader",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "the member has diverged from the cluster, and there is no leader to rewind from"),
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
-         "the data went another way than the cluster's, and nobody leads from whom they could be rewound"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Bring a leader back first: howdahctl recover reads what every member has left.")},
+         "Recover the cluster first: howdahctl recover examines the data on every member and starts a leader.")},
     {u"^howdah-error bootstrap-lost-etcd",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Patroni was cut off from etcd while it made the cluster"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Run again: the cluster is finished then.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Patroni lost its connection to etcd while bootstrapping the cluster"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Try again to finish the bootstrap.")},
     {u"^howdah-error no-leader-elected",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "PostgreSQL runs, but no member takes the lead"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "PostgreSQL is running, but no member has become the leader"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the Patroni log (howdahctl logs). Likely causes are maintenance "
+                                            "mode, member tags or a missing synchronous standby.")},
+    {u"^howdah-error reinit-no-space (\\d+ MiB) (.+)",
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
-         "Patroni's log says why (howdahctl logs): a pause, tags, or a synchronous member that is missing.")},
-    {u"^howdah-error reinit-no-space (\\d+ MiB) (.+)",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "what an interrupted copy left (%1) leaves no room for another one"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Look at %2 on this host and remove it, then run again.")},
+         "not enough disk space to reinitialize the member: an interrupted base backup still occupies %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Inspect %2 on this host and remove it, then try again.")},
     {u"^howdah-error data-in-use (.+)",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the data directory is incomplete, and a program uses %1"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Is it being restored? Patroni was stopped on this host and stays so: wait "
-                                            "for that program's end, then run again.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the data directory is incomplete, and another process is using %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "A restore may be in progress. Patroni was stopped on this host and "
+                                            "remains stopped. Wait for that process to finish, then try again.")},
     {u"^howdah-error etcd-earlier-cluster",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "etcd remembers an earlier cluster of this name, whose data no member has"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Bring the data back if it can be had (is a disk not mounted, or was the directory moved "
-                       "aside?). To begin with an empty cluster instead, make Patroni forget the old one: pc remove, "
-                       "with the cluster's name, on this host.")},
+                       "etcd contains an earlier cluster with this name, but no member has its data"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "If the data still exists, put it back (check for an unmounted disk or a moved directory). To start with an "
+         "empty cluster instead, remove the old one from etcd: run pc remove with the cluster name on this host.")},
     {u"^howdah-error repository-earlier-cluster (\\S+)",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the repository belongs to an earlier cluster %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the repository belongs to an earlier cluster named %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "To have its data back, set backup.start_from_backup in the project. To begin with an empty "
-                       "cluster, set another backup.path: the old backups stay where they are.")},
+                       "To restore that cluster, set backup.start_from_backup in the project. To start with an empty "
+                       "cluster, set a different backup.path; the old backups are kept.")},
     {u"^howdah-error replica-no-leader",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "nobody leads the cluster, so there is no data to copy"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Deploy again when a member leads. Where none comes to lead: howdahctl "
-                                            "recover reads what every member has left.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the cluster has no leader to create the replica from"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "Deploy again when the cluster has a leader. If no member becomes the leader, run howdahctl recover.")},
     {u"^howdah-error watchdog-unusable (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the required watchdog cannot be used: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Give the host a watchdog that no other program uses, or set "
                                             "patroni.watchdog to automatic. Then deploy again.")},
     {u"watchdog could not be activated|watchdog activation failed",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the project wants a watchdog, and this host has none that works"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "A virtual machine can be given one (/dev/watchdog); in a container there "
-                                            "is none. Otherwise set patroni.watchdog to automatic, and run again.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the project requires a watchdog, but this host has no working watchdog"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Add a watchdog device (/dev/watchdog) to the virtual machine, or set patroni.watchdog to "
+                       "automatic. Containers have no watchdog. Then try again.")},
     {u"^howdah-error data-incomplete|could not open file \"global/pg_filenode\\.map\"",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "the data directory is incomplete, as after an initdb or a copy that was interrupted"),
+                       "the data directory is incomplete, probably after an interrupted initdb or base backup"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Run again: what an interruption left is then moved aside and made anew. If this comes again, "
-                       "the cluster had a leader once: look at the directory before you move it aside yourself; a "
-                       "replica can be copied anew (howdahctl reinit).")},
+                       "Try again: Howdah moves the incomplete directory aside and recreates it. If the error "
+                       "persists, the cluster has had a leader before: inspect the directory before you move it aside "
+                       "manually. A replica can be reinitialized (howdahctl reinit).")},
 
     // What recovery to a moment ends with.
     {u"requested timeline \\d+ is not a child of this server's history",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the data are on a timeline that the cluster has left behind"),
-     QT_TRANSLATE_NOOP(
-         "howdah::Diagnosis",
-         "A replica: copy it anew (howdahctl reinit). To return there: howdahctl restore with --timeline.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the data directory is on a timeline that has diverged from the cluster's"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "If the member is a replica, reinitialize it (howdahctl reinit). To return "
+                                            "the cluster to that timeline, run howdahctl restore with --timeline.")},
     {u"^howdah-error restore-tablespaces",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the cluster has tablespaces, which cannot be restored beside it"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "the cluster has tablespaces, which cannot be restored to a separate directory"),
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
-         "Restore it by hand: pgbackrest restore with --tablespace-map, while Patroni is stopped on all members.")},
+         "Restore manually: stop Patroni on all members, then run pgbackrest restore with --tablespace-map.")},
 
     // sudo
     {u"sudo: (?:a password is required|a terminal is required|no tty present)",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "sudo wants a password"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "sudo requires a password"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Give the sudo password in Howdah, or allow the account NOPASSWD in /etc/sudoers.d.")},
-    {u"(\\S+) is not in the sudoers file", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the account %1 may not use sudo"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Add %1 to the group sudo (or to /etc/sudoers.d), then run again.")},
+                       "Enter the sudo password in Howdah, or add a NOPASSWD rule for the account in /etc/sudoers.d.")},
+    {u"(\\S+) is not in the sudoers file", QT_TRANSLATE_NOOP("howdah::Diagnosis", "user %1 is not allowed to use sudo"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Add %1 to the sudo group (or to /etc/sudoers.d), then try again.")},
     {u"user (\\S+) is not allowed to execute",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "sudo does not allow %1 this command"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Howdah needs all commands as root and postgres; widen the rule in /etc/sudoers.d.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "sudo does not allow user %1 to run this command"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "Howdah must be able to run any command as root and as postgres. Extend the rule in /etc/sudoers.d.")},
     {u"sudo: (?:command )?not found|sudo: No such file",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "sudo is not installed"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Install sudo on the host, or log in as root.")},

@@ -18,12 +18,12 @@ Result<> regain(Transport &transport, const CommandRun &run, const std::stop_tok
     if (connected.error().kind != ErrorKind::Connect && connected.error().kind != ErrorKind::Timeout)
         return connected;
     return fail(ErrorKind::Connect,
-                RunText::tr("The connection to %1 was lost and could not be made anew within %2 s: %3")
+                RunText::tr("The connection to %1 was lost and could not be reestablished within %2 s: %3")
                     .arg(run.host)
                     .arg(run.options.reconnectLimit.count())
                     .arg(connected.error().what),
                 connected.error().hint.isEmpty()
-                    ? RunText::tr("Bring the host or the network back, then run again: what is done stays done.")
+                    ? RunText::tr("When the host is reachable, try again. Completed steps are kept.")
                     : connected.error().hint,
                 connected.error().evidence);
 }
@@ -42,7 +42,8 @@ Result<CommandOutput> runDirect(const Command &command, Transport &transport, co
                              .arg(losses)
                              .arg(error.what);
             if (error.hint.isEmpty())
-                error.hint = RunText::tr("Look for what cuts the connection (firewall, sshd, memory), then run again.");
+                error.hint = RunText::tr(
+                    "Find out what interrupts the connection (firewall, sshd, low memory), then try again.");
             return fail(std::move(error));
         }
         if (const Result<> regained = regain(transport, run, stop, losses); !regained)

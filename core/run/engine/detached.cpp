@@ -116,12 +116,13 @@ public:
                 barren = 0;
                 if (header->state == UnitHeader::State::Attached && header->nonce != unit_.nonce) {
                     unit_.nonce = header->nonce;
-                    run_.note({run_.host, RunText::tr("%1 runs the same command since %2; attached to it")
-                                              .arg(unit_.service(), header->detail)});
+                    run_.note(
+                        {run_.host, RunText::tr("attached to %1, which has been running the same command since %2")
+                                        .arg(unit_.service(), header->detail)});
                 }
                 if (header->state == UnitHeader::State::Started && ++starts > 1 + run_.options.repeats)
                     return ended(fail(ErrorKind::Connect,
-                                      RunText::tr("%1 vanished from %2 %3 times while nobody could look")
+                                      RunText::tr("%1 disappeared from %2 %3 times while the connection was down")
                                           .arg(unit_.service(), run_.host)
                                           .arg(starts - 1),
                                       RunText::tr("Find out what restarts the host or stops the unit: journalctl -u %1")
@@ -150,23 +151,24 @@ private:
         if (!header) {
             return fail(
                 ErrorKind::RemoteExit,
-                RunText::tr("%1 could not be started on %2: the script that starts it ended with status %3")
+                RunText::tr("Could not start %1 on %2: the launcher script exited with code %3")
                     .arg(unit_.service(), run_.host)
                     .arg(output.status),
-                RunText::tr("The host needs systemd 252 or later, flock, and room below %1.").arg(unit_.directory),
+                RunText::tr("The host needs systemd-run, flock, and free disk space in %1.").arg(unit_.directory),
                 follower.foreign());
         }
         switch (header->state) {
         case UnitHeader::State::Busy:
-            return fail(ErrorKind::Blocked,
-                        RunText::tr("%1 on %2 has been running another command since %3; it was left alone")
-                            .arg(unit_.service(), run_.host, header->detail),
-                        RunText::tr("Wait for its end and run again, or end it on the host: systemctl stop %1")
-                            .arg(unit_.service()));
+            return fail(
+                ErrorKind::Blocked,
+                RunText::tr("%1 on %2 has been running a different command since %3 and was not interrupted")
+                    .arg(unit_.service(), run_.host, header->detail),
+                RunText::tr("Wait for that command to finish and try again, or stop it on the host: systemctl stop %1")
+                    .arg(unit_.service()));
         case UnitHeader::State::CalledOff: return fail(ErrorKind::Cancelled, RunText::tr("Stopped."));
         case UnitHeader::State::Refused:
             return fail(ErrorKind::RemoteExit,
-                        RunText::tr("systemd on %1 would not start %2").arg(run_.host, unit_.service()), {},
+                        RunText::tr("systemd on %1 could not start %2").arg(run_.host, unit_.service()), {},
                         header->detail);
         case UnitHeader::State::Started:
         case UnitHeader::State::Attached: break;
@@ -175,26 +177,27 @@ private:
         const std::optional<UnitEnd> &end = follower.end();
         if (!end) {
             return ended(fail(ErrorKind::RemoteExit,
-                              RunText::tr("The script that follows %1 on %2 ended early, with status %3")
+                              RunText::tr("The script that monitors %1 on %2 exited unexpectedly with code %3")
                                   .arg(unit_.service(), run_.host)
                                   .arg(output.status),
                               {}, follower.foreign()));
         }
         if (end->gone) {
             return fail(ErrorKind::RemoteExit,
-                        RunText::tr("%1 on %2 was stopped by somebody else").arg(unit_.service(), run_.host),
-                        RunText::tr("Ask who else works on this host, then run again."));
+                        RunText::tr("%1 on %2 was stopped by another user or process").arg(unit_.service(), run_.host),
+                        RunText::tr("Check who else is working on this host, then try again."));
         }
         takeRestOfLog(end->logSize);
         collect();
         if (end->result == QLatin1String("timeout")) {
-            return fail(ErrorKind::Timeout,
-                        RunText::tr("It was ended after its limit of %1 s").arg(command_.limit().count()));
+            return fail(
+                ErrorKind::Timeout,
+                RunText::tr("The command timed out after %1 s and was terminated").arg(command_.limit().count()));
         }
         if (end->result == QLatin1String("oom-kill")) {
             return fail(ErrorKind::RemoteExit,
-                        RunText::tr("The kernel of %1 killed it because memory ran out").arg(run_.host),
-                        RunText::tr("Give the host more memory, or stop what uses it."));
+                        RunText::tr("The command was killed because %1 ran out of memory").arg(run_.host),
+                        RunText::tr("Add memory to the host, or stop other processes that use it."));
         }
         return end->status;
     }
@@ -224,8 +227,9 @@ private:
         if (!output && output.error().kind == ErrorKind::Connect && transport_.reconnect(endLimit, std::stop_token()))
             output = transport_.run(end, std::stop_token());
         if (!output || output->status != 0) {
-            run_.note({run_.host, RunText::tr("%1 could not be ended and may still run; on the host: systemctl stop %1")
-                                      .arg(unit_.service())});
+            run_.note({run_.host,
+                       RunText::tr("could not stop %1, which may still be running; on the host, run: systemctl stop %1")
+                           .arg(unit_.service())});
         }
         return why;
     }
@@ -235,7 +239,8 @@ private:
         if (error.kind == ErrorKind::Cancelled)
             return ended(fail(std::move(error)));
         error.hint =
-            RunText::tr("The command goes on there as %1. When the host answers again, run again: it is attached to.")
+            RunText::tr(
+                "The command continues on the host as %1. When the host is reachable, try again to reattach to it.")
                 .arg(unit_.service());
         return fail(std::move(error));
     }
@@ -255,9 +260,9 @@ Result<int> runDetached(const Command &command, Transport &transport, const Comm
 {
     static const QRegularExpression unitName(QStringLiteral("^[A-Za-z0-9_.@-]{1,200}$"));
     if (!unitName.match(command.unit()).hasMatch())
-        return fail(ErrorKind::Usage, RunText::tr("“%1” cannot name a systemd unit").arg(command.unit()));
+        return fail(ErrorKind::Usage, RunText::tr("“%1” is not a valid systemd unit name").arg(command.unit()));
     if (command.hasInput())
-        return fail(ErrorKind::Usage, RunText::tr("A detached command takes no input (%1)").arg(command.unit()));
+        return fail(ErrorKind::Usage, RunText::tr("A detached command cannot read input (%1)").arg(command.unit()));
     return DetachedRun(command, transport, run, stop, directory).carryOut();
 }
 

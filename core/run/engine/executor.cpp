@@ -59,16 +59,18 @@ Result<Scheduler> checkedScheduler(const Plan &plan, const Transports &transport
         QStringList reasons;
         for (const Error &error : plan.blocked)
             reasons.append(error.what);
-        return fail(ErrorKind::Usage,
-                    RunText::tr("The plan is blocked, nothing was run: %1").arg(reasons.join(QStringLiteral("; "))),
-                    plan.blocked.front().hint);
+        return fail(
+            ErrorKind::Usage,
+            RunText::tr("The plan has blockers, so nothing was run: %1").arg(reasons.join(QStringLiteral("; "))),
+            plan.blocked.front().hint);
     }
     Result<Scheduler> scheduler = Scheduler::of(plan);
     if (!scheduler)
         return scheduler;
     for (const QString &host : scheduler->hosts()) {
         if (!transports.value(host))
-            return fail(ErrorKind::Usage, RunText::tr("There is no connection to %1, which the plan needs.").arg(host));
+            return fail(ErrorKind::Usage,
+                        RunText::tr("The plan requires a connection to %1, but there is none.").arg(host));
     }
     return scheduler;
 }

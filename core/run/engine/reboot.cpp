@@ -55,7 +55,8 @@ public:
             if (answer && answer->status == 0 && answer->out.trimmed() != before && !answer->out.trimmed().isEmpty())
                 return {};
             if (answer) {
-                last_ = gone ? RunText::tr("it answered with the old boot id") : RunText::tr("it has not gone down");
+                last_ = gone ? RunText::tr("the host responded with its old boot ID")
+                             : RunText::tr("the host has not shut down");
             } else if (!mayPass(answer.error())) {
                 return fail(answer.error());
             } else {
@@ -106,11 +107,11 @@ private:
     {
         if (Clock::now() >= deadline_) {
             return fail(ErrorKind::Timeout,
-                        RunText::tr("%1 was told to restart and was not back within %2 s; seen last: %3")
+                        RunText::tr("%1 did not come back within %2 s after the reboot request; last status: %3")
                             .arg(run_.host)
                             .arg(run_.options.rebootLimit.count())
                             .arg(last_),
-                        RunText::tr("Look at the host's console. When it is up, run again."));
+                        RunText::tr("Check the host's console. When the host is up, try again."));
         }
         if (!pauseFor(run_.options.rebootPause, stop_))
             return fail(ErrorKind::Cancelled, RunText::tr("Stopped."));
@@ -132,7 +133,7 @@ Result<int> runReboot(const Command &command, Transport &transport, const Comman
     if (!before)
         return fail(before.error());
     if (before->status != 0) {
-        return fail(ErrorKind::RemoteExit, RunText::tr("The boot id of %1 could not be read").arg(run.host), {},
+        return fail(ErrorKind::RemoteExit, RunText::tr("Could not read the boot ID of %1").arg(run.host), {},
                     QString::fromUtf8(before->err).trimmed());
     }
 

@@ -42,7 +42,7 @@ std::optional<std::size_t> RunBoard::take(const QString &host)
     if (step.uninterruptible && !defersStop_) {
         if (!deferStop())
             return std::nullopt;
-        events_.emitEvent(HostNote{host, RunText::tr("The next steps cannot be cancelled.")});
+        events_.emitEvent(HostNote{host, RunText::tr("The next steps cannot be canceled.")});
     }
     scheduler_.start(*index);
     report_.startedSteps << step.id;

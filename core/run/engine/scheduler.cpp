@@ -66,7 +66,7 @@ Result<> Scheduler::addDemands(const Plan &plan, std::size_t step)
     for (StepQuorum &quorum : wanted) {
         quorum.of.removeDuplicates();
         if (quorum.atLeast > quorum.of.size()) {
-            return fail(ErrorKind::Usage, QStringLiteral("Step %1 needs %2 of %3 steps, which cannot be.")
+            return fail(ErrorKind::Usage, QStringLiteral("Step %1 requires %2 completed steps, but depends on only %3.")
                                               .arg(self.id)
                                               .arg(quorum.atLeast)
                                               .arg(quorum.of.size()));
@@ -75,7 +75,7 @@ Result<> Scheduler::addDemands(const Plan &plan, std::size_t step)
             const auto found = index_.constFind(id);
             if (found == index_.constEnd()) {
                 return fail(ErrorKind::Usage,
-                            QStringLiteral("Step %1 needs %2, which is no step of the plan.").arg(self.id, id));
+                            QStringLiteral("Step %1 depends on %2, which is not in the plan.").arg(self.id, id));
             }
             nodes_[*found].demands.push_back(demands_.size());
             nodes_[*found].indispensable |= quorum.atLeast == quorum.of.size();
@@ -109,7 +109,7 @@ Result<> Scheduler::orderByChains(const Plan &plan)
     }
     if (order.size() < nodes_.size()) {
         return fail(ErrorKind::Usage,
-                    QStringLiteral("Steps of the plan wait for each other: %1.").arg(ringText(plan, index_, reached)));
+                    QStringLiteral("The plan has a dependency cycle: %1.").arg(ringText(plan, index_, reached)));
     }
 
     for (auto step = order.rbegin(); step != order.rend(); ++step) {

@@ -30,8 +30,8 @@ QString shortDisplay(const Command &command)
 
 QString statusText(int status)
 {
-    return status > 128 ? RunText::tr("was ended by signal %1").arg(status - 128)
-                        : RunText::tr("ended with status %1").arg(status);
+    return status > 128 ? RunText::tr("was terminated by signal %1").arg(status - 128)
+                        : RunText::tr("exited with code %1").arg(status);
 }
 
 class StepRun {
@@ -207,7 +207,7 @@ private:
         if (answer)
             log_.takeDiagnostics(answer->out + answer->err);
         else if (answer.error().kind != ErrorKind::Cancelled)
-            log_.note(RunText::tr("The cause could not be looked up: %1").arg(answer.error().what));
+            log_.note(RunText::tr("Could not collect diagnostics: %1").arg(answer.error().what));
     }
 
     const Step &step_;

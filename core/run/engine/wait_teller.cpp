@@ -10,20 +10,20 @@ namespace {
 QString awaited(const QString &word, const QString &detail)
 {
     if (word == QLatin1String("answer"))
-        return RunText::tr("Patroni has yet to answer");
+        return RunText::tr("Patroni is not responding yet");
     if (word == QLatin1String("copy"))
-        return detail.isEmpty() ? RunText::tr("The cluster's data are being copied")
-                                : RunText::tr("%1 MiB of the cluster's data are copied").arg(detail);
+        return detail.isEmpty() ? RunText::tr("Copying the cluster's data")
+                                : RunText::tr("Copied %1 MiB of the cluster's data").arg(detail);
     if (word == QLatin1String("initdb"))
         return RunText::tr("PostgreSQL is being initialized");
     if (word == QLatin1String("start"))
-        return RunText::tr("PostgreSQL starts, and lets no clients in yet");
+        return RunText::tr("PostgreSQL is starting up and not yet accepting connections");
     if (word == QLatin1String("role"))
-        return RunText::tr("PostgreSQL runs, and has yet to take its role");
+        return RunText::tr("PostgreSQL is running, but is not yet the leader or a replica");
     if (word == QLatin1String("leader"))
-        return RunText::tr("No member has taken the lead yet");
+        return RunText::tr("The cluster has no leader yet");
     if (word == QLatin1String("state"))
-        return RunText::tr("PostgreSQL's state is “%1”").arg(detail);
+        return RunText::tr("PostgreSQL is in state “%1”").arg(detail);
     return {};
 }
 

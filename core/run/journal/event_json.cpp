@@ -233,7 +233,7 @@ Result<RunEvent> eventFromJson(const QJsonObject &object)
     RunEvent event;
     const QDateTime time = QDateTime::fromString(json.text(QStringLiteral("time")), Qt::ISODateWithMs);
     if (!time.isValid())
-        return fail(ErrorKind::Parse, QStringLiteral("An event of the journal has no valid time"));
+        return fail(ErrorKind::Parse, QStringLiteral("An event in the run log has no valid time"));
     event.time = time.toMSecsSinceEpoch();
 
     const QString kind = json.text(QStringLiteral("event"));
@@ -261,11 +261,11 @@ Result<RunEvent> eventFromJson(const QJsonObject &object)
     } else if (kind == QLatin1String("run-finished")) {
         event.what = RunFinished{json.oneOf(QStringLiteral("outcome"), allOutcomes), ms()};
     } else {
-        return fail(ErrorKind::Parse, QStringLiteral("The journal has an unknown event “%1”").arg(kind));
+        return fail(ErrorKind::Parse, QStringLiteral("The run log contains an unknown event “%1”").arg(kind));
     }
     if (!json.missing().isEmpty()) {
         return fail(ErrorKind::Parse,
-                    QStringLiteral("The event “%1” of the journal has no valid “%2”").arg(kind, json.missing()));
+                    QStringLiteral("Event “%1” in the run log has no valid “%2”").arg(kind, json.missing()));
     }
     return event;
 }

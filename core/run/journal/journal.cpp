@@ -28,8 +28,7 @@ Result<JournalWriter> JournalWriter::open(const QString &path)
     // Unbuffered: one write to the system for each line.
     if (!file->open(QIODevice::WriteOnly | QIODevice::Append | QIODevice::Unbuffered, owner)
         || !file->setPermissions(owner)) {
-        return fail(ErrorKind::Io,
-                    RunText::tr("The run's journal %1 cannot be written: %2").arg(path, file->errorString()));
+        return fail(ErrorKind::Io, RunText::tr("Could not write run log %1: %2").arg(path, file->errorString()));
     }
     // After a run that died in the middle of a line, the next one must not continue it.
     if (endsWithinLine(path))
@@ -44,7 +43,7 @@ void JournalWriter::write(const RunEvent &event)
     const QByteArray line = QJsonDocument(toJson(event)).toJson(QJsonDocument::Compact) + '\n';
     if (file_->write(line) != line.size()) {
         error_ = Error{ErrorKind::Io,
-                       RunText::tr("The run's journal %1 ends early: %2").arg(file_->fileName(), file_->errorString()),
+                       RunText::tr("Run log %1 is incomplete: %2").arg(file_->fileName(), file_->errorString()),
                        {},
                        {}};
     }
@@ -54,8 +53,7 @@ Result<Journal> readJournal(const QString &path, qsizetype maxEvents)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
-        return fail(ErrorKind::Io,
-                    RunText::tr("The run's journal %1 cannot be read: %2").arg(path, file.errorString()));
+        return fail(ErrorKind::Io, RunText::tr("Could not read run log %1: %2").arg(path, file.errorString()));
     Journal journal;
     while (!file.atEnd()) {
         if (static_cast<qsizetype>(journal.events.size()) >= maxEvents) {
@@ -64,8 +62,9 @@ Result<Journal> readJournal(const QString &path, qsizetype maxEvents)
         }
         const QByteArray line = file.readLine(maxJournalLine);
         const QJsonDocument document = QJsonDocument::fromJson(line);
-        const Result<RunEvent> event = document.isObject() ? eventFromJson(document.object())
-                                                           : fail(ErrorKind::Parse, QStringLiteral("no JSON object"));
+        const Result<RunEvent> event = document.isObject()
+                                           ? eventFromJson(document.object())
+                                           : fail(ErrorKind::Parse, QStringLiteral("not a JSON object"));
         if (event)
             journal.events.push_back(*event);
         else if (file.atEnd() && !line.endsWith('\n'))

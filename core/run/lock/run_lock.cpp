@@ -59,17 +59,16 @@ Error refusal(const QString &host, const std::optional<RunHolder> &holder)
 {
     if (!holder)
         return {ErrorKind::Blocked,
-                RunText::tr("%1 is being changed by another Howdah that does not say who it is").arg(host),
-                RunText::tr("Run again in a moment; on the host, `fuser -v /run/howdah/run.lock` names the process "
-                            "that holds it."),
+                RunText::tr("%1 is locked by another, unidentified Howdah run").arg(host),
+                RunText::tr("Try again shortly. On the host, `fuser -v /run/howdah/run.lock` shows the process that "
+                            "holds the lock."),
                 {}};
     return {ErrorKind::Blocked,
-            RunText::tr("%1 is taken: %2@%3 %4 there since %5 (process %6 of that computer)")
+            RunText::tr("%1 has been locked by another run since %5: %2@%3 %4 (process %6 on that computer)")
                 .arg(host, holder->run.user, holder->run.computer, holder->run.task, holder->since)
                 .arg(holder->run.process),
-            RunText::tr(
-                "Nothing was changed. Wait for its end, or ask %1. If that computer is gone for good, free the host: "
-                "`sudo kill %2` on %3, then run again.")
+            RunText::tr("Nothing was changed. Wait for that run to finish, or contact %1. If that computer is "
+                        "permanently gone, release the lock with `sudo kill %2` on %3, then try again.")
                 .arg(holder->run.user)
                 .arg(holder->keeper)
                 .arg(host),
@@ -113,18 +112,18 @@ struct RunLock::Run {
         if (!answer)
             return fail(answer.error());
         if (!answer->problem.isEmpty())
-            return fail(
-                ErrorKind::RemoteExit, RunText::tr("%1 cannot be kept from being changed by two at once").arg(host),
-                RunText::tr("The host needs flock, tail and a writable %1.").arg(options.directory), answer->problem);
+            return fail(ErrorKind::RemoteExit, RunText::tr("Could not lock %1 against concurrent changes").arg(host),
+                        RunText::tr("The host needs flock, tail and a writable %1.").arg(options.directory),
+                        answer->problem);
         if (!answer->taken)
             return fail(refusal(host, answer->holder));
         if (again)
             return {};
         if (const auto &left = answer->holder)
-            say(host, RunText::tr("taken over from a run that ended early: %1@%2, since %3")
+            say(host, RunText::tr("acquired the stale lock of an interrupted run: %1@%2, started %3")
                           .arg(left->run.user, left->run.computer, left->since));
         for (const QString &unit : answer->units)
-            say(host, RunText::tr("%1 of an earlier run still runs here").arg(unit));
+            say(host, RunText::tr("%1 from an earlier run is still running on this host").arg(unit));
         return {};
     }
 
@@ -146,7 +145,7 @@ private:
         if (output->status != 0)
             answer.problem = QString::fromUtf8(output->err).trimmed();
         if (output->status != 0 && answer.problem.isEmpty())
-            answer.problem = RunText::tr("status %1 on %2").arg(output->status).arg(host);
+            answer.problem = RunText::tr("exit code %1 on %2").arg(output->status).arg(host);
         return answer;
     }
 };
@@ -240,8 +239,9 @@ Result<RunLock> RunLock::take(const Transports &transports, const QString &task,
     forgetTheDead(run->folder);
     run->mark = markAt(run->folder, run->identity.token);
     if (!run->mark->tryLock(0))
-        return fail(ErrorKind::Io, RunText::tr("%1 could not be written").arg(run->mark->fileName()),
-                    RunText::tr("This computer marks there which runs live; make the folder writable."));
+        return fail(
+            ErrorKind::Io, RunText::tr("Could not write %1").arg(run->mark->fileName()),
+            RunText::tr("Howdah tracks this computer's active runs in that directory. Make the directory writable."));
 
     // The first host alone: of two that begin at once, one is refused there and the other has it all.
     RunLock lock(run);

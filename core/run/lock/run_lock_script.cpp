@@ -21,14 +21,14 @@ Command takeRunLock(const RunIdentity &run, const QString &dead, const QString &
                            {directory, run.token, dead, oneLine(run.task), oneLine(run.user), oneLine(run.computer),
                             run.place, QString::number(run.process)})
         .within(std::chrono::seconds(20))
-        .shownAs(RunText::tr("take the host for this run"));
+        .shownAs(RunText::tr("lock the host for this run"));
 }
 
 Command releaseRunLock(const QString &token, const QString &directory)
 {
     return Command::script(hostScript("release_run_lock.sh"), {directory, token})
         .within(std::chrono::seconds(5))
-        .shownAs(RunText::tr("give the host back"));
+        .shownAs(RunText::tr("unlock the host"));
 }
 
 RunLockAnswer parseRunLockAnswer(const QByteArray &output)
@@ -39,7 +39,7 @@ RunLockAnswer parseRunLockAnswer(const QByteArray &output)
     if (word != QLatin1String("taken") && word != QLatin1String("busy")) {
         answer.problem = word.startsWith(QLatin1String("problem ")) ? word.mid(8) : word;
         if (answer.problem.isEmpty())
-            answer.problem = RunText::tr("it said nothing");
+            answer.problem = RunText::tr("the lock script produced no output");
         return answer;
     }
     answer.taken = word == QLatin1String("taken");

@@ -45,10 +45,10 @@ struct Delay {
 Delay delayOf(const Project &project, const ClusterFacts &facts, std::chrono::seconds limit)
 {
     if (choosesLeader(facts, project.postgres.port))
-        return {RunText::tr("the cluster to choose its leader"), limit};
+        return {RunText::tr("the cluster to elect a leader"), limit};
     for (const HostFacts &host : facts) {
         if (const QString service = silentService(project, host); !service.isEmpty())
-            return {RunText::tr("%1 on %2 to answer").arg(service, host.host), limit / 3};
+            return {RunText::tr("%1 on %2 to respond").arg(service, host.host), limit / 3};
     }
     return {};
 }

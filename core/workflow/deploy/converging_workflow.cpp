@@ -35,7 +35,7 @@ Result<ClusterFacts> ConvergingWorkflow::awaitEmptyPlan(const Prepared &prepared
             return snapshot.facts;
         }
     } while (pauseFor(std::chrono::seconds(1), stop));
-    return fail(ErrorKind::Cancelled, WorkflowText::tr("cancelled while verifying the result"));
+    return fail(ErrorKind::Cancelled, WorkflowText::tr("canceled while verifying the result"));
 }
 
 Result<> ConvergingWorkflow::verifyService(const ClusterFacts &facts, ClusterSession &session,
@@ -49,7 +49,7 @@ Result<> ConvergingWorkflow::verifyService(const ClusterFacts &facts, ClusterSes
     const std::shared_ptr<Transport> leader = session.transports().value(status.leader);
     if (!leader)
         return fail(ErrorKind::NotConverged, WorkflowText::tr("cluster %1 has no leader").arg(project.cluster),
-                    WorkflowText::tr("Run howdahctl status for the cause, then deploy again."));
+                    WorkflowText::tr("Find the cause with howdahctl status, then deploy again."));
     markAsServed(project.id);
     Result<> served;
     for (const Host *balancer : project.withRole(Role::Haproxy)) {
@@ -83,8 +83,9 @@ Outcome ConvergingWorkflow::verify(const Prepared &prepared, const RunReport &re
         return {facts.error()};
     if (!result_.left.value_or(Plan()).isEmpty())
         return {Error{ErrorKind::NotConverged,
-                      WorkflowText::tr("every step ran, but the hosts are not as planned"),
-                      WorkflowText::tr("Run it again. If the same steps remain, something on the hosts reverts them."),
+                      WorkflowText::tr("all steps ran, but the hosts are not in the planned state"),
+                      WorkflowText::tr(
+                          "Run the command again. If the same steps remain, something on the hosts is reverting them."),
                       {}}};
     if (const Result<> finished = converged(prepared); !finished)
         return {finished.error()};

@@ -22,10 +22,10 @@ Result<> renewHostCertificates(Snapshot &snapshot, const QStringList &hosts)
     const QStringList certified = certifiedHosts(snapshot.project);
     if (certified.isEmpty())
         return fail(ErrorKind::Usage, WorkflowText::tr("cluster %1 has no certificates").arg(snapshot.project.cluster),
-                    WorkflowText::tr("Its project has security.tls: false."));
+                    WorkflowText::tr("TLS is disabled in the project (security.tls: false)."));
     for (const QString &host : hosts) {
         if (!certified.contains(host))
-            return fail(ErrorKind::Usage, WorkflowText::tr("no host \"%1\" has a certificate").arg(host),
+            return fail(ErrorKind::Usage, WorkflowText::tr("\"%1\" is not a host that has a certificate").arg(host),
                         WorkflowText::tr("Choose one of: %1.").arg(certified.join(QStringLiteral(", "))));
     }
     const Result<bool> made = completeCertificates(snapshot.project, snapshot.inputs.secrets, snapshot.when,
@@ -65,8 +65,8 @@ void resumeRotation(const QStringList &names, Snapshot &snapshot, const ClusterS
     if (interrupted.isEmpty())
         return;
     if (!isDeployed(snapshot)) {
-        session.notify(WorkflowText::tr("completing the interrupted rotation of %1 with the values that it stored; to "
-                                        "change them again, rotate once more")
+        session.notify(WorkflowText::tr("completing the interrupted rotation of %1 with the values already stored; to "
+                                        "generate new values, rotate again afterward")
                            .arg(interrupted.join(QStringLiteral(", "))));
         return;
     }

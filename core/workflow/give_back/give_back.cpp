@@ -33,15 +33,16 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
     const QString unit = context.paths.patroniUnit();
     if (!isPrimary && isMember(context, host))
         step.add(Act::always(
-            AdoptText::tr("Stop Patroni, so that nobody takes over from the former primary"),
+            AdoptText::tr("Stop Patroni to prevent a failover from the original primary"),
             {Command::script(hostScript("leave_cluster.sh"), {unit, context.dataDirectory(host)})
                  .within(300s)
                  .shownAs(
-                     AdoptText::tr("unless it leads: systemctl disable --now %1, and remove that unit").arg(unit))},
+                     AdoptText::tr("unless this member is the leader: systemctl disable --now %1, then remove the unit")
+                         .arg(unit))},
             {QStringLiteral("PostgreSQL")}));
     for (const char *type : {"full", "diff"})
         step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
-                                AdoptText::tr("the old server has its own backups")});
+                                AdoptText::tr("the original server has its own backups")});
     plan.add(std::move(step));
 }
 
@@ -75,23 +76,24 @@ void planReturn(const PlanContext &context, const Host &host, const QStringList 
 {
     const HostFacts &facts = context.factsOf(host);
     const QString data = context.dataDirectory(host);
-    StepBuilder step(stepId(host, "give-back"), facts, AdoptText::tr("Give the data back"));
+    StepBuilder step(stepId(host, "give-back"), facts, AdoptText::tr("Undo the adoption"));
     step.needs(before);
     if (was("primary", facts) || was("standby", facts))
-        step.add(Act::always(AdoptText::tr("Rename %1 to %2, and start the server of before with its own settings")
-                                 .arg(data, host.adopt),
-                             {Command::program({take_over::giveBack}).detached(QStringLiteral("give-back")).within(2h)},
-                             {QStringLiteral("PostgreSQL")}));
+        step.add(Act::always(
+            AdoptText::tr("Rename %1 to %2, and start the original server with its own settings").arg(data, host.adopt),
+            {Command::program({take_over::giveBack}).detached(QStringLiteral("give-back")).within(2h)},
+            {QStringLiteral("PostgreSQL")}));
     else if (isMember(context, host))
-        step.add(Act::always(AdoptText::tr("Keep %1 under another name").arg(data),
+        step.add(Act::always(AdoptText::tr("Rename %1 and keep it").arg(data),
                              {Command::script(hostScript("rename_member_data.sh"), {data})
                                   .shownAs(AdoptText::tr("mv %1 %1.before-give-back-<time>").arg(data))}));
     if (facts.file(originals::pending).kind != FileKind::Absent)
         step.add(restoreOriginals(context, host));
     if (was("primary", facts))
-        step.note(
-            {{AdoptText::tr("ends failover and the cluster's backups, and load balancers lead nowhere from then on"),
-              AdoptText::tr("point clients at %1 again, and take a new backup as you did before").arg(host.name)}});
+        step.note({{AdoptText::tr(
+                        "disables failover and the cluster's backups, and leaves the load balancers without a backend"),
+                    AdoptText::tr("point clients at %1 again, and take a new backup with your previous backup method")
+                        .arg(host.name)}});
     plan.add(std::move(step));
 }
 
@@ -110,20 +112,20 @@ Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanI
     const Host *primary = taken != members.end() ? *taken : oldPrimary(*context);
     if (primary == nullptr) {
         builder.refuse({ErrorKind::Blocked,
-                        AdoptText::tr("no host of %1 has a primary that was taken over").arg(project.cluster),
-                        AdoptText::tr("its line \"adopt\" has to be in the project"),
+                        AdoptText::tr("no host of %1 has an adopted primary").arg(project.cluster),
+                        AdoptText::tr("the adopted host must have the \"adopt\" key in the project"),
                         {}});
         return builder.finish(redactor);
     }
     // Once it has its data back, those of members that are stopped count no more.
     if (context->leader != primary
         && (oldDataOf(*context, *primary) == nullptr || saysLeader(context->factsOf(*context->leader)))) {
-        builder.refuse(
-            {ErrorKind::Blocked,
-             AdoptText::tr("%1 has the newest data, and the primary of before is %2")
-                 .arg(context->leader->name, primary->name),
-             AdoptText::tr("howdahctl switchover PROJECT --candidate %1, then give it back").arg(primary->name),
-             {}});
+        builder.refuse({ErrorKind::Blocked,
+                        AdoptText::tr("%1 has the newest data, but the original primary is %2")
+                            .arg(context->leader->name, primary->name),
+                        AdoptText::tr("run howdahctl switchover PROJECT --candidate %1, then undo the adoption")
+                            .arg(primary->name),
+                        {}});
         return builder.finish(redactor);
     }
     QStringList left;

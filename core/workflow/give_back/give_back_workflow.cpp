@@ -8,11 +8,11 @@ namespace howdah {
 WorkflowInfo GiveBackWorkflow::info(const Project &project) const
 {
     return {QStringLiteral("give-back"),
-            QStringLiteral("gives back cluster %1").arg(project.cluster),
+            QStringLiteral("undoes the adoption of cluster %1").arg(project.cluster),
             WorkflowInfo::Locks::AllHosts,
             true,
             false,
-            WorkflowText::tr("Give back")};
+            WorkflowText::tr("Undo adoption")};
 }
 
 Result<Survey> GiveBackWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
@@ -29,7 +29,7 @@ Outcome GiveBackWorkflow::verify(const Prepared &prepared, const RunReport &repo
                                  const std::stop_token &stop)
 {
     if (prepared.plan.isEmpty())
-        return {std::nullopt, WorkflowText::tr("No server is adopted. Nothing was changed.")};
+        return {std::nullopt, WorkflowText::tr("There are no adopted servers. Nothing was changed.")};
     if (const std::optional<Error> failure = failureOf(report))
         return {failure};
     const Result<Survey> found = survey(session, stop);
@@ -37,13 +37,15 @@ Outcome GiveBackWorkflow::verify(const Prepared &prepared, const RunReport &repo
         return {found.error()};
     if (!planGiveBack(prepared.project, found->facts, prepared.inputs).isEmpty())
         return {Error{ErrorKind::NotConverged,
-                      WorkflowText::tr("every step ran, but the adoption is not completely undone"),
-                      WorkflowText::tr("Run it again. If the same steps remain, something on the hosts reverts them."),
+                      WorkflowText::tr("all steps ran, but the adoption is not completely undone"),
+                      WorkflowText::tr(
+                          "Run the command again. If the same steps remain, something on the hosts is reverting them."),
                       {}}};
-    return {std::nullopt,
-            WorkflowText::tr("The original servers are running again."),
-            {WorkflowText::tr("etcd and HAProxy are still installed, and unused. A deployment would adopt the servers "
-                              "again.")}};
+    return {
+        std::nullopt,
+        WorkflowText::tr("The original servers are running again."),
+        {WorkflowText::tr(
+            "etcd and HAProxy remain installed but are unused. Another deployment would adopt the servers again.")}};
 }
 
 } // namespace howdah

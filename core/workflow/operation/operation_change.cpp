@@ -51,8 +51,9 @@ WaitState checkResult(const Operation &operation, const OperationContext &contex
     const OperationAnswer answer = answerOf(operation, input.output);
     if (answer.answered == Answered::Refused)
         return WaitState::failed({ErrorKind::Blocked,
-                                  isForHost(operation) ? WorkflowText::tr("The host refused: %1").arg(answer.text)
-                                                       : WorkflowText::tr("Patroni refused: %1").arg(answer.text),
+                                  isForHost(operation)
+                                      ? WorkflowText::tr("The command failed on the host: %1").arg(answer.text)
+                                      : WorkflowText::tr("Patroni rejected the request: %1").arg(answer.text),
                                   {},
                                   {}});
     const bool isUnknowable = answer.answered == Answered::Unsure && !isObservable(operation, context.before);
@@ -61,10 +62,11 @@ WaitState checkResult(const Operation &operation, const OperationContext &contex
         return {WaitState::Kind::Met, leaderNews(context.before, now)};
     if (!isUnknowable && !input.expired && !context.abandon.stop_requested())
         return {WaitState::Kind::Pending, leaderNews(context.before, now)};
-    return WaitState::failed({ErrorKind::NotConverged,
-                              WorkflowText::tr("%1: not confirmed after %2 s").arg(title).arg(input.elapsed.count()),
-                              WorkflowText::tr("It may still complete. Check in Monitor or with howdahctl status."),
-                              answer.text});
+    return WaitState::failed(
+        {ErrorKind::NotConverged,
+         WorkflowText::tr("%1: not confirmed after %2 s").arg(title).arg(input.elapsed.count()),
+         WorkflowText::tr("The operation may still complete. Check in Monitor or with howdahctl status."),
+         answer.text});
 }
 
 Change requestAndWait(const Operation &operation, const OperationContext &context, const QString &title)
@@ -74,8 +76,9 @@ Change requestAndWait(const Operation &operation, const OperationContext &contex
         call.command ? *call.command
                      : restCommand(restAddressOf(context.project, call.member, context.restPassword), call.request);
     Change change{title, {}, {request.request()}, {}, {}};
-    change.until = Wait{WorkflowText::tr("the cluster shows the result"), settleLimit(operation, context.project),
-                        [=](const WaitInput &input) { return checkResult(operation, context, title, input); }};
+    change.until =
+        Wait{WorkflowText::tr("the cluster status confirms the change"), settleLimit(operation, context.project),
+             [=](const WaitInput &input) { return checkResult(operation, context, title, input); }};
     return change;
 }
 
@@ -98,7 +101,7 @@ OperationAnswer answerOf(const Operation &operation, const Result<CommandOutput>
         return {output->status == 0 ? Answered::Done : Answered::Refused,
                 QString::fromUtf8(output->status == 0 ? output->out : output->err).trimmed()};
     if (output->status != 0 || output->out.isEmpty())
-        return {Answered::Unsure, WorkflowText::tr("Patroni did not answer")};
+        return {Answered::Unsure, WorkflowText::tr("Patroni did not respond")};
     const Result<RestAnswer> answer = parseRestAnswer(output->out);
     return answer ? judge(operation, *answer) : OperationAnswer{Answered::Unsure, answer.error().what};
 }
@@ -123,7 +126,7 @@ Change switchoverIfLeader(const Project &project, const QString &member, const S
     const QString title = WorkflowText::tr("Switch over from %1").arg(member);
     Change change = switchoverChange({}, context, title, prepareSwitchover(project, 300s, false).within(1h));
     change.when =
-        Wait{WorkflowText::tr("the leader is known; skip this unless it is %1").arg(member), 120s,
+        Wait{WorkflowText::tr("the leader is known; skip the switchover unless the leader is %1").arg(member), 120s,
              [=](const WaitInput &input) {
                  const QString leader = clusterStatus(project, input.facts).leader;
                  return WaitState{leader.isEmpty() ? Kind::Pending : leader == member ? Kind::Met : Kind::SkipChange};

@@ -48,14 +48,15 @@ std::optional<Error> interruptsNewLeader(const Operation &operation, const QStri
 {
     if (leader.isEmpty() || leader == reviewed || interruptedMember(operation, leader) != leader)
         return std::nullopt;
-    return refusal(WorkflowText::tr("%1 has become the leader, and this would interrupt it").arg(leader),
+    return refusal(WorkflowText::tr("%1 has become the leader, and this operation would interrupt it").arg(leader),
                    WorkflowText::tr("Check the cluster, then try again."));
 }
 
 /// Between the restarts of a rolling restart.
 Wait leaderGuard(const Operation &next, const OperationContext &context)
 {
-    return {WorkflowText::tr("the cluster has a leader, and no new leader is restarted"), std::chrono::seconds(0),
+    return {WorkflowText::tr("the cluster has a leader, and the next member to restart has not been promoted"),
+            std::chrono::seconds(0),
             [next, project = context.project, reviewed = context.before.leader](const WaitInput &input) {
                 const QString leader = clusterStatus(project, input.facts).leader;
                 if (leader.isEmpty())
@@ -83,11 +84,11 @@ void addLostSlot(Plan &plan, const Operation &operation, const Snapshot &snapsho
 
 Error unreachableMember(const Snapshot &snapshot, const QString &member)
 {
-    Error error =
-        snapshot.failures.value(member, {{},
-                                         WorkflowText::tr("no member of %1 answers").arg(snapshot.project.cluster),
-                                         WorkflowText::tr("Run howdahctl status to see which hosts are reachable."),
-                                         {}});
+    Error error = snapshot.failures.value(
+        member, {{},
+                 WorkflowText::tr("no member of %1 is responding").arg(snapshot.project.cluster),
+                 WorkflowText::tr("Run howdahctl status to see which hosts are reachable."),
+                 {}});
     error.kind = ErrorKind::Connect;
     return error;
 }

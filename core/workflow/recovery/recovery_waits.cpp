@@ -46,15 +46,15 @@ QStringList healthyEtcdHosts(const Project &project, const ClusterFacts &facts)
 QString noLeaderHint(const ClusterStatus &status, const QString &member, const QStringList &unreadable)
 {
     if (status.paused)
-        return WorkflowText::tr("The cluster is paused. Resume it (howdahctl resume PROJECT), or name the leader "
+        return WorkflowText::tr("The cluster is paused. Resume it (howdahctl resume PROJECT), or fail over manually "
                                 "(howdahctl failover PROJECT %1).")
             .arg(member);
     if (!unreadable.isEmpty())
-        return WorkflowText::tr("%1 may lack commits that only %2 has. Bring %2 back, and run howdahctl recover again. "
-                                "To give up those commits instead: howdahctl failover PROJECT %1")
+        return WorkflowText::tr("%1 may lack commits that exist only on %2. Bring %2 back online, and run howdahctl "
+                                "recover again. To discard those commits instead: howdahctl failover PROJECT %1")
             .arg(member, unreadable.join(QStringLiteral(", ")));
-    return WorkflowText::tr("See howdahctl logs PROJECT %1. If Patroni rejects it for its lag, or because it was not "
-                            "the synchronous standby, run howdahctl failover PROJECT %1.")
+    return WorkflowText::tr("See howdahctl logs PROJECT %1. If Patroni does not promote the member because it lags too "
+                            "much or was not the synchronous standby, run howdahctl failover PROJECT %1.")
         .arg(member);
 }
 
@@ -76,7 +76,7 @@ QString changeSince(const RecoveryPicture &restore, const ClusterStatus &now, co
 
 Wait waitForEtcdQuorum(const Project &project)
 {
-    return {WorkflowText::tr("etcd has a quorum"), 90s, [project](const WaitInput &input) {
+    return {WorkflowText::tr("etcd has quorum"), 90s, [project](const WaitInput &input) {
                 const ClusterStatus status = clusterStatus(project, input.facts);
                 if (status.etcdHealthy > 0)
                     return WaitState{WaitKind::Met};
@@ -84,12 +84,12 @@ Wait waitForEtcdQuorum(const Project &project)
                 for (const EtcdVoterStatus &member : status.etcd.voters) {
                     const QString unit = input.facts.value(member.host).unit(project.etcdUnit()).active;
                     states << QStringLiteral("%1: %2").arg(member.host,
-                                                           member.reached ? unit : WorkflowText::tr("does not answer"));
+                                                           member.reached ? unit : WorkflowText::tr("not responding"));
                 }
                 return pendingOr(
                     input, WorkflowText::tr("etcd has no quorum after 90 s"),
-                    WorkflowText::tr("See howdahctl logs PROJECT HOST --of etcd. If a member's data is "
-                                     "damaged, rename it (mv %1 %1.damaged) and run howdahctl recover again.")
+                    WorkflowText::tr("See howdahctl logs PROJECT HOST --of etcd. If a member's data directory is "
+                                     "corrupt, rename it (mv %1 %1.damaged) and run howdahctl recover again.")
                         .arg(etcdDataDirectory(project)),
                     states.join(QStringLiteral("; ")));
             }};
@@ -97,7 +97,8 @@ Wait waitForEtcdQuorum(const Project &project)
 
 Wait onHealthyEtcdMember(const Project &project, const QString &except)
 {
-    return {WorkflowText::tr("an etcd member is healthy, and continue on its host"), 30s, [=](const WaitInput &input) {
+    return {WorkflowText::tr("an etcd member is healthy; the next command runs on its host"), 30s,
+            [=](const WaitInput &input) {
                 QStringList healthy = healthyEtcdHosts(project, input.facts);
                 healthy.removeAll(except);
                 if (!healthy.isEmpty())
@@ -108,7 +109,7 @@ Wait onHealthyEtcdMember(const Project &project, const QString &except)
 
 Wait skipIfEtcdIsHealthy(const Project &project, const QString &host)
 {
-    return {WorkflowText::tr("an etcd member is healthy; skip this step if %1 is one").arg(host), 30s,
+    return {WorkflowText::tr("an etcd member is healthy; skip this step if etcd on %1 is healthy").arg(host), 30s,
             [=](const WaitInput &input) {
                 const QStringList healthy = healthyEtcdHosts(project, input.facts);
                 if (healthy.isEmpty())
@@ -131,44 +132,49 @@ Wait waitForLeader(const Project &project, const QString &member, const QStringL
                         WaitKind::Progressing,
                         WorkflowText::tr("PostgreSQL on %1 is starting; its log shows the progress").arg(member)};
                 return pendingOr(
-                    input, WorkflowText::tr("%1 is not the leader after %2 s").arg(member).arg(input.elapsed.count()),
+                    input,
+                    WorkflowText::tr("%1 did not become the leader within %2 s").arg(member).arg(input.elapsed.count()),
                     noLeaderHint(status, member, unreadable));
             }};
 }
 
 Wait waitForReplica(const Project &project, const QString &member)
 {
-    return {WorkflowText::tr("%1 follows the leader").arg(member), electionLimit(project), [=](const WaitInput &input) {
-                const ClusterStatus status = clusterStatus(project, input.facts);
-                const MemberStatus *replica = memberOf(status, member);
-                const QString state = replica == nullptr ? QString() : replica->state;
-                if (state == QLatin1String("streaming") || state == QLatin1String("running"))
-                    return WaitState{WaitKind::Met};
-                if (input.expired && state == QLatin1String("creating replica"))
-                    return WaitState{WaitKind::Met,
-                                     WorkflowText::tr("%1 is still being built; that continues by itself").arg(member)};
-                return pendingOr(input,
-                                 WorkflowText::tr("%1 does not follow the leader yet: \"%2\"").arg(member, state),
-                                 WorkflowText::tr("Patroni keeps trying. Check with howdahctl status."));
-            }};
+    return {
+        WorkflowText::tr("%1 is running as a replica").arg(member), electionLimit(project),
+        [=](const WaitInput &input) {
+            const ClusterStatus status = clusterStatus(project, input.facts);
+            const MemberStatus *replica = memberOf(status, member);
+            const QString state = replica == nullptr ? QString() : replica->state;
+            if (state == QLatin1String("streaming") || state == QLatin1String("running"))
+                return WaitState{WaitKind::Met};
+            if (input.expired && state == QLatin1String("creating replica"))
+                return WaitState{
+                    WaitKind::Met,
+                    WorkflowText::tr("%1 is still being initialized; this continues in the background").arg(member)};
+            return pendingOr(
+                input, WorkflowText::tr("%1 is not replicating from the leader yet (state: \"%2\")").arg(member, state),
+                WorkflowText::tr("Patroni keeps trying. Check with howdahctl status."));
+        }};
 }
 
 Wait clusterIsUnchanged(const Project &project, const RecoveryPicture &restore)
 {
     // Idle connections may have ended meanwhile; a poll reconnects them.
-    return {
-        WorkflowText::tr("all members answer, with the same leader and timeline"), 30s, [=](const WaitInput &input) {
-            const bool allAnswer = std::ranges::all_of(restore.steps, [&](const RecoveryStep &step) {
-                return step.host.isEmpty() || input.facts.contains(step.host);
-            });
-            if (!allAnswer && !input.expired)
-                return WaitState{};
-            const QString change = allAnswer ? changeSince(restore, clusterStatus(project, input.facts), input.facts)
-                                             : WorkflowText::tr("not all members answer");
-            return change.isEmpty()
-                       ? WaitState{WaitKind::Met}
-                       : WaitState::failed(refusal(change, WorkflowText::tr("Check the cluster, then try again.")));
-        }};
+    return {WorkflowText::tr("all members respond, and the leader and timeline are unchanged"), 30s,
+            [=](const WaitInput &input) {
+                const bool allAnswer = std::ranges::all_of(restore.steps, [&](const RecoveryStep &step) {
+                    return step.host.isEmpty() || input.facts.contains(step.host);
+                });
+                if (!allAnswer && !input.expired)
+                    return WaitState{};
+                const QString change = allAnswer
+                                           ? changeSince(restore, clusterStatus(project, input.facts), input.facts)
+                                           : WorkflowText::tr("some members are not responding");
+                return change.isEmpty()
+                           ? WaitState{WaitKind::Met}
+                           : WaitState::failed(refusal(change, WorkflowText::tr("Check the cluster, then try again.")));
+            }};
 }
 
 } // namespace howdah

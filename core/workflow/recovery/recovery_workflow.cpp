@@ -70,7 +70,8 @@ Error withClusterState(Error error, const RecoveryStep &step, const RecoveryPict
         if (!kept.isEmpty())
             appendHint(error, WorkflowText::tr("The previous data is in %1.").arg(kept.join(QStringLiteral(", "))));
     } else if (error.kind == ErrorKind::Cancelled || error.hint.isEmpty()) {
-        appendHint(error, WorkflowText::tr("The finished steps stay in effect; howdahctl recover shows what is left."));
+        appendHint(error,
+                   WorkflowText::tr("Completed steps remain in effect; howdahctl recover shows the remaining steps."));
     }
     return error;
 }
@@ -81,19 +82,18 @@ Outcome outcomeOf(const RecoveryResult &result)
     outcome.summary =
         result.intoCopy.isEmpty()
             ? WorkflowText::tr("done: %1 is the leader on timeline %2").arg(result.after.leader).arg(result.timeline)
-            : WorkflowText::tr("done: the copy is ready next to the cluster's data");
+            : WorkflowText::tr("done: the restored data directory is ready next to the current one");
     if (result.restored)
         outcome.details << result.restored->sentences();
     for (const QString &kept : result.kept)
         outcome.details << WorkflowText::tr("kept: %1").arg(kept);
     if (result.after.leader.isEmpty() || !result.open.isEmpty())
-        outcome.error = {
-            ErrorKind::NotConverged,
-            result.after.leader.isEmpty()
-                ? WorkflowText::tr("every step ran, but the cluster has no leader")
-                : WorkflowText::tr("%1 is the leader, but not every step succeeded").arg(result.after.leader),
-            WorkflowText::tr("Check with howdahctl status; howdahctl recover shows what is left."),
-            result.open.join(QLatin1Char('\n'))};
+        outcome.error = {ErrorKind::NotConverged,
+                         result.after.leader.isEmpty()
+                             ? WorkflowText::tr("all steps ran, but the cluster has no leader")
+                             : WorkflowText::tr("%1 is the leader, but some steps failed").arg(result.after.leader),
+                         WorkflowText::tr("Check with howdahctl status; howdahctl recover shows the remaining steps."),
+                         result.open.join(QLatin1Char('\n'))};
     return outcome;
 }
 
@@ -175,7 +175,8 @@ Outcome RecoveryWorkflow::verify(const Prepared &prepared, const RunReport &repo
         if (step.act != RecoveryAct::BackUp || report.failed == 0)
             return {withClusterState(*failure, step, planned, report, result.kept, wasDown)};
         result.open << describe(*failure)
-                    << WorkflowText::tr("%1 has no replicas yet; howdahctl recover takes the backup and starts them")
+                    << WorkflowText::tr(
+                           "%1 has no replicas yet; run howdahctl recover to take the backup and start them")
                            .arg(step.host);
     }
     const Result<Survey> found = session.survey({.live = true}, stop);

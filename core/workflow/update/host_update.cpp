@@ -148,21 +148,21 @@ void HostUpdate::addLeaving(StepBuilder &step) const
 {
     if (restartsEtcd() && facts_.hasQuorum())
         step.add(
-            Act::always(PlanText::tr("Make sure that etcd can spare this voter"), {awaitAllVoters(context_.project)}));
+            Act::always(PlanText::tr("Check that all etcd members are healthy"), {awaitAllVoters(context_.project)}));
     if (!restartsPostgres() || !saysRunning(facts_) || isOnlyOneWith(Role::Postgres))
         return;
-    step.add(Act::always(PlanText::tr("Make sure that the cluster can spare this member"),
-                         {awaitOtherMembers(context_, host_)}));
+    step.add(
+        Act::always(PlanText::tr("Check that the other members are running"), {awaitOtherMembers(context_, host_)}));
     Change switchover = switchoverIfLeader(context_.project, host_.name, configuredRestPassword(context_, host_));
     switchover.summary = &host_ == context_.leader
-                             ? PlanText::tr("Hand over leadership: writers are interrupted for some seconds")
-                             : PlanText::tr("Hand over leadership, should it have come here by then");
+                             ? PlanText::tr("Switch over; writes are interrupted for a few seconds")
+                             : PlanText::tr("Switch over if this member has become the leader");
     step.addChange(switchover);
     if (&host_ == context_.leader) {
         step.note(switchoverNotes(context_));
         step.note(slotsLeftBehind(context_));
     }
-    step.follow(PlanText::tr("Wait until it runs as a replica"),
+    step.follow(PlanText::tr("Wait for the member to rejoin as a replica"),
                 awaitMember(context_, host_, MemberStart::Election, false));
 }
 
@@ -175,14 +175,14 @@ void HostUpdate::addPackages(StepBuilder &step) const
     QStringList exact;
     for (auto it = newer_.begin(); it != newer_.end(); ++it) {
         shown << QStringLiteral("%1 %2 → %3")
-                     .arg(it.key(), facts_.installed.value(it.key(), PlanText::tr("(cut off)")), it.value());
+                     .arg(it.key(), facts_.installed.value(it.key(), PlanText::tr("(interrupted)")), it.value());
         exact << it.key() + manager->beforeVersion + it.value();
     }
     std::vector<Command> commands;
     if (!exact.isEmpty())
         commands.push_back(manager->install(exact, {}));
     if (upgradesAll()) {
-        shown << PlanText::tr("all packages of the system (%1)").arg(facts_.upgradable);
+        shown << PlanText::tr("all system packages (%1)").arg(facts_.upgradable);
         commands.push_back(manager->upgrade());
     }
     if (!commands.empty())
@@ -193,21 +193,20 @@ void HostUpdate::addPackages(StepBuilder &step) const
 void HostUpdate::addRestarts(StepBuilder &step) const
 {
     const QString restart = QStringLiteral("restart");
-    const QString choose = PlanText::tr("choose an hour at which that can be borne");
+    const QString choose = PlanText::tr("schedule the update for a time when this downtime is acceptable");
     if (mayReboot()) {
-        step.add(Act::always(PlanText::tr("Reboot, only if that is needed then"), {rebootIfNeeded()},
-                             {PlanText::tr("the whole host")}));
+        step.add(Act::always(PlanText::tr("Reboot if required"), {rebootIfNeeded()}, {PlanText::tr("the whole host")}));
         if (isOnlyOneWith(Role::Haproxy))
             step.note(
-                {{PlanText::tr("leaves clients without a load balancer while %1 boots").arg(host_.name), choose}});
+                {{PlanText::tr("leaves clients without a load balancer while %1 reboots").arg(host_.name), choose}});
     }
     if (restartsEtcd())
-        step.add(Act::always(PlanText::tr("Restart etcd, and wait until it serves again"),
+        step.add(Act::always(PlanText::tr("Restart etcd and wait until it is healthy"),
                              {startAnew(restart, platform_.etcdUnit), awaitEtcd(context_.project)},
                              {QStringLiteral("etcd")}));
     if (restartsPostgres()) {
         step.add(
-            Act::always(PlanText::tr("Restart Patroni and PostgreSQL, and wait until it has caught up"),
+            Act::always(PlanText::tr("Restart Patroni and PostgreSQL, and wait for the member to catch up"),
                         {startAnew(restart, context_.paths.patroniUnit()),
                          awaitMember(context_, host_, MemberStart::Election, false), awaitCaughtUp(context_, host_)},
                         {QStringLiteral("PostgreSQL")}));
@@ -215,7 +214,7 @@ void HostUpdate::addRestarts(StepBuilder &step) const
             step.note({{PlanText::tr("leaves clients without a server while %1 restarts").arg(host_.name), choose}});
     }
     if (restartsHaproxy())
-        step.add(Act::always(PlanText::tr("Have HAProxy begin anew"),
+        step.add(Act::always(PlanText::tr("Reload HAProxy"),
                              {startAnew(QStringLiteral("reload-or-restart"), platform_.haproxyUnit)},
                              {haproxyReloadInterruption()}));
 }

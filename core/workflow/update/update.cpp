@@ -27,11 +27,11 @@ bool hasOldExtensions(const PlanContext &context)
 void planExtensions(const PlanContext &context, const QStringList &before, PlanBuilder &plan)
 {
     for (const Host *member : context.project.withRole(Role::Postgres)) {
-        StepBuilder step(stepId(*member, "extensions"), context.factsOf(*member),
-                         PlanText::tr("Update the databases' extensions"));
+        StepBuilder step(stepId(*member, "extensions"), context.factsOf(*member), PlanText::tr("Update extensions"));
         step.needs(before);
-        step.add(Act::always(PlanText::tr("Bring each extension of each database to the version of its package"),
-                             {updateExtensions(context, *member)}));
+        step.add(
+            Act::always(PlanText::tr("Update the extensions in every database to their installed package versions"),
+                        {updateExtensions(context, *member)}));
         plan.add(std::move(step));
     }
 }
@@ -59,9 +59,9 @@ Plan planRefresh(const Project &project, const ClusterFacts &facts, const PlanIn
     PlanBuilder builder;
     for (const Host &host : project.hosts) {
         const HostFacts known = facts.value(host.name);
-        StepBuilder step(stepId(host, "lists"), known, PlanText::tr("Ask the package sources"));
+        StepBuilder step(stepId(host, "lists"), known, PlanText::tr("Check for updates"));
         if (const std::optional<PackageManager> manager = packageManagerOf(known))
-            step.add(Act::always(PlanText::tr("Refresh the lists of packages"), {manager->refresh()}));
+            step.add(Act::always(PlanText::tr("Refresh the package lists"), {manager->refresh()}));
         builder.add(std::move(step));
     }
     return builder.finish(Redactor(inputs.secrets));

@@ -29,20 +29,21 @@ Command awaitOtherMembers(const PlanContext &context, const Host &host)
             others << member->name;
     }
     return onMember(context, host, "await_other_members.sh", others)
-        .shownAs(PlanText::tr("patronictl list, until these run: %1").arg(others.join(QStringLiteral(", "))));
+        .shownAs(PlanText::tr("poll patronictl list until these members are running: %1")
+                     .arg(others.join(QStringLiteral(", "))));
 }
 
 Command awaitAllVoters(const Project &project)
 {
     return etcdScript(project, "await_etcd_members.sh", {})
         .within(240s)
-        .shownAs(PlanText::tr("etcdctl endpoint health --cluster, until all are"));
+        .shownAs(PlanText::tr("poll etcdctl endpoint health --cluster until all members are healthy"));
 }
 
 Command awaitCaughtUp(const PlanContext &context, const Host &host)
 {
     return onMember(context, host, "await_caught_up.sh")
-        .shownAs(PlanText::tr("ask pg_stat_wal_receiver until it streams, less than 16 MiB behind"));
+        .shownAs(PlanText::tr("poll pg_stat_wal_receiver until the member is streaming with less than 16 MiB of lag"));
 }
 
 Command startAnew(const QString &verb, const QString &unit)
@@ -50,13 +51,13 @@ Command startAnew(const QString &verb, const QString &unit)
     return Command::script(hostScript("restart_service.sh"),
                            {verb, unit, UnreadSettings::markOf(unit, UnreadSettings::Of::Program)})
         .within(300s)
-        .shownAs(PlanText::tr("systemctl %1 %2, unless the host has booted since").arg(verb, unit));
+        .shownAs(PlanText::tr("systemctl %1 %2, unless the host has rebooted since the update").arg(verb, unit));
 }
 
 Command updateExtensions(const PlanContext &context, const Host &host)
 {
     return onMember(context, host, "update_extensions.sh")
-        .shownAs(PlanText::tr("where this member leads: ALTER EXTENSION … UPDATE, in every database"));
+        .shownAs(PlanText::tr("if this member is the leader: ALTER EXTENSION … UPDATE in every database"));
 }
 
 } // namespace howdah

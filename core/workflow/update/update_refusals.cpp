@@ -20,19 +20,24 @@ Error blocked(const QString &what, const QString &hint)
 void refuseUnreadyCluster(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr || !context.initialized || nobodyLeads(context)) {
-        plan.refuse(blocked(PlanText::tr("nobody leads cluster %1").arg(context.project.cluster),
-                            PlanText::tr("howdahctl status says why; an update begins with a cluster that serves")));
+        plan.refuse(
+            blocked(PlanText::tr("cluster %1 has no leader").arg(context.project.cluster),
+                    PlanText::tr("find the cause with howdahctl status; a rolling update requires a healthy cluster")));
         return;
     }
     const HostFacts &leader = context.factsOf(*context.leader);
     if (leader.patroniConfig && leader.patroniConfig->value(QLatin1String("pause")).toBool())
-        plan.refuse(blocked(PlanText::tr("%1 is paused, so that nobody would take over").arg(context.project.cluster),
-                            PlanText::tr("howdahctl resume, then update")));
+        plan.refuse(
+            blocked(PlanText::tr("cannot start the rolling update: %1 is paused, so automatic failover is disabled")
+                        .arg(context.project.cluster),
+                    PlanText::tr("run howdahctl resume, then update")));
     for (const Host &host : context.project.hosts) {
         if (const HostUpdate update(context, host, false); update.isAway() && !update.wasCut())
             plan.refuse(blocked(
-                PlanText::tr("%1 does not carry its part, and the update would take away one more host").arg(host.name),
-                PlanText::tr("see howdahctl status; update when it is back")));
+                PlanText::tr(
+                    "cannot start the rolling update: %1 is unhealthy, and the update would take another host offline")
+                    .arg(host.name),
+                PlanText::tr("check howdahctl status, and update when the host is healthy again")));
     }
 }
 
@@ -48,14 +53,16 @@ void refuseEtcdsLeap(const PlanContext &context, PlanBuilder &plan)
             continue;
         if (to.majorVersion() != from.majorVersion() || to.minorVersion() > from.minorVersion() + 1)
             plan.refuse(
-                blocked(PlanText::tr("etcd on %1 would go from %2 to %3, and it takes one minor version at a time")
+                blocked(PlanText::tr(
+                            "cannot update etcd on %1 from %2 to %3: etcd must be upgraded one minor version at a time")
                             .arg(voter->name, from.toString(), to.toString()),
-                        PlanText::tr("offer it the version between them first")));
+                        PlanText::tr("update to the intermediate version first, from your package source")));
         else if (to >= QVersionNumber(3, 6) && from < QVersionNumber(3, 5, 32))
             plan.refuse(blocked(
-                PlanText::tr("etcd on %1 cannot go from %2 to %3: it may have kept members that 3.6 would bring back")
+                PlanText::tr(
+                    "cannot update etcd on %1 from %2 to %3: version 3.6 could bring back members that were removed")
                     .arg(voter->name, from.toString(), to.toString()),
-                PlanText::tr("update to 3.5.32 or a later 3.5 first, from your package source")));
+                PlanText::tr("update to 3.5.32 or a later 3.5 release first, from your package source")));
         else
             continue;
         return; // the others will say the same
@@ -72,10 +79,10 @@ void refusePatronisLeap(const PlanContext &context, PlanBuilder &plan)
         const QVersionNumber to = upstreamVersion(newerPackages(context, *member).value(package));
         if (from.isNull() || to.isNull() || to.majorVersion() < 4 || from >= QVersionNumber(3, 1))
             continue;
-        plan.refuse(blocked(PlanText::tr("Patroni on %1 cannot go from %2 to %3 one member after another: beside each "
-                                         "other, nobody may take over")
+        plan.refuse(blocked(PlanText::tr("cannot run a rolling update of Patroni on %1 from %2 to %3: failover may not "
+                                         "work while these versions are mixed")
                                 .arg(member->name, from.toString(), to.toString()),
-                            PlanText::tr("offer it a version from 3.1 to 3.3 first")));
+                            PlanText::tr("update to a version from 3.1 to 3.3 first, from your package source")));
         return; // the others will say the same
     }
 }
@@ -101,10 +108,11 @@ void refuseUnequalMembers(const PlanContext &context, PlanBuilder &plan)
             first.insert(it.key(), {other, version});
             if (version == own)
                 continue;
-            plan.refuse(blocked(PlanText::tr("%1 would be %2 on %3 and %4 on %5, and members need the same")
-                                    .arg(it.key(), version.toString(), other, own.toString(), member->name),
-                                PlanText::tr("give both the same package source, or wait for the mirror that is "
-                                             "behind; a package that is on hold has to be so on all members")));
+            plan.refuse(
+                blocked(PlanText::tr("%1 would be version %2 on %3 but %4 on %5; all members need the same version")
+                            .arg(it.key(), version.toString(), other, own.toString(), member->name),
+                        PlanText::tr("use the same package source on both hosts, or wait for the outdated mirror to "
+                                     "catch up; a held package must be held on all members")));
             return;
         }
     }

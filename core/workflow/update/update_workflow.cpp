@@ -62,7 +62,8 @@ Result<Survey> UpdateWorkflow::survey(ClusterSession &session, const std::stop_t
     if (!session.project().packages.folder.isEmpty())
         return fail(
             ErrorKind::Blocked,
-            WorkflowText::tr("An update needs package repositories, but this project's packages come from a folder"),
+            WorkflowText::tr(
+                "An update requires package repositories, but this project installs packages from a folder"),
             WorkflowText::tr("Install the newer packages on the hosts, then run howdahctl restart --role any."));
     if (const Result<> refreshed = refreshPackageLists(session, stop); !refreshed)
         return fail(refreshed.error());
@@ -97,10 +98,11 @@ Result<> UpdateWorkflow::confirm(const Prepared &reviewed, const Prepared &curre
             return one.package == update.package && one.to == update.to;
         };
         if (std::ranges::none_of(seen, isIt))
-            return fail(ErrorKind::Blocked,
-                        WorkflowText::tr("%1 %2 has come out since the update was reviewed; nothing was changed")
-                            .arg(update.package, update.to),
-                        WorkflowText::tr("Review the new plan, then try again."));
+            return fail(
+                ErrorKind::Blocked,
+                WorkflowText::tr("%1 %2 has become available since the update was reviewed; nothing was changed")
+                    .arg(update.package, update.to),
+                WorkflowText::tr("Review the new plan, then try again."));
     }
     return scheduled_ ? Result<>() : Workflow::confirm(reviewed, current);
 }

@@ -30,7 +30,7 @@ Project project(int members)
     return wanted;
 }
 
-constexpr auto shown = "write and read through 10.1.0.20";
+constexpr auto shown = "test a write and a read through 10.1.0.20";
 
 Result<Proof> prove(const Project &wanted, test::ExpectedCommand answer, std::vector<Command> *ran = nullptr)
 {
@@ -92,7 +92,8 @@ TEST(Proof, a_refusal_shows_what_the_server_said)
         prove(project(3), {.err = "psql: error: connection to server failed: Connection refused\n", .status = 1});
     ASSERT_FALSE(proof);
     EXPECT_EQ(proof.error().kind, ErrorKind::NotConverged);
-    EXPECT_EQ(proof.error().what, QStringLiteral("the cluster does not serve through 10.1.0.20 (ports 5000 and 5001)"));
+    EXPECT_EQ(proof.error().what,
+              QStringLiteral("could not verify the cluster through load balancer 10.1.0.20 (ports 5000 and 5001)"));
     EXPECT_EQ(proof.error().evidence, QStringLiteral("psql: error: connection to server failed: Connection refused"));
     EXPECT_FALSE(proof.error().hint.isEmpty());
 }

@@ -66,7 +66,7 @@ TEST(Sections, a_shell_that_refuses_is_quoted)
 {
     const auto sections = Sections::split("This account is currently not available.\n");
     ASSERT_FALSE(sections);
-    EXPECT_EQ(sections.error().what, QStringLiteral("the fact script did not start"));
+    EXPECT_EQ(sections.error().what, QStringLiteral("the script that collects host information did not start"));
     EXPECT_EQ(sections.error().evidence, QStringLiteral("This account is currently not available."));
 }
 

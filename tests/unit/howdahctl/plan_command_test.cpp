@@ -215,7 +215,7 @@ TEST_F(PlanCommand, asks_for_the_passphrase_of_sealed_secrets)
     sealSecrets();
     const Ended ended = planAtTerminal({"wrong horse\n", "right horse\n"});
     EXPECT_EQ(ended.code, planned) << ended.out.toStdString();
-    EXPECT_TRUE(ended.out.contains("The passphrase does not open the secrets.")) << ended.out.toStdString();
+    EXPECT_TRUE(ended.out.contains("Incorrect passphrase for the encrypted secrets file.")) << ended.out.toStdString();
     EXPECT_TRUE(ended.out.contains("pg1/patroni"));
     EXPECT_FALSE(ended.out.contains("horse")) << "what is typed is not shown";
 }

@@ -162,7 +162,7 @@ TEST_F(PromisedOutput, OfADryRun)
     for (const char *part : {"$ POST /reload", "| set -- ", "| <<< •••••", "wait until the cluster shows the result"})
         EXPECT_TRUE(ended.out.contains(part)) << part << '\n' << ended.out.toStdString();
     EXPECT_EQ(ask(6, {"reload", "pg1", "--dry-run"})["steps"][0]["changes"][0]["wait_after"],
-              "the cluster shows the result");
+              "the cluster status confirms the change");
     EXPECT_EQ(ask(4, {"reload", "pg9", "--dry-run"})["blocked"].toArray().size(), 1);
     EXPECT_EQ(run({"recover", "--dry-run"}).code, 0);
     EXPECT_FALSE(exists("data/howdah/runs")) << "no host was locked, and nothing ran";

@@ -93,7 +93,7 @@ TEST(ImportErrors, OfFilesThatAreNoneOfThese)
         {"howdah: 1\ncluster: shop\n", good, "h: this is a project file of Howdah already"},
         {"apiVersion: apps/v1\nkind: StatefulSet\n", good, "h: this is a manifest of Kubernetes"},
         {"plugin: aws_ec2\nregions: [eu-central-1]\n", good, "h: this configures a plugin that asks for the hosts"},
-        {"postgresql_cluster: {name: shop}\n", good, "h, v: this names no hosts"},
+        {"postgresql_cluster: {name: shop}\n", good, "no hosts were found in h, v"},
         {"```\n[master]\npg1\n```\n", good, "h:1:1: the line is a fence of Markdown (```)"},
     });
 }

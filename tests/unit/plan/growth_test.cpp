@@ -89,7 +89,8 @@ TEST(Growth, backups_that_come_back_begin_anew)
 {
     Simulation simulation = converged(fullProject());
     simulation.project.backup.type = RepositoryType::None;
-    EXPECT_TRUE(test::summariesOf(simulation.plan(), "pg2/backup-schedule").contains("the project has no backups"));
+    EXPECT_TRUE(
+        test::summariesOf(simulation.plan(), "pg2/backup-schedule").contains("backups are disabled in the project"));
     expectConverges(simulation);
     simulation.project.backup.type = RepositoryType::S3;
     EXPECT_NE(simulation.plan().find("pg1/first-backup"), nullptr) << "what was written meanwhile is in no archive";
@@ -239,7 +240,7 @@ TEST(Growth, the_quorum_is_never_replaced_at_once)
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 1U);
     EXPECT_EQ(plan.blocked.front().what.toStdString(),
-              "2 of 3 voters of etcd would be replaced at once, and it can spare 1");
+              "2 of 3 etcd members would be replaced at once, but etcd can lose only 1 without losing quorum");
 }
 
 TEST(Growth, etcd_never_moves_to_other_hosts_at_once)

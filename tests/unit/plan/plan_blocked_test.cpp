@@ -64,8 +64,8 @@ TEST(Blocked, a_host_of_which_nothing_is_known)
 {
     Simulation simulation(plainProject());
     simulation.facts.remove("pg2");
-    expectRefusal(simulation, "nothing is known of pg2, so nothing can be planned",
-                  "make it reachable, or take it out of the project");
+    expectRefusal(simulation, "cannot create a plan: no information could be collected from pg2",
+                  "make the host reachable, or remove it from the project");
     EXPECT_TRUE(simulation.plan().steps.empty()) << "the others are not planned without it";
 }
 
@@ -107,7 +107,7 @@ TEST(Blocked, a_version_that_the_distribution_lacks)
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 4U);
     EXPECT_EQ(plan.blocked[0].what.toStdString(),
-              "pg1: Debian GNU/Linux 13 (trixie) has no PostgreSQL 16 in its own packages; it has 17");
+              "pg1: Debian GNU/Linux 13 (trixie) ships PostgreSQL 17, not PostgreSQL 16");
 }
 
 TEST(Blocked, timescaledb_on_debian_12)
@@ -115,7 +115,7 @@ TEST(Blocked, timescaledb_on_debian_12)
     Simulation simulation(plainProject(), test::Release::Debian12);
     simulation.project.postgres.extensions = QStringList{"timescaledb"};
     EXPECT_EQ(simulation.plan().blocked.front().what.toStdString(),
-              "pg1: Debian GNU/Linux 12 (bookworm) has no TimescaleDB in its own packages");
+              "pg1: Debian GNU/Linux 12 (bookworm) does not ship TimescaleDB");
 }
 
 TEST(Blocked, a_foreign_data_directory)
@@ -124,8 +124,8 @@ TEST(Blocked, a_foreign_data_directory)
     simulation.facts["pg2"].control.insert(dataDirectory, controlOf("42"));
     simulation.facts["pg2"].files.insert(dataDirectory, filledDirectory());
     expectRefusal(simulation,
-                  "/var/lib/postgresql/data_prod on pg2 already holds a PostgreSQL 17 cluster (system identifier 42, "
-                  "last checkpoint Sun Nov 22 23:18:46 2026) that Howdah did not make",
+                  "/var/lib/postgresql/data_prod on pg2 already contains a PostgreSQL 17 cluster (system identifier "
+                  "42, last checkpoint Sun Nov 22 23:18:46 2026) that Howdah did not create",
                   "move it aside (mv /var/lib/postgresql/data_prod /var/lib/postgresql/data_prod.old), or choose "
                   "another postgres.data_parent or cluster name");
 }
@@ -135,7 +135,7 @@ TEST(Blocked, a_data_directory_that_holds_something_else)
     Simulation simulation(plainProject());
     simulation.facts["pg2"].files.insert(dataDirectory, filledDirectory());
     expectRefusal(simulation,
-                  "/var/lib/postgresql/data_prod on pg2 is not empty and holds no complete PostgreSQL cluster",
+                  "/var/lib/postgresql/data_prod on pg2 is not empty, but is not a complete PostgreSQL data directory",
                   "look at it and move it aside: mv /var/lib/postgresql/data_prod /var/lib/postgresql/data_prod.old");
 }
 
@@ -156,16 +156,16 @@ TEST(Blocked, not_by_a_replica_that_is_being_made)
     replica.control.clear();
     replica.units["patroni_prod.service"].active = "failed";
     EXPECT_EQ(onlyRefusal(simulation).what.toStdString(),
-              "/var/lib/postgresql/data_prod on pg3 is not empty and holds no complete PostgreSQL cluster");
+              "/var/lib/postgresql/data_prod on pg3 is not empty, but is not a complete PostgreSQL data directory");
 }
 
 TEST(Blocked, something_listens_on_the_port)
 {
     Simulation simulation(plainProject());
     simulation.facts["pg1"].listeners.push_back({"127.0.0.1", 5432, "postgres"});
-    expectRefusal(simulation, "something already listens on port 5432 of pg1",
-                  "stop that server and keep it from starting again (systemctl disable --now, if it is a service), or "
-                  "set postgres.port to another one");
+    expectRefusal(simulation, "another process is already listening on port 5432 of pg1",
+                  "stop and disable that server (systemctl disable --now, if it is a service), or set postgres.port to "
+                  "a different port");
     simulation.project.postgres.port = 5433;
     EXPECT_TRUE(simulation.plan().blocked.empty());
 }
@@ -181,11 +181,10 @@ TEST(Blocked, a_server_of_debians_with_data)
     main.databases = "crm, shop";
     expectRefusal(
         simulation,
-        "PostgreSQL 17/main with the databases crm, shop in /var/lib/postgresql/17/main runs on port 5432 of "
-        "pg1, and starts with the host",
-        "if nobody needs it there any more, let the deployment stop it and keep it from starting again, which "
-        "leaves its data: postgres: {stop_other_servers: [{host: pg1, cluster: 17/main}]}; or set "
-        "postgres.port to another one");
+        "PostgreSQL 17/main with the databases crm, shop in /var/lib/postgresql/17/main is running on port 5432 of pg1 "
+        "and starts at boot",
+        "if that server is no longer needed, allow the deployment to stop and disable it (its data is kept): postgres: "
+        "{stop_other_servers: [{host: pg1, cluster: 17/main}]}; or set postgres.port to a different port");
     simulation.project.postgres.stopOtherServers = {{"pg2", "17/main"}, {"pg1", "16/main"}};
     EXPECT_EQ(simulation.plan().blocked.size(), 1U);
     simulation.project.postgres.stopOtherServers.push_back({"pg1", "17/main"});
@@ -208,8 +207,8 @@ TEST(Blocked, a_stranger_on_the_port_of_a_member_that_is_down)
     host.listeners = {{"0.0.0.0", 5432, "docker-proxy", 99, "/", "docker.service"}};
     EXPECT_TRUE(simulation.plan().blocked.empty()) << "it runs all the same";
     host.patroni = QJsonObject{{"state", "starting"}, {"role", "replica"}};
-    expectRefusal(simulation, "docker-proxy (docker.service) already listens on port 5432 of pg2",
-                  "stop that server and keep it from starting again (systemctl disable --now, if it is a service)");
+    expectRefusal(simulation, "docker-proxy (docker.service) is already listening on port 5432 of pg2",
+                  "stop and disable that server (systemctl disable --now, if it is a service)");
     host.listeners = {{"0.0.0.0", 5432, "postgres", 99, dataDirectory, "patroni_prod.service"}};
     EXPECT_TRUE(simulation.plan().blocked.empty()) << "its own";
 }
@@ -221,9 +220,9 @@ TEST(Blocked, different_clusters_under_one_name)
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 2U);
     EXPECT_EQ(plan.blocked[0].what.toStdString(),
-              "pg1 and pg3 hold different clusters: system identifiers 7711140114283767723 and 42");
+              "pg1 and pg3 contain different clusters: system identifiers 7711140114283767723 and 42");
     EXPECT_EQ(plan.blocked[1].what.toStdString(),
-              "pg2 and pg3 hold different clusters: system identifiers 7711140114283767723 and 42");
+              "pg2 and pg3 contain different clusters: system identifiers 7711140114283767723 and 42");
 }
 
 TEST(Blocked, a_cluster_without_a_leader_is_not_started_while_a_data_disk_is_unmounted)
@@ -262,8 +261,8 @@ TEST(Blocked, etcd_remembers_a_cluster_that_no_member_has)
     for (const char *member : {"pg1", "pg2", "pg3"})
         simulation.facts[member].patroni.reset();
     const Error error = onlyRefusal(simulation);
-    EXPECT_EQ(error.what.toStdString(), "no member has data of cluster prod, but etcd remembers it (system identifier "
-                                        "7711140114283767723, seen from pg1)");
+    EXPECT_EQ(error.what.toStdString(), "no member has a data directory for cluster prod, but etcd remembers it "
+                                        "(system identifier 7711140114283767723, seen from pg1)");
     EXPECT_THAT(error.hint.toStdString(), testing::HasSubstr("bring the data back to /var/lib/postgresql/data_prod"));
     EXPECT_THAT(error.hint.toStdString(), testing::HasSubstr("pc remove prod on pg1"));
 
@@ -287,16 +286,18 @@ TEST(Blocked, another_major_version)
     simulation.project.postgres.version = 18;
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 3U);
-    EXPECT_EQ(plan.blocked[0].what.toStdString(),
-              "/var/lib/postgresql/data_prod on pg1 is of PostgreSQL 17, and the project wants 18");
-    EXPECT_EQ(plan.blocked[0].hint.toStdString(), "set postgres.version to 17; an upgrade is a task of its own");
+    EXPECT_EQ(
+        plan.blocked[0].what.toStdString(),
+        "/var/lib/postgresql/data_prod on pg1 is a PostgreSQL 17 data directory, but the project specifies version 18");
+    EXPECT_EQ(plan.blocked[0].hint.toStdString(),
+              "set postgres.version to 17; a deployment does not perform major upgrades");
 }
 
 TEST(Blocked, a_foreign_etcd)
 {
     Simulation simulation(plainProject());
     simulation.facts["pg1"].units["etcd.service"] = {"loaded", "active", "running", "enabled", {}, false, 0};
-    const char *what = "etcd already runs on pg1 with settings that are not of cluster prod";
+    const char *what = "etcd is already running on pg1 with a configuration that does not belong to cluster prod";
     EXPECT_EQ(onlyRefusal(simulation).what.toStdString(), what);
 
     FileFact settings;
@@ -314,7 +315,7 @@ TEST(Blocked, what_an_earlier_etcd_left)
     Simulation simulation(plainProject());
     simulation.facts["pg2"].files["/var/lib/etcd/prod.etcd"] = filledDirectory();
     expectRefusal(
-        simulation, "/var/lib/etcd/prod.etcd on pg2 holds the data of an etcd that Howdah did not set up there",
+        simulation, "/var/lib/etcd/prod.etcd on pg2 contains etcd data that Howdah did not create",
         "if no cluster needs it any more, move it aside: mv /var/lib/etcd/prod.etcd /var/lib/etcd/prod.etcd.old");
 }
 
@@ -344,8 +345,9 @@ TEST(Blocked, an_etcd_that_lost_its_majority_for_good)
     EXPECT_TRUE(simulation.plan().blocked.empty()) << "two are enough, and take it back";
     lose("pg2");
     const Error refusal = onlyRefusal(simulation);
-    EXPECT_EQ(refusal.what.toStdString(),
-              "2 of 3 voters of etcd have lost their data, and the members of cluster prod have theirs");
+    EXPECT_EQ(
+        refusal.what.toStdString(),
+        "2 of 3 etcd members have lost their data, but the members of cluster prod still have their PostgreSQL data");
     EXPECT_TRUE(refusal.hint.contains("howdahctl recover"));
 }
 
@@ -358,15 +360,17 @@ TEST(Blocked, a_voter_more_that_serves_by_itself)
     other.host = "etcd4";
     other.addresses = QStringList{"10.1.0.34"};
     simulation.facts.insert("etcd4", other);
-    EXPECT_EQ(onlyRefusal(simulation).what.toStdString(), "etcd on etcd4 serves, and is no member of the one on etcd1");
+    EXPECT_EQ(onlyRefusal(simulation).what.toStdString(),
+              "etcd on etcd4 is running, but is not a member of the etcd cluster on etcd1");
 }
 
 TEST(Blocked, etcd_on_a_name)
 {
     Simulation simulation(plainProject());
     simulation.project.hosts[1].address = "pg2.example.com";
-    expectRefusal(simulation, "etcd on pg2 cannot listen on pg2.example.com: it takes addresses, no names",
-                  "set cluster_address of pg2 to its address (it has 10.1.0.12)");
+    expectRefusal(simulation,
+                  "etcd on pg2 cannot listen on pg2.example.com: etcd requires an IP address, not a host name",
+                  "set cluster_address of pg2 to one of the host's IP addresses (10.1.0.12)");
     simulation.project.hosts[1].clusterAddress = "10.1.0.12";
     EXPECT_TRUE(simulation.plan().blocked.empty());
 }
@@ -376,8 +380,8 @@ TEST(Blocked, a_device_with_data)
     Simulation simulation(fullProject());
     simulation.facts["pg2"].devices[1].signature = "ext4";
     EXPECT_EQ(onlyRefusal(simulation).hint.toStdString(),
-              "choose another device; if its data may be lost, permit it in the project: "
-              "disks: {allow_wipe: [{host: pg2, device: virtio-pg2-data}]}");
+              "choose another device, or, if its data can be destroyed, allow wiping it in the project: disks: "
+              "{allow_wipe: [{host: pg2, device: virtio-pg2-data}]}");
     // Permission for another host, or by a name that another disk may have tomorrow.
     simulation.project.disks.allowWipe = {{"pg1", "virtio-pg2-data"}, {"pg2", "/dev/vdb"}};
     EXPECT_EQ(simulation.plan().blocked.size(), 1U);
@@ -393,7 +397,7 @@ TEST(Blocked, two_names_of_one_device)
         host.devices.insert("/data2", "/dev/vdb");
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 3U);
-    EXPECT_EQ(plan.blocked[0].what.toStdString(), "/data1 and /data2 on pg1 are to be on the same device /dev/vdb");
+    EXPECT_EQ(plan.blocked[0].what.toStdString(), "/data1 and /data2 on pg1 are both assigned to device /dev/vdb");
 }
 
 TEST(Blocked, nothing_is_mounted_where_the_disk_should_be)
@@ -410,7 +414,7 @@ TEST(Blocked, members_of_two_releases)
     Simulation simulation(plainProject());
     simulation.facts["pg2"].os = test::bareHost(simulation.project.hosts[1], test::Release::Debian12).os;
     EXPECT_EQ(onlyRefusal(simulation).what.toStdString(),
-              "pg1 would run PostgreSQL 17 and pg2 PostgreSQL 15; members of a cluster run one version");
+              "pg1 would run PostgreSQL 17, but pg2 would run PostgreSQL 15; all members must run the same version");
     simulation.project.packages.source = PackageSource::Pgdg;
     simulation.project.postgres.version = 17;
     EXPECT_TRUE(simulation.plan().blocked.empty());
@@ -459,10 +463,10 @@ TEST(Blocked, a_leader_without_the_shared_repository)
 {
     Simulation simulation = converged(posixProject());
     simulation.facts["pg1"].backupInfo.reset();
-    EXPECT_TRUE(simulation.plan().blocked.empty()) << "it gave no answer";
+    EXPECT_TRUE(simulation.plan().blocked.empty()) << "it is not responding";
     simulation.facts["pg1"].backupInfo = QJsonArray();
     EXPECT_EQ(onlyRefusal(simulation).what.toStdString(),
-              "pg1 leads, and does not see the backups that other members have in /mnt/backup");
+              "the leader pg1 cannot see the backups that other members have in /mnt/backup");
 }
 
 TEST(Blocked, not_by_a_leader_that_gives_no_answer_of_its_bucket)
@@ -479,8 +483,8 @@ TEST(Blocked, a_masked_unit)
 {
     Simulation simulation = converged(plainProject());
     simulation.facts["lb1"].units["haproxy.service"] = {"masked", "inactive", "dead", "masked", {}, false, 0};
-    expectRefusal(simulation, "haproxy.service on lb1 is masked: somebody decided that it must not run",
-                  "systemctl unmask haproxy.service, if that is no longer so");
+    expectRefusal(simulation, "haproxy.service on lb1 is masked and cannot be started",
+                  "find out why the unit was masked; if it may run again, run: systemctl unmask haproxy.service");
 }
 
 } // namespace

@@ -62,7 +62,7 @@ TEST(PlanTls, patroni_is_reloaded_until_it_shows_a_new_certificate)
     simulation.run();
     simulation.inputs.secrets.insert(secret_name::hostCertificate("pg2"), Secret(QByteArray("renewed\n")));
     const std::vector<Change> changes = simulation.plan().find("pg2/patroni")->changes;
-    const auto wait = std::ranges::find(changes, "Wait until Patroni shows its certificate", &Change::summary);
+    const auto wait = std::ranges::find(changes, "Wait until Patroni has loaded its certificate", &Change::summary);
     ASSERT_NE(wait, changes.end());
 
     struct Case {

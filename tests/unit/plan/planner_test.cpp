@@ -127,7 +127,8 @@ TEST(Planner, what_alter_system_has_set_is_shown_and_taken_back)
     simulation.facts["pg2"].settings = own;
     const Plan plan = simulation.plan();
     EXPECT_EQ(idsOf(plan), QStringList{"pg2/own-settings"});
-    EXPECT_EQ(summariesOf(plan, "pg2/own-settings"), "Reset work_mem, which is 1GB on pg2 alone; the cluster has 64MB");
+    EXPECT_EQ(summariesOf(plan, "pg2/own-settings"),
+              "Reset work_mem, which is overridden to 1GB on pg2 (cluster value: 64MB)");
     EXPECT_TRUE(plan.steps[0].changes[0].commands[0].input().contains("ALTER SYSTEM RESET work_mem;"));
 }
 
@@ -221,8 +222,10 @@ TEST(Planner, the_leader_of_a_stopped_cluster_is_whose_data_got_farthest)
     EXPECT_NE(simulation.plan().find("pg1/dynamic-config"), nullptr) << "12 is a later timeline than 2";
     const Plan plan = simulation.plan();
     EXPECT_EQ(plan.find("pg1/patroni")->title, QStringLiteral("Start Patroni"));
-    EXPECT_TRUE(summariesOf(plan, "pg1/patroni").endsWith("Wait until PostgreSQL runs and somebody leads"));
-    EXPECT_TRUE(summariesOf(plan, "pg2/patroni").endsWith("Wait until PostgreSQL runs and somebody leads"));
+    EXPECT_TRUE(
+        summariesOf(plan, "pg1/patroni").endsWith("Wait until PostgreSQL is running and the cluster has a leader"));
+    EXPECT_TRUE(
+        summariesOf(plan, "pg2/patroni").endsWith("Wait until PostgreSQL is running and the cluster has a leader"));
     for (const char *id : {"pg1/databases", "pg2/databases", "pg3/databases"}) {
         const Step *step = plan.find(id);
         ASSERT_NE(step, nullptr) << id << ": whoever leads by then has to make them";
@@ -243,7 +246,7 @@ TEST(Planner, a_lost_first_host_is_no_leader)
     EXPECT_TRUE(plan.blocked.empty());
     for (const Step &step : plan.steps)
         EXPECT_TRUE(step.host == "pg1" || step.id.startsWith("pg2/etcd-")) << step.id.toStdString();
-    EXPECT_EQ(summariesOf(plan, "pg1/patroni").count("Wait until PostgreSQL runs"), 1);
+    EXPECT_EQ(summariesOf(plan, "pg1/patroni").count("Wait until PostgreSQL is running"), 1);
     EXPECT_EQ(plan.find("pg1/stanza"), nullptr);
 }
 

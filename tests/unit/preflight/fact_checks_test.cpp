@@ -147,7 +147,7 @@ const std::vector<Case> cases = {
     {"ClonedImage", [](World &w) { of(w, "pg2").machineId = of(w, "pg1").machineId; }, "pg2", "machine", warning,
      "same machine-id"},
     {"AddressOfAnother", [](World &w) { of(w, "lb1").addresses << QStringLiteral("10.1.0.13"); }, "pg3", "address",
-     problem, "10.1.0.13 is an address of lb1"},
+     problem, "address 10.1.0.13 belongs to lb1"},
     {"EtcdBehindNat", [](World &w) { of(w, "pg3").addresses = QStringList{QStringLiteral("192.168.0.3")}; }, "pg3",
      "address", problem, "etcd cannot listen"},
     {"BalancerBehindNat", [](World &w) { of(w, "lb1").addresses = QStringList{QStringLiteral("192.168.0.3")}; }, "lb1",
@@ -353,7 +353,7 @@ TEST(FactChecksOfADeployedCluster, ItsOwnServicesAreNotInTheWay)
     listens(world, "lb1", "0.0.0.0", 5001, "haproxy");
     const std::vector<PreflightItem> items = checkFacts(world.input());
     EXPECT_TRUE(notOk(items).empty()) << shown(notOk(items));
-    EXPECT_TRUE(shown(items).find("lb1 ports ok 7000 free; 5000, 5001 served by this cluster") != std::string::npos)
+    EXPECT_TRUE(shown(items).find("lb1 ports ok 7000 free; 5000, 5001 in use by this cluster") != std::string::npos)
         << shown(items);
 }
 

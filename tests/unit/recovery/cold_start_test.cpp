@@ -64,7 +64,7 @@ TEST(ColdStart, WhatANewerTimelineLeftBehindIsTold)
     EXPECT_EQ(picture.newest, "pg2");
     EXPECT_THAT(effectsOf(picture), HasSubstr("pg1 wrote on to 0/5000148 on timeline 3, which pg2 left at 0/3FFF000"));
     ASSERT_EQ(picture.forecast.peril.losses.size(), 2U) << "rows of pg1 and pg3 are lost: that is to be typed";
-    EXPECT_EQ(picture.forecast.peril.losses.front().what, "what pg1 alone wrote on timeline 3 after 0/3FFF000");
+    EXPECT_EQ(picture.forecast.peril.losses.front().what, "changes written only on pg1, on timeline 3 after 0/3FFF000");
     EXPECT_THAT(picture.forecast.peril.losses.front().facts.join('\n').toStdString(), HasSubstr("copy /data1"));
     found.member(1).position = WalPosition{3, 0x3FFF000};
     found.member(3).position = WalPosition{3, 0x3FFE000};
@@ -90,7 +90,8 @@ TEST(ColdStart, AMemberThatDoesNotAnswerMayBeNewer)
     EXPECT_EQ(picture.verdict, RecoveryVerdict::Start);
     EXPECT_EQ(picture.unknown, QStringList{"pg1"});
     EXPECT_EQ(picture.newest, "pg2");
-    EXPECT_EQ(picture.summary, "The cluster has no leader; pg2 is the newest that could be read, and goes first.");
+    EXPECT_EQ(picture.summary,
+              "The cluster has no leader; pg2 has the newest data that could be read and is started first.");
     EXPECT_THAT(effectsOf(picture), HasSubstr("pg1 is unknown and may be newer than pg2"));
     EXPECT_EQ(picture.forecast.peril.name, "demo");
     EXPECT_FALSE(picture.forecast.peril.isNone());
@@ -243,7 +244,7 @@ TEST(ColdStart, MembersWhosePortIsTakenDoNotHeal)
     EXPECT_THAT(picture.summary.toStdString(), HasSubstr("PostgreSQL 17/main on pg1, PostgreSQL 17/main on pg3"));
     EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("howdahctl deploy"));
     EXPECT_THAT(picture.found.first().toStdString(),
-                HasSubstr("Patroni runs, and PostgreSQL cannot start: PostgreSQL 17/main has its port"));
+                HasSubstr("Patroni is running, but PostgreSQL cannot start: its port is in use by PostgreSQL 17/main"));
 }
 
 TEST(ColdStart, WhatHealsByItselfIsLeftAlone)

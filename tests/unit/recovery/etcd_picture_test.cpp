@@ -121,7 +121,8 @@ TEST(EtcdPicture, OfTwoSurvivorsOfFiveTheOneThatGotFarther)
     found.voter(1).term = 8;
     picture = found.picture();
     EXPECT_EQ(picture.etcd.survivor, "pg1");
-    EXPECT_TRUE(stepsOf(picture).contains("rejoin-etcd pg2")) << "its data are of the etcd that lost its quorum";
+    EXPECT_TRUE(stepsOf(picture).contains("rejoin-etcd pg2"))
+        << "its data belongs to the etcd cluster that lost quorum";
     found.voter(2).index = 200;
     found.voter(2).revision = 9;
     EXPECT_EQ(found.picture().etcd.survivor, "pg2");

@@ -53,7 +53,7 @@ TEST_F(RestorePicture, TheClustersNameAgreesToWhatIsLost)
     EXPECT_EQ(seen.danger, 3);
     EXPECT_EQ(seen.peril.name, "demo");
     ASSERT_EQ(seen.peril.losses.size(), 1U);
-    EXPECT_EQ(seen.peril.losses.front().what, "everything that was written to demo after 2026-11-22 11:00:00 UTC");
+    EXPECT_EQ(seen.peril.losses.front().what, "all changes made to demo after 2026-11-22 11:00:00 UTC");
     EXPECT_THAT(seen.peril.losses.front().facts.join('\n').toStdString(), HasSubstr("7711"));
 }
 
@@ -138,7 +138,7 @@ TEST_F(RestorePicture, WhoMayNotLeadMakesNoMoreThanACopy)
 TEST_F(RestorePicture, EveryMemberHasToBeThere)
 {
     facts.remove("pg2");
-    EXPECT_THAT(refused(), HasSubstr("the data of pg2 cannot be seen"));
+    EXPECT_THAT(refused(), HasSubstr("could not inspect the data directory on pg2"));
 }
 
 TEST_F(RestorePicture, WhatMembersHaveIsKeptSoThereHasToBeRoom)

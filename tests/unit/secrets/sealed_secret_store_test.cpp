@@ -68,7 +68,7 @@ TEST_F(SealedSecretStoreTest, anotherPassphraseIsSaidToBeOne)
         const auto loaded = store->load(project_);
         ASSERT_FALSE(loaded);
         EXPECT_EQ(loaded.error().kind, ErrorKind::Auth);
-        EXPECT_EQ(loaded.error().what, QStringLiteral("The passphrase does not open the secrets."));
+        EXPECT_EQ(loaded.error().what, QStringLiteral("Incorrect passphrase for the encrypted secrets file."));
         EXPECT_EQ(store->needs(), StoreNeed::Passphrase) << "it is asked for again";
     }
 }

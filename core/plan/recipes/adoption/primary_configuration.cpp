@@ -56,7 +56,7 @@ void sendPrimaryConfiguration(const PlanContext &context, const Host &standby, S
     if (&standby == context.leader || !primary)
         return;
     step.add(Act::always(
-        PlanText::tr("Store the primary's settings and pg_ident.conf, which replace those of %1").arg(standby.name),
+        PlanText::tr("Store the primary's settings and pg_ident.conf, which replace those on %1").arg(standby.name),
         {storeConfiguration("primary-ident", primary->ident),
          storeConfiguration("primary-settings", primary->settings)}));
 }

@@ -49,38 +49,46 @@ void refuseOldData(const PlanContext &context, const Host &host, const ControlDa
                                 : context.factsOf(leader).control.value(context.dataDirectory(leader)).systemIdentifier;
     const QString where = PlanText::tr("%1 on %2").arg(host.adopt, host.name);
     const QString without =
-        PlanText::tr("if %1 shall do without these data, stop their server and move them aside").arg(host.name);
+        PlanText::tr("if %1 does not need this data, stop the old server and move its data directory aside")
+            .arg(host.name);
     const QStringList lacking = Packages{platform.packagesOf(Component::Postgresql)}.missing(facts);
     if (facts.control.contains(context.dataDirectory(host)))
-        decline(plan, PlanText::tr("%1 holds data, and so does %2").arg(where, context.dataDirectory(host)), without);
+        decline(plan, PlanText::tr("both %1 and %2 contain a data directory").arg(where, context.dataDirectory(host)),
+                without);
     else if (data.majorVersion != platform.postgresVersion)
         decline(plan,
-                PlanText::tr("%1 is of PostgreSQL %2, and the project wants %3")
+                PlanText::tr("%1 is a PostgreSQL %2 data directory, but the project specifies version %3")
                     .arg(where)
                     .arg(data.majorVersion)
                     .arg(platform.postgresVersion),
                 PlanText::tr("set postgres.version to %1").arg(data.majorVersion));
     else if (!lacking.isEmpty())
         decline(plan,
-                PlanText::tr("%1 lacks %2, whose installation may update and restart the server")
+                PlanText::tr("%1 is missing packages whose installation could update and restart the server: %2")
                     .arg(host.name, lacking.join(QStringLiteral(", "))),
-                PlanText::tr("install that yourself, in the version of the server that runs"));
+                PlanText::tr("install them manually, in the same version as the running server"));
     else if (data.systemIdentifier.isEmpty() || data.systemIdentifier != cluster)
         decline(plan,
-                PlanText::tr("%1 is no copy of the data of %2: system identifiers %3 and %4")
+                PlanText::tr("%1 is not a replica of %2: system identifiers %3 and %4 differ")
                     .arg(where, leader.name, data.systemIdentifier, cluster),
                 without);
     else if (!isOfStandby(data) && (&host != &leader || context.initialized))
-        decline(plan, PlanText::tr("%1 takes writes, and is not the only one that does or did").arg(where),
-                PlanText::tr("if howdahctl give-back was cut, give it again. Else decide which data are right; %1")
+        decline(plan,
+                PlanText::tr("%1 is a primary, but another server is or was a primary too (possible split-brain)")
+                    .arg(where),
+                PlanText::tr(
+                    "if howdahctl give-back was interrupted, run it again. Otherwise decide which data to keep; %1")
                     .arg(without));
     else if (!facts.postgres
              && !context.initialized) // afterwards the step sees to it: a paused Patroni starts no standby
-        decline(plan,
-                PlanText::tr("no server answers for %1, at port %2").arg(where).arg(context.project.postgres.port),
-                facts.file(take_over::open).kind == FileKind::File
-                    ? PlanText::tr("on %1: %2, which starts it as before").arg(host.name, take_over::giveBack)
-                    : PlanText::tr("start it as before, and set postgres.port to its port"));
+        decline(
+            plan,
+            PlanText::tr("the server for %1 is not responding on port %2")
+                .arg(where)
+                .arg(context.project.postgres.port),
+            facts.file(take_over::open).kind == FileKind::File
+                ? PlanText::tr("run %2 on %1 to start the original server again").arg(host.name, take_over::giveBack)
+                : PlanText::tr("start the server as usual, and set postgres.port to its port"));
 }
 
 /// Until the rename, a Patroni of before keeps all that it has.
@@ -90,16 +98,17 @@ void refuseToDisplacePatroni(const PlanContext &context, const Host &host, PlanB
     const FileFact &file = facts.file(context.paths.patroniConfig());
     if (facts.unit(context.paths.patroniUnit()).active == QLatin1String("active")
         || (file.content && dataDirectoryIn(file.content->reveal()) == host.adopt))
-        decline(plan,
-                PlanText::tr("the Patroni that %1 has already uses the unit or the file of cluster %2")
-                    .arg(host.name, context.project.cluster),
-                PlanText::tr("give the cluster another name"));
+        decline(
+            plan,
+            PlanText::tr("the existing Patroni on %1 already uses the systemd unit or configuration file of cluster %2")
+                .arg(host.name, context.project.cluster),
+            PlanText::tr("choose a different cluster name"));
     else if (facts.patroni)
         decline(plan,
-                PlanText::tr("the Patroni that %1 has already answers at port %2")
+                PlanText::tr("the existing Patroni on %1 already listens on port %2")
                     .arg(host.name)
                     .arg(context.project.patroni.restPort),
-                PlanText::tr("set patroni.rest_port to a free one"));
+                PlanText::tr("set patroni.rest_port to a free port"));
 }
 
 /// Standbys of before may log in as "replicator", and so may others.
@@ -110,10 +119,11 @@ void refuseOtherPasswords(const PlanContext &context, const PostgresFacts &serve
         const Secret stored = server.passwords.value(account.role);
         if (!account.isOwner && !password.isEmpty() && !stored.isEmpty() && !opensRole(password, account.role, stored))
             decline(plan,
-                    PlanText::tr(
-                        "the role %1, which Patroni logs in as, is there with a password that the secrets do not have")
+                    PlanText::tr("role %1, which Patroni uses, already exists with a password that differs from the "
+                                 "one in the secrets")
                         .arg(account.role),
-                    PlanText::tr("deploy with \"howdahctl rotate PROJECT --typed %1\" and type it; or rename that role")
+                    PlanText::tr("deploy with \"howdahctl rotate PROJECT --typed %1\" and enter the existing password, "
+                                 "or rename the role")
                         .arg(account.secret));
     }
 }
@@ -124,25 +134,31 @@ void refuseOtherBeginnings(const PlanContext &context, const Host &primary, Plan
     const BackupSettings &backup = context.project.backup;
     if (backup.startFromBackup)
         decline(plan,
-                PlanText::tr("the cluster cannot begin both with a backup and with the data of %1").arg(primary.name),
-                PlanText::tr("take backup.start_from_backup out"));
+                PlanText::tr("the cluster cannot both start from a backup and adopt the data on %1").arg(primary.name),
+                PlanText::tr("remove backup.start_from_backup from the project"));
     if (context.project.os.upgrade)
         decline(plan,
-                PlanText::tr("os.upgrade would restart the server of %1 before anybody could take its place")
+                PlanText::tr("os.upgrade would restart the server on %1 before a replica can be promoted")
                     .arg(primary.name),
-                PlanText::tr("leave it out, and afterwards: howdahctl update --system"));
+                PlanText::tr("remove os.upgrade, and run howdahctl update --system after the adoption"));
     if (primary.tags.noFailover)
-        decline(plan, PlanText::tr("%1 is the primary, and with nofailover it would not lead").arg(primary.name),
-                PlanText::tr("set that tag after the take-over"));
+        decline(plan,
+                PlanText::tr("%1 is the primary, but its nofailover tag would prevent it from becoming the leader")
+                    .arg(primary.name),
+                PlanText::tr("set the tag after the adoption"));
     if (backup.type != RepositoryType::None && facts.settings
         && !facts.settings->inForce.value(QStringLiteral("archive_library")).value.isEmpty())
-        decline(plan, PlanText::tr("%1 archives with a library, beside which pgBackRest cannot").arg(primary.name),
-                PlanText::tr("reset archive_library, or leave the section backup out"));
+        decline(plan,
+                PlanText::tr("%1 uses archive_library, which cannot be combined with WAL archiving by pgBackRest")
+                    .arg(primary.name),
+                PlanText::tr("reset archive_library, or remove the backup section from the project"));
     for (const HostFacts &voter : context.facts) {
         const QString known = voter.patroniKeys ? voter.patroniKeys->initialize : QString();
         if (!known.isEmpty() && known != oldDataOf(context, primary)->systemIdentifier)
-            decline(plan, PlanText::tr("etcd on %1 knows another cluster %2").arg(voter.host, context.project.cluster),
-                    PlanText::tr("give this one another name"));
+            decline(plan,
+                    PlanText::tr("etcd on %1 already contains a different cluster named %2")
+                        .arg(voter.host, context.project.cluster),
+                    PlanText::tr("choose a different name for this cluster"));
     }
 }
 
@@ -251,10 +267,10 @@ void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan)
     const Host *primary = oldPrimary(context);
     if (primary == nullptr && !context.initialized && !startsFromBackup(context)) {
         decline(plan,
-                PlanText::tr("no host has the data of a primary where its line \"adopt\" says, and the cluster would "
-                             "be an empty one"),
-                PlanText::tr("is a disk not mounted, or the primary's host missing? howdahctl adopt --check HOST… says "
-                             "what is there"));
+                PlanText::tr(
+                    "no host has a primary's data directory at its \"adopt\" path, so the cluster would start empty"),
+                PlanText::tr("check that all disks are mounted and the primary's host is in the project; howdahctl "
+                             "adopt --check HOST… shows the existing servers"));
         return;
     }
     for (const Host *host : context.project.withRole(Role::Postgres)) {

@@ -56,12 +56,11 @@ Files wayBack(const PlanContext &context, const Host &host)
 /// One that is there has this very password, or none: it is stored anew, as members log in with SCRAM.
 void planRolesOfPatroni(const PlanContext &context, const Host &primary, const QStringList &checks, PlanBuilder &plan)
 {
-    StepBuilder step(stepId(primary, "roles"), context.factsOf(primary),
-                     PlanText::tr("Make sure that Patroni's roles are there"));
+    StepBuilder step(stepId(primary, "roles"), context.factsOf(primary), PlanText::tr("Create missing Patroni roles"));
     step.needs(checks);
     const auto add = [&](const QString &role, const char *secret, const QString &rights) {
         const Secret password = context.inputs.secrets.value(QLatin1String(secret));
-        step.add(Act::always(PlanText::tr("Create role %1, unless it is there").arg(role),
+        step.add(Act::always(PlanText::tr("Create role %1 if it does not exist").arg(role),
                              {psqlOn(context, primary, QStringLiteral("postgres"))
                                   .withSecretInput(createRoleSql(context, role, password))
                                   .withSecretInput(setPasswordSql(context, role, password))
@@ -87,9 +86,9 @@ void addStanza(const PlanContext &context, const Host &primary, StepBuilder &ste
     if (settings && settings->inForce.value(QStringLiteral("archive_mode")).value != QLatin1String("off"))
         step.note(
             {{PlanText::tr(
-                  "ends the archive that %1 writes now: backups of before cannot be rolled forward past the take-over")
+                  "stops the existing WAL archiving on %1: older backups cannot be rolled forward past the adoption")
                   .arg(primary.name),
-              PlanText::tr("to keep that archive, leave the section backup out of the project")}});
+              PlanText::tr("to keep the existing archiving, remove the backup section from the project")}});
 }
 
 /// All that could fail or take long comes before the first client is interrupted.
@@ -122,24 +121,23 @@ std::vector<Note> listenNotes(const PlanContext &context, const Host &host)
 
 void planRename(const PlanContext &context, const Host &host, const QStringList &before, PlanBuilder &plan)
 {
-    StepBuilder step(stepId(host, "take-over"), context.factsOf(host), PlanText::tr("Take over PostgreSQL"));
+    StepBuilder step(stepId(host, "take-over"), context.factsOf(host), PlanText::tr("Adopt PostgreSQL"));
     step.needs(before);
     step.add(wayBack(context, host));
     if (&host == oldPrimary(context))
         addStanza(context, host, step);
     const QString data = context.dataDirectory(host);
     const QString shown =
-        PlanText::tr(
-            "keep its settings in %1\nif another Patroni runs it: pause that cluster\nCHECKPOINT; stop it\nmv %2 %3\n"
-            "write its settings to postgresql.base.conf there\nsystemctl enable --now %4\n"
-            "keep the old service from starting with the host")
+        PlanText::tr("save the server's settings in %1\nif another Patroni manages the server: pause that "
+                     "cluster\nCHECKPOINT; stop the server\nmv %2 %3\nwrite the settings to postgresql.base.conf in "
+                     "that directory\nsystemctl enable --now %4\ndisable the old service at boot")
             .arg(take_over::state, host.adopt, data, context.paths.patroniUnit());
     step.add(Act::always(
-        PlanText::tr("Stop the server of %1, rename that to %2, and start it under Patroni").arg(host.adopt, data),
+        PlanText::tr("Stop the server, rename %1 to %2, and start the server under Patroni").arg(host.adopt, data),
         {takeOverScript(context, host, "do").detached(QStringLiteral("take-over")).within(2h).shownAs(shown)},
         {QStringLiteral("PostgreSQL")}));
-    step.note({{PlanText::tr("ends every session on %1, for some seconds").arg(host.name),
-                PlanText::tr("the way back, at any step: howdahctl give-back PROJECT")}});
+    step.note({{PlanText::tr("disconnects all sessions on %1 and causes a few seconds of downtime").arg(host.name),
+                PlanText::tr("to undo the adoption at any step, run howdahctl give-back PROJECT")}});
     step.note(listenNotes(context, host));
     step.note(replacedPgbackrestNotes(context, host));
     plan.add(std::move(step));
@@ -160,12 +158,12 @@ void planTakeOver(const PlanContext &context, PlanBuilder &plan)
         if (oldDataOf(context, *host) == nullptr)
             continue;
         StepBuilder step(stepId(*host, "old-server"), context.factsOf(*host),
-                         PlanText::tr("Look at the server that is there"));
+                         PlanText::tr("Check the existing server"));
         sendPrimaryConfiguration(context, *host, step);
-        step.add(Act::always(PlanText::tr("Make sure that %1 can be taken over").arg(host->adopt),
+        step.add(Act::always(PlanText::tr("Verify that %1 can be adopted").arg(host->adopt),
                              {takeOverScript(context, *host, "check")
                                   .within(600s)
-                                  .shownAs(PlanText::tr("ask as howdahctl adopt --check does; changes nothing"))}));
+                                  .shownAs(PlanText::tr("run the checks of howdahctl adopt --check (read-only)"))}));
         checks << step.id();
         plan.add(std::move(step));
     }

@@ -132,15 +132,15 @@ void refuseToForgetCluster(const PlanContext &context, PlanBuilder &plan)
         || std::none_of(members.begin(), members.end(), hasPatroni)
         || 2 * lost <= static_cast<qsizetype>(voters.size()))
         return;
-    plan.refuse(
-        Error{ErrorKind::Blocked,
-              PlanText::tr("%1 of %2 voters of etcd have lost their data, and the members of cluster %3 have theirs")
-                  .arg(lost)
-                  .arg(voters.size())
-                  .arg(context.project.cluster),
-              PlanText::tr("recover the cluster instead (howdahctl recover; in the window Cluster, Recover): it makes "
-                           "etcd anew and starts the newest member first"),
-              {}});
+    plan.refuse(Error{ErrorKind::Blocked,
+                      PlanText::tr("%1 of %2 etcd members have lost their data, but the members of cluster %3 still "
+                                   "have their PostgreSQL data")
+                          .arg(lost)
+                          .arg(voters.size())
+                          .arg(context.project.cluster),
+                      PlanText::tr("run howdahctl recover instead (desktop app: Cluster > Recover), which rebuilds "
+                                   "etcd and starts the most advanced member first"),
+                      {}});
 }
 
 /// Whatever Patroni is to do next would wait for ever.
@@ -151,10 +151,11 @@ void refuseFullEtcd(const PlanContext &context, PlanBuilder &plan)
         return context.factsOf(*voter).etcdAlarms().contains(QLatin1String("NOSPACE"));
     });
     if (isFull)
-        plan.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("etcd is out of space (alarm NOSPACE), and takes no writes"),
-                          PlanText::tr("make room in it first (howdahctl recover; in the window Cluster, Recover)"),
-                          {}});
+        plan.refuse(
+            Error{ErrorKind::Blocked,
+                  PlanText::tr("etcd is out of space (NOSPACE alarm) and rejects writes"),
+                  PlanText::tr("free space in etcd first with howdahctl recover (desktop app: Cluster > Recover)"),
+                  {}});
 }
 
 /// A running etcd is not taken from plain connections to TLS or back: halfway its members would not understand each other.
@@ -169,15 +170,15 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
         return;
     const bool speaksTls = file.content->reveal().contains("\nETCD_LISTEN_CLIENT_URLS=https://");
     if (speaksTls != project.security.tls)
-        step.refuse(
-            Error{ErrorKind::Blocked,
-                  speaksTls ? PlanText::tr("etcd on %1 runs with TLS, and the project wants it without").arg(host.name)
-                            : PlanText::tr("etcd on %1 runs without TLS, and the project wants it with").arg(host.name),
-                  speaksTls ? PlanText::tr(
-                      "take \"tls: false\" out of the project's section security: a cluster keeps TLS once it has it")
-                            : PlanText::tr("write \"security: {tls: false}\" into the project: a cluster that was "
-                                           "deployed without TLS stays without"),
-                  {}});
+        step.refuse(Error{ErrorKind::Blocked,
+                          speaksTls
+                              ? PlanText::tr("etcd on %1 uses TLS, but the project disables TLS").arg(host.name)
+                              : PlanText::tr("etcd on %1 does not use TLS, but the project enables TLS").arg(host.name),
+                          speaksTls ? PlanText::tr("remove \"tls: false\" from the project's security section: TLS "
+                                                   "cannot be disabled on a deployed cluster")
+                                    : PlanText::tr("add \"security: {tls: false}\" to the project: TLS cannot be "
+                                                   "enabled on a cluster that was deployed without it"),
+                          {}});
     const FileFact &authority = facts.file(tlsAuthorityFile(project.cluster));
     const FileFact &own = facts.file(tlsCertificateFile(project.cluster, QStringLiteral("etcd")));
     const QByteArray ours = context.inputs.secrets.value(QLatin1String(secret_name::authority)).reveal();
@@ -188,12 +189,13 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
                            });
     if (project.security.tls && speaksTls && authority.content && !ours.isEmpty() && authority.content->reveal() != ours
         && !isRenewed)
-        step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("%1 trusts another CA than the one among this project's secrets").arg(host.name),
-                          PlanText::tr("deploy with the secrets that the cluster was made with (%1 and %2): with a new "
-                                       "CA its members would no longer trust each other")
-                              .arg(QLatin1String(secret_name::authority), QLatin1String(secret_name::authorityKey)),
-                          {}});
+        step.refuse(
+            Error{ErrorKind::Blocked,
+                  PlanText::tr("%1 trusts a different CA than the one in this project's secrets").arg(host.name),
+                  PlanText::tr("deploy with the cluster's original secrets (%1 and %2): with a new CA, the members "
+                               "would no longer trust each other")
+                      .arg(QLatin1String(secret_name::authority), QLatin1String(secret_name::authorityKey)),
+                  {}});
 }
 
 void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step)
@@ -202,13 +204,14 @@ void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step
     const Platform &platform = context.platformOf(host);
     const QString data = context.paths.etcdData(platform.etcdDataParent);
     if (isForeign(context, host))
-        step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("etcd already runs on %1 with settings that are not of cluster %2")
-                              .arg(host.name, context.project.cluster),
-                          PlanText::tr("take the role etcd to other hosts, or stop that etcd and move %1 aside; to run "
-                                       "beside it, set etcd.own_service and other ports")
-                              .arg(platform.etcdEnvironmentFile),
-                          {}});
+        step.refuse(
+            Error{ErrorKind::Blocked,
+                  PlanText::tr("etcd is already running on %1 with a configuration that does not belong to cluster %2")
+                      .arg(host.name, context.project.cluster),
+                  PlanText::tr("assign the etcd role to other hosts, or stop that etcd and move %1 aside; to run both, "
+                               "set etcd.own_service and different ports")
+                      .arg(platform.etcdEnvironmentFile),
+                  {}});
     const QString installed = facts.installed.value(platform.packagesOf(Component::Etcd).value(0));
     if (!platform.oldEtcd.isEmpty() && platform.source != PackageSource::Custom
         && ((installed.isEmpty() && context.project.packages.folder.isEmpty())
@@ -216,26 +219,25 @@ void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step
         step.refuse(Error{ErrorKind::Blocked,
                           PlanText::tr("%1 on %2 has etcd %3, which Patroni cannot use")
                               .arg(facts.os.prettyName, host.name, platform.oldEtcd),
-                          PlanText::tr("give the role etcd to hosts of a newer release, or set packages.source to "
-                                       "custom with a repository that has etcd 3.4 or newer"),
+                          PlanText::tr("assign the etcd role to hosts with a newer OS release, or set packages.source "
+                                       "to custom with a repository that provides etcd 3.4 or later"),
                           {}});
     if (hasForeignData(context, host, data))
-        step.refuse(Error{
-            ErrorKind::Blocked,
-            PlanText::tr("%1 on %2 holds the data of an etcd that Howdah did not set up there").arg(data, host.name),
-            context.initialized
-                ? PlanText::tr("was etcd.own_service changed? Set it back. Else, if no cluster needs it any more, move "
-                               "it aside: mv %1 %1.old")
-                      .arg(data)
-                : PlanText::tr("if no cluster needs it any more, move it aside: mv %1 %1.old").arg(data),
-            {}});
+        step.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("%1 on %2 contains etcd data that Howdah did not create").arg(data, host.name),
+                          context.initialized
+                              ? PlanText::tr("if etcd.own_service was changed, revert the change. Otherwise, if no "
+                                             "cluster needs the data, move it aside: mv %1 %1.old")
+                                    .arg(data)
+                              : PlanText::tr("if no cluster needs the data, move it aside: mv %1 %1.old").arg(data),
+                          {}});
     if (!parseIpAddress(host.memberAddress()))
         step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("etcd on %1 cannot listen on %2: it takes addresses, no names")
+                          PlanText::tr("etcd on %1 cannot listen on %2: etcd requires an IP address, not a host name")
                               .arg(host.name, host.memberAddress()),
                           facts.addresses.isEmpty()
-                              ? PlanText::tr("set cluster_address of %1 to its address").arg(host.name)
-                              : PlanText::tr("set cluster_address of %1 to its address (it has %2)")
+                              ? PlanText::tr("set cluster_address of %1 to the host's IP address").arg(host.name)
+                              : PlanText::tr("set cluster_address of %1 to one of the host's IP addresses (%2)")
                                     .arg(host.name, facts.addresses.join(QStringLiteral(", "))),
                           {}});
     refuseOtherTransport(context, host, step);
@@ -261,7 +263,7 @@ Command awaitEtcd(const Project &project)
 {
     return etcdScript(project, "await_etcd.sh", {})
         .within(180s)
-        .shownAs(PlanText::tr("etcdctl endpoint health, until it is"));
+        .shownAs(PlanText::tr("poll etcdctl endpoint health until it succeeds"));
 }
 
 void planEtcd(const PlanContext &context, PlanBuilder &plan)
@@ -324,12 +326,12 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
         const bool startsNow = step.changes();
         plan.add(std::move(step));
 
-        StepBuilder health(stepId(*host, "etcd-health"), facts, PlanText::tr("Wait for etcd's quorum"));
+        StepBuilder health(stepId(*host, "etcd-health"), facts, PlanText::tr("Wait for etcd quorum"));
         health.needs(members.isToBePromoted(*host) ? promotingStep(members, *host) : stepId(*host, "etcd"));
         if (toStart > 0)
             health.needsOf(starts, toStart);
         health.diagnoseWith(journal);
-        health.add(Act{PlanText::tr("Wait until etcd on %1 serves with its quorum").arg(host->name),
+        health.add(Act{PlanText::tr("Wait until etcd on %1 is healthy and has quorum").arg(host->name),
                        [&](const HostFacts &) { return facts.hasQuorum() && !startsNow; },
                        {awaitEtcd(project)},
                        {},

@@ -119,24 +119,25 @@ QString namesOf(const std::vector<const Host *> &hosts)
 void planList(const PlanContext &context, const EtcdVoters &voters, PlanBuilder &plan)
 {
     StepBuilder step(stepId(*voters.server, "etcd-members"), context.factsOf(*voters.server),
-                     PlanText::tr("Take voters off etcd's list"));
+                     PlanText::tr("Remove etcd members"));
     // No voter reboots any more then. Whoever comes can come at once, and is let in: fewer voters than before are there for seconds only.
     for (const Host *host : context.project.withRole(Role::Etcd))
         step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
     if (!voters.leaving.isEmpty())
-        step.add(Act::always(
-            PlanText::tr("Take %1 off the list of etcd's members").arg(voters.leaving.join(QStringLiteral(", "))),
-            {removeEtcdMembers(context.project, voters.leaving)}));
+        step.add(
+            Act::always(PlanText::tr("Remove %1 from the etcd cluster").arg(voters.leaving.join(QStringLiteral(", "))),
+                        {removeEtcdMembers(context.project, voters.leaving)}));
     plan.add(std::move(step));
 }
 
 void planPromotion(const PlanContext &context, const EtcdVoters &voters, const Host &host, PlanBuilder &plan)
 {
     StepBuilder step(promotingStep(voters, host), context.factsOf(*voters.server),
-                     PlanText::tr("Give the new voter its vote"));
+                     PlanText::tr("Promote the new etcd member"));
     step.needs(stepId(host, "etcd"));
-    step.add(Act::always(PlanText::tr("Give %1 its vote in etcd, as soon as it has caught up").arg(host.name),
-                         {promoteEtcdLearner(context.project, host)}));
+    step.add(
+        Act::always(PlanText::tr("Promote etcd learner %1 to a voting member when it has caught up").arg(host.name),
+                    {promoteEtcdLearner(context.project, host)}));
     plan.add(std::move(step));
 }
 
@@ -149,10 +150,9 @@ void planComing(const PlanContext &context, const EtcdVoters &voters, PlanBuilde
         before << promotingStep(voters, *host);
     }
     for (const Host *host : voters.joining) {
-        StepBuilder add(addingStep(voters, *host), context.factsOf(*voters.server),
-                        PlanText::tr("Add a voter to etcd"));
+        StepBuilder add(addingStep(voters, *host), context.factsOf(*voters.server), PlanText::tr("Add an etcd member"));
         add.needs(before);
-        add.add(Act::always(PlanText::tr("List %1 among etcd's members, without a vote").arg(host->name),
+        add.add(Act::always(PlanText::tr("Add %1 to etcd as a learner (non-voting member)").arg(host->name),
                             {addEtcdLearner(context.project, *host)}));
         plan.add(std::move(add));
         planPromotion(context, voters, *host, plan);
@@ -167,7 +167,8 @@ void planRetired(const PlanContext &context, const EtcdVoters &voters, PlanBuild
             continue;
         StepBuilder step(stepId(host, "etcd-stop"), context.factsOf(host), PlanText::tr("Stop etcd"));
         step.needs(stepId(*voters.server, "etcd-members"));
-        step.add(StoppedService{context.platformOf(host).etcdUnit, PlanText::tr("the project has no voter here")});
+        step.add(StoppedService{context.platformOf(host).etcdUnit,
+                                PlanText::tr("this host has no etcd role in the project")});
         plan.add(std::move(step));
     }
 }
@@ -197,18 +198,18 @@ EtcdVoters listedVoters(const PlanContext &context)
 bool refuseToMove(const PlanContext &context, const EtcdVoters &voters, qsizetype spare, PlanBuilder &plan)
 {
     const QString hint =
-        spare > 0 ? PlanText::tr("most voters have to stay where they are meanwhile: set the addresses and "
-                                 "etcd.peer_port back, then change one host and deploy, and so on")
-                  : PlanText::tr("an etcd of fewer than three voters cannot spare one: set the address and "
-                                 "etcd.peer_port back, give three hosts the role etcd and deploy; then change "
-                                 "the address, and deploy again");
+        spare > 0
+            ? PlanText::tr("a majority of etcd members must keep their addresses: revert the addresses and "
+                           "etcd.peer_port, then change and deploy one host at a time")
+            : PlanText::tr("etcd needs at least three members to move one: revert the address and etcd.peer_port, "
+                           "assign the etcd role to three hosts and deploy; then change the address and deploy again");
     bool refused = false;
     for (const Host *host : context.project.withRole(Role::Etcd)) {
         const QString known = formerPlace(context, voters.running, *host);
         if (known.isEmpty())
             continue;
         plan.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("the other voters of etcd reach %1 at %2, and the project wants %3")
+                          PlanText::tr("the other etcd members reach %1 at %2, but the project specifies %3")
                               .arg(host->name, known, placeOf(etcdPeerUrl(context.project, *host))),
                           hint,
                           {}});
@@ -285,19 +286,20 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
     for (const Host *host : voters.joining) {
         const QString data = context.paths.etcdData(context.platformOf(*host).etcdDataParent);
         if (const QString target = unmountedFstabEntry(data, context.factsOf(*host)); !target.isEmpty())
-            plan.refuse(
-                Error{ErrorKind::Blocked,
-                      PlanText::tr("%1 would join etcd anew, and %2, where its data belong, is not mounted there")
-                          .arg(host->name, target),
-                      PlanText::tr("mount it: its data may be on it; or take it out of /etc/fstab"),
-                      {}});
+            plan.refuse(Error{
+                ErrorKind::Blocked,
+                PlanText::tr(
+                    "%1 would rejoin etcd as a new member, but %2, where its etcd data is stored, is not mounted")
+                    .arg(host->name, target),
+                PlanText::tr("mount the file system, which may still contain the data, or remove it from /etc/fstab"),
+                {}});
     }
     for (const Host *host : voters.joining) {
         if (context.factsOf(*host).hasQuorum() && formerPlace(context, voters.running, *host).isEmpty())
             plan.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("etcd on %1 serves, and is no member of the one on %2")
+                              PlanText::tr("etcd on %1 is running, but is not a member of the etcd cluster on %2")
                                   .arg(host->name, voters.server->name),
-                              PlanText::tr("find out which of them the cluster uses, and stop the other one"),
+                              PlanText::tr("find out which etcd cluster Patroni uses, and stop the other one"),
                               {}});
     }
     const qsizetype votes = votesOf(voters.running, [](const QJsonValue &) { return true; });
@@ -307,16 +309,17 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
     if ((voters.server == nullptr || leaving > spare) && refuseToMove(context, voters, spare, plan))
         return;
     if (!voters.joining.empty() && leaving > spare)
-        plan.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("%1 of %2 voters of etcd would be replaced at once, and it can spare %3")
-                      .arg(leaving)
-                      .arg(votes)
-                      .arg(spare),
-                  PlanText::tr(
-                      "replace fewer (%1 would come anew): give some their role back, deploy, and go on with the next")
-                      .arg(namesOf(voters.joining)),
-                  {}});
+        plan.refuse(Error{
+            ErrorKind::Blocked,
+            PlanText::tr(
+                "%1 of %2 etcd members would be replaced at once, but etcd can lose only %3 without losing quorum")
+                .arg(leaving)
+                .arg(votes)
+                .arg(spare),
+            PlanText::tr("replace fewer members at a time (%1 would be added): give the etcd role back to some of the "
+                         "old hosts, deploy, then replace the rest")
+                .arg(namesOf(voters.joining)),
+            {}});
 }
 
 void planEtcdVoters(const PlanContext &context, const EtcdVoters &voters, PlanBuilder &plan)
@@ -342,7 +345,7 @@ void joinEtcd(const PlanContext &context, const EtcdVoters &voters, const Host &
 {
     const QString data = context.paths.etcdData(context.platformOf(host).etcdDataParent);
     // etcd lets nobody come back with the data of a member that was taken off the list.
-    step.add(Act::always(PlanText::tr("Join the etcd that runs"),
+    step.add(Act::always(PlanText::tr("Join the running etcd cluster"),
                          {putOldEtcdMemberAside(context.project, data),
                           joinRunningEtcd(context.project, membersWith(context, voters, host))}));
 }

@@ -24,8 +24,7 @@ void planRevocation(const PlanContext &context, PlanBuilder &plan)
         const bool isThere = facts.file(tlsRevokedFile(context.project.cluster)).kind == FileKind::File;
         if (!isThere || !std::holds_alternative<Change>(list.check(facts)))
             continue;
-        StepBuilder step(stepId(*host, "etcd-revoked"), facts,
-                         PlanText::tr("Let nobody in with a certificate that was replaced"));
+        StepBuilder step(stepId(*host, "etcd-revoked"), facts, PlanText::tr("Revoke replaced certificates"));
         step.needs(etcdIsComplete(context) + etcdIsSettled(context));
         for (const Host *member : context.project.withRole(Role::Postgres))
             step.needs(stepId(*member, "patroni"));
@@ -40,7 +39,7 @@ void planRevocation(const PlanContext &context, PlanBuilder &plan)
         // It reads the list with each connection, and a connection outlives its certificate.
         step.add(Service{unit, OnChange::Restart, false, true, 60s});
         unread.settle(step);
-        step.add(Act::always(PlanText::tr("Wait until etcd on %1 serves with its quorum").arg(host->name),
+        step.add(Act::always(PlanText::tr("Wait until etcd on %1 is healthy and has quorum").arg(host->name),
                              {awaitEtcd(context.project)}));
         plan.add(std::move(step));
         previous = host;

@@ -144,9 +144,9 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
         awaitSafeRules(context, step);
         if (isForeign(facts, platform.haproxyConfig, context.project.cluster))
             step.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("%1 on %2 serves something that Howdah did not set up")
+                              PlanText::tr("%1 on %2 contains a configuration that Howdah did not create")
                                   .arg(platform.haproxyConfig, host->name),
-                              PlanText::tr("give the role haproxy to another host, or move that file aside"),
+                              PlanText::tr("assign the haproxy role to another host, or move that file aside"),
                               {}});
         std::vector<ManagedFile> files{{platform.haproxyConfig, Secret(configText(context, *host)),
                                         QStringLiteral("root"), QStringLiteral("root"), 0600,
@@ -158,7 +158,7 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
         if (step.add(Files{files}))
             step.note(bypassNotes(context));
         // Its ports are none that the policy knows for HAProxy, and neither is PostgreSQL's: it would not even start.
-        step.add(Act{PlanText::tr("Let HAProxy use the cluster's ports (SELinux stays on)"),
+        step.add(Act{PlanText::tr("Allow HAProxy to use the cluster's ports (SELinux stays enabled)"),
                      [](const HostFacts &found) { return !found.selinux || !found.haproxyIsConfined; },
                      {Command::program({QStringLiteral("setsebool"), QStringLiteral("-P"),
                                         QStringLiteral("haproxy_connect_any"), QStringLiteral("on")})
@@ -170,7 +170,7 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
                          .onChange = reloads ? OnChange::Reload : OnChange::Nothing,
                          .reloadInterrupts = {haproxyReloadInterruption()}});
         if (missesItsPorts(context.project, facts))
-            step.follow(PlanText::tr("Wait until HAProxy listens"), awaitHaproxyPorts(context.project));
+            step.follow(PlanText::tr("Wait until HAProxy is listening"), awaitHaproxyPorts(context.project));
         settings.settle(step);
         step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), platform.haproxyUnit,
                                             QStringLiteral("-n"), QStringLiteral("40"), QStringLiteral("--no-pager"),

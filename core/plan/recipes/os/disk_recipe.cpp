@@ -24,7 +24,8 @@ void addOwnership(StepBuilder &step, const HostFacts &facts, const QString &moun
     if (facts.mountAt(mountPoint) == nullptr) {
         step.refuse(Error{ErrorKind::Blocked,
                           PlanText::tr("nothing is mounted at %1 on %2").arg(mountPoint, facts.host),
-                          PlanText::tr("mount it, or set disks.mode to format and name a blank device, or to none"),
+                          PlanText::tr("mount a file system there, set disks.mode to format and specify a blank "
+                                       "device, or set disks.mode to none"),
                           {}});
         return;
     }
@@ -39,7 +40,7 @@ void addLabel(StepBuilder &step, const PlanContext &context, const Host &host)
     for (const QString &mountPoint : context.project.disks.mountPoints) {
         if (context.dataDirectory(host).startsWith(mountPoint + QLatin1Char('/')))
             step.add(Act::always(
-                PlanText::tr("Label %1 for PostgreSQL, unless it has an SELinux label").arg(mountPoint),
+                PlanText::tr("Set the SELinux label of %1 for PostgreSQL if it has none").arg(mountPoint),
                 {Command::script(hostScript("label_mount_point.sh"), {mountPoint})
                      .within(std::chrono::minutes(30))
                      .shownAs(QStringLiteral(
@@ -69,9 +70,9 @@ void planDisks(const PlanContext &context, PlanBuilder &plan)
             if (const BlockDevice *found = facts.device(device); found != nullptr) {
                 if (used.contains(found->path))
                     step.refuse(Error{ErrorKind::Blocked,
-                                      PlanText::tr("%1 and %2 on %3 are to be on the same device %4")
+                                      PlanText::tr("%1 and %2 on %3 are both assigned to device %4")
                                           .arg(used.value(found->path), mountPoint, host->name, found->path),
-                                      PlanText::tr("name another device for one of them"),
+                                      PlanText::tr("specify a different device for one of the mount points"),
                                       {}});
                 used.insert(found->path, mountPoint);
             }

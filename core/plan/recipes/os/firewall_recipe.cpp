@@ -17,7 +17,7 @@ void planFirewall(const PlanContext &context, PlanBuilder &plan)
         const HostFacts &facts = context.factsOf(host);
         if (facts.firewalls.empty())
             continue;
-        StepBuilder step(stepId(host, "firewall"), facts, PlanText::tr("Open the firewall for the cluster"));
+        StepBuilder step(stepId(host, "firewall"), facts, PlanText::tr("Open firewall ports"));
         step.needs({stepId(host, "os"), stepId(host, "reboot")});
         const std::vector<FirewallRule> rules = neededAccess(context.project, host, context.facts);
         step.add(UfwAccess{cluster, rules});

@@ -18,9 +18,9 @@ using namespace std::chrono_literals;
 void awaitItsPart(const PlanContext &context, const Host &host, StepBuilder &step)
 {
     if (host.has(Role::Etcd) && context.factsOf(host).hasQuorum())
-        step.follow(PlanText::tr("Wait until its etcd serves again"), awaitEtcd(context.project));
+        step.follow(PlanText::tr("Wait until etcd is healthy again"), awaitEtcd(context.project));
     if (saysRunning(context.factsOf(host)))
-        step.follow(PlanText::tr("Wait until its PostgreSQL runs again"),
+        step.follow(PlanText::tr("Wait until PostgreSQL is running again"),
                     awaitMember(context, host, MemberStart::Rejoin, false));
 }
 
@@ -62,12 +62,12 @@ void planUpgrade(const PlanContext &context, const Host &host, PlanBuilder &plan
     awaitItsPart(context, host, upgrade);
     plan.add(std::move(upgrade));
 
-    StepBuilder reboot(stepId(host, "reboot"), facts, PlanText::tr("Reboot if the upgrade asks for it"));
+    StepBuilder reboot(stepId(host, "reboot"), facts, PlanText::tr("Reboot if the upgrade requires it"));
     reboot.needs(stepId(host, "os"));
     if (context.project.os.allowReboot && (upgrades || facts.rebootRequired)) {
         reboot.needs(before); // the host may need a reboot alone
-        reboot.add(Act::always(PlanText::tr("Reboot, only if that is needed then"), {rebootIfNeeded()},
-                               {PlanText::tr("the whole host")}));
+        reboot.add(
+            Act::always(PlanText::tr("Reboot if required"), {rebootIfNeeded()}, {PlanText::tr("the whole host")}));
         awaitItsPart(context, host, reboot);
     }
     plan.add(std::move(reboot));
@@ -118,11 +118,11 @@ void refuseToLoseQuorum(const PlanContext &context, PlanBuilder &plan)
     if (!context.initialized || !touches || down.isEmpty() || all - down.size() != all / 2 + 1)
         return;
     plan.refuse(Error{ErrorKind::Blocked,
-                      PlanText::tr("etcd does not serve on %1, and the upgrade would take away one more of its %2 "
-                                   "voters: the cluster would stand still")
+                      PlanText::tr("etcd is down on %1, and the upgrade would stop another of its %2 members: etcd "
+                                   "would lose quorum and the cluster would stop accepting writes")
                           .arg(down.join(QStringLiteral(", ")))
                           .arg(all),
-                      PlanText::tr("deploy with os.upgrade: false first, which starts it, then upgrade"),
+                      PlanText::tr("first deploy with os.upgrade: false to start etcd, then upgrade"),
                       {}});
 }
 
@@ -133,8 +133,8 @@ Command rebootIfNeeded()
     return Command::script(hostScript("reboot_if_required.sh"), {QString::number(noRebootNeeded)})
         .reboot()
         .within(300s)
-        .shownAs(PlanText::tr("if a kernel came after the host booted, /run/reboot-required is there, "
-                              "or dnf needs-restarting says so: systemctl reboot"));
+        .shownAs(PlanText::tr("systemctl reboot, if a kernel was installed since boot, /run/reboot-required exists, or "
+                              "dnf needs-restarting requires it"));
 }
 
 void planOperatingSystem(const PlanContext &context, PlanBuilder &plan)

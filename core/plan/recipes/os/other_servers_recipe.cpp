@@ -36,23 +36,22 @@ void makeWay(const PlanContext &context, const Host &host, const PackagedCluster
     if (cluster.runs && cluster.hasData && !context.project.postgres.mayStop(host.name, cluster.name)) {
         step.refuse(
             Error{ErrorKind::Blocked,
-                  (cluster.startsAtBoot() ? PlanText::tr("%1 runs on port %2 of %3, and starts with the host")
-                                          : PlanText::tr("%1 runs on port %2 of %3"))
+                  (cluster.startsAtBoot() ? PlanText::tr("%1 is running on port %2 of %3 and starts at boot")
+                                          : PlanText::tr("%1 is running on port %2 of %3"))
                       .arg(describe(cluster), QString::number(cluster.port), host.name),
                   (context.initialized
-                       ? PlanText::tr(
-                           "if nobody needs it there any more, let the deployment stop it and keep it from starting "
-                           "again, which leaves its data: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}")
-                       : PlanText::tr("if nobody needs it there any more, let the deployment stop it and keep it from "
-                                      "starting again, which leaves its data: postgres: {stop_other_servers: [{host: "
-                                      "%1, cluster: %2}]}; or set postgres.port to another one"))
+                       ? PlanText::tr("if that server is no longer needed, allow the deployment to stop and disable it "
+                                      "(its data is kept): postgres: {stop_other_servers: [{host: %1, cluster: %2}]}")
+                       : PlanText::tr("if that server is no longer needed, allow the deployment to stop and disable it "
+                                      "(its data is kept): postgres: {stop_other_servers: [{host: %1, cluster: %2}]}; "
+                                      "or set postgres.port to a different port"))
                       .arg(host.name, cluster.name),
                   {}});
         return;
     }
     // In this order a cut in between heals at the next boot.
     if (step.add(startingByHand(cluster, context.factsOf(host).file(cluster.startFile()))))
-        step.follow(PlanText::tr("Have systemd forget to start it"),
+        step.follow(PlanText::tr("Reload systemd to disable the server at boot"),
                     Command::program({QStringLiteral("systemctl"), QStringLiteral("daemon-reload")}).within(60s));
     if (!cluster.runs)
         return;
@@ -60,7 +59,7 @@ void makeWay(const PlanContext &context, const Host &host, const PackagedCluster
     const QString version = cluster.name.section(QLatin1Char('/'), 0, 0);
     const QString name = cluster.name.section(QLatin1Char('/'), 1);
     step.add(Act::always(
-        PlanText::tr("Stop %1; its data stay there").arg(describe(cluster)),
+        PlanText::tr("Stop %1 (its data is kept)").arg(describe(cluster)),
         {Command::script(QStringLiteral("pg_ctlcluster \"$1\" \"$2\" stop || [ $? -eq 2 ]\n"), {version, name})
              .within(300s)
              .shownAs(QStringLiteral("pg_ctlcluster %1 %2 stop").arg(version, name))},
@@ -79,15 +78,15 @@ void refuseStranger(const PlanContext &context, const Host &host, StepBuilder &s
     const QString stranger = strangerOn(port, facts);
     if (isOurs ? stranger.isEmpty() || saysRunning(facts) : !facts.isListening(port))
         return;
-    step.refuse(Error{
-        ErrorKind::Blocked,
-        stranger.isEmpty() ? PlanText::tr("something already listens on port %1 of %2").arg(port).arg(host.name)
-                           : PlanText::tr("%1 already listens on port %2 of %3").arg(stranger).arg(port).arg(host.name),
-        isOurs ? PlanText::tr(
-            "stop that server and keep it from starting again (systemctl disable --now, if it is a service)")
-               : PlanText::tr("stop that server and keep it from starting again (systemctl disable --now, if it is a "
-                              "service), or set postgres.port to another one"),
-        {}});
+    step.refuse(
+        Error{ErrorKind::Blocked,
+              stranger.isEmpty()
+                  ? PlanText::tr("another process is already listening on port %1 of %2").arg(port).arg(host.name)
+                  : PlanText::tr("%1 is already listening on port %2 of %3").arg(stranger).arg(port).arg(host.name),
+              isOurs ? PlanText::tr("stop and disable that server (systemctl disable --now, if it is a service)")
+                     : PlanText::tr("stop and disable that server (systemctl disable --now, if it is a service), or "
+                                    "set postgres.port to a different port"),
+              {}});
 }
 
 } // namespace
@@ -102,8 +101,7 @@ void planOtherServers(const PlanContext &context, PlanBuilder &plan)
             continue;
         const HostFacts &facts = context.factsOf(*host);
         const std::vector<PackagedCluster> rivals = rivalsFor(port, facts);
-        StepBuilder step(stepId(*host, "other-servers"), facts,
-                         PlanText::tr("Keep other servers off PostgreSQL's port"));
+        StepBuilder step(stepId(*host, "other-servers"), facts, PlanText::tr("Free the PostgreSQL port"));
         // As late as can be: until then it serves whoever uses it.
         step.needs({stepId(*host, "packages"), stepId(*host, "disks")});
         for (const PackagedCluster &rival : rivals)

@@ -84,20 +84,21 @@ void keepOtherUpdatersAway(const PlanContext &context, const Host &host, StepBui
     const HostFacts &facts = context.factsOf(host);
     const auto tell = [&](const ManagedFile &file, const QString &what) {
         if (step.add(Files{{file}}))
-            step.note({{what, PlanText::tr("howdahctl update does that, one host after another: run it every month")}});
+            step.note(
+                {{what, PlanText::tr("run howdahctl update every month to apply these updates as a rolling update")}});
     };
     if (facts.file(needrestartFolder).kind == FileKind::Directory)
         tell({needrestartRules, Secret(renderTemplate(QStringLiteral("needrestart.conf"), {}))},
-             PlanText::tr("keeps needrestart from restarting the cluster's services"));
+             PlanText::tr("prevents needrestart from restarting the cluster's services"));
     if (facts.file(unattendedProgram).kind != FileKind::Absent)
         tell({unattendedRules, Secret(unattendedText(packagesOfCluster(context, host)).toUtf8())},
-             PlanText::tr("keeps unattended-upgrades from updating the cluster's packages"));
+             PlanText::tr("prevents unattended-upgrades from updating the cluster's packages"));
     if (const FileFact &found = facts.file(automaticSettings); found.content) {
         // Latin-1 gives every byte back as it was.
         const QString text =
             automaticText(QString::fromLatin1(found.content->reveal()), packagesOfCluster(context, host));
         tell({automaticSettings, Secret(text.toLatin1()), found.owner, found.group, found.mode},
-             PlanText::tr("keeps dnf-automatic from updating the cluster's packages"));
+             PlanText::tr("prevents dnf-automatic from updating the cluster's packages"));
     }
 }
 

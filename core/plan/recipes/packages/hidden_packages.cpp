@@ -31,7 +31,7 @@ void showHiddenPackages(const PlanContext &context, const Host &host, StepBuilde
     if (!host.has(Role::Postgres))
         return;
     const Platform &platform = context.platformOf(host);
-    step.add(Act{PlanText::tr("Switch off the module postgresql, which hides the packages of other sources"),
+    step.add(Act{PlanText::tr("Disable the dnf module postgresql, which hides packages from other repositories"),
                  [&](const HostFacts &facts) { return !hidesServer(platform, facts); },
                  {Command::program({QStringLiteral("dnf"), QStringLiteral("-y"), QStringLiteral("module"),
                                     QStringLiteral("disable"), QStringLiteral("postgresql")})
@@ -43,13 +43,14 @@ void showHiddenPackages(const PlanContext &context, const Host &host, StepBuilde
         return platform.needDeveloperLibraries.contains(extension)
                && !context.factsOf(host).installed.contains(platform.packageOfExtension(extension));
     };
-    step.add(Act{PlanText::tr("Switch on the repository with libraries for developers, which extensions need"),
-                 [&](const HostFacts &) { return std::none_of(extensions.begin(), extensions.end(), lacks); },
-                 {Command::script(hostScript("enable_developer_repository.sh"))
-                      .within(300s)
-                      .shownAs(PlanText::tr("dnf config-manager --set-enabled crb (or as it is called here)"))},
-                 {},
-                 {}});
+    step.add(
+        Act{PlanText::tr("Enable the developer repository (CRB), which the extensions require"),
+            [&](const HostFacts &) { return std::none_of(extensions.begin(), extensions.end(), lacks); },
+            {Command::script(hostScript("enable_developer_repository.sh"))
+                 .within(300s)
+                 .shownAs(PlanText::tr("dnf config-manager --set-enabled crb (or this distribution's equivalent)"))},
+            {},
+            {}});
 }
 
 } // namespace howdah

@@ -12,11 +12,11 @@ std::vector<Command> keepingLibraries(const QString &binDir, std::vector<Command
         commands.begin(),
         Command::script(hostScript("keep_libraries.sh"), {libraries})
             .shownAs(
-                PlanText::tr("keep %1/*-VERSION.so in howdah-kept there, and watch: what a package removes is linked "
-                             "back, also at boot (/etc/tmpfiles.d/howdah-libraries.conf)")
+                PlanText::tr("keep copies of %1/*-VERSION.so in the howdah-kept subdirectory, and link back any "
+                             "library that a package removes, also at boot (/etc/tmpfiles.d/howdah-libraries.conf)")
                     .arg(libraries)));
     commands.push_back(Command::script(hostScript("link_kept_libraries.sh"), {})
-                           .shownAs(PlanText::tr("end the watch of %1").arg(libraries)));
+                           .shownAs(PlanText::tr("stop watching %1").arg(libraries)));
     return commands;
 }
 

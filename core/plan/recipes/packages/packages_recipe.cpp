@@ -42,14 +42,14 @@ Act vendorsPrograms(const Project &project)
     const auto isThere = [](const HostFacts &facts, const QString &program) {
         return facts.file(QStringLiteral("/usr/bin/") + program).kind != FileKind::Absent;
     };
-    return Act{PlanText::tr("Let the vendor's %1 be found in /usr/bin").arg(programs.join(QStringLiteral(", "))),
+    return Act{PlanText::tr("Link the vendor's %1 into /usr/bin").arg(programs.join(QStringLiteral(", "))),
                [=](const HostFacts &facts) {
                    return binDir.isEmpty()
                           || std::all_of(programs.begin(), programs.end(),
                                          [&](const QString &program) { return isThere(facts, program); });
                },
                {Command::script(hostScript("link_vendor_programs.sh"), QStringList{binDir} + programs)
-                    .shownAs(PlanText::tr("ln -s %1/{%2} /usr/bin/, where there is none")
+                    .shownAs(PlanText::tr("ln -s %1/{%2} /usr/bin/ (only the missing ones)")
                                  .arg(binDir, programs.join(QLatin1Char(','))))},
                {},
                {}};

@@ -56,9 +56,9 @@ std::vector<Note> lostSuperuser(const PlanContext &context, const QJsonArray &pr
     if (present.isEmpty() || present.contains(noSuperuser) || clientsNeedSuperuser(project) || !hasClients
         || isAdopted(project))
         return {};
-    return {{PlanText::tr("lets the superuser postgres log in from the members alone, no longer from client networks "
-                          "and through load balancers"),
-             PlanText::tr("for an exception, add a line to postgres.hba in the project: hostssl all postgres "
+    return {{PlanText::tr("restricts logins of the superuser postgres to the members, and rejects them from client "
+                          "networks and through load balancers"),
+             PlanText::tr("to allow an exception, add a rule to postgres.hba in the project: hostssl all postgres "
                           "ADDRESS/32 scram-sha-256")}};
 }
 
@@ -159,8 +159,8 @@ std::vector<Note> lostRules(const PlanContext &context)
                     return isSameAccess(*line, other);
                 }));
         if (!stays && !rule.toString().trimmed().isEmpty())
-            notes.push_back({PlanText::tr("takes a line out of pg_hba.conf: %1").arg(rule.toString()),
-                             PlanText::tr("to keep it, add it to postgres.hba in the project")});
+            notes.push_back({PlanText::tr("removes a rule from pg_hba.conf: %1").arg(rule.toString()),
+                             PlanText::tr("to keep the rule, add it to postgres.hba in the project")});
     }
     return notes;
 }

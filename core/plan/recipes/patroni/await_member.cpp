@@ -26,33 +26,32 @@ QString pathOf(MemberStart start)
 QString goalOf(MemberStart start)
 {
     if (start == MemberStart::Bootstrap)
-        return PlanText::tr("ask Patroni's REST API until this member leads, or until it is clear that it cannot");
+        return PlanText::tr("poll Patroni's REST API until this member is the leader or has failed");
     if (start == MemberStart::Election)
-        return PlanText::tr(
-            "ask Patroni's REST API until this member runs and somebody leads, or until it is clear that it cannot");
-    return PlanText::tr("ask Patroni's REST API until this member runs, or until it is clear that it cannot");
+        return PlanText::tr("poll Patroni's REST API until this member is running and the cluster has a leader, or the "
+                            "member has failed");
+    return PlanText::tr("poll Patroni's REST API until this member is running or has failed");
 }
 
 QString newBeginning(MemberStart start, const QString &anew)
 {
     if (start == MemberStart::Bootstrap)
-        return PlanText::tr(
-            "if %1 is what an interrupted initdb left and nobody ever led the cluster, once: stop Patroni, "
-            "remove the keys of that try from etcd (patronictl remove), mv %1 %1.interrupted-<time>, "
-            "start Patroni");
+        return PlanText::tr("if %1 is left over from an interrupted initdb and the cluster never had a leader, retry "
+                            "once: stop Patroni, remove that attempt's keys from etcd (patronictl remove), mv %1 "
+                            "%1.interrupted-<time>, start Patroni");
     if (anew == recovered)
-        return PlanText::tr("if %1 is what an interrupted copy left and Patroni recovered as if it had led, once: stop "
-                            "Patroni, mv %1 %1.interrupted-<time>, start Patroni");
-    return PlanText::tr(
-        "if %1 is what an interrupted copy left, once: stop Patroni, mv %1 %1.interrupted-<time>, start Patroni");
+        return PlanText::tr("if %1 is left over from an interrupted base backup and Patroni ran crash recovery on it "
+                            "as a former leader, retry once: stop Patroni, mv %1 %1.interrupted-<time>, start Patroni");
+    return PlanText::tr("if %1 is left over from an interrupted base backup, retry once: stop Patroni, mv %1 "
+                        "%1.interrupted-<time>, start Patroni");
 }
 
 QString shown(const QString &data, MemberStart start, const QString &anew)
 {
     QStringList parts{goalOf(start)};
     if (start == MemberStart::Rejoin || start == MemberStart::Election)
-        parts << PlanText::tr("while it starts, have the leader write now and then (SELECT txid_current()), which a "
-                              "member may wait for after pg_rewind");
+        parts << PlanText::tr("during startup, periodically generate WAL on the leader (SELECT txid_current()), which "
+                              "a member may need after pg_rewind");
     if (!anew.isEmpty())
         parts << newBeginning(start, anew).arg(data);
     return parts.join(QStringLiteral("; "));

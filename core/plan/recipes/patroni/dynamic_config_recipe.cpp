@@ -166,10 +166,8 @@ std::vector<Note> awaitedRestart(const PlanContext &context, const HostFacts &le
     }
     if (waiting.isEmpty())
         return {};
-    return {
-        {PlanText::tr("sets what takes effect only with a restart: %1").arg(waiting.join(QStringLiteral(", "))),
-         PlanText::tr(
-             "then restart the members, one after the other: in Monitor, or howdahctl restart --role any PROJECT")}};
+    return {{PlanText::tr("changes settings that require a restart: %1").arg(waiting.join(QStringLiteral(", "))),
+             PlanText::tr("run a rolling restart afterward, in Monitor or with howdahctl restart --role any PROJECT")}};
 }
 
 void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &plan)
@@ -178,7 +176,7 @@ void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &p
         part = with(std::move(part), archiveCommandKey, beginningArchiveCommand(context.project));
     const HostFacts &facts = context.factsOf(*context.leader);
     StepBuilder step(stepId(*context.leader, "settings"), facts,
-                     PlanText::tr("Set PostgreSQL's parameters and access rules"));
+                     PlanText::tr("Set PostgreSQL parameters and access rules"));
     step.needs({stepId(*context.leader, "patroni"), stepId(*context.leader, "repository")});
     step.needs(etcdIsSettled(context));
     // A member that is restarted must find the libraries that are named in them.

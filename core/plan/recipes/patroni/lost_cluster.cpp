@@ -37,15 +37,15 @@ bool refuseToDoubleRunningCluster(const PlanContext &context, PlanBuilder &plan)
         const QString usual = QStringLiteral("/data_") + context.project.cluster;
         plan.refuse(Error{
             ErrorKind::Blocked,
-            PlanText::tr("cluster %1 runs on %2, and its data are not in %3")
+            PlanText::tr("cluster %1 is running on %2, but its data directory is not %3")
                 .arg(context.project.cluster, member->name, context.dataDirectory(*member)),
             there.endsWith(usual) ? PlanText::tr("set postgres.data_parent to %1").arg(there.chopped(usual.size()))
-            : there.isEmpty()
-                ? PlanText::tr("set postgres.data_parent to the directory above them; Patroni's file on %1 names it")
-                      .arg(member->name)
-                : PlanText::tr("they are in %1, which Howdah did not make: it can watch and steer this cluster, and "
-                               "not deploy to it")
-                      .arg(there),
+            : there.isEmpty()     ? PlanText::tr("set postgres.data_parent to the parent of the data directory; see "
+                                                     "Patroni's configuration file on %1")
+                                    .arg(member->name)
+                              : PlanText::tr("the data directory is %1, which Howdah did not create: Howdah can "
+                                             "monitor and operate this cluster, but cannot deploy to it")
+                                    .arg(there),
             {}});
         return true;
     }
@@ -102,9 +102,10 @@ QString howToForget(const PlanContext &context, const Host &voter)
     const QString &cluster = context.project.cluster;
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         if (context.factsOf(*member).file(QLatin1String(ClusterPaths::pc)).kind == FileKind::File)
-            return PlanText::tr("make Patroni forget the old one: pc remove %1 on %2").arg(cluster, member->name);
+            return PlanText::tr("remove the old cluster from etcd (run pc remove %1 on %2)").arg(cluster, member->name);
     }
-    return PlanText::tr("remove the keys below /service/%1/ on %2 (etcdctl's del --prefix)").arg(cluster, voter.name);
+    return PlanText::tr("delete the etcd keys under /service/%1/ on %2 (etcdctl del --prefix)")
+        .arg(cluster, voter.name);
 }
 
 } // namespace
@@ -126,29 +127,30 @@ void refuseToReplaceLostCluster(const PlanContext &context, PlanBuilder &plan)
     QStringList remains;
     QStringList toBeginAnew;
     if (voter != voters.end()) {
-        remains << PlanText::tr("etcd remembers it (system identifier %1, seen from %2)")
+        remains << PlanText::tr("the cluster is still registered in etcd (system identifier %1, reported by %2)")
                        .arg(context.factsOf(**voter).patroniKeys->initialize, (*voter)->name);
         toBeginAnew << howToForget(context, **voter);
     }
     if (witness != members.end())
-        remains << PlanText::tr("the repository has its backups (seen from %1)").arg((*witness)->name);
+        remains
+            << PlanText::tr("the repository contains backups of the cluster (reported by %1)").arg((*witness)->name);
     if (remains.isEmpty())
         return;
     if (context.project.backup.type != RepositoryType::None)
-        toBeginAnew << PlanText::tr("set another backup.path, so that the old backups stay");
-    const QString ways =
-        (witness != members.end()
-             ? PlanText::tr("bring the data back to %1 if they can be had: is a disk not mounted, or was the directory "
-                            "moved aside? Else set backup.start_from_backup: then the newest backup is brought back. "
-                            "To begin with an empty cluster instead, %2")
-             : PlanText::tr("bring the data back to %1 if they can be had: is a disk not mounted, or was the directory "
-                            "moved aside? To begin with an empty cluster instead, %2"))
-            .arg(context.dataDirectory(*members.front()), oneOrBoth(toBeginAnew));
+        toBeginAnew << PlanText::tr("set a different backup.path to keep the old backups");
+    const QString ways = (witness != members.end()
+                              ? PlanText::tr("if the data still exists, put it back in %1 (check for an unmounted disk "
+                                             "or a moved directory). Otherwise set backup.start_from_backup to restore "
+                                             "the latest backup. To start with an empty cluster instead, %2")
+                              : PlanText::tr("if the data still exists, put it back in %1 (check for an unmounted disk "
+                                             "or a moved directory). To start with an empty cluster instead, %2"))
+                             .arg(context.dataDirectory(*members.front()), oneOrBoth(toBeginAnew));
     plan.refuse(
         Error{ErrorKind::Blocked,
-              PlanText::tr("no member has data of cluster %1, but %2").arg(context.project.cluster, oneOrBoth(remains)),
+              PlanText::tr("no member has a data directory for cluster %1, but %2")
+                  .arg(context.project.cluster, oneOrBoth(remains)),
               startsFromBackup(context)
-                  ? PlanText::tr("before the newest backup can be brought back, %1").arg(howToForget(context, **voter))
+                  ? PlanText::tr("before the latest backup can be restored, %1").arg(howToForget(context, **voter))
                   : ways,
               {}});
 }

@@ -67,8 +67,8 @@ std::vector<Note> lostTags(const PlanContext &context, const Host &member)
                                    : entry.key == priorityTag && found != QLatin1String("1")
                                          && member.tags.failoverPriority == MemberTags().failoverPriority;
         if (goes)
-            notes.push_back({PlanText::tr("takes the tag %1 (%2) away from %3").arg(entry.key, found, member.name),
-                             PlanText::tr("to keep it, write it below %1 in the project: tags: {%2: %3}")
+            notes.push_back({PlanText::tr("removes the tag %1 (%2) from %3").arg(entry.key, found, member.name),
+                             PlanText::tr("to keep the tag, add it to host %1 in the project: tags: {%2: %3}")
                                  .arg(member.name, entry.key, found)});
     }
     return notes;

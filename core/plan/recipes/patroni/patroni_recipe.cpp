@@ -40,31 +40,33 @@ void refuseForeign(const PlanContext &context, const Host &host, StepBuilder &st
     const bool isBeingMade = isOurs && facts.unit(context.paths.patroniUnit()).active == QLatin1String("active");
 
     if (holdsCluster && !isOurs)
-        step.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("%1 on %2 already holds a PostgreSQL %3 cluster (system identifier %4, last checkpoint "
-                               "%5) that Howdah did not make")
-                      .arg(data, host.name)
-                      .arg(control->majorVersion)
-                      .arg(control->systemIdentifier, control->checkpointTime),
-                  PlanText::tr("move it aside (mv %1 %1.old), or choose another postgres.data_parent or cluster name")
-                      .arg(data),
-                  {}});
-    else if (!holdsCluster && !isBeingMade && facts.file(data).kind == FileKind::Directory && !facts.file(data).empty)
-        step.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("%1 on %2 is not empty and holds no complete PostgreSQL cluster").arg(data, host.name),
-                  PlanText::tr("look at it and move it aside: mv %1 %1.old").arg(data),
-                  {}});
-    if (holdsCluster && control->majorVersion != context.platformOf(host).postgresVersion)
         step.refuse(Error{
             ErrorKind::Blocked,
-            PlanText::tr("%1 on %2 is of PostgreSQL %3, and the project wants %4")
+            PlanText::tr("%1 on %2 already contains a PostgreSQL %3 cluster (system identifier %4, last checkpoint %5) "
+                         "that Howdah did not create")
                 .arg(data, host.name)
                 .arg(control->majorVersion)
-                .arg(context.platformOf(host).postgresVersion),
-            PlanText::tr("set postgres.version to %1; an upgrade is a task of its own").arg(control->majorVersion),
+                .arg(control->systemIdentifier, control->checkpointTime),
+            PlanText::tr(
+                "move the directory aside (mv %1 %1.old), or choose a different postgres.data_parent or cluster name")
+                .arg(data),
             {}});
+    else if (!holdsCluster && !isBeingMade && facts.file(data).kind == FileKind::Directory && !facts.file(data).empty)
+        step.refuse(Error{
+            ErrorKind::Blocked,
+            PlanText::tr("%1 on %2 is not empty, but is not a complete PostgreSQL data directory").arg(data, host.name),
+            PlanText::tr("inspect the directory, then move it aside: mv %1 %1.old").arg(data),
+            {}});
+    if (holdsCluster && control->majorVersion != context.platformOf(host).postgresVersion)
+        step.refuse(
+            Error{ErrorKind::Blocked,
+                  PlanText::tr("%1 on %2 is a PostgreSQL %3 data directory, but the project specifies version %4")
+                      .arg(data, host.name)
+                      .arg(control->majorVersion)
+                      .arg(context.platformOf(host).postgresVersion),
+                  PlanText::tr("set postgres.version to %1; a deployment does not perform major upgrades")
+                      .arg(control->majorVersion),
+                  {}});
 
     for (const Host *other : context.project.withRole(Role::Postgres)) {
         const HostFacts &otherFacts = context.factsOf(*other);
@@ -74,11 +76,12 @@ void refuseForeign(const PlanContext &context, const Host &host, StepBuilder &st
         // Unknown without pg_controldata, and while the directory is being filled.
         const bool bothKnown = !theirs->systemIdentifier.isEmpty() && !control->systemIdentifier.isEmpty();
         if (bothKnown && theirs->systemIdentifier != control->systemIdentifier && other->name < host.name)
-            step.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("%1 and %2 hold different clusters: system identifiers %3 and %4")
-                                  .arg(other->name, host.name, theirs->systemIdentifier, control->systemIdentifier),
-                              PlanText::tr("decide which one is right, and move the other's %1 aside").arg(data),
-                              {}});
+            step.refuse(
+                Error{ErrorKind::Blocked,
+                      PlanText::tr("%1 and %2 contain different clusters: system identifiers %3 and %4")
+                          .arg(other->name, host.name, theirs->systemIdentifier, control->systemIdentifier),
+                      PlanText::tr("decide which cluster to keep, and move %1 aside on the other host").arg(data),
+                      {}});
     }
 }
 
@@ -113,23 +116,22 @@ std::vector<Note> consequences(const PlanContext &context, const Host &host)
     const QString listen = postgresListen(context.project, host, facts);
     if (found != nullptr && saysRunning(facts) && found->text != listen && !listensElsewhere(host, facts))
         notes.push_back(
-            {PlanText::tr("lets PostgreSQL on %1 listen at %2, from its next restart on").arg(host.name, listen),
-             PlanText::tr("then restart the members, one after the other: in Monitor, or howdahctl restart --role any "
-                          "PROJECT")});
+            {PlanText::tr("makes PostgreSQL on %1 listen on %2 after its next restart").arg(host.name, listen),
+             PlanText::tr("run a rolling restart afterward, in Monitor or with howdahctl restart --role any PROJECT")});
     const YamlValue *restApi = config.find(QStringLiteral("restapi"));
     if (restApi != nullptr && restApi->find(QStringLiteral("allowlist")) == nullptr)
         notes.push_back(
-            {PlanText::tr("lets the members alone change the cluster through Patroni's REST API of %1; everybody may "
-                          "read there as before")
+            {PlanText::tr(
+                 "restricts write requests to Patroni's REST API on %1 to the members; read access is unchanged")
                  .arg(host.name),
-             PlanText::tr(
-                 "what switches over or restarts from elsewhere has to do so on a member, or with howdahctl")});
+             PlanText::tr("external tools that run switchovers or restarts must run on a member or use howdahctl")});
     const QString patroni = facts.installed.value(QStringLiteral("patroni"));
     if (host.tags.failoverPriority != MemberTags().failoverPriority && !patroni.isEmpty()
         && QVersionNumber::fromString(patroni) < QVersionNumber(3, 2))
         notes.push_back(
-            {PlanText::tr("sets failover_priority of %1, which Patroni %2 does not know").arg(host.name, patroni),
-             PlanText::tr("it takes Patroni 3.2; until then only nofailover decides who may lead")});
+            {PlanText::tr("sets failover_priority on %1, which Patroni %2 does not support").arg(host.name, patroni),
+             PlanText::tr("failover_priority requires Patroni 3.2 or later; older versions use only nofailover to "
+                          "exclude candidates")});
     return notes;
 }
 
@@ -245,10 +247,11 @@ Act waitUntilItRuns(const PlanContext &context, const Host &host)
                               : context.initialized ? MemberStart::Rejoin
                               : leads               ? MemberStart::Bootstrap
                                                     : MemberStart::Replica;
-    return Act::always(start == MemberStart::Bootstrap  ? PlanText::tr("Wait until PostgreSQL is initialized and leads")
-                       : start == MemberStart::Election ? PlanText::tr("Wait until PostgreSQL runs and somebody leads")
-                                                        : PlanText::tr("Wait until PostgreSQL runs"),
-                       {awaitMember(context, host, start, mayBeginAnew(context, host, start))});
+    return Act::always(
+        start == MemberStart::Bootstrap  ? PlanText::tr("Wait until PostgreSQL is initialized and is the leader")
+        : start == MemberStart::Election ? PlanText::tr("Wait until PostgreSQL is running and the cluster has a leader")
+                                         : PlanText::tr("Wait until PostgreSQL is running"),
+        {awaitMember(context, host, start, mayBeginAnew(context, host, start))});
 }
 
 /// The steps of the leader that must finish before Patroni starts on this host.
@@ -287,7 +290,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     StepBuilder step(stepId(host, "patroni"), facts, titleOf(context, runs, leads));
     if (!runs && !context.initialized && leads)
         step.startsFirstLeader();
-    StepBuilder before(stepId(host, "patroni-files"), facts, PlanText::tr("Lay down Patroni's configuration"));
+    StepBuilder before(stepId(host, "patroni-files"), facts, PlanText::tr("Write the Patroni configuration"));
     StepBuilder &files = runs ? step : before;
     files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time")});
     // No member is configured to require a watchdog until every member has one.
@@ -320,7 +323,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
         files.note(replacedPgbackrestNotes(context, host));
     const QString pgpass = context.paths.pgpass(platform.postgresHome);
     files.add(Act{
-        PlanText::tr("Create %1, which Patroni fills").arg(pgpass),
+        PlanText::tr("Create an empty %1 for Patroni").arg(pgpass),
         [pgpass](const HostFacts &found) { return found.file(pgpass).kind == FileKind::File; },
         {Command::program({QStringLiteral("install"), QStringLiteral("-o"), postgres, QStringLiteral("-g"), postgres,
                            QStringLiteral("-m"), QStringLiteral("0600"), QStringLiteral("/dev/null"), pgpass})

@@ -57,7 +57,7 @@ Command restartCommand(const PlanContext &context, const NeededRestart &restart)
                             host.name, restart.newAddress, QString::number(project.patroni.loopWait + 30)})
         .as(QStringLiteral("postgres"))
         .within(std::chrono::seconds(project.patroni.loopWait + 400))
-        .shownAs(PlanText::tr("patronictl restart %1 %2, when Patroni has read the new %3")
+        .shownAs(PlanText::tr("patronictl restart %1 %2, after Patroni has loaded the new %3")
                      .arg(project.cluster, host.name, restart.setting));
 }
 
@@ -71,8 +71,8 @@ std::vector<NeededRestart> neededRestarts(const PlanContext &context)
     for (const Host *host : members) {
         const HostFacts &facts = context.factsOf(*host);
         if (listensElsewhere(*host, facts))
-            restarts.push_back({host, "address", PlanText::tr("Restart PostgreSQL for its new address"),
-                                PlanText::tr("Listen at %1").arg(host->memberAddress()),
+            restarts.push_back({host, "address", PlanText::tr("Restart PostgreSQL on its new address"),
+                                PlanText::tr("Listen on %1").arg(host->memberAddress()),
                                 QStringLiteral("listen_addresses"),
                                 postgresListen(context.project, *host, facts).section(QLatin1Char(':'), 0, -2),
                                 host->memberAddress()});
@@ -80,7 +80,7 @@ std::vector<NeededRestart> neededRestarts(const PlanContext &context)
     const QString libraries = wantedParameters(context).value(librariesKey);
     for (const Host *host : members) {
         if (const QStringList missing = missingOn(context.factsOf(*host), libraries); !missing.isEmpty())
-            restarts.push_back({host, "libraries", PlanText::tr("Restart PostgreSQL for new libraries"),
+            restarts.push_back({host, "libraries", PlanText::tr("Restart PostgreSQL to load new libraries"),
                                 PlanText::tr("Load %1").arg(missing.join(QStringLiteral(", "))), librariesKey,
                                 libraries});
     }

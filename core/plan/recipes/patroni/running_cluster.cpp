@@ -42,10 +42,10 @@ void refuseOtherPassphrase(const PlanContext &context, PlanBuilder &plan)
             || repository.passphrase == wanted || !repository.isPlaceOf(context.project.backup))
             continue;
         plan.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("%1 has another secret \"%2\" than this project's secrets")
+                          PlanText::tr("the secret \"%2\" on %1 differs from the one in this project's secrets")
                               .arg(member->name, QLatin1String(secret_name::repositoryCipher)),
-                          PlanText::tr("put the passphrase of before back among the secrets: what is in the repository "
-                                       "can be read with it alone. For another one, set another backup.path, too"),
+                          PlanText::tr("put the previous passphrase back in the secrets: the repository cannot be read "
+                                       "without it. To use a new passphrase, also set a different backup.path"),
                           {}});
         return; // the others will say the same
     }
@@ -84,9 +84,10 @@ void refuseForeignSecrets(const PlanContext &context, PlanBuilder &plan)
         return;
     plan.refuse(Error{
         ErrorKind::Blocked,
-        PlanText::tr("none of this project's secrets is one of the running cluster %1").arg(context.project.cluster),
-        PlanText::tr("deploy with the secrets that it was made with (--secrets FILE, or the keychain of that desktop). "
-                     "To change them all, leave the password of Patroni's REST API (%1) for a second deployment")
+        PlanText::tr("none of this project's secrets matches the running cluster %1").arg(context.project.cluster),
+        PlanText::tr(
+            "deploy with the cluster's original secrets (--secrets FILE, or the keychain of the computer that deployed "
+            "it). To change all secrets, change the Patroni REST API password (%1) in a second deployment")
             .arg(QLatin1String(secret_name::restApi)),
         {}});
 }
@@ -110,10 +111,10 @@ void refuseForgottenMembers(const PlanContext &context, PlanBuilder &plan)
         if (name.isEmpty() || (known != nullptr && known->has(Role::Postgres)))
             continue;
         plan.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("%1 is a running member of cluster %2, and the project does not have it as one")
+                          PlanText::tr("%1 is a running member of cluster %2, but is not a member in the project")
                               .arg(name, context.project.cluster),
-                          PlanText::tr("put it back into the project; or end it first: switch over if it leads, then "
-                                       "on %1 `systemctl disable --now %2`, and deploy again half a minute later")
+                          PlanText::tr("add it back to the project, or stop it first: switch over if it is the leader, "
+                                       "run `systemctl disable --now %2` on %1, wait 30 seconds, and deploy again")
                               .arg(name, context.paths.patroniUnit()),
                           {}});
     }
@@ -127,13 +128,14 @@ void refuseOtherPort(const PlanContext &context, PlanBuilder &plan)
         const int port = member[QLatin1String("port")].toInt(wanted);
         if (port == wanted)
             continue;
-        plan.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("PostgreSQL on %1 listens on port %2, and the project wants %3")
-                              .arg(member[QLatin1String("name")].toString())
-                              .arg(port)
-                              .arg(wanted),
-                          PlanText::tr("set postgres.port to %1: a running cluster keeps its port").arg(port),
-                          {}});
+        plan.refuse(
+            Error{ErrorKind::Blocked,
+                  PlanText::tr("PostgreSQL on %1 listens on port %2, but the project specifies port %3")
+                      .arg(member[QLatin1String("name")].toString())
+                      .arg(port)
+                      .arg(wanted),
+                  PlanText::tr("set postgres.port to %1: the port of a running cluster cannot be changed").arg(port),
+                  {}});
         return; // the others will say the same
     }
 }
@@ -169,10 +171,10 @@ void refuseAnotherEtcd(const PlanContext &context, PlanBuilder &plan)
     if (known.isEmpty() || std::any_of(known.begin(), known.end(), isVoter))
         return;
     plan.refuse(Error{ErrorKind::Blocked,
-                      PlanText::tr("cluster %1 uses the etcd on %2, and the project has none of these voters")
+                      PlanText::tr("cluster %1 uses etcd on %2, but none of these etcd members is in the project")
                           .arg(context.project.cluster, known.join(QStringLiteral(", "))),
-                      PlanText::tr("keep one of them at first, and deploy: the voters that come learn from it what "
-                                   "etcd knows. Then replace that one, too"),
+                      PlanText::tr("keep one of them and deploy, so that the new etcd members can replicate its data. "
+                                   "Then replace that member too"),
                       {}});
 }
 
@@ -198,14 +200,14 @@ void refuseForeignStanza(const PlanContext &context, PlanBuilder &plan)
     const qint64 theirs = identifierOf(stanzaOf(context.project, facts));
     if (own.isEmpty() || theirs == 0 || QString::number(theirs) == own)
         return;
-    plan.refuse(Error{
-        ErrorKind::Blocked,
-        PlanText::tr("the repository holds the backups of another cluster %1 (system identifier %2; this one has %3)")
-            .arg(context.project.cluster)
-            .arg(theirs)
-            .arg(own),
-        PlanText::tr("set another backup.path, or another bucket: each cluster needs a place of its own"),
-        {}});
+    plan.refuse(Error{ErrorKind::Blocked,
+                      PlanText::tr("the repository contains backups of a different cluster named %1 (system identifier "
+                                   "%2; this cluster has %3)")
+                          .arg(context.project.cluster)
+                          .arg(theirs)
+                          .arg(own),
+                      PlanText::tr("set a different backup.path or bucket: each cluster needs its own location"),
+                      {}});
 }
 
 /// Each file in the repository is as it was written: with the other setting, none of them could be read.
@@ -222,11 +224,11 @@ void refuseOtherEncryption(const PlanContext &context, PlanBuilder &plan)
         return;
     plan.refuse(Error{ErrorKind::Blocked,
                       backup.encrypt
-                          ? PlanText::tr("the repository of %1 is not encrypted, and the project wants it to be")
+                          ? PlanText::tr("the repository of %1 is not encrypted, but the project enables encryption")
                                 .arg(context.project.cluster)
-                          : PlanText::tr("the repository of %1 is encrypted, and the project wants it not to be")
+                          : PlanText::tr("the repository of %1 is encrypted, but the project disables encryption")
                                 .arg(context.project.cluster),
-                      PlanText::tr("set backup.encrypt back, or another backup.path, where new backups begin"),
+                      PlanText::tr("revert backup.encrypt, or set a different backup.path to start a new repository"),
                       {}});
 }
 

@@ -18,7 +18,7 @@ Command showCertificate(const PlanContext &context)
                            {context.paths.patroniUnit(), QString::number(project.patroni.restPort),
                             tlsCertificateFile(project.cluster, QStringLiteral("postgres")), QString::number(seconds)})
         .within(std::chrono::seconds(seconds + 30))
-        .shownAs(PlanText::tr("systemctl reload %1, until its REST API shows the certificate of the file")
+        .shownAs(PlanText::tr("systemctl reload %1, until the REST API presents the installed certificate")
                      .arg(context.paths.patroniUnit()));
 }
 
@@ -35,7 +35,7 @@ void awaitShownCertificate(const PlanContext &context, const Host &host, const U
 {
     const bool runs = context.factsOf(host).unit(context.paths.patroniUnit()).active == QLatin1String("active");
     if (runs && context.project.security.tls && (settings.isMarked() || getsCertificate(context, host)))
-        step.follow(PlanText::tr("Wait until Patroni shows its certificate"), showCertificate(context));
+        step.follow(PlanText::tr("Wait until Patroni has loaded its certificate"), showCertificate(context));
 }
 
 } // namespace howdah

@@ -64,10 +64,10 @@ void refuseExistingPgbackrest(const PlanContext &context, const Host &host, Plan
         plan.refuse(Error{ErrorKind::Blocked, what, hint, {}});
     };
     if (const QStringList names = foreignStanzas(context, host); !names.isEmpty())
-        refuse(PlanText::tr("%1 on %2 is of another server's backups: %3")
+        refuse(PlanText::tr("%1 on %2 contains stanzas of another server: %3")
                    .arg(ownConfig, host.name, names.join(QStringLiteral(", "))),
-               PlanText::tr("take another host, or, if no server needs it any more, move it aside: it may "
-                            "hold the only copy of their passphrase"));
+               PlanText::tr("use another host, or move the file aside if no server needs it; keep it, because it may "
+                            "contain the only copy of the backup passphrase"));
     if (facts.file(ownConfig).kind == FileKind::Link)
         refuse(PlanText::tr("%1 on %2 is a symbolic link, so its stanzas cannot be checked").arg(ownConfig, host.name),
                PlanText::tr("replace the link with a copy of its target"));
@@ -89,7 +89,8 @@ void refuseExistingPgbackrest(const PlanContext &context, const Host &host, Plan
         && (!context.initialized || oldDataOf(context, host) != nullptr))
         refuse(PlanText::tr("pgBackRest on %1 would merge the files in %2 into Howdah's %3")
                    .arg(host.name, includedConfigs, ownConfig),
-               PlanText::tr("move their settings into %1, whose original Howdah keeps, and rename the directory")
+               PlanText::tr(
+                   "move their settings into %1 (Howdah keeps the original of that file), and rename the directory")
                    .arg(ownConfig));
 }
 

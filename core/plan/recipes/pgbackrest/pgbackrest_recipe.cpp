@@ -113,7 +113,7 @@ Command awaitArchiving(const PlanContext &context, const Host &leader)
                            {context.platformOf(leader).binDir, QString::number(context.project.postgres.port)})
         .as(QStringLiteral("postgres"))
         .within(120s)
-        .shownAs(PlanText::tr("SHOW archive_command, until it is pgBackRest's"));
+        .shownAs(PlanText::tr("poll SHOW archive_command until it uses pgBackRest"));
 }
 
 /// The repository, and the proof that it is archived to. Between the two, PostgreSQL is told to where it has yet to be, and new replicas start.
@@ -128,25 +128,24 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     const Command check = pgbackrestCall(context.project.cluster, {QStringLiteral("check")}).within(120s);
 
     StepBuilder repository(stepId(leader, "repository"), facts, PlanText::tr("Create the backup stanza"));
-    StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Check archiving"));
+    StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Verify WAL archiving"));
     repository.needs(stepId(leader, "patroni"));
     step.needs({stepId(leader, "patroni"), stepId(leader, "repository"), stepId(leader, "settings")});
     const FileFact &settings = facts.file(QLatin1String(ClusterPaths::pgbackrestConfig));
     if (backup.type == RepositoryType::Posix && configuredRepository(settings, cluster).isPlaceOf(backup)
         && facts.backupInfo && !isUsable(stanzaOf(context.project, facts)) && anotherSees(context, leader, isUsable))
-        step.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("%1 leads, and does not see the backups that other members have in %2")
-                      .arg(leader.name, backup.path),
-                  PlanText::tr(
-                      "mount the shared directory there on %1: a second repository would split the cluster's backups")
-                      .arg(leader.name),
-                  {}});
+        step.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("the leader %1 cannot see the backups that other members have in %2")
+                              .arg(leader.name, backup.path),
+                          PlanText::tr("mount the shared directory at that path on %1: otherwise the backups would be "
+                                       "split across two repositories")
+                              .arg(leader.name),
+                          {}});
     repository.add(Act{PlanText::tr("Create stanza %1 in the repository").arg(cluster), isDone, {create}, {}, {}});
     std::vector<Command> proof{check};
     if (settingsComeFirst(context))
         proof.insert(proof.begin(), awaitArchiving(context, leader));
-    step.add(Act{PlanText::tr("Archive one WAL segment to prove it"), isDone, proof, {}, {}});
+    step.add(Act{PlanText::tr("Archive one WAL segment as a test"), isDone, proof, {}, {}});
     repository.diagnoseWith(diagnoseBackup(context, leader));
     step.diagnoseWith(diagnoseBackup(context, leader));
     plan.add(std::move(repository));
@@ -170,9 +169,9 @@ void planFirstBackup(const PlanContext &context, const Host &leader, PlanBuilder
         return isUsable(stanza) && hasFullBackupSinceAdoption(context, stanza);
     });
     StepBuilder step(stepId(leader, "first-backup"), context.factsOf(leader),
-                     PlanText::tr("Make the first full backup"));
+                     PlanText::tr("Take the first full backup"));
     step.needs({stepId(leader, "stanza"), stepId(leader, "databases")});
-    step.add(Act{PlanText::tr("Make the first full backup"),
+    step.add(Act{PlanText::tr("Take the first full backup"),
                  [isThere](const HostFacts &) { return isThere; },
                  {pgbackrestCall(context.project.cluster, firstBackupWords(context))
                       .detached(QStringLiteral("first-backup"))
@@ -225,17 +224,17 @@ void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &pla
                          .unitFileChanged = filesChange,
                          .alike = timers.mid(1)});
     for (const QString &timer : without)
-        step.add(StoppedService{timer, PlanText::tr("the project has no such schedule")});
+        step.add(StoppedService{timer, PlanText::tr("the project does not schedule this backup type")});
     plan.add(std::move(step));
 }
 
 /// Whatever was scheduled before the project gave up its backups would fail from now on.
 void planNoSchedule(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
-    StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), PlanText::tr("Schedule no backups"));
+    StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), PlanText::tr("Disable scheduled backups"));
     for (const char *type : {"full", "diff"})
-        step.add(
-            StoppedService{context.paths.backupTimer(QLatin1String(type)), PlanText::tr("the project has no backups")});
+        step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
+                                PlanText::tr("backups are disabled in the project")});
     plan.add(std::move(step));
 }
 
@@ -247,7 +246,7 @@ Command createStanza(const Project &project, const QStringList &options)
     return Command::script(hostScript("create_stanza.sh"), QStringList{project.cluster} + options)
         .as(QStringLiteral("postgres"))
         .within(120s)
-        .shownAs(PlanText::tr("%1 (adds backup.info where that was cut off)").arg(plain.display()));
+        .shownAs(PlanText::tr("%1 (adds backup.info if an earlier attempt was interrupted)").arg(plain.display()));
 }
 
 std::vector<ManagedFile> backupFiles(const PlanContext &context, const Host &host)

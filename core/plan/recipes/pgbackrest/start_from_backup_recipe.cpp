@@ -22,13 +22,12 @@ void refuseRunningPatroni(const PlanContext &context, StepBuilder &step)
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         const UnitFact found = context.factsOf(*member).unit(unit);
         if (found.active == QLatin1String("active") || found.enabled == QLatin1String("enabled"))
-            step.refuse(Error{
-                ErrorKind::Blocked,
-                PlanText::tr(
-                    "Patroni runs on %1, or starts with it, and would make an empty cluster before the data are back")
-                    .arg(member->name),
-                PlanText::tr("on %1: systemctl disable --now %2").arg(member->name, unit),
-                {}});
+            step.refuse(Error{ErrorKind::Blocked,
+                              PlanText::tr("Patroni is running or enabled on %1, and would initialize an empty cluster "
+                                           "before the backup is restored")
+                                  .arg(member->name),
+                              PlanText::tr("on %1, run: systemctl disable --now %2").arg(member->name, unit),
+                              {}});
     }
 }
 
@@ -44,7 +43,8 @@ struct RestoreFromBackup {
         const QString incomplete = file.content ? QString::fromUtf8(file.content->reveal()) : QString();
         const QString copy = data + QStringLiteral(".from-backup");
         Change change;
-        change.summary = PlanText::tr("Restore the newest backup of %1, and the log after it").arg(project->cluster);
+        change.summary =
+            PlanText::tr("Restore the latest backup of %1 and replay the archived WAL").arg(project->cluster);
         change.commands = {
             restoreAndVerify(*project, {.directory = copy, .binDir = binDir, .accepted = incomplete})
                 .detached(QStringLiteral("restore"))
@@ -88,13 +88,12 @@ void refuseOldBackups(const PlanContext &context, StepBuilder &step)
         || startsFromBackup(context))
         return;
     step.add(Act::always(
-        PlanText::tr("Make sure that the repository has no backups of an earlier cluster %1")
+        PlanText::tr("Verify that the repository has no backups of an earlier cluster named %1")
             .arg(context.project.cluster),
         {Command::script(hostScript("refuse_old_backups.sh"), {context.project.cluster})
              .as(QStringLiteral("postgres"))
              .within(120s)
-             .shownAs(
-                 PlanText::tr("pgbackrest repo-ls backup/%1, which must be empty").arg(context.project.cluster))}));
+             .shownAs(PlanText::tr("pgbackrest repo-ls backup/%1 (must be empty)").arg(context.project.cluster))}));
 }
 
 // A new cluster must not take over another cluster's backups, so the repository is checked before initdb. With start_from_backup the cluster is
@@ -105,7 +104,7 @@ void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
         return;
     const Host &leader = *context.leader;
     const QString data = context.dataDirectory(leader);
-    StepBuilder step(stepId(leader, "restore"), context.factsOf(leader), PlanText::tr("Bring back the newest backup"));
+    StepBuilder step(stepId(leader, "restore"), context.factsOf(leader), PlanText::tr("Restore the latest backup"));
     step.needs({stepId(leader, "packages"), stepId(leader, "disks"), stepId(leader, "patroni-files")});
     refuseRunningPatroni(context, step);
     step.add(RestoreFromBackup{&context.project, data, context.platformOf(leader).binDir});

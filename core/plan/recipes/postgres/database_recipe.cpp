@@ -99,7 +99,7 @@ void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
     if (!serverAnswers && !mayBeUnfinished && !isRestored)
         return;
     StepBuilder step(stepId(*context.leader, "roles"), facts,
-                     isRestored ? PlanText::tr("Make sure that Patroni's roles are there")
+                     isRestored ? PlanText::tr("Create missing Patroni roles")
                                 : PlanText::tr("Finish the interrupted bootstrap"));
     if (!serverAnswers)
         step.needs(stepId(*context.leader, "patroni"));
@@ -109,8 +109,8 @@ void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
         const Secret create =
             createRoleSql(context, role, context.inputs.secrets.value(QLatin1String(secret)), attributes);
         step.add(Act::always(
-            (serverAnswers ? PlanText::tr("Create role %1, which Patroni could not")
-                           : PlanText::tr("Create role %1, if Patroni could not"))
+            (serverAnswers ? PlanText::tr("Create role %1, which Patroni failed to create")
+                           : PlanText::tr("Create role %1 if Patroni failed to create it"))
                 .arg(role),
             {psqlOn(context, *context.leader, QStringLiteral("postgres"))
                  .withSecretInput(create)
@@ -134,7 +134,7 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
     const HostFacts &facts = context.factsOf(host);
     const bool unlessFollowing = nobodyLeads(context);
     StepBuilder step(stepId(host, "databases"), facts,
-                     unlessFollowing ? PlanText::tr("Create databases and extensions if this member leads")
+                     unlessFollowing ? PlanText::tr("Create databases and extensions if this member is the leader")
                                      : PlanText::tr("Create databases and extensions"));
     step.needs({stepId(host, "patroni"), stepId(*context.leader, "settings"), stepId(*context.leader, "libraries"),
                 stepId(*context.leader, "stanza")});

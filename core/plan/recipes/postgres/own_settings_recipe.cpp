@@ -26,13 +26,13 @@ void planOwnSettings(const PlanContext &context, PlanBuilder &plan)
         if (awaitsTakeOver(context, *host)) // that moves them to where Patroni has the last word
             continue;
         const HostFacts &facts = context.factsOf(*host);
-        StepBuilder step(stepId(*host, "own-settings"), facts, PlanText::tr("Take back what ALTER SYSTEM has set"));
+        StepBuilder step(stepId(*host, "own-settings"), facts, PlanText::tr("Reset ALTER SYSTEM overrides"));
         step.needs(stepId(*host, "patroni"));
         for (const UnmetSetting &setting : unmetSettings(wanted, facts)) {
             if (setting.why != UnmetSetting::Why::Overridden)
                 continue;
             const QString own = setting.next.isEmpty() ? setting.inForce : setting.next;
-            step.add(Act::always(PlanText::tr("Reset %1, which is %2 on %3 alone; the cluster has %4")
+            step.add(Act::always(PlanText::tr("Reset %1, which is overridden to %2 on %3 (cluster value: %4)")
                                      .arg(setting.name, own, host->name, setting.wanted),
                                  {resetSetting(context, *host, setting.name)}));
         }

@@ -28,12 +28,13 @@ bool isSettled(const PlanContext &context, const PasswordRole &account, const Se
 /// Patroni 4.0 fails on any other, and says so in the middle of a bootstrap.
 void refuseUnfitPassword(const PasswordRole &account, PlanBuilder &plan)
 {
-    plan.refuse(Error{ErrorKind::Blocked,
-                      PlanText::tr("the password of the role %1 has letters beyond ASCII, which Patroni cannot set")
-                          .arg(account.role),
-                      PlanText::tr("write another one for \"%1\" into the secrets, or take it out, and one is made")
-                          .arg(account.secret),
-                      {}});
+    plan.refuse(Error{
+        ErrorKind::Blocked,
+        PlanText::tr("the password of role %1 contains non-ASCII characters, which Patroni cannot set")
+            .arg(account.role),
+        PlanText::tr("store a different password as \"%1\" in the secrets, or remove that entry to have one generated")
+            .arg(account.secret),
+        {}});
 }
 
 } // namespace
@@ -55,7 +56,7 @@ void planPasswords(const PlanContext &context, PlanBuilder &plan)
     const HostFacts &facts = context.factsOf(*context.leader);
     if (!facts.postgres || facts.postgres->inRecovery)
         return;
-    StepBuilder step(stepId(*context.leader, "passwords"), facts, PlanText::tr("Set the passwords of roles"));
+    StepBuilder step(stepId(*context.leader, "passwords"), facts, PlanText::tr("Set role passwords"));
     for (const PasswordRole &account : passwordRoles(context.project)) {
         const Secret password = context.inputs.secrets.value(account.secret);
         if (password.isEmpty() || !facts.postgres->roles.contains(account.role))
@@ -67,8 +68,8 @@ void planPasswords(const PlanContext &context, PlanBuilder &plan)
         if (!account.isOwner && !isAscii(password))
             refuseUnfitPassword(account, plan);
         step.add(
-            Act::always((fits ? PlanText::tr("Store the password of role %1 anew; it stays the same")
-                              : PlanText::tr("Give role %1 the password that the secrets have for it"))
+            Act::always((fits ? PlanText::tr("Rehash the password of role %1 (the password does not change)")
+                              : PlanText::tr("Set the password of role %1 from the secrets"))
                             .arg(account.role),
                         {psqlOn(context, *context.leader, QStringLiteral("postgres"))
                              .withSecretInput(setPasswordSql(context, account.role, password))

@@ -27,12 +27,12 @@ TEST(AlertServers, WhoHasThePortIsTheCauseOfWhatFollows)
     const auto taken = cluster.alert(AlertKind::PortTaken);
     ASSERT_TRUE(taken);
     EXPECT_EQ(taken->level, AlertLevel::Problem);
-    EXPECT_EQ(taken->what.toStdString(), "pg1 cannot start: PostgreSQL 17/main has port 5432.");
+    EXPECT_EQ(taken->what.toStdString(), "pg1 cannot start: port 5432 is in use by PostgreSQL 17/main.");
     EXPECT_TRUE(taken->next.startsWith("Deploy again"));
     EXPECT_FALSE(cluster.alert(AlertKind::MemberState)) << "it would say: wait";
     const auto nobody = cluster.alert(AlertKind::NoLeader);
     ASSERT_TRUE(nobody);
-    EXPECT_EQ(nobody->cause.toStdString(), "another server has PostgreSQL’s port on pg1, pg2, pg3");
+    EXPECT_EQ(nobody->cause.toStdString(), "another server is using the PostgreSQL port on pg1, pg2, pg3");
     EXPECT_TRUE(nobody->next.startsWith("Deploy again"));
 }
 
@@ -43,7 +43,7 @@ TEST(AlertServers, WhoWillTakeThePortAtTheNextBootIsToldBefore)
     const auto alert = cluster.alert(AlertKind::PortTaken);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, AlertLevel::Warning);
-    EXPECT_EQ(alert->what.toStdString(), "At the next boot of pg2, PostgreSQL 17/main takes port 5432.");
+    EXPECT_EQ(alert->what.toStdString(), "At the next boot of pg2, PostgreSQL 17/main will occupy port 5432.");
     cluster.facts["pg2"].packagedClusters.front().start = "manual";
     EXPECT_FALSE(cluster.alert(AlertKind::PortTaken));
 }
@@ -61,11 +61,11 @@ TEST(AlertServers, AnUpdateThatIsNotInEffectIsTold)
     host.installed = {{"postgresql-17", "17.10-0+deb13u1"}, {"patroni", "4.0.10-1"}};
     const auto postgres = cluster.alert(AlertKind::OutdatedPostgres);
     ASSERT_TRUE(postgres);
-    EXPECT_EQ(postgres->what.toStdString(), "pg2 runs PostgreSQL 17.5, and 17.10 is installed.");
+    EXPECT_EQ(postgres->what.toStdString(), "pg2 is running PostgreSQL 17.5, but 17.10 is installed.");
     EXPECT_TRUE(postgres->next.contains("howdahctl update"));
     const auto patroni = cluster.alert(AlertKind::OutdatedPatroni);
     ASSERT_TRUE(patroni);
-    EXPECT_EQ(patroni->what.toStdString(), "pg2 runs Patroni 4.0.6, and 4.0.10 is installed.");
+    EXPECT_EQ(patroni->what.toStdString(), "pg2 is running Patroni 4.0.6, but 4.0.10 is installed.");
     host.installed = {{"postgresql17-server", "17.10-1PGDG.rhel9"}};
     EXPECT_TRUE(cluster.alert(AlertKind::OutdatedPostgres)) << "by the name that it has in the Red Hat family";
 }
@@ -78,7 +78,8 @@ TEST(AlertServers, AnUpdateThatIsHalfDoneIsToldWithWhetherThatIsSound)
     cluster.facts["pg2"].patroni->insert("server_version", 170010);
     const auto sound = cluster.alert(AlertKind::MixedVersions);
     ASSERT_TRUE(sound);
-    EXPECT_EQ(sound->what.toStdString(), "PostgreSQL runs in several versions: 17.9 on pg1, pg3; 17.10 on pg2.");
+    EXPECT_EQ(sound->what.toStdString(),
+              "The hosts run different versions of PostgreSQL: 17.9 on pg1, pg3; 17.10 on pg2.");
     EXPECT_EQ(sound->level, AlertLevel::Notice);
     cluster.facts["pg1"].patroni->insert("server_version", 170010);
     EXPECT_EQ(cluster.alert(AlertKind::MixedVersions).value().level, AlertLevel::Warning)
@@ -95,7 +96,7 @@ TEST(AlertServers, ALibraryThatWasReplacedIsToldOfTheClustersServicesAlone)
     addReplacedCode("/proc/70/maps:7f00-7f10 r-xp 0000 fe:01 13   /usr/lib64/libc.so.6;676b3c1f (deleted)\n",
                     listeners);
     EXPECT_EQ(cluster.alert(AlertKind::OutdatedCode).value().what.toStdString(),
-              "pg2 still runs code that an update has replaced: etcd (libc.so.6).");
+              "pg2 is still running binaries or libraries that an update has replaced: etcd (libc.so.6).");
 }
 
 TEST(AlertServers, AClockIsHeldAgainstThoseOfTheOthers)
@@ -104,13 +105,13 @@ TEST(AlertServers, AClockIsHeldAgainstThoseOfTheOthers)
     cluster.facts["pg2"].clockSkew = 600'000;
     const auto theirs = cluster.alert(AlertKind::ClockSkew);
     ASSERT_TRUE(theirs);
-    EXPECT_EQ(theirs->what.toStdString(), "The clock of pg2 is 600.00 s ahead of that of pg1.");
+    EXPECT_EQ(theirs->what.toStdString(), "The clock on pg2 is 600.00 s ahead of the clock on pg1.");
     EXPECT_EQ(theirs->level, AlertLevel::Problem);
     for (HostFacts &host : cluster.facts)
         host.clockSkew = 600'000;
     const auto ours = cluster.alert(AlertKind::ClockSkew);
     ASSERT_TRUE(ours);
-    EXPECT_EQ(ours->what.toStdString(), "This computer’s clock is 600.00 s behind that of pg1.");
+    EXPECT_EQ(ours->what.toStdString(), "This computer’s clock is 600.00 s behind the clock on pg1.");
     EXPECT_EQ(ours->level, AlertLevel::Warning) << "the cluster has no problem";
 }
 
@@ -123,7 +124,7 @@ TEST(AlertServers, WhatWouldNotStartWithItsHostIsToldWhileItRuns)
     const auto alert = cluster.alert(AlertKind::NotAtBoot);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, AlertLevel::Warning);
-    EXPECT_EQ(alert->what.toStdString(), "On pg2, patroni_demo.service does not start with the host.");
+    EXPECT_EQ(alert->what.toStdString(), "pg2: patroni_demo.service is not enabled at boot.");
     unit.active = "inactive";
     EXPECT_FALSE(cluster.alert(AlertKind::NotAtBoot)) << "somebody keeps it off";
 }
@@ -137,7 +138,7 @@ TEST(AlertServers, ATimerOfTheBackupsThatIsOffIsTold)
     units["pgbackrest_test_full.timer"].load = "loaded";
     const auto alert = cluster.alert(AlertKind::BackupTimer);
     ASSERT_TRUE(alert);
-    EXPECT_EQ(alert->what.toStdString(), "Backups: the timer pgbackrest_demo_full.timer is off on pg1.");
+    EXPECT_EQ(alert->what.toStdString(), "Backups: timer pgbackrest_demo_full.timer is inactive on pg1.");
     EXPECT_EQ(cluster.alerts().size(), 1U);
 }
 
@@ -156,7 +157,7 @@ TEST(AlertServers, AServiceThatHangsIsNotToldToBeStarted)
     cluster.facts["pg2"].listeners.push_back({"10.0.0.2", 8008, "patroni", 7});
     const auto hangs = cluster.alert(AlertKind::MemberMissing);
     ASSERT_TRUE(hangs);
-    EXPECT_EQ(hangs->what.toStdString(), "Patroni on pg2 hangs: it runs, and does not answer.");
+    EXPECT_EQ(hangs->what.toStdString(), "Patroni on pg2 is running but not responding.");
     EXPECT_TRUE(hangs->next.startsWith("Stop it"));
 }
 
@@ -168,7 +169,7 @@ TEST(AlertServers, ABalancerThatReachesPatroniAndNotPostgresIsTold)
     const auto alert = cluster.alert(AlertKind::Balancer);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, AlertLevel::Problem);
-    EXPECT_EQ(alert->what.toStdString(), "lb1 does not get through to PostgreSQL on pg1: clients hang.");
+    EXPECT_EQ(alert->what.toStdString(), "lb1 cannot connect to PostgreSQL on pg1; client connections hang.");
 }
 
 TEST(AlertServers, ABalancerIsNotBlamedForALeaderThatIsSilentToAll)

@@ -152,7 +152,7 @@ TEST(Alerts, VotersThatRunAndDoNotAgreeAreNotToldToBeStarted)
         cluster.facts[name].etcdHealth = QJsonObject{{"health", "false"}};
     const auto alert = cluster.alert(Kind::QuorumLost);
     ASSERT_TRUE(alert);
-    EXPECT_EQ(alert->next, "Let them reach each other on TCP 2380.");
+    EXPECT_EQ(alert->next, "Allow connections between the etcd members on TCP port 2380.");
 }
 
 TEST(Alerts, AVoteLessIsAWarning)

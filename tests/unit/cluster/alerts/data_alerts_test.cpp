@@ -34,7 +34,7 @@ TEST(DataAlerts, TransactionNumbersRunOutInSteps)
     const auto alert = cluster.alert(Kind::TransactionNumbers);
     EXPECT_EQ(alert->level, Level::Problem);
     EXPECT_EQ(alert->what.toStdString(),
-              "The database app takes no more writes after another 100 million transactions.");
+              "Transaction ID wraparound: database app stops accepting writes in 100 million transactions.");
 
     cluster.facts["pg2"].live->aged.swap(aged);
     EXPECT_FALSE(cluster.alert(Kind::TransactionNumbers)) << "a replica has the leader's numbers, and cannot vacuum";
@@ -48,7 +48,7 @@ TEST(DataAlerts, AReplicaThatStandsStillByOrderIsNotCalledSlow)
     const auto alert = cluster.alert(Kind::ReplayPaused);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Warning);
-    EXPECT_EQ(alert->next.toStdString(), "On pg2: SELECT pg_wal_replay_resume().");
+    EXPECT_EQ(alert->next.toStdString(), "Run on pg2: SELECT pg_wal_replay_resume().");
     EXPECT_FALSE(cluster.alert(Kind::Lag));
 }
 

@@ -18,7 +18,7 @@ TEST(RoomAlerts, AServerThatLetsNobodyInIsNotHealthyThoughPatroniSaysThatItRuns)
     const auto silent = cluster.alert(Kind::NoConnections);
     ASSERT_TRUE(silent);
     EXPECT_EQ(silent->level, Level::Problem);
-    EXPECT_EQ(silent->what, "pg1 takes no new connections: timeout expired.");
+    EXPECT_EQ(silent->what, "pg1 is not accepting new connections: timeout expired.");
     EXPECT_FALSE(cluster.status().isHealthy());
 
     cluster.facts["pg1"].loginFault = LoginFault{Fault::Unseen, "psql: not found"};
@@ -45,8 +45,8 @@ TEST(RoomAlerts, ConnectionsAreCountedAgainstWhatClientsMayHave)
     const auto full = cluster.alert(Kind::NoConnections);
     ASSERT_TRUE(full);
     EXPECT_EQ(full->level, Level::Problem);
-    EXPECT_EQ(full->what, "pg1 takes no new connections: 197 of 200 are in use.");
-    EXPECT_FALSE(cluster.status().isHealthy()) << "the last three are for superusers";
+    EXPECT_EQ(full->what, "pg1 is not accepting new connections: 197 of 200 are in use.");
+    EXPECT_FALSE(cluster.status().isHealthy()) << "the last three connections are reserved for superusers";
 }
 
 TEST(RoomAlerts, ArchivingThatFailsTellsHowManyFilesWait)
@@ -79,9 +79,8 @@ TEST(RoomAlerts, ArchivingThatHangsDoesNotFailAndIsToldAllTheSame)
     const auto alert = cluster.alert(Kind::Archiving);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Problem);
-    EXPECT_EQ(alert->what,
-              "pg1: 64 WAL files (1.0 GiB) wait to be archived, the oldest for 4 min. At this pace its disk "
-              "is full in 40 min.");
+    EXPECT_EQ(alert->what, "pg1: 64 WAL files (1.0 GiB) are waiting to be archived, the oldest for 4 min. At this pace "
+                           "its disk is full in 40 min.");
     EXPECT_TRUE(alert->cause.contains("does not answer")) << alert->cause.toStdString();
 
     leader.live->archivedAt = now - 1;

@@ -122,7 +122,7 @@ TEST(ServerDrift, NamesTheMemberAndWhereTheValueComesFrom)
     EXPECT_EQ(drift[0].found, "1GB");
     EXPECT_TRUE(drift[0].cause.contains("postgresql.auto.conf"));
     EXPECT_TRUE(drift[0].isResetByDeploy);
-    EXPECT_FALSE(drift[1].adopt) << "the backup settings decide it";
+    EXPECT_FALSE(drift[1].adopt) << "it is controlled by the backup settings";
     EXPECT_FALSE(drift[2].adopt);
     EXPECT_FALSE(drift[2].isResetByDeploy);
     EXPECT_FALSE(drift[3].adopt);

@@ -63,7 +63,7 @@ TEST(ProjectFromMembers, NobodyThereIsSaidWithThePort)
     const auto made = projectFromMembers(HostFacts(), "192.0.2.12", deploy, 8008);
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Connect);
-    EXPECT_EQ(made.error().what, "No Patroni answers on port 8008 of 192.0.2.12.");
+    EXPECT_EQ(made.error().what, "Patroni is not responding on port 8008 of 192.0.2.12.");
 }
 
 TEST(ProjectFromMembers, AnEmptyOrStrangeListIsNoCluster)

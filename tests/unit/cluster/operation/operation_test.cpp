@@ -106,9 +106,9 @@ TEST(Forecast, OfAMemberThatNobodyTellsOfItSaysSo)
     for (const Operation &operation : {Operation(Restart{"pg2"}), Operation(Reinitialize{"pg2"})}) {
         const OperationForecast seen = forecast(operation, demo(), status);
         ASSERT_TRUE(seen.refused);
-        EXPECT_EQ(seen.refused->what, "Patroni on pg2 gives no answer, and no other member lists it");
+        EXPECT_EQ(seen.refused->what, "Patroni on pg2 is not responding, and no other member lists it");
     }
-    EXPECT_EQ(forecast(Restart{"pg9"}, demo(), status).refused->what, "pg9 is no member of the cluster");
+    EXPECT_EQ(forecast(Restart{"pg9"}, demo(), status).refused->what, "pg9 is not a member of the cluster");
 }
 
 TEST(Forecast, ACopyKeepsTheOldDataUnlessToldOtherwise)
@@ -180,7 +180,7 @@ TEST(Forecast, ACopyEstimatesSizeAndTime)
 {
     ClusterStatus status = healthy();
     const auto text = [&] { return forecast(Reinitialize{"pg2", true}, demo(), status).effects.at(1).toStdString(); };
-    EXPECT_EQ(text(), "How much there is to copy is not known.");
+    EXPECT_EQ(text(), "The amount of data to copy is unknown.");
     status.members[0].diskUsed = qint64{6000} << 20;
     EXPECT_EQ(text(), "There is at most 5.9 GiB to copy: that much is used on the disks of pg1's data. At 100 MiB a "
                       "second that takes about 60 s.");
@@ -258,7 +258,7 @@ TEST(Forecast, ALoweredSettingReachesTheLeaderFirst)
     status.members[1].replayBehind = 80;
     EXPECT_TRUE(forecast(Restart{"pg2", true}, demo(), status).effects.last().contains("replayed the start of pg1"));
     EXPECT_EQ(leftOpen(Restart{"pg2", true}, status),
-              "pg2 waits for another restart: max_connections (107 to 100), shared_buffers (16384 to 32768)");
+              "pg2 still has a pending restart: max_connections (107 to 100), shared_buffers (16384 to 32768)");
     EXPECT_EQ(leftOpen(Restart{"pg1", true}, status), "");
 }
 

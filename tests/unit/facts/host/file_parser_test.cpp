@@ -134,7 +134,7 @@ TEST_F(Files, a_host_that_was_too_slow_is_told_as_such)
     const QByteArray cut = record({"/a", "f", "644", "root", "root", "6", "", ""});
     const Result<> parsed = parse({"/a", "/b"}, cut, "howdah-no-answer no answer within 30 s\n");
     ASSERT_FALSE(parsed);
-    EXPECT_EQ(parsed.error().what, QStringLiteral("its files could not be read: no answer within 30 s"));
+    EXPECT_EQ(parsed.error().what, QStringLiteral("could not read files on the host: no answer within 30 s"));
     EXPECT_FALSE(parsed.error().hint.isEmpty());
 }
 

@@ -62,7 +62,7 @@ TEST(OtherServers, DebiansOwnIsARivalWhileItRunsOrStartsByItself)
     EXPECT_EQ(strangerOn(5432, runs), "PostgreSQL 17/main") << "its socket is enough";
     ASSERT_EQ(rivalsFor(5432, runs).size(), 1U);
     EXPECT_EQ(describe(rivalsFor(5432, runs).front()),
-              "PostgreSQL 17/main with the databases crm, shop in /var/lib/postgresql/17/main");
+              "PostgreSQL 17/main (databases crm, shop in /var/lib/postgresql/17/main)");
     EXPECT_EQ(rivalsFor(5432, with(cluster("5432", "auto", ""))).size(), 1U);
     EXPECT_EQ(strangerOn(5432, with(cluster("5432", "auto", ""))), QString());
     EXPECT_TRUE(rivalsFor(5432, with(cluster("5432", "manual", ""))).empty());

@@ -77,7 +77,7 @@ TEST(FirewallChecks, OneThatHasAllRulesSaysSo)
     ufw.own = neededOnPg2;
     const std::vector<PreflightItem> items = told(worldWith(ufw));
     ASSERT_EQ(items.size(), 1U);
-    EXPECT_EQ(items[0].text, "ufw lets in who must come in");
+    EXPECT_EQ(items[0].text, "ufw rules are up to date");
 }
 
 TEST(FirewallChecks, LeaveNamesTheMissingRules)
@@ -89,7 +89,7 @@ TEST(FirewallChecks, LeaveNamesTheMissingRules)
     const std::vector<PreflightItem> items = told(world);
     ASSERT_EQ(items.size(), 1U);
     EXPECT_EQ(items[0].verdict, Verdict::Warning);
-    EXPECT_TRUE(items[0].text.contains("security.firewall is leave")) << items[0].text.toStdString();
+    EXPECT_TRUE(items[0].text.contains("security.firewall is set to leave")) << items[0].text.toStdString();
     EXPECT_EQ(
         items[0].hint.toStdString(),
         "unless other rules let them in: ufw allow proto tcp from 10.1.0.13 to any port 5432 comment howdah_prod; "

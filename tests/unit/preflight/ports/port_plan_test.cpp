@@ -136,7 +136,7 @@ TEST(ParseProbes, MissingAndStrangeLines)
 TEST(ParseProbes, WithoutBash)
 {
     const std::vector<PortResult> results = parseProbes({probe}, {127, "", "bash: not found", false});
-    EXPECT_EQ(results.at(0).detail, QStringLiteral("the host has no bash"));
+    EXPECT_EQ(results.at(0).detail, QStringLiteral("bash is not installed on the host"));
 }
 
 TEST(ParseListener, ReadyComesLast)
@@ -164,9 +164,9 @@ TEST(DescribeReach, OneItemForEachPairAndOutcome)
     EXPECT_EQ(items[0].verdict, Verdict::Problem);
     EXPECT_EQ(items[0].host, QStringLiteral("pg1"));
     EXPECT_EQ(items[0].peer, QStringLiteral("pg2"));
-    EXPECT_EQ(items[0].text.toStdString(), "pg2 (10.1.0.12) gives no answer on ports 5432 (PostgreSQL), 8008 "
-                                           "(Patroni's REST API): packets are dropped on the way");
-    EXPECT_TRUE(items[0].hint.startsWith(QStringLiteral("allow TCP 5432, 8008 from 10.1.0.11 on pg2")))
+    EXPECT_EQ(items[0].text.toStdString(), "pg2 (10.1.0.12) is not responding on ports 5432 (PostgreSQL), 8008 "
+                                           "(Patroni's REST API): packets are being dropped");
+    EXPECT_TRUE(items[0].hint.startsWith(QStringLiteral("allow TCP port 5432, 8008 from 10.1.0.11 on pg2")))
         << items[0].hint.toStdString();
     EXPECT_EQ(items[1].verdict, Verdict::Ok);
 }

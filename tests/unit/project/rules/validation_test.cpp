@@ -59,7 +59,7 @@ TEST(ValidationTexts, EvenVotersAreExplained)
     Project project = saneProject();
     project.hosts[3].roles.insert(Role::Etcd);
     EXPECT_EQ(validate(project).front().text,
-              q("4 etcd members survive no more failures than 3 do, namely 1, and have one more host that can fail"));
+              q("4 etcd members tolerate the same number of failures (1) as 3 members, and add a host that can fail"));
 }
 
 TEST(ValidationTexts, StrictWithFewMembers)

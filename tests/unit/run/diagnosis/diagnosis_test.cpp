@@ -134,7 +134,7 @@ TEST(Diagnosis, ExplainsAFailureByTheEndOfItsOutput)
     EXPECT_EQ(error.what.toStdString(),
               "the full backup of demo to bucket b at s3.lab:443 failed: the repository cannot be reached: "
               "unable to connect to 's3.lab:443': timeout");
-    EXPECT_EQ(error.hint.toStdString(), "Check endpoint, port, firewall and proxy from this host.");
+    EXPECT_EQ(error.hint.toStdString(), "Check the endpoint, port, firewall and proxy from this host.");
     EXPECT_THAT(error.evidence.toStdString(), testing::HasSubstr("[049]"));
     EXPECT_THAT(error.evidence.toStdString(), testing::Not(testing::HasSubstr("INFO")));
 }

@@ -181,9 +181,8 @@ TEST_F(DetachedTest, ARepeatedRunAttachesToTheSameCommand)
     EXPECT_EQ(runWith(again, waiting(5)), 5);
     EXPECT_EQ(output, "waiting\ngone\n");
     EXPECT_EQ(starts(), 1);
-    EXPECT_EQ(
-        notes.last(),
-        QStringLiteral("howdah-wait.service runs the same command since Sat 2026-01-31 12:00:00 UTC; attached to it"));
+    EXPECT_EQ(notes.last(), QStringLiteral("attached to howdah-wait.service, which has been running the same command "
+                                           "since Sat 2026-01-31 12:00:00 UTC"));
 }
 
 TEST_F(DetachedTest, AnotherCommandInTheUnitIsLeftAlone)
@@ -196,8 +195,8 @@ TEST_F(DetachedTest, AnotherCommandInTheUnitIsLeftAlone)
     const Result<int> other = runWith(again, waiting(0, "other words"));
     ASSERT_FALSE(other);
     EXPECT_EQ(other.error().kind, ErrorKind::Blocked);
-    EXPECT_EQ(other.error().what, QStringLiteral("howdah-wait.service on pg1 has been running another command since "
-                                                 "Sat 2026-01-31 12:00:00 UTC; it was left alone"));
+    EXPECT_EQ(other.error().what, QStringLiteral("howdah-wait.service on pg1 has been running a different command "
+                                                 "since Sat 2026-01-31 12:00:00 UTC and was not interrupted"));
     EXPECT_EQ(linesOf("stopped"), 0);
     go();
     EXPECT_EQ(runWith(again, waiting()), 0);
@@ -260,7 +259,7 @@ TEST_F(DetachedTest, TheLimitIsHeldBySystemd)
 {
     const Result<int> result = runIt(shell("echo begun; sleep 100").within(std::chrono::seconds(1)));
     EXPECT_EQ(result.error().kind, ErrorKind::Timeout);
-    EXPECT_EQ(result.error().what, QStringLiteral("It was ended after its limit of 1 s"));
+    EXPECT_EQ(result.error().what, QStringLiteral("The command timed out after 1 s and was terminated"));
     EXPECT_EQ(output, "begun\n");
 }
 
@@ -273,7 +272,8 @@ TEST_F(DetachedTest, AUnitThatSomebodyStopsSaysSo)
         }
         return false;
     };
-    EXPECT_EQ(runIt(waiting()).error().what, QStringLiteral("howdah-wait.service on pg1 was stopped by somebody else"));
+    EXPECT_EQ(runIt(waiting()).error().what,
+              QStringLiteral("howdah-wait.service on pg1 was stopped by another user or process"));
 }
 
 TEST_F(DetachedTest, ARefusalOfSystemdIsShown)

@@ -365,7 +365,7 @@ TEST_F(ExecutorTest, RefusesWhatMustNotRun)
     EXPECT_EQ(run(blocked).error().kind, ErrorKind::Usage);
     EXPECT_EQ(run(planOf({step("pg1/a", {"pg1/b"}), step("pg1/b", {"pg1/a"})})).error().kind, ErrorKind::Usage);
     EXPECT_EQ(run(planOf({step("pg9/a")})).error().what,
-              QStringLiteral("There is no connection to pg9, which the plan needs."));
+              QStringLiteral("The plan requires a connection to pg9, but there is none."));
     EXPECT_TRUE(log.all().empty());
 }
 

@@ -102,16 +102,16 @@ TEST(Scheduler, RefusesARingAndNamesIt)
     ASSERT_FALSE(scheduler);
     EXPECT_EQ(scheduler.error().kind, ErrorKind::Usage);
     EXPECT_EQ(scheduler.error().what,
-              QStringLiteral("Steps of the plan wait for each other: pg1/b → pg1/d → pg1/c → pg1/b."));
+              QStringLiteral("The plan has a dependency cycle: pg1/b → pg1/d → pg1/c → pg1/b."));
 }
 
 TEST(Scheduler, RefusesUnknownNeedsAndDoubleIds)
 {
     EXPECT_EQ(Scheduler::of(planOf({step("pg1/a", {"pg1/x"})})).error().what,
-              QStringLiteral("Step pg1/a needs pg1/x, which is no step of the plan."));
+              QStringLiteral("Step pg1/a depends on pg1/x, which is not in the plan."));
     EXPECT_EQ(Scheduler::of(planOf({step("pg1/a"), step("pg1/a")})).error().kind, ErrorKind::Usage);
     EXPECT_EQ(Scheduler::of(planOf({step("pg1/a", {"pg1/a"})})).error().what,
-              QStringLiteral("Steps of the plan wait for each other: pg1/a → pg1/a."));
+              QStringLiteral("The plan has a dependency cycle: pg1/a → pg1/a."));
 }
 
 TEST(Scheduler, AQuorumIsMetBySoManyAndLostWhenTooFewAreLeft)
@@ -150,7 +150,7 @@ TEST(Scheduler, AQuorumMayBeMetWithoutTheStepThatWaitsForItsUser)
     EXPECT_TRUE(Scheduler::of(planOf({step("pg1/etcd"), user, step("pg2/etcd", {"pg1/patroni"})})));
     user.quorums[0].atLeast = 2;
     EXPECT_EQ(Scheduler::of(planOf({step("pg1/etcd"), user, step("pg2/etcd", {"pg1/patroni"})})).error().what,
-              QStringLiteral("Steps of the plan wait for each other: pg1/patroni → pg2/etcd → pg1/patroni."));
+              QStringLiteral("The plan has a dependency cycle: pg1/patroni → pg2/etcd → pg1/patroni."));
     user.quorums[0].atLeast = 3;
     EXPECT_EQ(Scheduler::of(planOf({step("pg1/etcd"), step("pg2/etcd"), user})).error().kind, ErrorKind::Usage);
 }

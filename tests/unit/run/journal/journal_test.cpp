@@ -142,13 +142,13 @@ TEST(EventJson, NamesTheMissingMember)
     const auto parsed = [](const QByteArray &text) { return eventFromJson(QJsonDocument::fromJson(text).object()); };
     EXPECT_EQ(
         parsed(R"({"event":"step-finished","host":"a","step":"b","time":"2026-01-31T12:00:00.127Z"})").error().what,
-        QStringLiteral("The event “step-finished” of the journal has no valid “ms”"));
+        QStringLiteral("Event “step-finished” in the run log has no valid “ms”"));
     EXPECT_EQ(
         parsed(
             R"({"event":"step-failed","host":"a","step":"b","ms":1,"error":{"kind":"odd","what":""},"time":"2026-01-31T12:00:00.127Z"})")
             .error()
             .what,
-        QStringLiteral("The event “step-failed” of the journal has no valid “error.kind”"));
+        QStringLiteral("Event “step-failed” in the run log has no valid “error.kind”"));
     EXPECT_FALSE(parsed("{}"));
 }
 

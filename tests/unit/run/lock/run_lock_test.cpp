@@ -242,7 +242,8 @@ TEST_F(RunLockTest, DetachedCommandsOfADeadRunAreTold)
     const Result<RunLock> lock = take(anna);
     ASSERT_TRUE(lock) << text(lock.error());
     ASSERT_EQ(notes.size(), 1);
-    EXPECT_EQ(notes.first(), QStringLiteral("pg1: howdah-apt.service of an earlier run still runs here"));
+    EXPECT_EQ(notes.first(),
+              QStringLiteral("pg1: howdah-apt.service from an earlier run is still running on this host"));
 }
 
 TEST_F(RunLockTest, AMarkIsLeftByNobodyWhoEnded)

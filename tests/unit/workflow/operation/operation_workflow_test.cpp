@@ -116,7 +116,8 @@ TEST_F(Operations, APointlessOperationIsNotSent)
 TEST_F(Operations, AFailoverIsRefusedIfALeaderWasElectedDuringTheReview)
 {
     show({{.leader = {}}});
-    EXPECT_THAT(errorOf(operate(Failover{"pg2"}, "demo", ClusterState())), HasSubstr("pg1 leads and is healthy"));
+    EXPECT_THAT(errorOf(operate(Failover{"pg2"}, "demo", ClusterState())),
+                HasSubstr("pg1 is the leader and is healthy"));
 }
 
 TEST_F(Operations, ALeaderThatWasElectedDuringTheReviewIsNotInterrupted)

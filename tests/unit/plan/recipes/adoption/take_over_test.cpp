@@ -450,7 +450,7 @@ TEST_F(MoveOfPatroni, leaves_no_member_behind_and_takes_no_name_or_port_of_the_o
     facts["pg2"].patroni = QJsonObject();
     EXPECT_THAT(first(planned().blocked), HasSubstr("set patroni.rest_port"));
     facts["pg2"].units["patroni_prod.service"].active = "active";
-    EXPECT_THAT(first(planned().blocked), HasSubstr("give the cluster another name"));
+    EXPECT_THAT(first(planned().blocked), HasSubstr("choose a different cluster name"));
 }
 
 TEST_F(MoveOfPatroni, is_what_a_deployment_to_a_watched_cluster_points_to)

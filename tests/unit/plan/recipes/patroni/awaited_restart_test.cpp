@@ -20,7 +20,7 @@ TEST(AwaitedRestart, IsNamedBeforehand)
     simulation.project.postgres.parameters["max_connections"] = "321";
     const std::vector<Note> notes = notesOf(simulation.plan());
     ASSERT_EQ(notes.size(), 1U);
-    EXPECT_EQ(notes.front().what.toStdString(), "sets what takes effect only with a restart: max_connections");
+    EXPECT_EQ(notes.front().what.toStdString(), "changes settings that require a restart: max_connections");
     EXPECT_THAT(notes.front().hint.toStdString(), HasSubstr("in Monitor, or howdahctl restart"));
 }
 

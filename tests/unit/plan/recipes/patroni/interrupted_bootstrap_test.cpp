@@ -53,7 +53,7 @@ TEST(InterruptedBootstrap, a_bootstrap_that_lost_its_power_is_finished)
     const Plan plan = simulation.plan();
     ASSERT_NE(plan.find("pg1/roles"), nullptr) << test::textOf(plan).toStdString();
     EXPECT_EQ(plan.steps.size(), 1U) << "it needs nobody, and replicas that are being copied wait for it";
-    EXPECT_EQ(summariesOf(plan, "pg1/roles").count("Create role replicator, which Patroni could not"), 1);
+    EXPECT_EQ(summariesOf(plan, "pg1/roles").count("Create role replicator, which Patroni failed to create"), 1);
     simulation.run();
     EXPECT_TRUE(simulation.plan().isEmpty());
 }

@@ -65,7 +65,7 @@ TEST(RunningCluster, TakesNoSecretsOfAnother)
         secret = Secret("new-" + secret.reveal());
     const Plan plan = simulation.plan();
     EXPECT_TRUE(std::any_of(plan.blocked.begin(), plan.blocked.end(), [](const Error &error) {
-        return error.what == "none of this project's secrets is one of the running cluster prod";
+        return error.what == "none of this project's secrets matches the running cluster prod";
     })) << test::textOf(plan).toStdString();
 }
 
@@ -85,7 +85,7 @@ TEST(RunningCluster, KeepsItsPort)
     Simulation simulation = converged(plainProject());
     list(simulation, {"pg1", "pg2", "pg3"}, 5432);
     simulation.project.postgres.port = 5433;
-    expectRefused(simulation, "PostgreSQL on pg1 listens on port 5432, and the project wants 5433");
+    expectRefused(simulation, "PostgreSQL on pg1 listens on port 5432, but the project specifies port 5433");
 }
 
 TEST(RunningCluster, ArchivesIntoNoRepositoryOfAnother)
@@ -112,7 +112,9 @@ TEST(RunningCluster, LeavesItsBackupsToWhoLostAllData)
         host.control.clear();
         host.patroni.reset();
     }
-    expectRefused(simulation, "no member has data of cluster prod, but the repository has its backups (seen from pg1)");
+    expectRefused(
+        simulation,
+        "no member has a data directory for cluster prod, but the repository has its backups (seen from pg1)");
 }
 
 TEST(RunningCluster, KeepsThePlacesOfItsVoters)

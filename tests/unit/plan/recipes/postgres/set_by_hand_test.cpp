@@ -44,7 +44,7 @@ TEST(SetByHand, ATagThatTheProjectLacksIsNamedBeforeItGoes)
     editOnHost(simulation, "pg3", "nofailover: false", "nofailover: true");
     const std::vector<Note> notes = notesOf(simulation.plan());
     ASSERT_EQ(notes.size(), 1U);
-    EXPECT_EQ(notes.front().what, "takes the tag nofailover (true) away from pg3");
+    EXPECT_EQ(notes.front().what, "removes the tag nofailover (true) from pg3");
     EXPECT_THAT(notes.front().hint.toStdString(), HasSubstr("tags: {nofailover: true}"));
 
     simulation.project.hosts[2].tags.noFailover = true;
@@ -117,7 +117,7 @@ TEST(Listen, AnotherAddressTakesARestartThatThePlanNames)
     const Plan plan = simulation.plan();
     const std::vector<Note> notes = notesOf(plan);
     ASSERT_EQ(notes.size(), 3U) << test::textOf(plan).toStdString();
-    EXPECT_EQ(notes.front().what, "lets PostgreSQL on pg1 listen at *:5432, from its next restart on");
+    EXPECT_EQ(notes.front().what, "makes PostgreSQL on pg1 listen on *:5432 after its next restart");
     EXPECT_THAT(notes.front().hint.toStdString(), HasSubstr("howdahctl restart --role any"));
     simulation.run();
     EXPECT_EQ(test::textOf(simulation.plan()).toStdString(), "nothing to do\n");
@@ -130,7 +130,7 @@ TEST(MemberTags, AnOldPatroniDoesNotKnowPriorities)
     simulation.project.hosts[1].tags.failoverPriority = 2;
     const std::vector<Note> notes = notesOf(simulation.plan());
     ASSERT_EQ(notes.size(), 1U);
-    EXPECT_EQ(notes.front().what, "sets failover_priority of pg2, which Patroni 3.0.2-1 does not know");
+    EXPECT_EQ(notes.front().what, "sets failover_priority on pg2, which Patroni 3.0.2-1 does not support");
 }
 
 TEST(MemberTags, WhoNeverLeadsMakesNoCluster)
