@@ -52,9 +52,10 @@ int main(int argc, char **argv)
     CLI::App app{"Deploy and operate a highly available PostgreSQL cluster on your own hosts.", "howdahctl"};
     app.set_version_flag("--version", std::string("howdahctl ") + HOWDAH_VERSION);
     app.require_subcommand(1);
-    app.footer("Exit codes: 0 success, 1 failed or not healthy, 2 usage error, invalid project file or not confirmed, "
-               "3 host unreachable or\ncredentials missing, 4 refused before any change, 5 result differs from the "
-               "plan, 6 changes pending (plan --check, update,\nrecover, restore, --dry-run), 130 interrupted.");
+    app.footer(
+        "Exit codes: 0 success, 1 failed or not healthy, 2 usage error, invalid project file or not confirmed,\n3 host "
+        "unreachable or credentials missing, 4 refused before any change, 5 result differs from the plan,\n6 changes "
+        "pending (plan --check, update, recover, restore, --dry-run), 130 interrupted.");
 
     Arguments arguments;
     CommonOptions common;
@@ -158,8 +159,8 @@ int main(int argc, char **argv)
     update->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     arguments.workflow(update, common);
     update->footer("Updates PostgreSQL, its extensions, Patroni, etcd, HAProxy and pgBackRest. The leader is updated "
-                   "last, after a switchover that\ninterrupts writes once for a few seconds. If the update stops for "
-                   "any reason, run the same command again to continue.");
+                   "last, after a\nswitchover that interrupts writes once for a few seconds. If the update stops for "
+                   "any reason, run the same\ncommand again to continue.");
     update->callback([&] { code = runUpdate(common, updateOptions); });
 
     CLI::App *status = app.add_subcommand("status", "Show cluster health, replication lag, backups and alerts");
@@ -205,8 +206,8 @@ int main(int argc, char **argv)
     arguments.common(audit, common);
     audit->add_option("--days", days, "Days of event history to include (default: 90)")->check(CLI::Range(1, 3660));
     audit->footer(
-        "The report covers members, versions, certificates, backups, restores, alerts, settings and the operations run "
-        "from this computer.\nExit codes: 0 complete report, 3 incomplete report because a host is unreachable.");
+        "The report covers members, versions, certificates, backups, restores, alerts, settings and the operations "
+        "run\nfrom this computer.\nExit codes: 0 complete report, 3 incomplete report because a host is unreachable.");
     audit->callback([&] { code = runReport(common, days); });
 
     CLI::App *recover = app.add_subcommand(
@@ -269,7 +270,7 @@ int main(int argc, char **argv)
     arguments.text(importing, "--secrets", importOptions.secretsFile,
                    "Write the imported passwords and keys to this file (JSON, mode 0600)", fileKind);
     importing->footer("Reads the files of the pg-patroni-backrest playbook, autobase (postgresql_cluster) and pigsty, "
-                      "and reports skipped settings.\ngroup_vars and host_vars next to the inventory are read "
+                      "and reports\nskipped settings.\ngroup_vars and host_vars next to the inventory are read "
                       "automatically. No host is contacted or changed.");
     importing->callback([&] {
         importOptions.files << inventory;

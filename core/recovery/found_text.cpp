@@ -55,7 +55,7 @@ QString servicesText(const MemberFound &member)
         return Words::tr("PostgreSQL is running, Patroni is stopped");
     if (!member.hasUnit)
         return Words::tr("stopped, with no systemd unit for this cluster");
-    return member.patroniEnabled ? Words::tr("off") : Words::tr("stopped and not enabled at boot");
+    return member.patroniEnabled ? Words::tr("stopped") : Words::tr("stopped and not enabled at boot");
 }
 
 } // namespace
@@ -74,7 +74,7 @@ QString describe(const VoterFound &voter)
     const QString runs = voter.healthy                           ? Words::tr("healthy")
                          : voter.runs                            ? Words::tr("running without quorum")
                          : voter.unit == QLatin1String("failed") ? Words::tr("failed")
-                                                                 : Words::tr("off");
+                                                                 : Words::tr("stopped");
     QString line =
         Words::tr("etcd on %1: %2, %3")
             .arg(voter.host, runs,

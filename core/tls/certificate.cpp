@@ -216,11 +216,15 @@ bool addCertificate(X509_CRL *list, const QByteArray &pem, ASN1_TIME *now)
            && X509_REVOKED_set_revocationDate(entry.get(), now) == 1 && addTo(list, std::move(entry));
 }
 
-tl::unexpected<Error> impossible(const QString &commonName)
+tl::unexpected<Error> libraryFailure(const QString &what)
 {
     ERR_clear_error();
-    return fail(ErrorKind::Io, TlsText::tr("could not create the certificate \"%1\"").arg(commonName),
-                TlsText::tr("the cryptographic library on this computer reported an error"));
+    return fail(ErrorKind::Io, what, TlsText::tr("the cryptographic library on this computer reported an error"));
+}
+
+tl::unexpected<Error> impossible(const QString &commonName)
+{
+    return libraryFailure(TlsText::tr("could not create the certificate \"%1\"").arg(commonName));
 }
 
 } // namespace
@@ -349,7 +353,7 @@ Result<QByteArray> revoke(const Identity &authority, const QByteArray &list, con
     done = done && X509_CRL_sort(made.get()) == 1 && X509_CRL_sign(made.get(), key.get(), digestFor(key.get())) > 0;
     const Bio bio(BIO_new(BIO_s_mem()));
     if (!done || PEM_write_bio_X509_CRL(bio.get(), made.get()) != 1)
-        return impossible(TlsText::tr("certificate revocation list"));
+        return libraryFailure(TlsText::tr("could not create the certificate revocation list"));
     return written(bio.get());
 }
 

@@ -16,10 +16,10 @@ const auto lookAlikes =
 
 QString nameOf(QChar blank)
 {
-    return blank == QChar(0x00A0) || blank == QChar(0x202F) ? ReaderText::tr("a non-breaking space")
-                                                            : ReaderText::tr("a Unicode space character (U+%1)")
-                                                                  .arg(blank.unicode(), 4, 16, QLatin1Char('0'))
-                                                                  .toUpper();
+    return blank == QChar(0x00A0) || blank == QChar(0x202F)
+               ? ReaderText::tr("a non-breaking space")
+               : ReaderText::tr("a Unicode space character (U+%1)")
+                     .arg(QStringLiteral("%1").arg(blank.unicode(), 4, 16, QLatin1Char('0')).toUpper());
 }
 
 YamlSlip lookAlikeAt(const QString &line, int number, qsizetype index)

@@ -157,7 +157,7 @@ TEST(ParseFacts, silence_of_a_firewall_is_not_one_without_rules)
         QStringLiteral("pg1"),
         scriptOutput({{"firewall-firewalld", "running\nhowdah-no-answer no answer within 20 s: firewall-cmd\n"}}));
     ASSERT_FALSE(silent);
-    EXPECT_EQ(silent.error().what, QStringLiteral("pg1: the firewall does not tell its rules"));
+    EXPECT_EQ(silent.error().what, QStringLiteral("pg1: could not read the firewall rules"));
 }
 
 TEST(ParseFacts, silence_about_a_unit_is_not_its_absence)
@@ -166,7 +166,7 @@ TEST(ParseFacts, silence_about_a_unit_is_not_its_absence)
     const auto silent =
         parseFacts(QStringLiteral("pg1"), scriptOutput({names, {"units", ""}, {"units-errors", "no answer\n"}}));
     ASSERT_FALSE(silent);
-    EXPECT_EQ(silent.error().what, QStringLiteral("pg1: systemctl does not tell what services there are"));
+    EXPECT_EQ(silent.error().what, QStringLiteral("pg1: could not list the services with systemctl"));
     EXPECT_EQ(silent.error().evidence, QStringLiteral("no answer"));
     const QByteArray another = "Names=ntp.service\nLoadState=not-found\n";
     EXPECT_FALSE(parseFacts(QStringLiteral("pg1"), scriptOutput({names, {"units", another}})));

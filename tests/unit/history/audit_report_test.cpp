@@ -40,7 +40,7 @@ TEST_F(Audit, TellsWhatTheHostsHaveAndWhichOneDiffers)
     evidence_.facts["pg2"].files["/ca.pem"] = FileFact();
     EXPECT_THAT(rows("Summary"), HasSubstr("State|healthy\nLeader|pg1"));
     EXPECT_THAT(rows("Versions"), HasSubstr("etcd|3.5.16|pg1, pg2\netcd|3.5.21|pg3"));
-    EXPECT_EQ(rows("Certificates"), "/ca.pem|2027-01-21 12:00:00|pg1\n/ca.pem|missing, or not readable|pg2\n");
+    EXPECT_EQ(rows("Certificates"), "/ca.pem|2027-01-21 12:00:00|pg1\n/ca.pem|missing or unreadable|pg2\n");
     EXPECT_THAT(rows("Backups"), HasSubstr("2026-11-22 02:00:00|20261122-020000F|full"));
 }
 
@@ -53,7 +53,7 @@ TEST_F(Audit, NeverTellsAsNoneWhatCouldNotBeRead)
     const QTemporaryDir folder;
     evidence_.journal = ClusterJournal(folder.path()).read(evidence_.since, &evidence_.journalLacks);
     EXPECT_THAT(rows("Summary"), HasSubstr("State|unknown\nLeader|unknown"));
-    EXPECT_THAT(html(), HasSubstr("The repository could not be read"));
+    EXPECT_THAT(html(), HasSubstr("Could not read the repository"));
     EXPECT_THAT(html(), Not(HasSubstr("none")));
 }
 
@@ -69,7 +69,7 @@ TEST_F(Audit, HasNoSecretAndNoMarkupOfAHost)
     evidence_.journal = {askedHere(cluster_.now, "Reload", "refused: password=hunter2")};
     EXPECT_THAT(html(), Not(HasSubstr("hunter2")));
     EXPECT_THAT(html(), HasSubstr("&lt;script&gt;%1"));
-    EXPECT_THAT(html(), HasSubstr("Not read on pg2, pg3."));
+    EXPECT_THAT(html(), HasSubstr("Could not be read on pg2, pg3."));
 }
 
 TEST_F(Audit, HasRestoresAndRunsAmongWhatWasDone)
@@ -83,9 +83,9 @@ TEST_F(Audit, HasRestoresAndRunsAmongWhatWasDone)
     evidence_.journal = {{JournalEntry::Kind::Asked, cluster_.now, {}, {}, "Make a copy", "done", "dba@desk", true}};
     addRuns(evidence_, folder.path());
     const std::string restore = "2026-11-22 12:00:00|dba@desk|Make a copy|done\n";
-    EXPECT_EQ(rows("Restores tried"), restore);
-    EXPECT_THAT(rows("Who did what"), HasSubstr("0 of 7 steps|its end is not in the journal\n" + restore));
-    EXPECT_THAT(html(), HasSubstr("tells of no run"));
+    EXPECT_EQ(rows("Restore attempts"), restore);
+    EXPECT_THAT(rows("Operations"), HasSubstr("0 of 7 steps|no result in the run log\n" + restore));
+    EXPECT_THAT(html(), HasSubstr("does not contain a run"));
 }
 
 } // namespace

@@ -43,7 +43,7 @@ TEST_F(ImportCommand, PasswordsGoToTheSecretsFileAlone)
 {
     const Ended ended = import({"--secrets", "shop.secrets"});
     ASSERT_EQ(ended.code, 0) << ended.said;
-    EXPECT_EQ(ended.out, "shop.howdah: 3 hosts of cluster shop\n");
+    EXPECT_EQ(ended.out, "shop.howdah: cluster shop with 3 hosts\n");
     EXPECT_EQ(ended.said.find("hunter2"), std::string::npos) << ended.said;
     EXPECT_FALSE(contentOf("shop.howdah").contains("hunter2"));
     EXPECT_EQ(QJsonDocument::fromJson(contentOf("shop.secrets")).object().value("postgres/superuser").toString(),
@@ -56,7 +56,7 @@ TEST_F(ImportCommand, WithoutAFileForThemTheyAreNamed)
 {
     const Ended ended = import({});
     ASSERT_EQ(ended.code, 0) << ended.said;
-    EXPECT_NE(ended.said.find("these were left out: postgres/superuser"), std::string::npos) << ended.said;
+    EXPECT_NE(ended.said.find("these were not imported: postgres/superuser"), std::string::npos) << ended.said;
     EXPECT_EQ(ended.said.find("hunter2"), std::string::npos) << ended.said;
 }
 

@@ -143,7 +143,7 @@ protected:
         qsizetype answered = 0;
         while (terminal.state() != QProcess::NotRunning && terminal.waitForReadyRead(60'000)) {
             shown += terminal.readAll();
-            const qsizetype asked = shown.count("Passphrase of ");
+            const qsizetype asked = shown.count("Passphrase for ");
             // Its line is complete: the echo is off by then.
             if (asked > answered && shown.endsWith(": ") && !typed.isEmpty()) {
                 answered = asked;
@@ -234,7 +234,7 @@ TEST_F(PlanCommand, says_that_sealed_secrets_need_a_terminal)
     sealSecrets();
     const Ended ended = plan({});
     EXPECT_NE(ended.code, planned);
-    EXPECT_TRUE(QString::fromStdString(ended.said).contains("sealed with a passphrase")) << ended.said;
+    EXPECT_TRUE(QString::fromStdString(ended.said).contains("is encrypted and requires a passphrase")) << ended.said;
 }
 
 TEST_F(PlanCommand, refuses_a_system_that_it_does_not_know)
@@ -251,7 +251,7 @@ TEST_F(PlanCommand, ends_with_the_host_that_does_not_answer)
     sshd.stop();
     const Ended ended = plan({});
     EXPECT_EQ(ended.code, unreachable) << ended.said;
-    EXPECT_TRUE(QString::fromStdString(ended.said).contains("hosts did not answer")) << ended.said;
+    EXPECT_TRUE(QString::fromStdString(ended.said).contains("hosts did not respond")) << ended.said;
 }
 
 } // namespace

@@ -159,7 +159,8 @@ TEST_F(PromisedOutput, OfADryRun)
     storeSecrets(R"({"patroni/rest": "fake-rest-password"})");
     const Ended ended = run({"reload", "pg1", "--yes", "--dry-run"});
     EXPECT_EQ(ended.code, 6) << ended.said;
-    for (const char *part : {"$ POST /reload", "| set -- ", "| <<< •••••", "wait until the cluster shows the result"})
+    for (const char *part :
+         {"$ POST /reload", "| set -- ", "| <<< •••••", "wait until the cluster status confirms the change"})
         EXPECT_TRUE(ended.out.contains(part)) << part << '\n' << ended.out.toStdString();
     EXPECT_EQ(ask(6, {"reload", "pg1", "--dry-run"})["steps"][0]["changes"][0]["wait_after"],
               "the cluster status confirms the change");

@@ -41,7 +41,7 @@ TEST(Tending, GoesOnWithWhatADeploymentRefuses)
         // Hosts that do not answer may have what a recovery needs.
         EXPECT_EQ(ended.code, command[0] == "recover" ? ctl::BlockedPlan : ctl::ConnectError) << ended.said;
         EXPECT_NE(ended.said.find("shop.howdah:9:12: unknown key \"postgres.prot\""), std::string::npos) << ended.said;
-        EXPECT_NE(ended.said.find("\"backup.retain_days\" must be a whole number"), std::string::npos) << ended.said;
+        EXPECT_NE(ended.said.find("\"backup.retain_days\" must be an integer"), std::string::npos) << ended.said;
     }
     for (const QStringList &command : std::vector<QStringList>{{"check", file}, {"plan", file}, {"deploy", file}}) {
         SCOPED_TRACE(command.join(' ').toStdString());
@@ -66,8 +66,7 @@ TEST(Tending, AFileThatIsTooLargeIsRefusedUnread)
     large.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
     const auto expectRefused = [&](const char *secrets) {
         const Ended ended = runHowdahctl(folder.path(), {"plan", file, "--no-input", "--secrets", secrets});
-        EXPECT_NE(ended.said.find("large cannot be read: it is larger than the limit"), std::string::npos)
-            << ended.said;
+        EXPECT_NE(ended.said.find("large: the file exceeds the size limit"), std::string::npos) << ended.said;
     };
     writeProject(folder, "");
     expectRefused("large");
@@ -92,7 +91,7 @@ TEST(Tending, AReportSaysWhoDidNotAnswer)
     const Ended ended = runHowdahctl(folder.path(), {"report", file, "--no-input"});
     EXPECT_EQ(ended.code, ctl::ConnectError) << ended.said;
     EXPECT_TRUE(ended.out.startsWith("<!DOCTYPE html>"));
-    EXPECT_TRUE(ended.out.contains("pg2 did not answer"));
+    EXPECT_TRUE(ended.out.contains("pg2 did not respond"));
 }
 
 } // namespace

@@ -27,7 +27,7 @@ TEST(ImportLimits, AHugeFileIsNotRead)
     ASSERT_TRUE(file.open(QIODevice::WriteOnly) && file.resize(qint64{6} * 1024 * 1024 * 1024)); // it takes no room
     const Result<ImportedProject> imported = importFiles({name});
     ASSERT_FALSE(imported.has_value());
-    EXPECT_TRUE(imported.error().what.contains(QStringLiteral("larger than the limit of %1 bytes").arg(yamlSizeLimit)))
+    EXPECT_TRUE(imported.error().what.contains(QStringLiteral("exceeds the size limit of %1 bytes").arg(yamlSizeLimit)))
         << imported.error().what.toStdString();
 }
 

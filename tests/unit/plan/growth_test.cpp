@@ -225,7 +225,7 @@ TEST(Growth, a_host_gives_up_its_vote_and_gets_it_back)
     Simulation simulation = converged(plainProject());
     Host &third = simulation.project.hosts[2];
     third.roles = {Role::Postgres};
-    EXPECT_TRUE(test::summariesOf(simulation.plan(), "pg3/etcd-stop").contains("no voter here"));
+    EXPECT_TRUE(test::summariesOf(simulation.plan(), "pg3/etcd-stop").contains("no etcd role in the project"));
     expectConverges(simulation);
     third.roles = {Role::Postgres, Role::Etcd};
     EXPECT_TRUE(test::textOf(simulation.plan()).contains("member.left-<time>")) << "etcd forgets nobody who left";
@@ -282,7 +282,7 @@ TEST(Growth, a_host_with_a_new_address_keeps_its_data_and_renews_its_vote)
         expectOrder(plan, stays + "/etcd-add-" + moved.name, moved.name + "/etcd");
         expectOrder(plan, moved.name + "/patroni", moved.name + "/address");
         EXPECT_EQ(plan.find(moved.name + "/address")->restarts(), QStringList{"PostgreSQL"});
-        EXPECT_FALSE(test::textOf(plan).contains("from its next restart on"));
+        EXPECT_FALSE(test::textOf(plan).contains("after its next restart"));
 
         facts.settings.reset(); // the simulation has no server that would tell its new ones
         expectConverges(simulation);
@@ -295,7 +295,7 @@ TEST(Growth, a_host_at_a_secondary_address_is_let_in_from_its_primary_one_too)
     simulation.facts["pg2"].firstOfSubnet.insert("10.1.0.12", "10.1.0.2");
     const QString plan = test::textOf(simulation.plan());
     EXPECT_TRUE(plan.contains("replication replicator 10.1.0.2/32")) << plan.toStdString();
-    EXPECT_FALSE(plan.contains("takes a line out"));
+    EXPECT_FALSE(plan.contains("removes a rule from"));
     expectConverges(simulation);
 }
 
@@ -316,7 +316,7 @@ TEST(Growth, a_majority_of_the_voters_keeps_its_addresses)
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 2U) << test::textOf(plan).toStdString();
     EXPECT_TRUE(plan.blocked.front().what.contains("reach pg2 at 10.1.0.12:2380"));
-    EXPECT_TRUE(plan.blocked.front().hint.contains("change one host and deploy"));
+    EXPECT_TRUE(plan.blocked.front().hint.contains("change and deploy one host at a time"));
 }
 
 TEST(Growth, a_single_voter_gets_its_new_address_by_way_of_three)
@@ -328,7 +328,7 @@ TEST(Growth, a_single_voter_gets_its_new_address_by_way_of_three)
     simulation.project.hosts[voter].address = "10.1.0.99";
     const Plan plan = simulation.plan();
     ASSERT_FALSE(plan.blocked.empty());
-    EXPECT_TRUE(plan.blocked.back().hint.contains("give three hosts the role etcd"));
+    EXPECT_TRUE(plan.blocked.back().hint.contains("assign the etcd role to three hosts"));
 
     simulation.project = project;
     add(simulation, planHost("etcd2", "10.1.0.32", {Role::Etcd}));
@@ -348,7 +348,7 @@ TEST(Growth, a_voter_whose_disk_is_not_mounted_has_not_lost_its_data)
         Secret(QByteArray("UUID=1 / ext4 defaults 0 1\nUUID=2 /var/lib/etcd xfs defaults 0 2\n"));
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 1U);
-    EXPECT_TRUE(plan.blocked.front().what.contains("/var/lib/etcd, where its data belong, is not mounted"));
+    EXPECT_TRUE(plan.blocked.front().what.contains("/var/lib/etcd, where its etcd data is stored, is not mounted"));
 }
 
 TEST(Growth, lost_data_come_back_before_patroni_starts)
@@ -366,7 +366,7 @@ TEST(Growth, lost_data_come_back_before_patroni_starts)
     simulation = Simulation(project);
     simulation.facts["pg2"].units["patroni_prod.service"].enabled = "enabled";
     ASSERT_EQ(simulation.plan().blocked.size(), 1U);
-    EXPECT_TRUE(simulation.plan().blocked.front().what.contains("Patroni runs on pg2, or starts with it"));
+    EXPECT_TRUE(simulation.plan().blocked.front().what.contains("Patroni is running or enabled on pg2"));
 }
 
 TEST(Growth, an_incomplete_restore_is_a_loss_that_requires_consent)

@@ -85,7 +85,7 @@ TEST(Blocked, facts_of_other_hosts_do_no_harm)
 
 TEST(Blocked, an_unsupported_system)
 {
-    const std::string hint = "supported are " + supportedSystems().toStdString();
+    const std::string hint = "supported systems: " + supportedSystems().toStdString();
     Simulation simulation(plainProject());
     for (const auto &[os, name] :
          {std::pair{OsFacts{"fedora", {}, "42", {}, "Fedora Linux 42 (Server Edition)", "x86_64"},
@@ -126,8 +126,8 @@ TEST(Blocked, a_foreign_data_directory)
     expectRefusal(simulation,
                   "/var/lib/postgresql/data_prod on pg2 already contains a PostgreSQL 17 cluster (system identifier "
                   "42, last checkpoint Sun Nov 22 23:18:46 2026) that Howdah did not create",
-                  "move it aside (mv /var/lib/postgresql/data_prod /var/lib/postgresql/data_prod.old), or choose "
-                  "another postgres.data_parent or cluster name");
+                  "move the directory aside (mv /var/lib/postgresql/data_prod /var/lib/postgresql/data_prod.old), or "
+                  "choose a different postgres.data_parent or cluster name");
 }
 
 TEST(Blocked, a_data_directory_that_holds_something_else)
@@ -136,7 +136,8 @@ TEST(Blocked, a_data_directory_that_holds_something_else)
     simulation.facts["pg2"].files.insert(dataDirectory, filledDirectory());
     expectRefusal(simulation,
                   "/var/lib/postgresql/data_prod on pg2 is not empty, but is not a complete PostgreSQL data directory",
-                  "look at it and move it aside: mv /var/lib/postgresql/data_prod /var/lib/postgresql/data_prod.old");
+                  "inspect the directory, then move it aside: mv /var/lib/postgresql/data_prod "
+                  "/var/lib/postgresql/data_prod.old");
 }
 
 TEST(Blocked, not_by_a_replica_that_is_being_made)
@@ -181,7 +182,7 @@ TEST(Blocked, a_server_of_debians_with_data)
     main.databases = "crm, shop";
     expectRefusal(
         simulation,
-        "PostgreSQL 17/main with the databases crm, shop in /var/lib/postgresql/17/main is running on port 5432 of pg1 "
+        "PostgreSQL 17/main (databases crm, shop in /var/lib/postgresql/17/main) is running on port 5432 of pg1 "
         "and starts at boot",
         "if that server is no longer needed, allow the deployment to stop and disable it (its data is kept): postgres: "
         "{stop_other_servers: [{host: pg1, cluster: 17/main}]}; or set postgres.port to a different port");
@@ -257,13 +258,13 @@ TEST(Blocked, etcd_remembers_a_cluster_that_no_member_has)
         simulation.facts[member].files[dataDirectory] = FileFact();
     }
     EXPECT_EQ(onlyRefusal(simulation).what,
-              QStringLiteral("cluster prod runs on pg1, and its data are not in ") + dataDirectory);
+              QStringLiteral("cluster prod is running on pg1, but its data directory is not ") + dataDirectory);
     for (const char *member : {"pg1", "pg2", "pg3"})
         simulation.facts[member].patroni.reset();
     const Error error = onlyRefusal(simulation);
-    EXPECT_EQ(error.what.toStdString(), "no member has a data directory for cluster prod, but etcd remembers it "
-                                        "(system identifier 7711140114283767723, seen from pg1)");
-    EXPECT_THAT(error.hint.toStdString(), testing::HasSubstr("bring the data back to /var/lib/postgresql/data_prod"));
+    EXPECT_EQ(error.what.toStdString(), "no member has a data directory for cluster prod, but the cluster is still "
+                                        "registered in etcd (system identifier 7711140114283767723, reported by pg1)");
+    EXPECT_THAT(error.hint.toStdString(), testing::HasSubstr("put it back in /var/lib/postgresql/data_prod"));
     EXPECT_THAT(error.hint.toStdString(), testing::HasSubstr("pc remove prod on pg1"));
 
     // While the first bootstrap runs, the key is there and empty.
@@ -316,7 +317,7 @@ TEST(Blocked, what_an_earlier_etcd_left)
     simulation.facts["pg2"].files["/var/lib/etcd/prod.etcd"] = filledDirectory();
     expectRefusal(
         simulation, "/var/lib/etcd/prod.etcd on pg2 contains etcd data that Howdah did not create",
-        "if no cluster needs it any more, move it aside: mv /var/lib/etcd/prod.etcd /var/lib/etcd/prod.etcd.old");
+        "if no cluster needs the data, move it aside: mv /var/lib/etcd/prod.etcd /var/lib/etcd/prod.etcd.old");
 }
 
 TEST(Blocked, not_by_the_data_of_our_own_etcd_that_stands_still)

@@ -129,7 +129,7 @@ TEST(PlanTls, a_cluster_that_runs_without_it_is_left_so)
     Simulation simulation(withoutTls());
     simulation.run();
     simulation.project.security.tls = true;
-    expectRefusals(simulation, "runs without TLS", "security: {tls: false}");
+    expectRefusals(simulation, "does not use TLS", "security: {tls: false}");
 }
 
 TEST(PlanTls, a_cluster_that_has_it_keeps_it)
@@ -137,7 +137,7 @@ TEST(PlanTls, a_cluster_that_has_it_keeps_it)
     Simulation simulation(plainProject());
     simulation.run();
     simulation.project.security.tls = false;
-    expectRefusals(simulation, "runs with TLS", "tls: false");
+    expectRefusals(simulation, "uses TLS", "tls: false");
 }
 
 TEST(PlanTls, a_stopped_etcd_with_data_is_not_switched_either)
@@ -150,7 +150,7 @@ TEST(PlanTls, a_stopped_etcd_with_data_is_not_switched_either)
             host.files["/var/lib/etcd/prod.etcd"].empty = false;
     }
     simulation.project.security.tls = true;
-    expectRefusals(simulation, "runs without TLS", "security: {tls: false}");
+    expectRefusals(simulation, "does not use TLS", "security: {tls: false}");
 }
 
 TEST(PlanTls, settings_that_nothing_ran_with_are_replaced)
@@ -170,7 +170,7 @@ TEST(PlanTls, another_authority_is_refused)
     Simulation simulation(plainProject());
     simulation.run();
     simulation.inputs.secrets.insert(QLatin1String(secret_name::authority), Secret(QByteArray("another\n")));
-    expectRefusals(simulation, "trusts another CA", "tls/ca-key");
+    expectRefusals(simulation, "trusts a different CA", "tls/ca-key");
 }
 
 TEST(PlanTls, without_it_nothing_of_it_lands_on_a_host)

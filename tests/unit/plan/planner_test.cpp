@@ -33,8 +33,8 @@ TEST(Planner, one_changed_setting_touches_what_it_must)
         EXPECT_TRUE(step.losses().empty());
     }
     EXPECT_EQ(summariesOf(plan, "pg1/patroni"),
-              "Note that patroni_prod.service has yet to read its settings; Change /etc/patroni_prod.yml; "
-              "patroni_prod.service: reload; Note that patroni_prod.service has read its settings");
+              "Mark the configuration of patroni_prod.service as not yet loaded; Change /etc/patroni_prod.yml; "
+              "patroni_prod.service: reload; Mark the configuration of patroni_prod.service as loaded");
 }
 
 TEST(Planner, each_of_several_disks_has_its_line_in_fstab)
@@ -301,7 +301,7 @@ TEST(Planner, what_a_service_has_yet_to_read_it_is_told_by_the_next_run)
     EXPECT_EQ(commandsOf("lb1/haproxy"), "systemctl reload haproxy.service\nrm -f /run/howdah/unread/haproxy.service");
     EXPECT_EQ(commandsOf("pg2/patroni"),
               "systemctl reload patroni_prod.service\n"
-              "systemctl reload patroni_prod.service, until its REST API shows the certificate of the file\n"
+              "systemctl reload patroni_prod.service, until the REST API presents the installed certificate\n"
               "rm -f /run/howdah/unread/patroni_prod.service");
     EXPECT_EQ(commandsOf("pg3/etcd"), "systemctl restart etcd.service\nrm -f /run/howdah/unread/etcd.service");
     simulation.run();
@@ -319,7 +319,7 @@ TEST(Planner, an_upgrade_leaves_etcd_its_quorum)
     simulation.facts["pg3"].etcdHealth.reset();
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 1U);
-    EXPECT_TRUE(plan.blocked.front().what.startsWith("etcd does not serve on pg3"));
+    EXPECT_TRUE(plan.blocked.front().what.startsWith("etcd is down on pg3"));
 }
 
 TEST(Planner, voters_that_run_are_restarted_one_after_the_other)

@@ -92,7 +92,7 @@ TEST(Rotation, MarksAPasswordOfAnEarlierReleaseAsItsOwn)
     }
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.steps.size(), 1U);
-    EXPECT_THAT(plan.steps.front().changes.front().summary.toStdString(), HasSubstr("it stays the same"));
+    EXPECT_THAT(plan.steps.front().changes.front().summary.toStdString(), HasSubstr("the password does not change"));
     simulation.run();
     EXPECT_TRUE(simulation.plan().isEmpty());
     change(simulation, owner);
@@ -118,7 +118,7 @@ TEST(Rotation, RefusesWhatPatroniCannotSet)
         change(simulation, secret_name::rewind, "geh\u00fctet");
         const Plan plan = simulation.plan();
         ASSERT_EQ(plan.blocked.size(), 1U);
-        EXPECT_THAT(plan.blocked.front().what.toStdString(), HasSubstr("the password of the role rewinder"));
+        EXPECT_THAT(plan.blocked.front().what.toStdString(), HasSubstr("the password of role rewinder"));
         EXPECT_THAT(plan.blocked.front().hint.toStdString(), HasSubstr("postgres/rewind"));
     }
 }

@@ -200,7 +200,7 @@ void Simulation::runScript(const Step &step, const Command &command)
     } else if (shown.startsWith(QLatin1String("etcdctl member ")) || shown.startsWith(QLatin1String("start etcd once"))
                || shown.contains(QLatin1String("/member "))) {
         changeVoters(step, shown, args);
-    } else if (shown.contains(QLatin1String("howdah-kept")) || shown.startsWith(QLatin1String("end the watch"))) {
+    } else if (shown.contains(QLatin1String("howdah-kept")) || shown.startsWith(QLatin1String("stop watching"))) {
         EXPECT_FALSE(host.control.isEmpty()) << "without data, nothing names a library";
     } else if (shown.startsWith(QLatin1String("pg_ctlcluster"))) {
         host.packagedClusters.front().runs = false;

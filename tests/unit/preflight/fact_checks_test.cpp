@@ -81,7 +81,7 @@ const std::vector<Case> cases = {
          server.passwords.insert(QStringLiteral("app"), Secret(QByteArray("a hash of another")));
          of(w, "pg1").postgres = server;
      },
-     "", "password", warning, "the role app has another password"},
+     "", "password", warning, "the password of role app does not match"},
     {"NoAnswer",
      [](World &w) {
          w.facts.remove(QStringLiteral("pg2"));
@@ -110,11 +110,12 @@ const std::vector<Case> cases = {
              of(w, "pg2").candidates.insert(p, QStringLiteral("1"));
      },
      "", "plan", problem, "pg1 would run PostgreSQL 17 and pg2 PostgreSQL 15"},
-    {"LittleMemory", [](World &w) { of(w, "pg1").memory = gibi / 4; }, "pg1", "memory", problem, "too little"},
-    {"LittleMemoryForABalancer", [](World &w) { of(w, "lb1").memory = gibi / 4; }, "lb1", "memory", warning, "little"},
-    {"UnknownMemory", [](World &w) { of(w, "pg1").memory = 0; }, "pg1", "memory", unknown, "does not say"},
+    {"LittleMemory", [](World &w) { of(w, "pg1").memory = gibi / 4; }, "pg1", "memory", problem, "not enough memory"},
+    {"LittleMemoryForABalancer", [](World &w) { of(w, "lb1").memory = gibi / 4; }, "lb1", "memory", warning,
+     "low memory"},
+    {"UnknownMemory", [](World &w) { of(w, "pg1").memory = 0; }, "pg1", "memory", unknown, "could not determine"},
     {"RebootWaits", [](World &w) { of(w, "pg1").rebootRequired = true; }, "pg1", "reboot", warning,
-     "waits for a reboot"},
+     "a reboot has been pending"},
     {"AptIsBusy",
      [](World &w) {
          of(w, "pg1").packageManagerBusy = true;
@@ -122,7 +123,7 @@ const std::vector<Case> cases = {
      },
      "pg1", "package-manager", warning, "unattended-upgr (process 812)"},
     {"NoPackageManager", [](World &w) { of(w, "lb1").packageManager.clear(); }, "lb1", "plan", problem,
-     "no package manager"},
+     "no supported package manager"},
 
     {"ClockALittleOff", [](World &w) { of(w, "pg2").clockSkew = 2100; }, "pg2", "clock", warning, "2.1 s ahead of"},
     {"ClockFarOff", [](World &w) { of(w, "pg2").clockSkew = -3600 * 1000; }, "pg2", "clock", problem,
@@ -132,7 +133,7 @@ const std::vector<Case> cases = {
          w.project.os.timeSync = false;
          of(w, "pg2").timeService.clear();
      },
-     "pg2", "time-service", warning, "nothing keeps the clock"},
+     "pg2", "time-service", warning, "no time synchronization service"},
     {"TimeServiceAlone", [](World &w) { of(w, "pg2").timeSynchronized = false; }, "pg2", "time-service", warning,
      "has not synchronized"},
 
@@ -151,7 +152,7 @@ const std::vector<Case> cases = {
     {"EtcdBehindNat", [](World &w) { of(w, "pg3").addresses = QStringList{QStringLiteral("192.168.0.3")}; }, "pg3",
      "address", problem, "etcd cannot listen"},
     {"BalancerBehindNat", [](World &w) { of(w, "lb1").addresses = QStringList{QStringLiteral("192.168.0.3")}; }, "lb1",
-     "address", warning, "none of its addresses"},
+     "address", warning, "not one of this host's addresses"},
 
     {"ForeignPostgres", [](World &w) { listens(w, "pg1", "127.0.0.1", 5432, "postgres"); }, "pg1", "plan", problem,
      "5432"},
@@ -159,12 +160,11 @@ const std::vector<Case> cases = {
      [](World &w) {
          of(w, "pg1").packagedClusters = {{"17/main", 5432, "/var/lib/postgresql/17/main", "auto", false, false, {}}};
      },
-     "pg1", "other-servers", warning,
-     "17/main without any data of its own in /var/lib/postgresql/17/main starts with the host"},
+     "pg1", "other-servers", warning, "17/main (no user data in /var/lib/postgresql/17/main) starts at boot"},
     {"PortTaken", [](World &w) { listens(w, "pg1", "10.1.0.11", 8008, "java"); }, "pg1", "ports", problem,
      "8008 (Patroni's REST API) is taken by java"},
     {"PortTakenByNobodyKnown", [](World &w) { listens(w, "lb1", "::", 5000, ""); }, "lb1", "ports", problem,
-     "taken by another process"},
+     "in use by another process"},
     {"ForeignEtcdThatIsNoUnit", [](World &w) { listens(w, "pg1", "*", 2379, "etcd"); }, "pg1", "ports", problem,
      "taken by etcd"},
     {"OurFilesAndAForeignProcess",
@@ -184,8 +184,8 @@ const std::vector<Case> cases = {
      "pg1", "disk", problem, "free on /var"},
     {"ReadOnlyRoot", [](World &w) { of(w, "pg1").mounts[0].options = QStringLiteral("ro,relatime"); }, "pg1", "disk",
      problem, "read-only"},
-    {"SizeNotTold", [](World &w) { of(w, "pg1").mounts[0].size = 0; }, "pg1", "disk", unknown, "does not say"},
-    {"NoMountsTold", [](World &w) { of(w, "pg1").mounts.clear(); }, "pg1", "disk", unknown, "does not tell"},
+    {"SizeNotTold", [](World &w) { of(w, "pg1").mounts[0].size = 0; }, "pg1", "disk", unknown, "could not determine"},
+    {"NoMountsTold", [](World &w) { of(w, "pg1").mounts.clear(); }, "pg1", "disk", unknown, "could not list"},
     {"FullDataDisk",
      [](World &w) {
          w.project.postgres.dataParent = QStringLiteral("/data1");
@@ -210,7 +210,7 @@ const std::vector<Case> cases = {
          w.project.packages.source = PackageSource::Pgdg;
          of(w, "pg1").candidates.remove(QStringLiteral("patroni"));
      },
-     "pg1", "packages", unknown, "added its package source: patroni"},
+     "pg1", "packages", unknown, "adds the package source: patroni"},
     {"SourceIsThereAndLacksIt",
      [](World &w) {
          w.project.packages.source = PackageSource::Pgdg;
@@ -224,11 +224,11 @@ const std::vector<Case> cases = {
          of(w, "pg1").control.insert(QStringLiteral("/var/lib/postgresql/data_prod"),
                                      {QStringLiteral("7"), {}, 17, {}, {}, {}});
      },
-     "pg1", "plan", problem, "already holds a PostgreSQL 17 cluster"},
+     "pg1", "plan", problem, "already contains a PostgreSQL 17 cluster"},
     {"InstanceStorage", [](World &w) { formatsNvme(w, "nvme-1", "Amazon EC2 NVMe Instance Storage"); }, "pg1", "disk",
      Verdict::Warning, "instance storage"},
     {"KernelNameOfAnNvme", [](World &w) { formatsNvme(w, "/dev/nvme1n1", "Amazon Elastic Block Store"); }, "pg1",
-     "disk", Verdict::Warning, "can change at a reboot"},
+     "disk", Verdict::Warning, "can change after a reboot"},
     {"NoSuchDevice",
      [](World &w) {
          w.project.disks = {DiskMode::FormatAndMount, Filesystem::Ext4, {QStringLiteral("/data1")}, {}};
@@ -262,7 +262,7 @@ const std::vector<Case> cases = {
          for (const char *h : {"pg2", "pg3"})
              of(w, h).mounts.back().type = QStringLiteral("nfs4");
      },
-     "pg1", "backup-path", warning, "not seen by the other members"},
+     "pg1", "backup-path", warning, "other members cannot read backups taken here"},
     {"RepositoryReadOnly",
      [](World &w) {
          repositoryOn(w, "nfs4", "rw");

@@ -91,8 +91,9 @@ TEST(ProbeMirrors, ReachedAndNot)
     const std::vector<PreflightItem> items = world.probe();
     ASSERT_EQ(items.size(), 2U);
     EXPECT_EQ(items[0].verdict, Verdict::Problem);
-    EXPECT_EQ(items[0].text,
-              QStringLiteral("cannot download packages from repo.example.com: repo.example.com:8443 gives no answer"));
+    EXPECT_EQ(
+        items[0].text,
+        QStringLiteral("cannot download packages from repo.example.com: repo.example.com:8443 is not responding"));
     EXPECT_EQ(items[1].verdict, Verdict::Ok);
 }
 

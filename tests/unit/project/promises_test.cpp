@@ -76,7 +76,7 @@ void askReader(const QStringList &path, QStringList &known)
     };
     const QString here = path.join('.');
     const auto goInto = [&](const QString &complaint, const QStringList &at) {
-        static const QRegularExpression keys(QStringLiteral("Known here: (.*)\\.$"));
+        static const QRegularExpression keys(QStringLiteral("Valid keys here: (.*)\\.$"));
         const QRegularExpressionMatch found = keys.match(complaint);
         if (!complaint.contains("unknown key") || !found.hasMatch())
             return false;

@@ -62,7 +62,9 @@ TEST(ColdStart, WhatANewerTimelineLeftBehindIsTold)
     found.member(2).switches = {{3, 0x3FFF000}};
     const RecoveryPicture picture = found.picture();
     EXPECT_EQ(picture.newest, "pg2");
-    EXPECT_THAT(effectsOf(picture), HasSubstr("pg1 wrote on to 0/5000148 on timeline 3, which pg2 left at 0/3FFF000"));
+    EXPECT_THAT(
+        effectsOf(picture),
+        HasSubstr("pg1 has diverged: it wrote up to 0/5000148 on timeline 3, but pg2 left that timeline at 0/3FFF000"));
     ASSERT_EQ(picture.forecast.peril.losses.size(), 2U) << "rows of pg1 and pg3 are lost: that is to be typed";
     EXPECT_EQ(picture.forecast.peril.losses.front().what, "changes written only on pg1, on timeline 3 after 0/3FFF000");
     EXPECT_THAT(picture.forecast.peril.losses.front().facts.join('\n').toStdString(), HasSubstr("copy /data1"));
@@ -78,7 +80,8 @@ TEST(ColdStart, OfWhomNoHistoryTellsMayHaveGoneAnotherWay)
     found.member(2).switches = {{4, 0x5800000}};
     const RecoveryPicture picture = found.picture();
     EXPECT_EQ(picture.newest, "pg2");
-    EXPECT_THAT(effectsOf(picture), HasSubstr("pg1 is on timeline 3, and no history says that pg2 came by it"));
+    EXPECT_THAT(effectsOf(picture),
+                HasSubstr("pg1 is on timeline 3, which is not in the known timeline history of pg2"));
     EXPECT_EQ(picture.forecast.peril.losses.size(), 2U) << "pg1 and pg3";
 }
 
@@ -92,7 +95,7 @@ TEST(ColdStart, AMemberThatDoesNotAnswerMayBeNewer)
     EXPECT_EQ(picture.newest, "pg2");
     EXPECT_EQ(picture.summary,
               "The cluster has no leader; pg2 has the newest data that could be read and is started first.");
-    EXPECT_THAT(effectsOf(picture), HasSubstr("pg1 is unknown and may be newer than pg2"));
+    EXPECT_THAT(effectsOf(picture), HasSubstr("pg1 is unknown, and it may have newer data than pg2"));
     EXPECT_EQ(picture.forecast.peril.name, "demo");
     EXPECT_FALSE(picture.forecast.peril.isNone());
     EXPECT_EQ(picture.forecast.danger, 3);
@@ -107,7 +110,7 @@ TEST(ColdStart, AMemberWhoseLogCouldNotBeReadMayBeNewer)
     found.member(1).isExact = false;
     const RecoveryPicture picture = found.picture();
     EXPECT_EQ(picture.newest, "pg2");
-    EXPECT_THAT(effectsOf(picture), HasSubstr("The write-ahead log of pg1 could not be read to its end"));
+    EXPECT_THAT(effectsOf(picture), HasSubstr("The WAL on pg1 could not be read to the end"));
     EXPECT_EQ(picture.forecast.peril.name, "demo") << "to be typed";
     found.member(1).position = WalPosition{3, 0x6000000};
     EXPECT_TRUE(found.picture().forecast.peril.isNone()) << "it goes first in any case";
@@ -135,7 +138,10 @@ TEST(ColdStart, AnotherClustersDataAreNamedAndNeverStarted)
     EXPECT_EQ(picture.strangers, QStringList{"pg3"});
     EXPECT_EQ(picture.newest, "pg1");
     EXPECT_FALSE(stepsOf(picture).join(' ').contains("patroni pg3"));
-    EXPECT_THAT(effectsOf(picture), HasSubstr("pg3 holds another cluster's data (system identifier 9999, not 7711)"));
+    EXPECT_THAT(
+        effectsOf(picture),
+        HasSubstr(
+            "pg3 is not started, because its data belongs to another cluster (system identifier 9999, expected 7711)"));
 }
 
 TEST(ColdStart, WhatEtcdSaysOfTheIdentifierOutweighsTheMajority)
@@ -228,7 +234,7 @@ TEST(ColdStart, WhoWasNotOnTheLastTimelineDoesNotTakeOverByItself)
     found.look.keys->timeline = 4;
     const RecoveryPicture picture = found.picture();
     ASSERT_TRUE(picture.forecast.refused);
-    EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("Bring back pg2"));
+    EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("Bring pg2 back online"));
 }
 
 // Debian's own server starts with the host, and was first.
@@ -299,7 +305,7 @@ TEST(ColdStart, BesideALeaderItIsToldWhoseRowsAreRewound)
     found.member(2).switches = {{3, 0x4000000}};
     found.member(3).position = WalPosition{4, 0x5000000};
     found.member(1).patroniRuns = false;
-    EXPECT_THAT(effectsOf(found.picture()), HasSubstr("pg1 wrote on to 0/5000148 on timeline 3"));
+    EXPECT_THAT(effectsOf(found.picture()), HasSubstr("pg1 has diverged: it wrote up to 0/5000148 on timeline 3"));
     EXPECT_EQ(found.picture().forecast.peril.losses.size(), 1U);
     found.member(1).patroniRuns = true;
     EXPECT_TRUE(found.picture().forecast.peril.isNone()) << "it is rewound without us";

@@ -36,9 +36,9 @@ TEST_F(CutRestore, RenamedDataGetTheirNameBackAndTheNewestLeads)
     EXPECT_EQ(picture.steps.front().directory, "/data1/data_demo");
     EXPECT_EQ(picture.steps.front().renamedTo, Found::renamed());
     EXPECT_TRUE(picture.forecast.peril.isNone());
-    EXPECT_THAT(effects(), HasSubstr("goes on as it was"));
+    EXPECT_THAT(effects(), HasSubstr("continues with its previous data"));
     EXPECT_THAT(picture.found.join('\n').toStdString(),
-                HasSubstr("renamed its data to " + Found::renamed().toStdString()));
+                HasSubstr("data directory renamed to " + Found::renamed().toStdString()));
 }
 
 TEST_F(CutRestore, EvenWhenNobodyHasDataUnderTheirName)
@@ -58,8 +58,8 @@ TEST_F(CutRestore, ACopyInTheirPlaceIsOpenedAtItsMoment)
                                              "await-leader pg3", "back-up pg3", "start-patroni pg1",
                                              "start-patroni pg2", "await-member pg1", "await-member pg2"}));
     EXPECT_EQ(picture.steps.front().directory, "/data1/data_demo");
-    EXPECT_THAT(effects(), HasSubstr("as of the moment of that restore"));
-    EXPECT_THAT(picture.summary.toStdString(), HasSubstr("pg3 has restored data and goes first"));
+    EXPECT_THAT(effects(), HasSubstr("from the recovery target of that restore"));
+    EXPECT_THAT(picture.summary.toStdString(), HasSubstr("pg3 has the restored data directory and is started first"));
 }
 
 TEST_F(CutRestore, ACopyThatWasOpenedLeads)
@@ -79,7 +79,7 @@ TEST_F(CutRestore, NothingGoesBackWhileSomebodyMayHaveTheCopy)
     const MemberFound third = found_.member(3);
     found_.member(3).data = DataFound::Absent;
     ASSERT_TRUE(found_.picture().forecast.refused);
-    EXPECT_THAT(found_.picture().summary.toStdString(), HasSubstr("may lead on pg3"));
+    EXPECT_THAT(found_.picture().summary.toStdString(), HasSubstr("may be in use on pg3"));
     EXPECT_TRUE(found_.picture().steps.empty());
     found_.member(3) = third;
     found_.lose(3);

@@ -27,9 +27,9 @@ TEST(EtcdPicture, OneOfThreeVotersSurvives)
                                              "start-patroni pg1", "await-leader pg1"}));
     EXPECT_EQ(picture.forecast.peril.name, "demo");
     EXPECT_FALSE(picture.forecast.peril.isNone());
-    EXPECT_THAT(meaningOf(picture), HasSubstr("The keys that pg1 has are kept"));
-    EXPECT_THAT(meaningOf(picture), HasSubstr("If pg2, pg3 can be switched on again, do that instead"));
-    EXPECT_THAT(meaningOf(picture), HasSubstr("must not come back with its old etcd unattended"));
+    EXPECT_THAT(meaningOf(picture), HasSubstr("The etcd keys on pg1 are kept"));
+    EXPECT_THAT(meaningOf(picture), HasSubstr("If you can bring pg2, pg3 back online, do that instead"));
+    EXPECT_THAT(meaningOf(picture), HasSubstr("start unattended with the old etcd data"));
 }
 
 TEST(EtcdPicture, OneOfThreeVotersHasItsDataAndAllHostsAnswer)
@@ -45,7 +45,7 @@ TEST(EtcdPicture, OneOfThreeVotersHasItsDataAndAllHostsAnswer)
                                              "force-etcd pg1", "await-quorum", "start-patroni pg1", "await-leader pg1",
                                              "rejoin-etcd pg2", "rejoin-etcd pg3", "start-patroni pg2",
                                              "start-patroni pg3", "await-member pg2", "await-member pg3"}));
-    EXPECT_THAT(meaningOf(picture), Not(HasSubstr("switched on")));
+    EXPECT_THAT(meaningOf(picture), Not(HasSubstr("back online")));
 }
 
 TEST(EtcdPicture, TwoOfThreeAreAQuorum)
@@ -141,7 +141,7 @@ TEST(EtcdPicture, EtcdAloneIsLost)
     const QStringList steps = stepsOf(picture);
     EXPECT_EQ(steps.mid(0, 6), (QStringList{"start-etcd pg1", "start-etcd pg2", "start-etcd pg3", "await-quorum",
                                             "start-patroni pg1", "await-leader pg1"}));
-    EXPECT_THAT(meaningOf(picture), HasSubstr("etcd has lost every key"));
+    EXPECT_THAT(meaningOf(picture), HasSubstr("All etcd keys are lost"));
 }
 
 TEST(EtcdPicture, AnEmptyEtcdIsNotBegunBesideOneThatMayHaveItsData)
@@ -168,7 +168,7 @@ TEST(EtcdPicture, AVoterThatCameBackJoinsAnew)
     const RecoveryPicture picture = found.picture();
     EXPECT_EQ(stepsOf(picture), (QStringList{"rejoin-etcd pg2", "rejoin-etcd pg3"}));
     EXPECT_EQ(picture.verdict, RecoveryVerdict::Start);
-    EXPECT_THAT(meaningOf(picture), HasSubstr("renamed, not removed"));
+    EXPECT_THAT(meaningOf(picture), HasSubstr("renamed, not deleted"));
 }
 
 // The old voters found each other before anybody made them anew.
@@ -179,7 +179,7 @@ TEST(EtcdPicture, TwoEtcdsAreNotDecided)
     found.voter(1).members = QStringList{"pg1"};
     const RecoveryPicture picture = found.picture();
     EXPECT_EQ(picture.verdict, RecoveryVerdict::Refused);
-    EXPECT_THAT(picture.forecast.refused->what.toStdString(), HasSubstr("etcd is two clusters"));
+    EXPECT_THAT(picture.forecast.refused->what.toStdString(), HasSubstr("etcd has split into two clusters"));
 }
 
 TEST(EtcdPicture, VotersOnHostsOfTheirOwn)
@@ -210,7 +210,8 @@ TEST(EtcdPicture, ALeaderThatGoesOnIsTold)
     found.look.leader = "pg1";
     const RecoveryPicture picture = found.picture();
     EXPECT_EQ(stepsOf(picture), (QStringList{"stop-etcd pg1", "keep-etcd-data pg1", "force-etcd pg1", "await-quorum"}));
-    EXPECT_THAT(picture.forecast.effects.join('\n').toStdString(), HasSubstr("pg1 goes on leading meanwhile"));
+    EXPECT_THAT(picture.forecast.effects.join('\n').toStdString(),
+                HasSubstr("pg1 remains the leader during the recovery"));
 }
 
 } // namespace

@@ -80,10 +80,9 @@ TEST_F(RecoveryLookTest, APowerCutAsItWasRecorded)
     EXPECT_FALSE(leader.patroniEnabled || leader.postgresRuns || replica.led());
     EXPECT_TRUE(seen.voters[0].hasData);
     EXPECT_FALSE(seen.voters[0].runs || seen.voters[0].healthy || seen.hasQuorum());
-    EXPECT_THAT(
-        describe(leader).toStdString(),
-        HasSubstr("pg1: off, and does not start with its host; \"in production\", timeline 1, 0/5090C88, system "
-                  "identifier 7711337200619680159"));
+    EXPECT_THAT(describe(leader).toStdString(),
+                HasSubstr("pg1: stopped and not enabled at boot; \"in production\", timeline 1, 0/5090C88, system "
+                          "identifier 7711337200619680159"));
     EXPECT_EQ(describe(seen.voters[0]), "etcd on pg1: off, has its data (term 0, index 0, revision 33)");
 }
 
@@ -163,7 +162,7 @@ TEST_F(RecoveryLookTest, DataThatAreNotThere)
     facts.control.clear();
     facts.files.clear();
     EXPECT_EQ(look().member("pg1")->data, DataFound::Absent);
-    EXPECT_THAT(describe(*look().member("pg1")).toStdString(), HasSubstr("is its disk mounted?"));
+    EXPECT_THAT(describe(*look().member("pg1")).toStdString(), HasSubstr("check that its disk is mounted"));
     FileFact directory;
     directory.kind = FileKind::Directory;
     facts.files.insert(data, directory);

@@ -84,9 +84,9 @@ TEST_F(RestorePicture, TheLeaderCanMakeTheCopy)
 TEST_F(RestorePicture, AMomentWithoutABackupIsRefused)
 {
     order.to = now.addSecs(-11 * 3600);
-    EXPECT_THAT(refused(), HasSubstr("the oldest backup ended at 2026-11-22 02:00:00 UTC"));
+    EXPECT_THAT(refused(), HasSubstr("the oldest backup finished at 2026-11-22 02:00:00 UTC"));
     order.to = now.addSecs(1);
-    EXPECT_THAT(refused(), HasSubstr("is yet to come"));
+    EXPECT_THAT(refused(), HasSubstr("is in the future"));
     order.to = now.addSecs(-3600);
     for (HostFacts &host : facts)
         host.backupInfo = QJsonArray();

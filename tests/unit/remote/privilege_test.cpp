@@ -135,7 +135,7 @@ TEST_F(PrivilegeTest, theWordsOfSudoRs)
     sudoSays("sudo: user 'postgres' not found\n");
     const auto missing = wrap(command_.as(QStringLiteral("postgres")));
     ASSERT_FALSE(missing);
-    EXPECT_THAT(missing.error().what.toStdString(), HasSubstr("There is no account postgres"));
+    EXPECT_THAT(missing.error().what.toStdString(), HasSubstr("Account postgres does not exist"));
 }
 
 // The monitor and an operation have connections of their own.
@@ -166,7 +166,7 @@ TEST_F(PrivilegeTest, aWrongPasswordIsAskedAgainAndThenGivenUp)
     ASSERT_FALSE(line);
     EXPECT_EQ(line.error().kind, ErrorKind::Auth);
     EXPECT_EQ(line.error().code, ErrorCode::SudoRefused);
-    EXPECT_THAT(line.error().what.toStdString(), HasSubstr("does not accept the password of admin"));
+    EXPECT_THAT(line.error().what.toStdString(), HasSubstr("rejected the password for admin"));
     EXPECT_EQ(interaction_.secrets.size(), 3);
 }
 
@@ -193,16 +193,16 @@ TEST_P(PrivilegeRefusalTest, isNamedWithItsCause)
 INSTANTIATE_TEST_SUITE_P(
     Sudo, PrivilegeRefusalTest,
     testing::Values(Refusal{"admin is not in the sudoers file.\n", 1, ErrorKind::Auth,
-                            "admin may not use sudo to become postgres on pg1 (admin@10.0.0.1, port 22)"},
+                            "admin is not allowed to use sudo to become postgres on pg1 (admin@10.0.0.1, port 22)"},
                     Refusal{"Sorry, user admin is not allowed to execute '/usr/bin/env' as postgres on pg1.\n", 1,
-                            ErrorKind::Auth, "may not use sudo"},
+                            ErrorKind::Auth, "is not allowed to use sudo"},
                     Refusal{"sudo: sorry, you must have a tty to run sudo\n", 1, ErrorKind::Auth,
-                            "wants a terminal for admin (requiretty)"},
-                    Refusal{"sh: 1: sudo: not found\n", 127, ErrorKind::Auth, "There is no sudo on pg1"},
+                            "requires a terminal for user admin (requiretty)"},
+                    Refusal{"sh: 1: sudo: not found\n", 127, ErrorKind::Auth, "sudo is not installed on pg1"},
                     Refusal{"sudo: a password is required\n", 1, ErrorKind::Auth,
-                            "wants the password of admin, and it was not given"},
+                            "requires a password for admin, but none was entered"},
                     Refusal{"sudo: unknown user postgres\n", 1, ErrorKind::RemoteExit,
-                            "There is no account postgres on pg1"}));
+                            "Account postgres does not exist on pg1"}));
 
 /// The same against a real shell: `id` says that the login is nobody special, and `sudo` is a stand-in.
 class PrivilegeOverSshTest : public test::SshTest {

@@ -36,7 +36,7 @@ TEST_F(SshConnectTest, aRefusedPortIsNamedWithHostAddressPortAndUser)
     EXPECT_EQ(made.error().kind, ErrorKind::Connect);
     EXPECT_THAT(text(made),
                 AllOf(HasSubstr("pg1 (admin@127.0.0.1, port " + std::to_string(address.port) + ") refuses connections"),
-                      HasSubstr("Is sshd running there")));
+                      HasSubstr("Check that sshd is running")));
 }
 
 TEST_F(SshConnectTest, anUnknownNameIsNamed)
@@ -46,8 +46,8 @@ TEST_F(SshConnectTest, anUnknownNameIsNamed)
     const auto made = connect(address);
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Connect);
-    EXPECT_THAT(text(made),
-                AllOf(HasSubstr("The address of pg1 is not known: no-such-host.invalid"), HasSubstr("/etc/hosts")));
+    EXPECT_THAT(text(made), AllOf(HasSubstr("Could not resolve no-such-host.invalid, the address of pg1"),
+                                  HasSubstr("/etc/hosts")));
 }
 
 TEST_F(SshConnectTest, aServerThatSaysNothingTimesOut)
@@ -61,7 +61,7 @@ TEST_F(SshConnectTest, aServerThatSaysNothingTimesOut)
     sshd().freeze(false);
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Timeout);
-    EXPECT_THAT(text(made), AllOf(HasSubstr("gave no answer within 0.3 s"), HasSubstr("firewall")));
+    EXPECT_THAT(text(made), AllOf(HasSubstr("did not respond within 0.3 s"), HasSubstr("firewall")));
 }
 
 TEST_F(SshConnectTest, aStopEndsAConnectAtOnce)
@@ -191,7 +191,7 @@ TEST_F(SshConnectTest, aRefusedHostKeyEndsTheAttemptAndIsNotRemembered)
     const auto made = connect(sshd().address());
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::HostKey);
-    EXPECT_THAT(text(made), AllOf(HasSubstr("is not known and was not accepted"),
+    EXPECT_THAT(text(made), AllOf(HasSubstr("is unknown and was not accepted"),
                                   HasSubstr(sshd().hostKeyFingerprint().toStdString())));
     EXPECT_EQ(knownHosts(), QByteArray());
 }
@@ -204,8 +204,8 @@ TEST_F(SshConnectTest, aChangedHostKeyStopsAndIsNeverAsked)
     const auto made = connect(sshd().address());
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::KeyChanged);
-    EXPECT_THAT(text(made),
-                AllOf(HasSubstr("shows another host key"), HasSubstr("ssh-keygen -f"), HasSubstr("-R '[127.0.0.1]:")));
+    EXPECT_THAT(text(made), AllOf(HasSubstr("does not match the one in"), HasSubstr("ssh-keygen -f"),
+                                  HasSubstr("-R '[127.0.0.1]:")));
     EXPECT_TRUE(interaction->hostKeys.empty());
     EXPECT_EQ(knownHosts(), before);
 }
@@ -223,7 +223,7 @@ TEST_F(SshConnectTest, aRevokedHostKeyStopsKnownOrNot)
         const auto made = connect(sshd().address());
         ASSERT_FALSE(made);
         EXPECT_EQ(made.error().kind, ErrorKind::KeyChanged);
-        EXPECT_THAT(text(made), HasSubstr("shows a host key that was revoked in"));
+        EXPECT_THAT(text(made), HasSubstr("presented a host key that is marked as revoked in"));
         EXPECT_EQ(knownHosts(), content);
     }
     EXPECT_TRUE(interaction->hostKeys.empty());

@@ -100,7 +100,8 @@ TEST_F(SshJumpTest, aHopThatCannotBeHadIsAnErrorAndNeverLeftOut)
     const auto made = connect(throughHop());
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Connect);
-    EXPECT_THAT(text(made), AllOf(HasSubstr("its jump host"), HasSubstr("Connection refused"), HasSubstr("ssh -J")));
+    EXPECT_THAT(text(made), AllOf(HasSubstr("could not connect through jump host"), HasSubstr("Connection refused"),
+                                  HasSubstr("ssh -J")));
     EXPECT_FALSE(sshd().log().contains(QLatin1String("Accepted")));
 }
 
@@ -111,7 +112,7 @@ TEST_F(SshJumpTest, aHostThatTheHopDoesNotReachIsSaid)
     const auto made = connect(address);
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Connect);
-    EXPECT_THAT(text(made), AllOf(HasSubstr("cannot be reached through jump host"), HasSubstr("refused")));
+    EXPECT_THAT(text(made), AllOf(HasSubstr("is unreachable through jump host"), HasSubstr("refused")));
 }
 
 TEST_F(SshJumpTest, anUnknownKeyOfTheHopIsAskedFor)

@@ -30,9 +30,10 @@ TEST_F(SshLoginTest, aRefusalSaysWhatWasTriedAndWhatIsOffered)
     const auto made = connect(addressWithKey(key));
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Auth);
-    EXPECT_THAT(text(made), AllOf(HasSubstr("does not let " + sshd().user().toStdString() + " in"),
-                                  HasSubstr("tried: key "), HasSubstr("/stranger;"),
-                                  HasSubstr("the server offers: publickey"), HasSubstr("authorized_keys")));
+    EXPECT_THAT(text(made),
+                AllOf(HasSubstr("SSH authentication failed for user " + sshd().user().toStdString() + " in"),
+                      HasSubstr("tried: key "), HasSubstr("/stranger;"), HasSubstr("The server accepts: publickey"),
+                      HasSubstr("authorized_keys")));
 }
 
 class FipsLoginTest : public SshTest {
@@ -56,7 +57,7 @@ TEST_F(SshLoginTest, aUserThatDoesNotExistIsRefusedTheSameWay)
     const auto made = connect(address);
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Auth);
-    EXPECT_THAT(text(made), HasSubstr("Is nosuchuser the right user"));
+    EXPECT_THAT(text(made), HasSubstr("Check that nosuchuser is the correct user"));
 }
 
 TEST_F(SshLoginTest, aMissingKeyFileIsNamed)
@@ -144,7 +145,7 @@ TEST_F(SshLoginTest, aPassphraseThatIsNotGivenIsSaid)
     const auto made =
         connect(addressWithKey(sshd().addUserKey(QStringLiteral("locked"), QStringLiteral("open sesame"))));
     ASSERT_FALSE(made);
-    EXPECT_THAT(text(made), HasSubstr("(its passphrase was not given)"));
+    EXPECT_THAT(text(made), HasSubstr("(no passphrase entered)"));
 }
 
 TEST_F(SshLoginTest, noPassphraseIsAskedForAKeyThatTheServerDoesNotTake)

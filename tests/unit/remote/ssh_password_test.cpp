@@ -60,7 +60,7 @@ TEST_F(SshPasswordTest, aPasswordThatIsNotGivenIsSaid)
     const auto made = connectTo(server);
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Auth);
-    EXPECT_THAT(text(made), AllOf(HasSubstr("tried: password (not given)"), HasSubstr("the server offers: password")));
+    EXPECT_THAT(text(made), AllOf(HasSubstr("tried: password (not given)"), HasSubstr("The server accepts: password")));
 }
 
 TEST_F(SshPasswordTest, theServersOwnQuestionsArePassedOn)
@@ -82,7 +82,7 @@ TEST_F(SshPasswordTest, aQuestionWithoutAnAnswerEndsTheLogin)
     const auto made = connectTo(server);
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Auth);
-    EXPECT_THAT(text(made), HasSubstr("keyboard-interactive (no answer given)"));
+    EXPECT_THAT(text(made), HasSubstr("keyboard-interactive (no response entered)"));
 }
 
 } // namespace howdah::test::ssh_password_test

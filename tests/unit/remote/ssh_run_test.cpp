@@ -178,7 +178,7 @@ TEST_F(SshTest, aLimitEndsTheWaitAndNamesTheCommand)
         run(Command::program({QStringLiteral("sleep"), QStringLiteral("5")}).within(std::chrono::seconds(1)));
     ASSERT_FALSE(output);
     EXPECT_EQ(output.error().kind, ErrorKind::Timeout);
-    EXPECT_THAT(text(output), testing::HasSubstr("`sleep 5` did not end within 1 s on pg1"));
+    EXPECT_THAT(text(output), testing::HasSubstr("`sleep 5` timed out after 1 s on pg1"));
     EXPECT_TRUE(run(nothing()));
 }
 
@@ -202,7 +202,7 @@ TEST_F(SshTest, reconnectWaitsUntilTheHostAnswers)
     sshd().stop();
     const auto gone = transport().reconnect(std::chrono::seconds(1), {});
     ASSERT_FALSE(gone);
-    EXPECT_THAT(text(gone), testing::HasSubstr("refuses connections"));
+    EXPECT_THAT(text(gone), testing::HasSubstr("refused the connection"));
     sshd().start();
     const auto again = transport().reconnect(std::chrono::seconds(5), {});
     EXPECT_TRUE(again) << text(again);

@@ -31,7 +31,7 @@ TEST(Act, is_a_change_until_the_facts_say_that_it_is_done)
     const Check after = Resource(stanza()).check(facts);
     const auto *unchanged = std::get_if<Unchanged>(&after);
     ASSERT_NE(unchanged, nullptr);
-    EXPECT_EQ(unchanged->reason, QStringLiteral("Create stanza prod: done before"));
+    EXPECT_EQ(unchanged->reason, QStringLiteral("Create stanza prod: already done"));
 }
 
 TEST(Resource, is_a_copyable_value)

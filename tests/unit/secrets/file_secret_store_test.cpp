@@ -54,7 +54,7 @@ TEST_F(FileSecretStoreTest, theLineBreakOfAnEditorBelongsToNoPassword)
     write("{\"haproxy/stats-password\": \"two\\nlines\"}");
     const auto refused = store_.load({});
     ASSERT_FALSE(refused);
-    EXPECT_THAT(refused.error().what.toStdString(), HasSubstr("\"haproxy/stats-password\" holds a line break"));
+    EXPECT_THAT(refused.error().what.toStdString(), HasSubstr("\"haproxy/stats-password\" contains a line break"));
     EXPECT_THAT(describe(refused.error()).toStdString(), testing::Not(HasSubstr("two")));
 }
 
@@ -108,9 +108,9 @@ TEST_F(FileSecretStoreTest, aBrokenFileIsNamedWithItsLineAndWithoutItsContent)
 TEST_F(FileSecretStoreTest, onlyTextsAreSecrets)
 {
     write("{\"port\": 5432}");
-    EXPECT_THAT(store_.load({}).error().what.toStdString(), HasSubstr("the value of \"port\" is no text"));
+    EXPECT_THAT(store_.load({}).error().what.toStdString(), HasSubstr("the value of \"port\" is not a string"));
     write("[]");
-    EXPECT_THAT(store_.load({}).error().what.toStdString(), HasSubstr("no JSON object"));
+    EXPECT_THAT(store_.load({}).error().what.toStdString(), HasSubstr("does not contain a JSON object"));
 }
 
 TEST_F(FileSecretStoreTest, aFolderThatIsMissingIsSaid)

@@ -120,7 +120,7 @@ TEST_F(KeychainTest, aLockedOneIsNotTakenForAnEmptyOne)
     const auto loaded = store_.load(QStringLiteral("prod"));
     ASSERT_FALSE(loaded);
     EXPECT_EQ(loaded.error().kind, ErrorKind::Io);
-    EXPECT_THAT(describe(loaded.error()).toStdString(), HasSubstr("Unlock it"));
+    EXPECT_THAT(describe(loaded.error()).toStdString(), HasSubstr("Unlock the keychain"));
 }
 
 } // namespace howdah::test::keychain_secret_store_test

@@ -91,7 +91,7 @@ TEST_F(SealedSecretStoreTest, everyChangedByteIsDamageNotAWrongPassphrase)
         const auto loaded = opened("right horse")->load(project_);
         ASSERT_FALSE(loaded) << name;
         EXPECT_EQ(loaded.error().kind, ErrorKind::Io) << name;
-        EXPECT_THAT(loaded.error().what.toStdString(), HasSubstr("damaged or were changed")) << name;
+        EXPECT_THAT(loaded.error().what.toStdString(), HasSubstr("corrupt or has been modified")) << name;
     }
 }
 
@@ -117,7 +117,7 @@ TEST_F(SealedSecretStoreTest, aNewerFormatIsLeftAlone)
     const auto loaded = opened("right horse")->load(project_);
     ASSERT_FALSE(loaded);
     EXPECT_EQ(loaded.error().kind, ErrorKind::Io);
-    EXPECT_THAT(loaded.error().what.toStdString(), HasSubstr("newer Howdah"));
+    EXPECT_THAT(loaded.error().what.toStdString(), HasSubstr("newer version of Howdah"));
 }
 
 TEST_F(SealedSecretStoreTest, whatEarlierReleasesSealedIsOpenedAndThenBelongsToItsProject)
@@ -149,7 +149,7 @@ TEST_F(SealedSecretStoreTest, anotherProjectsFileIsNotTaken)
     const auto loaded = store->load(QStringLiteral("0815"));
     ASSERT_FALSE(loaded);
     EXPECT_EQ(loaded.error().kind, ErrorKind::Io);
-    EXPECT_THAT(loaded.error().what.toStdString(), HasSubstr("belong to another project (id 4711 instead of 0815)"));
+    EXPECT_THAT(loaded.error().what.toStdString(), HasSubstr("belong to another project (ID 4711 instead of 0815)"));
     EXPECT_FALSE(store->store(QStringLiteral("0815"), {})) << "nor is it replaced";
     EXPECT_EQ(contentOf(path_), before);
 }

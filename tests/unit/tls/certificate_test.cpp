@@ -52,7 +52,7 @@ TEST(Certificate, is_known_to_its_own_authority_alone)
     EXPECT_TRUE(isIssuedBy(made->certificate, own.certificate));
     EXPECT_FALSE(isIssuedBy(made->certificate, namesake.certificate)) << "another key under the same name";
     EXPECT_FALSE(isIssuedBy(made->certificate, made->certificate));
-    EXPECT_FALSE(isIssuedBy("no certificate", own.certificate));
+    EXPECT_FALSE(isIssuedBy("not a valid certificate", own.certificate));
 }
 
 TEST(Certificate, is_renewed_for_the_same_key)
@@ -82,8 +82,8 @@ TEST(Certificate, needs_the_authority_s_own_key)
 {
     const Identity one = authority();
     const Identity other = authority();
-    EXPECT_TRUE(issueCertificate({one.certificate, other.key}, wish()).error().what.contains("does not belong"));
-    EXPECT_TRUE(issueCertificate({one.certificate, {}}, wish()).error().what.contains("cannot be read"));
+    EXPECT_TRUE(issueCertificate({one.certificate, other.key}, wish()).error().what.contains("does not match"));
+    EXPECT_TRUE(issueCertificate({one.certificate, {}}, wish()).error().what.contains("could not read the CA key"));
     const Secret locked(
         QByteArray("-----BEGIN ENCRYPTED PRIVATE KEY-----\nMIIB\n-----END ENCRYPTED PRIVATE KEY-----\n"));
     EXPECT_TRUE(issueCertificate({one.certificate, locked}, wish()).error().hint.contains("passphrase"));

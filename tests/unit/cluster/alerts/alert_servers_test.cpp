@@ -158,7 +158,7 @@ TEST(AlertServers, AServiceThatHangsIsNotToldToBeStarted)
     const auto hangs = cluster.alert(AlertKind::MemberMissing);
     ASSERT_TRUE(hangs);
     EXPECT_EQ(hangs->what.toStdString(), "Patroni on pg2 is running but not responding.");
-    EXPECT_TRUE(hangs->next.startsWith("Stop it"));
+    EXPECT_TRUE(hangs->next.startsWith("Stop the member"));
 }
 
 TEST(AlertServers, ABalancerThatReachesPatroniAndNotPostgresIsTold)

@@ -67,7 +67,7 @@ TEST(Alerts, AHostWhoseAnswerCannotBeReadIsNotCalledUnreached)
     LiveCluster cluster;
     cluster.lose("pg3");
     cluster.failures["pg3"].kind = ErrorKind::Parse;
-    EXPECT_TRUE(cluster.alert(Kind::HostNotReached)->what.contains("pg3 does not tell how it is"));
+    EXPECT_TRUE(cluster.alert(Kind::HostNotReached)->what.contains("Could not read the status of pg3"));
 }
 
 TEST(Alerts, ALeaderThatKeepsSilentIsAProblemAndAReplicaIsNot)
@@ -79,7 +79,7 @@ TEST(Alerts, ALeaderThatKeepsSilentIsAProblemAndAReplicaIsNot)
     cluster.lose("pg1"); // the others name it for as long as its lease lasts
     const auto alert = cluster.alert(Kind::HostNotReached);
     EXPECT_EQ(alert->level, Level::Problem);
-    EXPECT_TRUE(alert->cause.contains("nobody can write until another member takes over, within 40 s"))
+    EXPECT_TRUE(alert->cause.contains("clients cannot write until a replica is promoted, within 40 s"))
         << alert->cause.toStdString();
     EXPECT_FALSE(cluster.alert(Kind::Balancer)) << "it is not to blame";
 }
@@ -90,7 +90,7 @@ TEST(Alerts, TheOnlyWayInIsAProblemWhenItIsLost)
     cluster.lose("lb1");
     const auto alert = cluster.alert(Kind::HostNotReached);
     EXPECT_EQ(alert->level, Level::Problem);
-    EXPECT_TRUE(alert->cause.contains("locked out")) << alert->cause.toStdString();
+    EXPECT_TRUE(alert->cause.contains("cannot connect")) << alert->cause.toStdString();
 }
 
 TEST(Alerts, WhereNothingWasMadeNothingHasFailed)
@@ -139,8 +139,8 @@ TEST(Alerts, ALostQuorumNamesItsVotersAndWhatItMeans)
     const auto alert = cluster.alert(Kind::QuorumLost);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Problem);
-    EXPECT_TRUE(alert->what.contains("1 of 3 run, 2 have to agree")) << alert->what.toStdString();
-    EXPECT_TRUE(alert->cause.contains("read-only after ttl")) << alert->cause.toStdString();
+    EXPECT_TRUE(alert->what.contains("1 of 3 members running, 2 required")) << alert->what.toStdString();
+    EXPECT_TRUE(alert->cause.contains("read-only when ttl")) << alert->cause.toStdString();
     EXPECT_TRUE(alert->next.contains("Start etcd on pg2, pg3;")) << "pg1 runs: " << alert->next.toStdString();
     EXPECT_FALSE(cluster.alert(Kind::QuorumWeak));
 }
@@ -162,7 +162,7 @@ TEST(Alerts, AVoteLessIsAWarning)
     const auto alert = cluster.alert(Kind::QuorumWeak);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Warning);
-    EXPECT_TRUE(alert->what.contains("no more failures"));
+    EXPECT_TRUE(alert->what.contains("One more failure loses quorum"));
 }
 
 /// As etcd tells it: whoever is asked knows the alarms of all.
@@ -226,7 +226,7 @@ TEST(Alerts, FailsafeIsAWarning)
     const auto alert = cluster.alert(Kind::StoreSilent);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Warning);
-    EXPECT_TRUE(alert->what.contains("pg1 goes on in failsafe mode"));
+    EXPECT_TRUE(alert->what.contains("pg1 is running in failsafe mode"));
 }
 
 TEST(Alerts, AMemberThatAnswersAndIsNotListedIsAProblemOneThatDoesNotIsUnknown)
@@ -270,7 +270,7 @@ TEST(Alerts, AReplicaThatWaitsForTheLeadersNextWriteSaysSo)
     const auto isIdle = [&](const char *end) {
         cluster.facts["pg3"].control["/data"].minRecoveryEnd = end;
         const auto alert = cluster.alert(Kind::MemberState);
-        return alert && alert->cause.contains("pg_rewind") && alert->next.contains("Write something on pg1");
+        return alert && alert->cause.contains("pg_rewind") && alert->next.contains("Generate WAL on pg1");
     };
     written("0/F000000");
     EXPECT_TRUE(isIdle("0/F000028")) << "behind the header of a WAL file";
@@ -394,7 +394,7 @@ TEST(Alerts, AHealthyReplicaOutOfRotationIsTold)
     }
     const auto alert = cluster.alert(Kind::OutOfRotation);
     ASSERT_TRUE(alert);
-    EXPECT_TRUE(alert->what.contains("pg3 gets no clients from lb1"));
+    EXPECT_TRUE(alert->what.contains("lb1 routes no clients to pg3"));
     EXPECT_TRUE(alert->cause.contains("L4TOUT"));
     cluster.setList([](QJsonObject &member) { member.insert("tags", QJsonObject{{"noloadbalance", true}}); });
     EXPECT_FALSE(cluster.alert(Kind::OutOfRotation)) << "so ordered";
@@ -409,7 +409,7 @@ TEST(Alerts, ReadersThatAreLockedOutAreTold)
     }
     const auto alert = cluster.alert(Kind::Balancer);
     ASSERT_TRUE(alert);
-    EXPECT_TRUE(alert->what.contains("port 5001 leads to nobody")) << alert->what.toStdString();
+    EXPECT_TRUE(alert->what.contains("port 5001 has no available backend")) << alert->what.toStdString();
     EXPECT_TRUE(alert->next.contains("port 5000"));
 }
 
@@ -420,7 +420,8 @@ TEST(Alerts, ABalancerThatReachesNoLeaderIsAProblemAlthoughItRuns)
         if (fact.proxy == "primary" && fact.server == "pg1")
             fact.status = "DOWN";
     }
-    EXPECT_TRUE(cluster.alert(Kind::Balancer)->what.contains("port 5000 leads to nobody, although pg1 leads"));
+    EXPECT_TRUE(
+        cluster.alert(Kind::Balancer)->what.contains("port 5000 has no available backend, although pg1 is the leader"));
     const HostFacts leader = cluster.facts.take("pg1");
     EXPECT_FALSE(cluster.alert(Kind::Balancer)) << "nobody knows whether pg1 leads";
     cluster.facts.insert("pg1", leader);

@@ -63,13 +63,14 @@ TEST_F(MemberDifferences, MissingRequirementsAreProblems)
     for (Requirement &requirement : member("pg2").requirements)
         requirement.found.clear();
     for (const char *what :
-         {"the library $libdir/timescaledb-2.19.2, which database app", "the locale sv_SE.utf8",
-          "the text search file shop.syn", "a writable directory /srv/log, which parameter log_dir"}) {
-        EXPECT_THAT(alerts(), HasSubstr(std::string("problem: pg2 lacks ") + what));
+         {"is missing library $libdir/timescaledb-2.19.2, which database app", "is missing locale sv_SE.utf8",
+          "is missing text search file shop.syn", "has no writable directory /srv/log, which parameter log_dir"}) {
+        EXPECT_THAT(alerts(), HasSubstr(std::string("problem: pg2 ") + what));
         EXPECT_THAT(preview("pg2"), HasSubstr(what));
     }
     EXPECT_THAT(alerts(), Not(HasSubstr("/on/another/host")));
-    EXPECT_THAT(preview("pg3"), Not(HasSubstr("lacks")));
+    EXPECT_THAT(preview("pg3"), Not(HasSubstr("is missing")));
+    EXPECT_THAT(preview("pg3"), Not(HasSubstr("has no writable")));
 }
 
 TEST_F(MemberDifferences, ASwitchoverPrefersACandidateWithoutCriticalDifferences)
@@ -88,24 +89,24 @@ TEST_F(MemberDifferences, ASwitchoverPrefersACandidateWithoutCriticalDifferences
 TEST_F(MemberDifferences, WhatTheLeaderLacksIsReportedAfterAPromotionOrARestore)
 {
     member("pg1").requirements[2].found.clear();
-    EXPECT_THAT(alerts(), HasSubstr("problem: pg1 lacks the text search file shop.syn"));
+    EXPECT_THAT(alerts(), HasSubstr("problem: pg1 is missing text search file shop.syn"));
     for (const char *host : {"pg1", "pg2", "pg3"})
         member(host).requirements[0].found.clear();
-    EXPECT_THAT(alerts(), HasSubstr("warning: pg1 lacks the library $libdir/timescaledb-2.19.2"));
+    EXPECT_THAT(alerts(), HasSubstr("warning: pg1 is missing library $libdir/timescaledb-2.19.2"));
 }
 
 TEST_F(MemberDifferences, OtherVersionsAreWarnings)
 {
     member("pg3").requirements[1].found = "glibc 2.36";
     member("pg3").requirements[2].found = "8 13";
-    EXPECT_THAT(alerts(), HasSubstr("warning: pg3 sorts text with glibc 2.36"));
+    EXPECT_THAT(alerts(), HasSubstr("warning: Collation versions differ: pg3 uses glibc 2.36"));
     EXPECT_THAT(alerts(), HasSubstr("warning: The text search file shop.syn differs"));
 }
 
 TEST_F(MemberDifferences, DiscardedWalIsReportedBeforeAndAfterTheSwitchover)
 {
     set("pg2", "archive_command", "/bin/true");
-    EXPECT_THAT(alerts(), HasSubstr("problem: As leader, pg2 would discard WAL"));
+    EXPECT_THAT(alerts(), HasSubstr("problem: If promoted, pg2 would discard WAL"));
     EXPECT_THAT(alerts() + preview("pg2"), Not(HasSubstr("hunter2")));
     std::swap(cluster.facts["pg1"].settings, cluster.facts["pg2"].settings);
     EXPECT_THAT(alerts(), HasSubstr("problem: The leader pg1 discards WAL"));
@@ -136,7 +137,7 @@ TEST_F(MemberDifferences, OnlyTheEntriesOfUsedIdentMapsCount)
 TEST_F(MemberDifferences, AnIncompleteAnswerIsUnknown)
 {
     cluster.facts["pg1"].member = parseMemberFacts("begin\n");
-    EXPECT_THAT(alerts(), HasSubstr("unknown: Not all databases on pg1"));
+    EXPECT_THAT(alerts(), HasSubstr("unknown: Some databases on pg1"));
     EXPECT_THAT(alerts(), Not(HasSubstr("problem")));
     EXPECT_THAT(preview("pg2"), HasSubstr("could not check whether pg1"));
 }

@@ -30,10 +30,10 @@ protected:
 
 TEST_F(OwnSlots, AreNamedBeforeASwitchover)
 {
-    EXPECT_NE(switchover().find("stay behind: feed."), std::string::npos) << switchover();
+    EXPECT_NE(switchover().find("do not move to the new leader: feed."), std::string::npos) << switchover();
     EXPECT_FALSE(cluster_.alert(AlertKind::LeftSlot));
     cluster_.facts["pg1"].live->logicalSlots.removeLast();
-    EXPECT_EQ(switchover().find("stay behind"), std::string::npos) << switchover();
+    EXPECT_EQ(switchover().find("do not move to the new leader"), std::string::npos) << switchover();
 }
 
 TEST_F(OwnSlots, ThatWereLeftBehindAreAWarning)

@@ -58,7 +58,7 @@ TEST(RoomAlerts, ArchivingThatFailsTellsHowManyFilesWait)
     const auto alert = cluster.alert(Kind::Archiving);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Problem);
-    EXPECT_TRUE(alert->what.contains("412 WAL files wait"));
+    EXPECT_TRUE(alert->what.contains("412 WAL files are waiting"));
     EXPECT_EQ(alert->since, cluster.now.addSecs(-360));
 }
 
@@ -79,9 +79,9 @@ TEST(RoomAlerts, ArchivingThatHangsDoesNotFailAndIsToldAllTheSame)
     const auto alert = cluster.alert(Kind::Archiving);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Problem);
-    EXPECT_EQ(alert->what, "pg1: 64 WAL files (1.0 GiB) are waiting to be archived, the oldest for 4 min. At this pace "
-                           "its disk is full in 40 min.");
-    EXPECT_TRUE(alert->cause.contains("does not answer")) << alert->cause.toStdString();
+    EXPECT_EQ(alert->what, "pg1: 64 WAL files (1.0 GiB) are waiting to be archived, the oldest for 4 min. At this "
+                           "rate, the disk will be full in 40 min.");
+    EXPECT_TRUE(alert->cause.contains("is not responding")) << alert->cause.toStdString();
 
     leader.live->archivedAt = now - 1;
     leader.live->waitingBytes = 64LL << 20;
@@ -89,7 +89,7 @@ TEST(RoomAlerts, ArchivingThatHangsDoesNotFailAndIsToldAllTheSame)
     const auto slow = cluster.alert(Kind::Archiving);
     ASSERT_TRUE(slow);
     EXPECT_EQ(slow->level, Level::Warning);
-    EXPECT_TRUE(slow->cause.contains("more is written")) << slow->cause.toStdString();
+    EXPECT_TRUE(slow->cause.contains("generated faster than it can be archived")) << slow->cause.toStdString();
 }
 
 TEST(RoomAlerts, DisksWarnFirstAndAreAProblemLater)
@@ -118,7 +118,7 @@ TEST(RoomAlerts, TheDiskOfEtcdIsToldWhileItStillHasRoomForALogFile)
     const auto early = cluster.alert(Kind::DiskFilling);
     ASSERT_TRUE(early);
     EXPECT_EQ(early->level, Level::Warning) << "78 % full, and nearly at its end";
-    EXPECT_TRUE(early->next.contains("etcd ends")) << early->next.toStdString();
+    EXPECT_TRUE(early->next.contains("this etcd member stops")) << early->next.toStdString();
     cluster.facts["pg2"].mounts.back().available = 100LL << 20;
     EXPECT_EQ(cluster.alert(Kind::DiskFilling)->level, Level::Problem);
     cluster.facts["pg2"].mounts.back() = {"/dev/vdc", "/var/lib/etcd", "ext4", "rw", 500LL << 20, 400LL << 20};
@@ -133,7 +133,7 @@ TEST(RoomAlerts, ADiskWithoutInodesIsFull)
     const auto alert = cluster.alert(Kind::DiskFilling);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Problem);
-    EXPECT_TRUE(alert->what.contains("20000 more files")) << alert->what.toStdString();
+    EXPECT_TRUE(alert->what.contains("only 20000 free inodes")) << alert->what.toStdString();
 }
 
 TEST(RoomAlerts, ASlotThatKeepsWalIsNamedWhereItFillsTheDisk)

@@ -38,7 +38,8 @@ TEST_F(SecondWriter, IsAProblemOfTheHighestLevel)
     EXPECT_TRUE(toJson(status)["members"][1]["takes_writes"].toBool());
     ASSERT_TRUE(alert());
     EXPECT_EQ(alert()->level, AlertLevel::Problem);
-    EXPECT_TRUE(alert()->what.contains("pg2 does, although pg1 leads")) << alert()->what.toStdString();
+    EXPECT_TRUE(alert()->what.contains("pg2 is accepting writes, although pg1 is the leader"))
+        << alert()->what.toStdString();
     EXPECT_TRUE(alert()->next.contains("howdahctl stop PROJECT pg2 patroni")) << alert()->next.toStdString();
     EXPECT_FALSE(cluster_.alert(AlertKind::MemberMissing)) << "which would have its service started";
 }

@@ -54,7 +54,8 @@ TEST_F(WhatIf, OneThatIsAheadTakesOverAndIsNoCandidate)
     status_.members[2].ahead = 16'000'000;
     const HostLoss loss = dies("pg1");
     EXPECT_FALSE(loss.serviceGoesOn);
-    EXPECT_TRUE(loss.sentence.contains("pg3 takes over, because its WAL ends last")) << loss.sentence.toStdString();
+    EXPECT_TRUE(loss.sentence.contains("pg3 is promoted because it has the highest WAL position"))
+        << loss.sentence.toStdString();
     ASSERT_EQ(loss.candidates.size(), 2U);
     EXPECT_EQ(loss.candidates.front().member, "pg2");
     EXPECT_FALSE(loss.candidates.back().can);
@@ -66,7 +67,7 @@ TEST_F(WhatIf, TheReplicaThatLacksLeastTakesOver)
     EXPECT_TRUE(loss.serviceGoesOn);
     ASSERT_EQ(loss.candidates.size(), 2U);
     EXPECT_EQ(loss.candidates.front().member, "pg3");
-    EXPECT_TRUE(loss.sentence.startsWith("If pg1 dies now: pg3 takes over in about 20 to 37 s"))
+    EXPECT_TRUE(loss.sentence.startsWith("If pg1 dies now: pg3 is promoted in about 20 to 37 s"))
         << loss.sentence.toStdString();
 }
 
@@ -113,7 +114,7 @@ TEST_F(WhatIf, InFailsafeModeTheLossOfAMemberEndsTheLeaderAndThatOfAVoterDoesNot
     project_.hosts[1].roles = {Role::Etcd};
     const HostLoss loss = dies("pg2");
     EXPECT_TRUE(loss.serviceGoesOn);
-    EXPECT_TRUE(loss.sentence.contains("nobody could take over")) << loss.sentence.toStdString();
+    EXPECT_TRUE(loss.sentence.contains("failover is not possible")) << loss.sentence.toStdString();
 }
 
 // One that reads through the quorum proves it, whoever else can be reached from here.

@@ -83,7 +83,7 @@ TEST_F(PossibleBalancer, StaysAClientWithoutTheClustersFile)
     for (const FileFact &file : {FileFact(), written("haproxy.cfg", "cluster prod", "cluster production"), unread})
         takeBalancer(running, "10.1.0.20", facts, file);
     EXPECT_EQ(project, before);
-    EXPECT_EQ(running.notes.filter("stays a client").size(), 2);
+    EXPECT_EQ(running.notes.filter("is treated as a client").size(), 2);
     EXPECT_TRUE(running.notes.last().contains("Permission denied"));
 }
 

@@ -125,7 +125,7 @@ TEST(ProjectFromMembers, UnderstandsVersion3)
     EXPECT_EQ(project.postgres.firstLeader, "pg1");
     EXPECT_EQ(project.findHost("pg1")->address, "192.0.2.11") << "known by the first part of its host name";
     EXPECT_EQ(project.patroni.synchronousMode, SynchronousMode::Strict);
-    EXPECT_TRUE(made->notes.first().contains("etcd did not answer"));
+    EXPECT_TRUE(made->notes.first().contains("etcd did not respond"));
 }
 
 TEST(ProjectFromMembers, WithoutLeaderAndConfigurationItIsStillAProject)
@@ -141,8 +141,8 @@ TEST(ProjectFromMembers, WithoutLeaderAndConfigurationItIsStillAProject)
         PatroniSettings defaults;
         return defaults;
     }());
-    EXPECT_TRUE(made->notes.join(' ').contains("no leader at the moment"));
-    EXPECT_TRUE(made->notes.join(' ').contains("does not tell the name"));
+    EXPECT_TRUE(made->notes.join(' ').contains("currently has no leader"));
+    EXPECT_TRUE(made->notes.join(' ').contains("does not report the cluster name"));
 }
 
 FileFact fileOf(const char *content)
@@ -170,7 +170,7 @@ TEST(ProjectFromMembers, ItsFilesTellWhereTheDataAndTheBackupsAre)
     EXPECT_EQ(project.backup.s3.bucket, "b");
     EXPECT_EQ(project.backup.retainDays, 21);
     EXPECT_TRUE(project.backup.encrypt);
-    EXPECT_FALSE(running.notes.join(' ').contains("No backups"));
+    EXPECT_FALSE(running.notes.join(' ').contains("No backup configuration"));
 }
 
 TEST(ProjectFromMembers, AnothersClusterIsForWatching)
@@ -185,8 +185,8 @@ TEST(ProjectFromMembers, AnothersClusterIsForWatching)
     EXPECT_EQ(running.project.patroni.foreign.dataDirectory, "/var/lib/pgsql/17/data");
     EXPECT_EQ(running.project.postgres.dataParent, "");
     EXPECT_EQ(running.project.backup.type, RepositoryType::None);
-    EXPECT_TRUE(running.notes.join(' ').contains("not deployed to"));
-    EXPECT_TRUE(running.notes.join(' ').contains("No backups were found"));
+    EXPECT_TRUE(running.notes.join(' ').contains("cannot deploy to it"));
+    EXPECT_TRUE(running.notes.join(' ').contains("No backup configuration was found"));
 }
 
 TEST(ProjectFromMembers, WhoIsLetInStaysSoAndBalancersAreNamed)
@@ -205,7 +205,7 @@ TEST(ProjectFromMembers, ItsDatabasesAreNamedOrSaidToBeUnread)
     RunningCluster running = *projectFromMembers(four(), "192.0.2.12", deploy, 8008);
     HostFacts member;
     takeMemberFiles(running, {}, {}, member);
-    EXPECT_TRUE(running.notes.join(' ').contains("databases could not be read"));
+    EXPECT_TRUE(running.notes.join(' ').contains("Could not read the list of databases"));
     member.postgres.emplace().databases = {{"postgres", "postgres", {"plpgsql"}},
                                            {"shop", "app", {"pg_trgm", "plpgsql", "vector"}}};
     takeMemberFiles(running, {}, {}, member);

@@ -111,7 +111,7 @@ TEST(Events, say_who_asked_for_an_operation)
     EXPECT_EQ(journalEntry(toJson(entry)), entry);
     EventSources sources;
     sources.journal = {entry};
-    EXPECT_EQ(eventsOf(sources, entry.from).at(0).detail, "done; asked for by " + entry.who);
+    EXPECT_EQ(eventsOf(sources, entry.from).at(0).detail, "done; requested by " + entry.who);
 }
 
 } // namespace

@@ -91,7 +91,7 @@ TEST_F(CopyBeside, TheOldDataAreRenamedWhilePatroniIsStopped)
 TEST_F(CopyBeside, WithoutRoomForBothNothingIsTouched)
 {
     free(1);
-    expectUntouched("no room");
+    expectUntouched("not enough disk space");
     free(1000);
     atLeast_ = 2 << 20;
     expectUntouched("it needs 2 MiB");

@@ -79,10 +79,10 @@ TEST_F(LeaderLock, AFailoverToAMemberThatIsNotInTheProjectGoesThroughAnother)
 TEST_F(LeaderLock, ALeaderThatDoesNotAnswerIsNotCalledHealthy)
 {
     lose("pg1");
-    EXPECT_THAT(refusalOf(Switchover{}), HasSubstr("does not answer"));
+    EXPECT_THAT(refusalOf(Switchover{}), HasSubstr("is not responding"));
     EXPECT_THAT(refusalOf(Failover{"pg2"}), HasSubstr("waiting up to 30 s for the lock to expire"));
     pause();
-    EXPECT_THAT(refusalOf(Switchover{"pg2"}), HasSubstr("does not answer"));
+    EXPECT_THAT(refusalOf(Switchover{"pg2"}), HasSubstr("is not responding"));
     EXPECT_THAT(refusalOf(Failover{"pg2"}), HasSubstr("automatic failover is paused"));
     EXPECT_EQ(callFor(Resume{}, status()).member, "pg2");
 }
@@ -92,8 +92,8 @@ TEST_F(LeaderLock, NorIsOneWhoseHostAnswersWithoutPatroni)
     facts["pg1"].patroni.reset();
     facts["pg1"].patroniCluster.reset();
     EXPECT_FALSE(status().isHealthy());
-    EXPECT_THAT(refusalOf(Switchover{}), HasSubstr("does not answer"));
-    EXPECT_THAT(refusalOf(Failover{"pg2"}), HasSubstr("does not answer"));
+    EXPECT_THAT(refusalOf(Switchover{}), HasSubstr("is not responding"));
+    EXPECT_THAT(refusalOf(Failover{"pg2"}), HasSubstr("is not responding"));
 }
 
 TEST_F(LeaderLock, APausedClusterWhoseMembersAreAllStoppedCanBeResumed)

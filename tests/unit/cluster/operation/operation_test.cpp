@@ -53,7 +53,7 @@ TEST(Forecast, ASwitchoverNamesWhomPatroniWouldTake)
     status.members[1].state = "stopped";
     const OperationForecast seen = forecast(Switchover{}, demo(), status);
     ASSERT_TRUE(seen.refused);
-    EXPECT_TRUE(seen.refused->what.contains("pg3: tag nofailover")) << seen.refused->what.toStdString();
+    EXPECT_TRUE(seen.refused->what.contains("pg3: tagged nofailover")) << seen.refused->what.toStdString();
     EXPECT_EQ(decided(Switchover{}, status), Operation(Switchover{}));
 }
 
@@ -61,7 +61,7 @@ TEST(Forecast, WhoLeadsAfterAScheduledSwitchoverIsOpen)
 {
     const Switchover later{{}, QDateTime::fromString("2026-11-22T12:00:00Z", Qt::ISODate)};
     EXPECT_EQ(decided(later, healthy()), Operation(later));
-    EXPECT_EQ(forecast(later, demo(), healthy()).title, "Switch over from pg1 to the replica that is best then");
+    EXPECT_EQ(forecast(later, demo(), healthy()).title, "Switch over from pg1 to the best replica at that time");
 }
 
 TEST(Forecast, ASwitchoverToTheLeaderOrAStrangerIsRefused)
@@ -182,13 +182,13 @@ TEST(Forecast, ACopyEstimatesSizeAndTime)
     const auto text = [&] { return forecast(Reinitialize{"pg2", true}, demo(), status).effects.at(1).toStdString(); };
     EXPECT_EQ(text(), "The amount of data to copy is unknown.");
     status.members[0].diskUsed = qint64{6000} << 20;
-    EXPECT_EQ(text(), "There is at most 5.9 GiB to copy: that much is used on the disks of pg1's data. At 100 MiB a "
+    EXPECT_EQ(text(), "At most 5.9 GiB must be copied (the space used on the data disks of pg1). At 100 MiB a "
                       "second that takes about 60 s.");
     BackupStatus full{"20261121-010000F", "full", 2000, qint64{4} << 30, 0, 1000};
     BackupStatus diff{"20261121-010000F_20261122-010000D", "diff", 4000, qint64{8} << 30, 0, 3990};
     status.backups = {full, diff};
-    EXPECT_EQ(text(), "There is about 8.0 GiB to copy: the databases at the last backup. At the pace of the last full "
-                      "backup that takes about 33 min.");
+    EXPECT_EQ(text(), "About 8.0 GiB must be copied (the database size at the last backup). At the speed of the last "
+                      "full backup, this takes about 33 min.");
 }
 
 TEST(RollingRestart, GoesFromReplicaToReplicaAndToTheLeaderLast)
@@ -256,7 +256,9 @@ TEST(Forecast, ALoweredSettingReachesTheLeaderFirst)
     status.members[1].replayBehind = 0;
     EXPECT_EQ(forecast(Restart{"pg2", true}, demo(), status).effects.size(), 1) << "the leader has it by now";
     status.members[1].replayBehind = 80;
-    EXPECT_TRUE(forecast(Restart{"pg2", true}, demo(), status).effects.last().contains("replayed the start of pg1"));
+    EXPECT_TRUE(forecast(Restart{"pg2", true}, demo(), status)
+                    .effects.last()
+                    .contains("replayed the WAL from the restart of pg1"));
     EXPECT_EQ(leftOpen(Restart{"pg2", true}, status),
               "pg2 still has a pending restart: max_connections (107 to 100), shared_buffers (16384 to 32768)");
     EXPECT_EQ(leftOpen(Restart{"pg1", true}, status), "");

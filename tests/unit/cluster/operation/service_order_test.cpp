@@ -40,13 +40,14 @@ TEST_F(ServiceOrders, StoppingTheLeaderSaysWhoTakesOver)
     EXPECT_FALSE(forecast.refused);
     EXPECT_EQ(forecast.danger, 2);
     EXPECT_TRUE(forecast.peril.isNone());
-    EXPECT_NE(effects({leader(), Role::Postgres, false}).find("takes over"), std::string::npos);
+    EXPECT_NE(effects({leader(), Role::Postgres, false}).find("is promoted"), std::string::npos);
     EXPECT_EQ(seen({replica(), Role::Postgres, false}).danger, 1);
 }
 
 TEST_F(ServiceOrders, AVoterLessIsToldInVotes)
 {
-    EXPECT_NE(effects({"pg2", Role::Etcd, false}).find("2 of 3 voters are left, and 2 are needed"), std::string::npos);
+    EXPECT_NE(effects({"pg2", Role::Etcd, false}).find("2 of 3 etcd members remain; quorum requires 2"),
+              std::string::npos);
     EXPECT_EQ(seen({"pg2", Role::Etcd, false}).danger, 1);
     cluster_.facts["pg3"].etcdHealth.reset();
     cluster_.facts["pg3"].etcd.reset();
@@ -55,7 +56,8 @@ TEST_F(ServiceOrders, AVoterLessIsToldInVotes)
     EXPECT_TRUE(last.effects.join(' ').contains("read-only")) << last.effects.join(' ').toStdString();
     const OperationForecast silent = seen({"pg3", Role::Etcd, false});
     EXPECT_EQ(silent.danger, 1) << "it does not vote already";
-    EXPECT_TRUE(silent.effects.first().startsWith("2 of 3 voters are left")) << silent.effects.first().toStdString();
+    EXPECT_TRUE(silent.effects.first().startsWith("2 of 3 etcd members remain"))
+        << silent.effects.first().toStdString();
 }
 
 TEST_F(ServiceOrders, WhatRunsIsNotStartedAgain)
@@ -74,7 +76,7 @@ TEST_F(ServiceOrders, OnlyWhatTheHostHasAndOnlyWhereItAnswers)
     cluster_.lose("pg2");
     const OperationForecast lost = seen({"pg2", Role::Postgres, false});
     ASSERT_TRUE(lost.refused);
-    EXPECT_TRUE(lost.refused->what.contains("does not answer"));
+    EXPECT_TRUE(lost.refused->what.contains("is not responding"));
 }
 
 TEST_F(ServiceOrders, TheEndIsSeenInTheCluster)

@@ -112,7 +112,7 @@ TEST(AwaitHealthy, TheReasonNamesWhoeverIsNotWell)
     EXPECT_EQ(unhealthyText(clusterStatus(LiveCluster().project, recovering())), "pg3 is: in archive recovery");
     LiveCluster lost;
     lost.lose("pg2");
-    EXPECT_TRUE(unhealthyText(lost.status()).startsWith("pg2 did not answer"));
+    EXPECT_TRUE(unhealthyText(lost.status()).startsWith("pg2 did not respond"));
 }
 
 } // namespace

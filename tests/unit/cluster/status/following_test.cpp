@@ -75,7 +75,7 @@ TEST_F(Ahead, IsLateForAReasonLater)
     EXPECT_FALSE(ahead());
     const std::optional<Alert> alert = cluster_.alert(AlertKind::Lag);
     ASSERT_TRUE(alert);
-    EXPECT_TRUE(alert->cause.contains("nobody streams WAL to it")) << alert->cause.toStdString();
+    EXPECT_TRUE(alert->cause.contains("the replica is not streaming")) << alert->cause.toStdString();
 }
 
 /// Its connection has died without a word, and little was written since.
@@ -88,7 +88,7 @@ TEST_F(Ahead, AReplicaThatNobodyServesIsNamedBeforeItIsFarBehind)
     const std::optional<Alert> alert = cluster_.alert(AlertKind::Lag);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->host, "pg3");
-    EXPECT_TRUE(alert->next.contains("connects anew"));
+    EXPECT_TRUE(alert->next.contains("should reconnect"));
     EXPECT_TRUE(cluster_.status().members[2].cutOff);
     EXPECT_FALSE(cluster_.status().isHealthy());
     cluster_.facts["pg2"].live.reset();

@@ -92,7 +92,7 @@ TEST_F(Held, WhoHasTheNewestTimelineIsToComeBack)
         QJsonArray{QJsonArray{5, 1, "no recovery target specified"}, QJsonArray{6, 2, "no recovery target specified"}};
     const Alert alert = noLeader();
     EXPECT_TRUE(alert.cause.contains("timeline 7")) << alert.cause.toStdString();
-    EXPECT_TRUE(alert.next.startsWith("Bring back pg2, pg3")) << alert.next.toStdString();
+    EXPECT_TRUE(alert.next.startsWith("Bring pg2, pg3 back online")) << alert.next.toStdString();
     EXPECT_TRUE(alert.next.endsWith("howdahctl failover PROJECT pg1.")) << alert.next.toStdString();
     cluster_.facts["pg1"].patroniHistory->removeLast();
     EXPECT_TRUE(noLeader().next.contains("Wait")) << noLeader().next.toStdString();

@@ -64,7 +64,7 @@ TEST(BucketProbe, WritesReadsListsAndDeletes)
     ASSERT_EQ(items.size(), 2U);
     EXPECT_EQ(items[0].verdict, Verdict::Ok) << items[0].text.toStdString();
     EXPECT_EQ(items[1].verdict, Verdict::Warning);
-    EXPECT_TRUE(items[1].text.contains(QStringLiteral("keeps no versions"))) << items[1].text.toStdString();
+    EXPECT_TRUE(items[1].text.contains(QStringLiteral("versioning is disabled"))) << items[1].text.toStdString();
 }
 
 TEST(BucketProbe, TellsWhetherBackupsSurviveTheKey)
@@ -115,7 +115,7 @@ TEST(BucketProbe, WhatCannotBeWrittenIsNotReadEither)
     const std::vector<PreflightItem> items = world.probe();
     ASSERT_EQ(items.size(), 1U);
     EXPECT_EQ(items[0].verdict, Verdict::Problem);
-    EXPECT_TRUE(items[0].text.startsWith(QStringLiteral("writing to bucket backups: the keys are valid")))
+    EXPECT_TRUE(items[0].text.startsWith(QStringLiteral("writing to bucket backups: the credentials are valid")))
         << items[0].text.toStdString();
 }
 
@@ -151,7 +151,7 @@ TEST(BucketProbe, AStaleCacheIsFound)
     world.expect(QStringLiteral("GET "), "HTTP/1.1 200 OK\r\n\r\nold");
     world.expect(QStringLiteral("GET "), fine);
     world.expect(QStringLiteral("DELETE "), fine);
-    EXPECT_TRUE(world.probe().at(0).text.contains(QStringLiteral("read back differently")));
+    EXPECT_TRUE(world.probe().at(0).text.contains(QStringLiteral("differs from the data that was written")));
 }
 
 TEST(BucketProbe, NothingToSendWith)
@@ -165,7 +165,7 @@ TEST(BucketProbe, ALimitOfTheScriptIsATimeout)
 {
     BucketWorld world;
     world.host->expect({.contains = QStringLiteral("PUT"), .status = 124});
-    EXPECT_TRUE(world.probe().at(0).text.contains(QStringLiteral("gives no answer")));
+    EXPECT_TRUE(world.probe().at(0).text.contains(QStringLiteral("timed out")));
 }
 
 TEST(BucketProbe, ALostConnectionSaysNothingOfTheBucket)

@@ -154,14 +154,15 @@ TEST_P(Sender, TrustsNobodyElse)
 TEST_P(Sender, ComparesTheName)
 {
     const QString text = fault(QStringLiteral("127.0.0.1"), server().certificate);
-    EXPECT_TRUE(text.contains(QStringLiteral("is for another name"))) << text.toStdString();
+    EXPECT_TRUE(text.contains(QStringLiteral("does not match the host name"))) << text.toStdString();
 }
 
 TEST_P(Sender, SaysWhenTheAuthorityIsNone)
 {
     const QString text =
         fault(QStringLiteral("localhost"), "-----BEGIN CERTIFICATE-----\nnonsense\n-----END CERTIFICATE-----\n");
-    EXPECT_TRUE(text.contains(QStringLiteral("cannot be used")) || text.contains(QStringLiteral("does not trust")))
+    EXPECT_TRUE(text.contains(QStringLiteral("could not load the CA certificate"))
+                || text.contains(QStringLiteral("does not trust")))
         << text.toStdString();
 }
 

@@ -65,7 +65,7 @@ TEST(FirewallChecks, WhatTheDeploymentOpensIsNoComplaint)
         EXPECT_EQ(items[0].host, "pg2");
         EXPECT_EQ(items[0].verdict, Verdict::Ok) << items[0].text.toStdString();
         EXPECT_TRUE(items[0].text.contains(
-            "the deployment lets in 10.1.0.11, 10.1.0.13 on 2379, 2380, 5432, 8008; 10.1.0.20 on 5432, 8008; "
+            "the deployment will allow 10.1.0.11, 10.1.0.13 on 2379, 2380, 5432, 8008; 10.1.0.20 on 5432, 8008; "
             "10.2.0.0/16 on 5432"))
             << items[0].text.toStdString();
     }
@@ -90,10 +90,10 @@ TEST(FirewallChecks, LeaveNamesTheMissingRules)
     ASSERT_EQ(items.size(), 1U);
     EXPECT_EQ(items[0].verdict, Verdict::Warning);
     EXPECT_TRUE(items[0].text.contains("security.firewall is set to leave")) << items[0].text.toStdString();
-    EXPECT_EQ(
-        items[0].hint.toStdString(),
-        "unless other rules let them in: ufw allow proto tcp from 10.1.0.13 to any port 5432 comment howdah_prod; "
-        "ufw allow proto tcp from 10.1.0.20 to any port 5432,8008 comment howdah_prod");
+    EXPECT_EQ(items[0].hint.toStdString(),
+              "unless other rules allow these connections, run: ufw allow proto tcp from 10.1.0.13 to any port 5432 "
+              "comment howdah_prod; "
+              "ufw allow proto tcp from 10.1.0.20 to any port 5432,8008 comment howdah_prod");
 }
 
 TEST(FirewallChecks, WhatHowdahCannotOpenComesWithTheCommands)
@@ -102,7 +102,7 @@ TEST(FirewallChecks, WhatHowdahCannotOpenComesWithTheCommands)
     std::vector<PreflightItem> items = told(nobodyLoadsIt);
     ASSERT_EQ(items.size(), 1U);
     EXPECT_EQ(items[0].verdict, Verdict::Warning);
-    EXPECT_TRUE(items[0].text.contains("nftables.service does not")) << items[0].text.toStdString();
+    EXPECT_TRUE(items[0].text.contains("neither nftables.service nor")) << items[0].text.toStdString();
     EXPECT_TRUE(items[0].hint.contains(
         "nft insert rule inet filter input ip saddr 10.1.0.20 tcp dport '{ 5432, 8008 }' accept"))
         << items[0].hint.toStdString();
@@ -140,7 +140,8 @@ TEST(FirewallReach, ClosedNowAndOpenedByTheDeploymentIsNoProblem)
     const std::vector<PreflightItem> items = describeReach(world.project, results);
     ASSERT_EQ(items.size(), 3U);
     EXPECT_EQ(items[0].verdict, Verdict::Ok);
-    EXPECT_TRUE(items[0].text.endsWith("by its ufw now; the deployment opens it")) << items[0].text.toStdString();
+    EXPECT_TRUE(items[0].text.endsWith("with ufw; the deployment will allow the connection"))
+        << items[0].text.toStdString();
     EXPECT_TRUE(items[0].text.contains("8008")) << items[0].text.toStdString();
     EXPECT_EQ(items[1].verdict, Verdict::Ok);
     EXPECT_EQ(items[2].verdict, Verdict::Problem);

@@ -131,7 +131,7 @@ TEST(PortMatrix, NoInterpreter)
         world.fake(host).expect({.contains = QLatin1String(listens), .status = 96});
     const std::vector<PortResult> results = world.probe();
     EXPECT_EQ(count(results, Reach::NotTried), 12);
-    EXPECT_TRUE(results[0].detail.contains(QStringLiteral("neither python3 nor perl")));
+    EXPECT_TRUE(results[0].detail.contains(QStringLiteral("needs python3 or perl")));
 }
 
 TEST(PortMatrix, ALostConnectionIsNoClosedPort)

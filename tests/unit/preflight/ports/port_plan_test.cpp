@@ -180,12 +180,13 @@ TEST(DescribeReach, DroppedAndRefusedReadDifferently)
         const PreflightItem item = describeReach(world.project, {{of, reach, QStringLiteral("why")}}).at(0);
         return (item.text + QLatin1Char('|') + item.hint).toStdString();
     };
-    EXPECT_NE(said(probe, Reach::Refused).find("something listened there, so a firewall rejects"), std::string::npos);
-    EXPECT_NE(said(service, Reach::Refused).find("does not listen at 10.1.0.12"), std::string::npos);
+    EXPECT_NE(said(probe, Reach::Refused).find("the port has a listener, so a firewall is rejecting"),
+              std::string::npos);
+    EXPECT_NE(said(service, Reach::Refused).find("not listening on 10.1.0.12"), std::string::npos);
     EXPECT_NE(said(probe, Reach::NoRoute).find("no route to pg2"), std::string::npos);
     EXPECT_NE(said(probe, Reach::NoName).find("cluster_address of pg2"), std::string::npos);
-    EXPECT_NE(said(probe, Reach::Stranger).find("another machine have the address"), std::string::npos);
-    EXPECT_NE(said(probe, Reach::NotTried).find("not tried on 5432: why"), std::string::npos);
+    EXPECT_NE(said(probe, Reach::Stranger).find("another machine has the address"), std::string::npos);
+    EXPECT_NE(said(probe, Reach::NotTried).find("on 5432 was not tested: why"), std::string::npos);
 }
 
 } // namespace howdah::test::port_plan_test

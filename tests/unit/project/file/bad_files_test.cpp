@@ -50,14 +50,14 @@ TEST(BadBytes, ControlCharacters)
 
 TEST(BadBytes, NoncharactersEvenEscaped)
 {
-    const QString what = QStringLiteral("x.howdah:2:10: the text holds a code point that is no character");
+    const QString what = QStringLiteral("x.howdah:2:10: the value contains a Unicode noncharacter");
     EXPECT_EQ(refusal("howdah: 1\ncluster: a\uFFFF\n").what, what);
     EXPECT_EQ(refusal("howdah: 1\ncluster: \"\\uFDD0\"\n").what, what);
 }
 
 TEST(BadBytes, TenMegabytesAreNotParsed)
 {
-    EXPECT_TRUE(refusal(QByteArray(10 * 1024 * 1024, 'a')).what.contains(QLatin1String("larger than the limit")));
+    EXPECT_TRUE(refusal(QByteArray(10 * 1024 * 1024, 'a')).what.contains(QLatin1String("exceeds the size limit")));
 }
 
 TEST(BadBytes, DepthAndNumberOfValuesAreBounded)
@@ -78,7 +78,7 @@ TEST(BadBytes, NothingOfAValueIsShownWhenItsKeySoundsSecret)
 {
     const Error error = refusal("howdah: 1\nbackup:\n  s3:\n    key_secret: hunter2hunter2\n");
     EXPECT_EQ(error.what,
-              QStringLiteral("x.howdah:4:5: \"backup.s3.key_secret\" is a secret, and secrets do not belong in the "
+              QStringLiteral("x.howdah:4:5: \"backup.s3.key_secret\" is a secret and must not be stored in the "
                              "project file"));
     EXPECT_FALSE(describe(error).contains(QLatin1String("hunter2")));
 }

@@ -341,7 +341,7 @@ TEST(ProjectFile, ADeviceFileIsReadOnlyUpToTheLimit)
 {
     const Result<Project> zero = loadProject(QStringLiteral("/dev/zero"));
     ASSERT_FALSE(zero.has_value());
-    EXPECT_TRUE(zero.error().what.contains(QLatin1String("larger than the limit")));
+    EXPECT_TRUE(zero.error().what.contains(QLatin1String("exceeds the size limit")));
 }
 
 } // namespace

@@ -169,7 +169,7 @@ TEST_F(DetachedTest, ARepeatedRunAttachesToTheSameCommand)
     transport.onReconnect = [] { return Result<>(fail(ErrorKind::Connect, QStringLiteral("no route"))); };
     const Result<int> died = runIt(waiting(5));
     EXPECT_EQ(died.error().kind, ErrorKind::Connect);
-    EXPECT_THAT(died.error().hint.toStdString(), testing::HasSubstr("goes on there as howdah-wait.service"));
+    EXPECT_THAT(died.error().hint.toStdString(), testing::HasSubstr("continues on the host as howdah-wait.service"));
 
     output.clear();
     ShellTransport again(folder.filePath("state"));

@@ -149,11 +149,23 @@ TEST_F(ExecutorTest, AFailureSkipsItsDependantsAndNothingElse)
     ASSERT_EQ(report->errors.size(), 1U);
     const Error &error = report->errors[0];
     EXPECT_EQ(error.kind, ErrorKind::RemoteExit);
-    EXPECT_EQ(
-        error.what,
-        QStringLiteral("pg1/a on pg1: “do pg1/a” ended with status 100: no package source of the host has patroni"));
+    EXPECT_EQ(error.what, QStringLiteral("pg1/a on pg1: package patroni was not found in the host's repositories (“do "
+                                         "pg1/a” exited with code 100)"));
     EXPECT_EQ(error.evidence, QStringLiteral("E: Unable to locate package patroni"));
     EXPECT_FALSE(error.hint.isEmpty());
+}
+
+TEST_F(ExecutorTest, AnErrorGivesTheCauseBeforeTheCommand)
+{
+    host("pg1");
+    const auto errorAfter = [this](const QByteArray &output) {
+        answers["do pg1/a"] = exits(3, output);
+        return run(planOf({step("pg1/a")})).value().errors.at(0).what.toStdString();
+    };
+    EXPECT_EQ(errorAfter("starting\nthe widget is jammed\n"),
+              "pg1/a on pg1: the widget is jammed (“do pg1/a” exited with code 3)")
+        << "without a known cause, the last line of output is used";
+    EXPECT_EQ(errorAfter({}), "pg1/a on pg1: “do pg1/a” exited with code 3");
 }
 
 TEST_F(ExecutorTest, TheFirstFailingCommandEndsTheStepAndIsDiagnosed)
@@ -174,8 +186,8 @@ TEST_F(ExecutorTest, TheFirstFailingCommandEndsTheStepAndIsDiagnosed)
     };
     const Result<RunReport> report = run(planOf({broken}));
     ASSERT_TRUE(report);
-    EXPECT_EQ(report->errors.at(0).what, QStringLiteral("pg1/patroni on pg1: “do second” ended with status 1: the data "
-                                                        "directory of pg1 belongs to another cluster"));
+    EXPECT_EQ(report->errors.at(0).what, QStringLiteral("pg1/patroni on pg1: the data directory of pg1 belongs to "
+                                                        "another cluster (“do second” exited with code 1)"));
     EXPECT_EQ(log.lines(LogLevel::Note).size(), 2);
 }
 

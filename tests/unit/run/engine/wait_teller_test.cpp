@@ -57,8 +57,8 @@ TEST(WaitTeller, what_a_script_waits_for_is_worded_and_is_no_evidence_of_its_fai
     std::vector<std::string> waits;
     for (const QString &line : log.lines(LogLevel::Wait))
         waits.push_back(line.toStdString());
-    EXPECT_THAT(waits, ElementsAre(StartsWith("512 MiB of the cluster's data are copied ("),
-                                   StartsWith("PostgreSQL's state is “start failed” (")));
+    EXPECT_THAT(waits, ElementsAre(StartsWith("Copied 512 MiB of the cluster's data ("),
+                                   StartsWith("PostgreSQL is in state “start failed” (")));
     EXPECT_EQ(log.lines(LogLevel::Output), QStringList{"howdah-waits nonsense"});
     EXPECT_FALSE(report->errors.at(0).evidence.contains("start failed"));
 }

@@ -102,9 +102,9 @@ TEST_F(RunLockTest, TheSecondIsToldWhoHasTheHostSinceWhenAndTheWayOut)
     const Result<RunLock> second = take(ben);
     ASSERT_FALSE(second);
     EXPECT_EQ(second.error().kind, ErrorKind::Blocked);
-    EXPECT_THAT(text(second.error()), HasSubstr("pg1 is taken: "));
+    EXPECT_THAT(text(second.error()), HasSubstr("pg1 has been locked by another run since 20"));
     EXPECT_THAT(text(second.error()), HasSubstr(("@" + QSysInfo::machineHostName()).toStdString()));
-    EXPECT_THAT(text(second.error()), HasSubstr("deploys cluster prod there since 20"));
+    EXPECT_THAT(text(second.error()), HasSubstr("deploys cluster prod (process "));
     EXPECT_THAT(text(second.error()), HasSubstr(QString::number(QCoreApplication::applicationPid()).toStdString()));
     EXPECT_THAT(text(second.error()), HasSubstr("sudo kill "));
 }
@@ -136,7 +136,7 @@ TEST_F(RunLockTest, TheLockEndsWithTheConnectionAndTheNextIsToldOfTheDeadRun)
     const Result<RunLock> second = take(ben);
     ASSERT_TRUE(second) << text(second.error());
     ASSERT_EQ(notes.size(), 1);
-    EXPECT_THAT(notes.first().toStdString(), HasSubstr("pg1: taken over from a run that ended early"));
+    EXPECT_THAT(notes.first().toStdString(), HasSubstr("pg1: acquired the stale lock of an interrupted run"));
 }
 
 TEST_F(RunLockTest, AConnectionMadeAnewHoldsTheHostAgain)

@@ -41,8 +41,8 @@ int askedOf(const FakeHost &host)
 TEST(SettledSurvey, AsksAgainUntilTheClusterHasItsLeader)
 {
     const auto host = std::make_shared<FakeHost>("pg1");
-    host->expect({.display = "gather facts", .out = answer(false)});
-    host->expect({.display = "gather facts", .out = answer(true)});
+    host->expect({.display = "collect host information", .out = answer(false)});
+    host->expect({.display = "collect host information", .out = answer(true)});
     int told = 0;
     const Survey found =
         settledSurvey(oneMember(), fakeTransportFactory({host}), {}, {}, [&](const QString &) { ++told; }, {});
@@ -54,7 +54,7 @@ TEST(SettledSurvey, AsksAgainUntilTheClusterHasItsLeader)
 TEST(SettledSurvey, AsksOnceWhereSomebodyLeads)
 {
     const auto host = std::make_shared<FakeHost>("pg1");
-    host->expect({.display = "gather facts", .out = answer(true)});
+    host->expect({.display = "collect host information", .out = answer(true)});
     int told = 0;
     (void)settledSurvey(oneMember(), fakeTransportFactory({host}), {}, {}, [&](const QString &) { ++told; }, {});
     EXPECT_EQ(told, 0);
@@ -63,7 +63,7 @@ TEST(SettledSurvey, AsksOnceWhereSomebodyLeads)
 TEST(SettledSurvey, GivesUpOnAClusterThatChoosesNobody)
 {
     const auto host = std::make_shared<FakeHost>("pg1");
-    host->expect({.display = "gather facts", .out = answer(false), .repeats = true});
+    host->expect({.display = "collect host information", .out = answer(false), .repeats = true});
     const Survey found =
         settledSurvey(oneMember(), fakeTransportFactory({host}), {}, {}, {}, {}, std::chrono::seconds(1));
     EXPECT_EQ(found.facts.size(), 1);
@@ -73,7 +73,7 @@ TEST(SettledSurvey, GivesUpOnAClusterThatChoosesNobody)
 TEST(SettledSurvey, StopsWaitingWhenItIsStopped)
 {
     const auto host = std::make_shared<FakeHost>("pg1");
-    host->expect({.display = "gather facts", .out = answer(false), .repeats = true});
+    host->expect({.display = "collect host information", .out = answer(false), .repeats = true});
     std::stop_source stop;
     (void)settledSurvey(
         oneMember(), fakeTransportFactory({host}), {}, {}, [&](const QString &) { stop.request_stop(); },
@@ -95,13 +95,13 @@ TEST_P(SilentService, IsAskedAgain)
     const auto host = std::make_shared<FakeHost>("pg1");
     const QByteArray silent = answer(true).replace(GetParam().told, GetParam().untold);
     ASSERT_NE(silent, answer(true));
-    host->expect({.display = "gather facts", .out = silent});
-    host->expect({.display = "gather facts", .out = answer(true)});
+    host->expect({.display = "collect host information", .out = silent});
+    host->expect({.display = "collect host information", .out = answer(true)});
     QStringList told;
     (void)settledSurvey(oneMember(), fakeTransportFactory({host}), {}, {}, [&](const QString &what) { told << what; },
                         {});
     EXPECT_EQ(askedOf(*host), 2);
-    EXPECT_EQ(told, QStringList(QStringLiteral("%1 on pg1 to answer").arg(QLatin1String(GetParam().service))));
+    EXPECT_EQ(told, QStringList(QStringLiteral("%1 on pg1 to respond").arg(QLatin1String(GetParam().service))));
 }
 
 INSTANTIATE_TEST_SUITE_P(Of, SilentService,

@@ -105,7 +105,7 @@ class OneMember : public testing::Test {
 protected:
     OneMember()
     {
-        pg1_->expect({.display = "gather facts", .out = answer(), .repeats = true});
+        pg1_->expect({.display = "collect host information", .out = answer(), .repeats = true});
         project_.hosts.pop_back();
     }
     [[nodiscard]] static QByteArray answer(const QByteArray &listeners = {})
@@ -149,7 +149,8 @@ TEST_F(OneMember, IsAskedForAllWhenSomethingWasChanged)
 TEST_F(OneMember, RunsTheHealthChecksOncePerInterval)
 {
     pg1_ = std::make_shared<FakeHost>("pg1");
-    pg1_->expect({.display = "gather facts", .out = answer("\n== M health-databases\ncomplete\n"), .repeats = true});
+    pg1_->expect(
+        {.display = "collect host information", .out = answer("\n== M health-databases\ncomplete\n"), .repeats = true});
     const ClusterWatch watch(project_, connect(), {.interval = 1ms, .services = 0ms, .backupsEvery = 1},
                              samples_.sink());
     ASSERT_TRUE(samples_.waitFor("pg1", 4));
@@ -173,8 +174,8 @@ TEST_F(OneMember, IsAskedForAllOnceItsEtcdNoLongerListens)
 {
     pg1_ = std::make_shared<FakeHost>("pg1");
     for (int i = 0; i < 2; ++i)
-        pg1_->expect({.display = "gather facts", .out = answer("LISTEN 0 4096 10.0.0.1:2379 0.0.0.0:*\n")});
-    pg1_->expect({.display = "gather facts", .out = answer(), .repeats = true});
+        pg1_->expect({.display = "collect host information", .out = answer("LISTEN 0 4096 10.0.0.1:2379 0.0.0.0:*\n")});
+    pg1_->expect({.display = "collect host information", .out = answer(), .repeats = true});
     const ClusterWatch watch(project_, connect(), {.interval = 1ms, .services = 1h}, samples_.sink());
     ASSERT_TRUE(samples_.waitFor("pg1", 6));
     for (size_t i = 0; i < 6; ++i)

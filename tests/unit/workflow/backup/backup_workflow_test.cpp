@@ -113,7 +113,7 @@ TEST_F(Backup, DoesNotStartIfTheRepositoryHangs)
         const ScriptRun listed = runHere(listRepository(project), {}, programs.path());
         repositoryAnswers(listed.status, listed.err);
         EXPECT_THAT(errorOf(backUp()),
-                    testing::ContainsRegex("/srv/backups.*does not answer, so no backup was started"));
+                    testing::ContainsRegex("/srv/backups.*is not responding, so no backup was started"));
     }
 }
 

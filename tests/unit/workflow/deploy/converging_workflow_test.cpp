@@ -42,7 +42,7 @@ protected:
     {
         QFile facts(sourcePath("/tests/cases/facts/hosts/debian12-fresh.out"));
         EXPECT_TRUE(facts.open(QIODevice::ReadOnly));
-        host_->expect({.display = "gather facts", .out = facts.readAll(), .repeats = true});
+        host_->expect({.display = "collect host information", .out = facts.readAll(), .repeats = true});
         Prepared prepared;
         prepared.project = plainProject();
         prepared.project.hosts.resize(1);

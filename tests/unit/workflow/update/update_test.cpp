@@ -221,10 +221,10 @@ TEST_F(Update, begins_with_a_cluster_that_can_spare_a_host)
     offers("postgresql-17", "17.10-1");
     Simulation whole = simulation_;
     simulation_.facts["pg3"].patroni.reset();
-    EXPECT_THAT(refusal(), HasSubstr("pg3 does not carry its part"));
+    EXPECT_THAT(refusal(), HasSubstr("pg3 is unhealthy"));
     simulation_ = whole;
     simulation_.facts["pg2"].etcdHealth.reset();
-    EXPECT_THAT(refusal(), HasSubstr("pg2 does not carry its part"));
+    EXPECT_THAT(refusal(), HasSubstr("pg2 is unhealthy"));
     simulation_ = whole;
     for (HostFacts &host : simulation_.facts) {
         if (host.patroniConfig)

@@ -112,15 +112,15 @@ TEST_F(TakeOver, data_on_a_mount_of_their_own_stay_there_and_no_foreign_folder_c
 TEST_F(TakeOver, what_is_in_the_way_is_named_before_there_is_a_project)
 {
     hosts[1].server.hba << "include_dir more";
-    EXPECT_THAT(obstacle(), HasSubstr("is not a line of pg_hba.conf"));
+    EXPECT_THAT(obstacle(), HasSubstr("is not a valid pg_hba.conf line"));
     hosts[1].server.hba << "hostssl all all all cert";
-    EXPECT_THAT(obstacle(), HasSubstr("rule 5 of pg_hba.conf wants certificates"));
+    EXPECT_THAT(obstacle(), HasSubstr("rule 5 in pg_hba.conf requires client certificates"));
     hosts[1].server.physicalSlots["barman"] = "10.9.9.9";
     EXPECT_THAT(obstacle(), HasSubstr("slot barman"));
     hosts[0].server.standby = false;
-    EXPECT_THAT(obstacle(), HasSubstr("both take writes"));
+    EXPECT_THAT(obstacle(), HasSubstr("are both primaries"));
     hosts[0].server.standby = hosts[1].server.standby = true;
-    EXPECT_THAT(obstacle(), HasSubstr("a primary that is not among these hosts"));
+    EXPECT_THAT(obstacle(), HasSubstr("its primary is not among the specified hosts"));
     EXPECT_FALSE(parseFoundServer("data /x\nserver {\"identi")) << "half an answer is not a server without settings";
 }
 
@@ -184,12 +184,12 @@ TEST_F(TakeOver, ends_neither_in_an_empty_cluster_nor_in_two_that_take_writes)
     facts["pg2"].postgres->passwords["replicator"] = seenOf(Secret(QByteArray("theirs")), "replicator");
     EXPECT_THAT(first(planned().blocked), HasSubstr("the role replicator"));
     facts["pg1"].control[oldData].systemIdentifier = "8";
-    EXPECT_THAT(first(planned().blocked), HasSubstr("is no copy of the data of pg2"));
+    EXPECT_THAT(first(planned().blocked), HasSubstr("is not a replica of pg2"));
     facts["pg1"].control[oldData] = facts["pg2"].control[oldData];
     renamed("pg2", "primary\n");
-    EXPECT_THAT(first(planned().blocked), HasSubstr("on pg1 takes writes"));
+    EXPECT_THAT(first(planned().blocked), HasSubstr("on pg1 is a primary"));
     facts = bareFacts(project);
-    EXPECT_THAT(first(planned().blocked), HasSubstr("would be an empty one"));
+    EXPECT_THAT(first(planned().blocked), HasSubstr("would start empty"));
 }
 
 TEST_F(TakeOver, is_given_back_when_nobody_else_could_lead_and_only_with_the_newest_data)
@@ -258,7 +258,7 @@ TEST_F(ExistingSetup, pgbackrest_configuration_is_used_until_the_server_has_stop
     EXPECT_THAT(planNotes(), HasSubstr("/var/lib/howdah/originals/etc/pgbackrest.conf"));
     EXPECT_THAT(commandsOf("pg2/patroni-files"), Not(HasSubstr("write /etc/pgbackrest.conf ")));
     put("/etc/pgbackrest.conf", "[main]\npg1-path=/srv/another\n");
-    EXPECT_THAT(first(planned().blocked), HasSubstr("another server's backups: main"));
+    EXPECT_THAT(first(planned().blocked), HasSubstr("stanzas of another server: main"));
 }
 
 TEST_F(ExistingSetup, configuration_that_overrides_howdahs_is_refused)
@@ -389,7 +389,8 @@ TEST_F(ExistingSetup, what_is_not_carried_over_is_named)
 {
     hosts[1].server = parseFoundServer(QByteArray(told) + "environment AWS_PROFILE\nwal /srv/wal\n").value();
     hosts[1].server.tablespaces << "/srv/space";
-    EXPECT_THAT(notes(), AllOf(HasSubstr("AWS_PROFILE"), HasSubstr("/srv/wal"), HasSubstr("restore and reinit are")));
+    EXPECT_THAT(notes(),
+                AllOf(HasSubstr("AWS_PROFILE"), HasSubstr("/srv/wal"), HasSubstr("restore and reinit commands are")));
 }
 
 TEST_F(ExistingSetup, pg_hba_conf_is_read_as_bytes)
@@ -444,7 +445,7 @@ TEST_F(MoveOfPatroni, touches_nothing_of_the_old_etcd)
 TEST_F(MoveOfPatroni, leaves_no_member_behind_and_takes_no_name_or_port_of_the_old_one)
 {
     hosts[0].server = {};
-    EXPECT_THAT(obstacle(), HasSubstr("the member old-pg1 (10.1.0.11) would stay behind"));
+    EXPECT_THAT(obstacle(), HasSubstr("member old-pg1 (10.1.0.11) would remain in the old cluster"));
     hosts[1].server.patroni.file = "/etc/patroni_prod.yml";
     EXPECT_THAT(obstacle(), HasSubstr("choose another name"));
     facts["pg2"].patroni = QJsonObject();

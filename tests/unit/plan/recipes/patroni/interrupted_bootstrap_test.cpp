@@ -23,7 +23,7 @@ QString waitOf(const Plan &plan, const char *id)
 bool mayBeMovedAside(const Plan &plan, const char *id)
 {
     const QString wait = waitOf(plan, id);
-    return wait.contains(" /data1/data_prod.interrupted-<time>") && !wait.contains("and Patroni recovered");
+    return wait.contains(" /data1/data_prod.interrupted-<time>") && !wait.contains("and Patroni ran crash recovery");
 }
 
 HostFacts &withoutServer(Simulation &simulation, const char *host, const char *checkpoint)
@@ -93,14 +93,15 @@ TEST(InterruptedBootstrap, a_server_that_was_cut_off_from_etcd_is_waited_for_unt
     leader.patroni = QJsonObject{{"state", "running"}, {"role", "replica"}};
     leader.postgres->inRecovery = true;
     leader.postgres->roles = {"postgres"};
-    EXPECT_FALSE(waitOf(simulation.plan(), "pg1/patroni").contains("this member leads")) << "etcd was not asked";
+    EXPECT_FALSE(waitOf(simulation.plan(), "pg1/patroni").contains("this member is the leader"))
+        << "etcd was not asked";
     for (HostFacts &host : simulation.facts)
         host.patroniKeys = PatroniKeys{};
     const Plan plan = simulation.plan();
-    EXPECT_TRUE(waitOf(plan, "pg1/patroni").contains("this member leads")) << test::textOf(plan).toStdString();
+    EXPECT_TRUE(waitOf(plan, "pg1/patroni").contains("this member is the leader")) << test::textOf(plan).toStdString();
     EXPECT_NE(plan.find("pg1/roles"), nullptr);
     leader.patroniKeys->configured = true;
-    EXPECT_FALSE(waitOf(simulation.plan(), "pg1/patroni").contains("this member leads")) << "somebody led";
+    EXPECT_FALSE(waitOf(simulation.plan(), "pg1/patroni").contains("this member is the leader")) << "somebody led";
 }
 
 TEST(InterruptedBootstrap, a_bootstrap_that_left_nothing_is_begun_anew_too)
@@ -129,8 +130,8 @@ TEST(InterruptedBootstrap, a_broken_copy_is_made_anew_and_a_whole_one_kept)
     Simulation simulation = converged(fullProject());
     withoutServer(simulation, "pg3", "");
     simulation.facts["pg3"].control["/data1/data_prod"].systemIdentifier.clear();
-    EXPECT_TRUE(
-        waitOf(simulation.plan(), "pg3/patroni").contains("if /data1/data_prod is what an interrupted copy left"));
+    EXPECT_TRUE(waitOf(simulation.plan(), "pg3/patroni")
+                    .contains("if /data1/data_prod is left over from an interrupted base backup"));
 
     withoutServer(simulation, "pg3", "0/3000060");
     EXPECT_FALSE(mayBeMovedAside(simulation.plan(), "pg3/patroni"));

@@ -55,7 +55,7 @@ TEST(RunningCluster, KeepsThePassphraseOfItsBackups)
     simulation.run();
     ASSERT_TRUE(simulation.plan().isEmpty()) << test::textOf(simulation.plan()).toStdString();
     simulation.inputs.secrets.insert(QLatin1String(secret_name::repositoryCipher), Secret(QByteArray("of-a-typo")));
-    expectRefused(simulation, "pg1 has another secret \"backup/cipher-pass\"");
+    expectRefused(simulation, "the secret \"backup/cipher-pass\" on pg1 differs");
 }
 
 TEST(RunningCluster, TakesNoSecretsOfAnother)
@@ -100,7 +100,7 @@ TEST(RunningCluster, ArchivesIntoNoRepositoryOfAnother)
     belongsTo(7711140114283767723);
     EXPECT_TRUE(simulation.plan().isEmpty()) << test::textOf(simulation.plan()).toStdString();
     belongsTo(7711140114283767724);
-    expectRefused(simulation, "the repository holds the backups of another cluster prod");
+    expectRefused(simulation, "the repository contains backups of a different cluster named prod");
 }
 
 TEST(RunningCluster, LeavesItsBackupsToWhoLostAllData)
@@ -112,9 +112,8 @@ TEST(RunningCluster, LeavesItsBackupsToWhoLostAllData)
         host.control.clear();
         host.patroni.reset();
     }
-    expectRefused(
-        simulation,
-        "no member has a data directory for cluster prod, but the repository has its backups (seen from pg1)");
+    expectRefused(simulation, "no member has a data directory for cluster prod, but the repository contains backups of "
+                              "the cluster (reported by pg1)");
 }
 
 TEST(RunningCluster, KeepsThePlacesOfItsVoters)
@@ -129,7 +128,7 @@ TEST(RunningCluster, KeepsThePlacesOfItsVoters)
     }
     EXPECT_TRUE(simulation.plan().isEmpty()) << test::textOf(simulation.plan()).toStdString();
     simulation.project.etcd.peerPort = 12380;
-    expectRefused(simulation, "the other voters of etcd reach pg");
+    expectRefused(simulation, "the other etcd members reach pg");
 }
 
 TEST(RunningCluster, AnEmptyMemberWaitsForThoseThatHoldTheData)

@@ -83,7 +83,7 @@ TEST(Requirements, AnUpdateNamesWhatItsSwitchoverLoses)
     for (const Note &note : plan.find("pg1/update")->notes())
         notes += note.what.toStdString();
     EXPECT_THAT(notes, HasSubstr("app.public.basket"));
-    EXPECT_THAT(notes, HasSubstr("pg3 lacks the text search file shop.syn"));
+    EXPECT_THAT(notes, HasSubstr("pg3 is missing text search file shop.syn"));
     EXPECT_THAT(notes, Not(HasSubstr("pg2")));
 }
 

@@ -70,7 +70,7 @@ TEST(SetByHand, ARuleThatTheProjectLacksIsNamedBeforeItGoes)
     addRule(simulation, rule);
     const std::vector<Note> notes = notesOf(simulation.plan());
     ASSERT_EQ(notes.size(), 1U);
-    EXPECT_EQ(notes.front().what, "takes a line out of pg_hba.conf: " + rule);
+    EXPECT_EQ(notes.front().what, "removes a rule from pg_hba.conf: " + rule);
 
     simulation.project.postgres.hba = {rule};
     EXPECT_TRUE(notesOf(simulation.plan()).empty());
