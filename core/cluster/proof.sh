@@ -61,6 +61,6 @@ if [ "$read_port" != 0 ]; then
         esac
         sleep 0.1
     done
-    echo "no replica behind port $read_port had replayed $position in time" >&2
+    echo "timed out waiting for a replica behind port $read_port to replay WAL up to $position" >&2
     exit 1
 fi

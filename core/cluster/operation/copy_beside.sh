@@ -19,16 +19,16 @@ refuse() {
     exit 1
 }
 if [ -L "$data/pg_wal" ] || [ -n "$(ls -A "$data/pg_tblspc")" ]; then
-    refuse "parts of $data lie elsewhere (pg_wal or tablespaces), and a copy would write over them. $overwrite"
+    refuse "pg_wal or tablespaces of $data are stored outside that directory, and a new base backup would overwrite them. $overwrite"
 fi
 there=$(du -sk "$data" | cut -f 1)
 if [ "$there" -gt "$needed" ]; then needed=$there; fi
 free=$(df -Pk "$data" | awk 'NR == 2 { print $4 }')
 if [ "$free" -le "$needed" ]; then
-    refuse "there is no room for a copy beside $data: it needs $((needed / 1024)) MiB, and $((free / 1024)) MiB are free. $overwrite"
+    refuse "not enough disk space to keep $data beside a new base backup: $((needed / 1024)) MiB needed, $((free / 1024)) MiB free. $overwrite"
 fi
 if [ ! -e "$data/standby.signal" ] && is_in_use; then
-    refuse "the server on $data follows nobody by now: it may lead"
+    refuse "the server in $data is no longer a standby and may be the leader"
 fi
 fresh=$data.fresh
 # By the account itself, which owns the directory above: a link of that name would have root give anything away.
@@ -40,10 +40,10 @@ systemctl stop "$unit"
 tries=0
 while is_in_use; do
     tries=$((tries + 1))
-    if [ "$tries" -gt 600 ]; then refuse "10 minutes after $unit was stopped $name still uses $data"; fi
+    if [ "$tries" -gt 600 ]; then refuse "process $name is still using $data 10 minutes after $unit was stopped"; fi
     sleep 1
 done
 kept=$data.before-copy-$(date -u +%Y%m%d-%H%M%S)
 mv "$data" "$kept"
 mv "$fresh" "$data"
-echo "the old data are kept as $kept"
+echo "the old data directory is kept as $kept"

@@ -125,7 +125,7 @@ pgbackrest_info() {
     case $? in
     0) ;;
     124 | 137) printf 'no answer within %s s\n' "$((patience + 2))" ;;
-    *) printf 'pgbackrest info ends with an error\n' ;;
+    *) printf 'pgbackrest info failed\n' ;;
     esac
 }
 

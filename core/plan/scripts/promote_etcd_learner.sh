@@ -6,7 +6,7 @@ name=$1
 members=$(run_etcdctl 5 member list)
 id=$(printf '%s\n' "$members" | awk -F', ' -v name="$name" '$3 == name { print $1 }')
 if [ -z "$id" ]; then
-    echo "$name is on no list of members" >&2
+    echo "$name is not in the etcd member list" >&2
     exit 1
 fi
 has_vote() { run_etcdctl 5 member list | awk -F', ' -v id="$id" '$1 == id && $6 == "false" { found = 1 } END { exit !found }'; }

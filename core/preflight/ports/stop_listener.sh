@@ -8,7 +8,7 @@ look=0
 while lives; do
     look=$((look + 1))
     if [ "$look" -gt 60 ]; then
-        echo "process $process does not end" >&2
+        echo "could not stop the test listener (process $process)" >&2
         exit 1
     fi
     sleep 0.05

@@ -15,7 +15,7 @@ tries=0
 while waits; do
     tries=$((tries + 1))
     if [ "$tries" -gt 240 ]; then
-        echo "the repository has not taken WAL file $file within 2 minutes" >&2
+        echo "could not archive WAL file $file within 2 minutes" >&2
         exit 1
     fi
     sleep 0.5

@@ -11,10 +11,10 @@ while [ -e "$data/postmaster.pid" ] && kill -0 "$(head -n 1 "$data/postmaster.pi
     sleep 0.5
 done
 if [ -e "$data/postmaster.pid" ]; then
-    echo "$data/postmaster.pid is there: a server runs on these data, or did not end in order" >&2
+    echo "$data/postmaster.pid exists: PostgreSQL is still running or did not shut down cleanly" >&2
     exit 1
 fi
 if systemctl -q is-active "$3"; then
-    echo "$3 was started again" >&2
+    echo "$3 is running again, so $data was not renamed" >&2
     exit 1
 fi

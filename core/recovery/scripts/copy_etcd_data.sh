@@ -3,12 +3,12 @@
 data=$1 kept=$2
 if [ -d "$kept" ]; then exit 0; fi
 if [ ! -d "$data/member" ]; then
-    echo "$data holds no data of etcd" >&2
+    echo "$data contains no etcd data" >&2
     exit 1
 fi
 needed=$(du -sk "$data" | cut -f 1) free=$(df -Pk "$data" | awk 'NR == 2 { print $4 }')
 if [ "$free" -lt $((needed + 65536)) ]; then
-    echo "no room for a copy of $data: it takes $needed KiB, and $free are free" >&2
+    echo "not enough disk space to copy $data: $needed KiB needed, $free KiB free" >&2
     exit 1
 fi
 # Under its name only when it is whole.

@@ -3,7 +3,7 @@
 . core/recovery/scripts/await_shutdown.sh
 copy=$4
 if [ ! -d "$copy" ] && [ ! -d "$kept" ]; then
-    echo "$copy is not there any more" >&2
+    echo "the restored data directory $copy no longer exists" >&2
     exit 1
 fi
 systemctl -q disable "$3"

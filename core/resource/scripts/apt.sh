@@ -19,7 +19,7 @@ patiently() {
         "$@" 2>"$said" || status=$?
         tries=$((tries + 1))
         [ "$status" -ne 0 ] && [ "$tries" -le 120 ] && grep -qE 'get lock|frontend lock|lock directory' "$said" || break
-        [ "$tries" -gt 1 ] || echo 'Another package manager is at work; this waits for it, ten minutes at most.'
+        [ "$tries" -gt 1 ] || echo 'Waiting up to 10 minutes for another package manager to finish.'
         sleep 5
     done
     cat "$said" >&2

@@ -7,7 +7,7 @@
 . core/resource/scripts/finish_installation.sh
 if [ ! -s "$rules" ]; then
     policy=$rules
-    printf '#!/bin/sh\n# made by howdah for one installation: services start when they are configured\n[ ! -e %s ] || exit 101\n' "$said" >"$rules.new"
+    printf '#!/bin/sh\n# made by howdah for one installation: keeps services from starting before they are configured\n[ ! -e %s ] || exit 101\n' "$said" >"$rules.new"
     chmod 0755 "$rules.new"
     sync "$rules.new" # half of it would let every service start
     mv "$rules.new" "$rules"

@@ -36,7 +36,7 @@ case "$expected:$found" in
     *)
         case " $found " in
             *" $expected "*) ;;
-            *) echo "$device carries: $found; nothing was changed" >&2; exit 1 ;;
+            *) echo "$device has an unexpected signature: $found; nothing was changed" >&2; exit 1 ;;
         esac
         # A reboot may have given the name to another device, and that one may carry the same type.
         identity=$(wipefs --noheadings -O UUID -- "$device")
@@ -46,7 +46,7 @@ case "$expected:$found" in
             *" $old "*) ;;
             *)
                 if [ -n "$old" ]; then
-                    echo "$device is another one than was planned: its UUID is not $old; nothing was changed" >&2
+                    echo "$device is not the planned device: its UUID is not $old; nothing was changed" >&2
                     exit 1
                 fi ;;
         esac

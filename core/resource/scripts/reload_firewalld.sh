@@ -15,7 +15,7 @@ settings() {
 now=$(settings)
 later=$(settings --permanent)
 if [ "$now" != "$later" ]; then
-    echo "firewalld holds rules that are not permanent; a reload would lose them" >&2
+    echo "firewalld has runtime rules that are not permanent; a reload would lose them" >&2
     exit 1
 fi
 firewall-cmd --reload

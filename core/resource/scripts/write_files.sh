@@ -14,14 +14,14 @@ while [ $# -gt 0 ]; do
     head -c "$size" >"$path.howdah-new"
     if [ "$(stat -c %s -- "$path.howdah-new")" != "$size" ]; then
         rm -f -- "$path.howdah-new"
-        echo "$path: the transfer was cut" >&2
+        echo "$path: the transfer was interrupted" >&2
         exit 1
     fi
     chown -- "$owner" "$path.howdah-new"
     chmod -- "$mode" "$path.howdah-new"
     if [ -n "$check" ] && ! $check "$path.howdah-new" </dev/null >&2; then
         rm -f -- "$path.howdah-new"
-        echo "$path was not changed: $check refuses what it would become" >&2
+        echo "$path was not changed: $check rejected the new content" >&2
         exit 1
     fi
     keep_original "$path"

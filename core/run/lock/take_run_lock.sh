@@ -17,7 +17,7 @@ while [ "$sshd" -gt 1 ]; do
     sshd=${sshd%% *}
 done
 if [ "$sshd" -le 1 ]; then
-    echo "problem no sshd is above this command, so nothing would end the lock"
+    echo "problem this command has no sshd parent process, so the lock would not be released on disconnect"
     exit 0
 fi
 

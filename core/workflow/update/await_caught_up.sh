@@ -13,6 +13,6 @@ until leads; do
             at=$(in_database postgres 'SELECT pg_last_wal_replay_lsn()' 2>/dev/null) || at=${before:-}
             [ "$at" = "${before:-}" ] || began=$(now)
             before=$at
-            bear 120 "$member does not stream from the leader" ;;
+            bear 120 "$member is not streaming from the leader" ;;
     esac
 done

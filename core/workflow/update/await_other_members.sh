@@ -11,5 +11,5 @@ while :; do
         printf '%s\n' "$list" | grep -F "|$other|" | grep -qE '\|(running|streaming)\|' || away="$away $other"
     done
     [ -n "$away" ] || exit 0
-    bear 120 "the cluster cannot spare $member without$away"
+    bear 120 "$member cannot be stopped while these members are not running:$away"
 done

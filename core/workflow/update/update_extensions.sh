@@ -14,14 +14,14 @@ printf '%s\n' "$databases" | while IFS= read -r database; do
     printf '%s\n' "$extensions" | while IFS='|' read -r way extension from to; do
         case $way in
             t)
-                echo "$database: $extension from $from to $to"
+                echo "$database: updating $extension from $from to $to"
                 said=$(PGOPTIONS="$plain -c lock_timeout=10s" in_database "$database" "ALTER EXTENSION $extension UPDATE" 2>&1) || {
                     echo "ERROR: could not update extension $extension in database $database:" \
                         "$(printf '%s\n' "$said" | sed -E '/^HINT:/d; s/^(ERROR|DETAIL): *//' | paste -sd ';')" >&2
                     exit 1
                 }
                 [ -z "$said" ] || printf '%s\n' "$said" ;;
-            f) echo "$database: $extension stays at $from, as its package has no way from there to $to" ;;
+            f) echo "$database: $extension stays at $from because its package has no update path to $to" ;;
         esac
     done || exit
 done

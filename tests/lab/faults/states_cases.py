@@ -90,7 +90,7 @@ CASES = [
     State("Patroni does not start with its host", state.on_host("replica", "systemctl disable -q patroni_demo", "systemctl enable -q patroni_demo"), (status(HEALTHY, "{replica}.{{1,80}}not start with (the|its) host"), plan("patroni_demo"))),
     State("etcd does not start with its host", state.on_host("replica", "systemctl disable -q etcd", "systemctl enable -q etcd"), (status(HEALTHY, "{replica}.{{1,80}}not start with (the|its) host"), plan("etcd"))),
     State("the timer of the backups is off", state.members("systemctl disable -q --now pgbackrest_demo_full.timer", "systemctl enable -q --now pgbackrest_demo_full.timer"), (status(HEALTHY, "[Bb]ackups?.{{1,80}}timer"), plan("timer"))),
-    State("HAProxy's file edited by hand", state.on_host("lb1", "cp -a /etc/haproxy/haproxy.cfg /run/; echo '# mine' >>/etc/haproxy/haproxy.cfg", "cat /run/haproxy.cfg >/etc/haproxy/haproxy.cfg"), (plan("haproxy.cfg"),)),
+    State("HAProxy's file edited by hand", state.on_host("lb1", "cp -a /etc/haproxy/haproxy.cfg /run/; echo '    maxconn 50' >>/etc/haproxy/haproxy.cfg", "cat /run/haproxy.cfg >/etc/haproxy/haproxy.cfg"), (plan("haproxy.cfg"),)),
     State("HAProxy is off", state.on_host("lb1", "systemctl stop haproxy", "systemctl start haproxy"), (status(UNHEALTHY, "lb1: nothing listens on port 5000", "log on lb1, and start it"),)),
     State("automatic failover is paused", state.edited_config("-s pause=true", "-s pause=false"), (status(HEALTHY, "Automatic failover is paused: if {leader} dies, nobody takes over"),)),
     State("paused, and the leader without power", state.every(state.edited_config("-s pause=true", "-s pause=false"), state.power_cut("leader")),

@@ -396,7 +396,7 @@ TEST(Planner, the_distribution_makes_no_cluster_of_its_own)
     simulation.run([](const Step &step) { return step.id.endsWith("/packages"); });
     EXPECT_EQ(test::contentIn(simulation.facts["pg1"], file).toStdString(),
               "# defaults\n#create_main_cluster = true\nssl = on\n"
-              "# Written by Howdah: the cluster is made by Patroni.\ncreate_main_cluster = false\n");
+              "# Written by Howdah: Patroni creates the cluster.\ncreate_main_cluster = false\n");
 
     theirs.content = Secret(QByteArray("create_main_cluster = false\nssl = on\n"));
     Simulation told(plainProject());

@@ -112,7 +112,8 @@ TEST_F(FormatGuard, a_device_that_was_blank_and_carries_something_now_is_left_al
         const ScriptRun run = format("", {.signatures = found});
         EXPECT_NE(run.status, 0) << found.toStdString();
         EXPECT_EQ(done(), QString()) << found.toStdString();
-        EXPECT_TRUE(run.err.contains("carries: ") && run.err.contains("nothing was changed")) << run.err.toStdString();
+        EXPECT_TRUE(run.err.contains("unexpected signature: ") && run.err.contains("nothing was changed"))
+            << run.err.toStdString();
     }
 }
 
@@ -215,7 +216,7 @@ TEST_F(FormatGuard, another_device_of_the_same_type_is_left_alone)
     for (const QByteArray identity : {"11111111-1111-1111-1111-111111111111\\n", "\\n", ""}) {
         const ScriptRun run = format("ext4", {.signatures = "ext4\\n", .identity = identity});
         EXPECT_NE(run.status, 0);
-        EXPECT_TRUE(run.err.contains("another one than was planned")) << run.err.toStdString();
+        EXPECT_TRUE(run.err.contains("is not the planned device: its UUID")) << run.err.toStdString();
         EXPECT_EQ(done(), QString()) << "after a reboot, /dev/sdb may be what was /dev/sdc";
     }
 }
@@ -224,7 +225,7 @@ TEST_F(FormatGuard, another_partition_table_is_left_alone)
 {
     ScriptRun run = format("gpt", {.signatures = "gpt\\nPMBR\\n", .table = "11111111-1111-1111-1111-111111111111"});
     EXPECT_NE(run.status, 0);
-    EXPECT_TRUE(run.err.contains("another one than was planned")) << run.err.toStdString();
+    EXPECT_TRUE(run.err.contains("is not the planned device: its UUID")) << run.err.toStdString();
     EXPECT_EQ(done(), QString());
     run = format("gpt", {.signatures = "gpt\\nPMBR\\n", .table = "99999999-2222-5333-8444-555555555555"});
     EXPECT_EQ(run.status, 0) << run.err.toStdString();

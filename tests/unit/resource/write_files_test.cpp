@@ -109,7 +109,7 @@ TEST_F(WriteFiles, a_cut_stream_leaves_the_old_file_and_nothing_else)
         QFile::remove(path("first"));
         const ScriptRun run = runHere(command, stream.left(length));
         EXPECT_NE(run.status, 0) << length;
-        EXPECT_TRUE(run.err.contains("the transfer was cut")) << run.err.toStdString();
+        EXPECT_TRUE(run.err.contains("the transfer was interrupted")) << run.err.toStdString();
         EXPECT_EQ(contentOf(path("first")), length >= 6 ? "whole\n" : "<absent>");
         EXPECT_EQ(contentOf(path("second")), length >= 18 ? "new content\n" : "old content\n") << length;
         EXPECT_EQ(contentOf(path("third")), QByteArray("<absent>"));
@@ -129,7 +129,7 @@ TEST_F(WriteFiles, what_its_program_refuses_does_not_replace_a_file)
     wanted.content = Secret(QByteArray("bad\n"));
     const ScriptRun run = write({wanted});
     EXPECT_NE(run.status, 0);
-    EXPECT_TRUE(run.err.contains("was not changed: grep -q good refuses")) << run.err.toStdString();
+    EXPECT_TRUE(run.err.contains("was not changed: grep -q good rejected")) << run.err.toStdString();
     EXPECT_EQ(contentOf(path("a")), QByteArray("good\n"));
     EXPECT_EQ(everything(), (QStringList{"a", "b"}));
 }

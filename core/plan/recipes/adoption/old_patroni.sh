@@ -35,13 +35,13 @@ old_patronictl() (
 patroni_obstacles() {
     if [ -z "$manager" ]; then
         ! grep -qsx patroni /proc/[0-9]*/comm ||
-            obstacle 'a Patroni runs here, and it cannot be told whether this is its server' 'have a unit of systemd start it, with one file that has scope, name and data_dir'
+            obstacle 'Patroni is running on this host, but Howdah cannot determine whether it manages this server' 'start Patroni from a systemd unit, with a single configuration file that sets scope, name and data_dir'
         return 0
     fi
     [ -n "$(old_patronictl list -f tsv 2>/dev/null | sed 1d)" ] ||
-        obstacle "$manager_ctl -c $manager_file list shows no members" 'mend that cluster first: it is moved while it is well'
-    ! as_postgres grep -q '^citus:' "$manager_file" || obstacle 'this is a group of Citus' 'leave it with its Patroni: Howdah knows one group alone'
+        obstacle "$manager_ctl -c $manager_file list shows no members" 'repair that Patroni cluster first: only a healthy cluster can be adopted'
+    ! as_postgres grep -q '^citus:' "$manager_file" || obstacle 'this server is part of a Citus cluster' 'keep it under its current Patroni: Howdah does not support Citus groups'
     grep -hsxE 'vip-manager|confd|consul-template' /proc/[0-9]*/comm | sort -u | while read -r reader; do
-        obstacle "$reader finds the leader in the old DCS, where there will be none" 'let clients name all members or a load balancer, and stop it'
+        obstacle "$reader looks up the leader in the old DCS, which will have no leader after the adoption" 'point the clients at all members or at a load balancer, then stop that service'
     done
 }

@@ -11,19 +11,19 @@ what=$1 old=$2 new=$3 bin=$4 patroni=$5 config=$6 state=$7 role=$8 standbys=$9 s
 
 further_obstacles() {
     [ "$programs" = "$(readlink -f "$bin")" ] ||
-        obstacle "it runs with the programs of $programs, and the cluster's are in $bin" "start it with those once, or name a vendor's build in packages.repository"
+        obstacle "the server runs the binaries in $programs, but the cluster uses those in $bin" "restart the server with the cluster's binaries, or set packages.repository to the vendor's build"
     above=${new%/*}
     until [ -e "$above/" ]; do above=${above%/*}; done
     [ "$(stat -c %m "$old")" = "$(stat -c %m "$above/")" ] ||
-        obstacle "$old and $new are on different mounts, which takes a copy" 'set postgres.data_parent to a folder on the disk of the data'
-    [ ! -e "$new" ] || obstacle "$new is there already" 'look at it, and move it aside'
-    [ "$(sql "SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END")" = "$role" ] || obstacle "it is no $role any more" 'plan again'
+        obstacle "$old and $new are on different mounts, so the data directory cannot be renamed" 'set postgres.data_parent to a directory on the same mount as the data directory'
+    [ ! -e "$new" ] || obstacle "$new already exists" 'check its contents, then move it aside'
+    [ "$(sql "SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END")" = "$role" ] || obstacle "the server is no longer a $role" 'plan again'
     [ "$role" = primary ] || [ -s "$state/primary-settings" ] ||
         obstacle "the configuration of the primary could not be read" 'check that the primary accepts connections, and deploy again'
     [ "$(sql "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT temporary")" -le "$standbys" ] ||
-        obstacle 'it has more physical replication slots than standbys come along, and Patroni drops the others' 'drop those, or add their standbys to the project'
+        obstacle 'the server has more physical replication slots than there are standbys to adopt, and Patroni would drop the extra slots' 'drop the extra slots, or add their standbys to the project'
     [ -z "$manager" ] || [ "$(old_patronictl list -f tsv | sed 1d | wc -l)" -le $((standbys + 1)) ] ||
-        obstacle 'its Patroni has more members than come along, and one of those could come to lead' 'add them to the project, or stop and disable their Patroni'
+        obstacle 'the old Patroni cluster has members that are not being adopted and could be promoted, causing split-brain' 'add those members to the project, or stop and disable Patroni on them'
 }
 
 check() {
@@ -31,7 +31,7 @@ check() {
         set -e
         real=$(readlink -f "$old")
         [ "$real" = "$old" ] || { obstacle "$old contains a symbolic link" "set adopt to $real in the project" && exit; }
-        meet "$old" || { obstacle "no server runs in $old" 'start it as before' && exit; }
+        meet "$old" || { obstacle "no server is running in $old" 'start the server as usual' && exit; }
         can_be_asked "$old" || exit 0
         obstacles "$old"
         further_obstacles
@@ -69,7 +69,7 @@ remember() {
 # enables it: it would make new ones.
 dismiss_patroni() {
     install -d "/etc/systemd/system/$manager.d" &&
-        printf '# Written by Howdah, which has taken over these data.\n[Unit]\nConditionPathExists=%s/PG_VERSION\n' "$old" >"/etc/systemd/system/$manager.d/howdah-taken-over.conf" &&
+        printf '# Written by Howdah, which has adopted this data directory.\n[Unit]\nConditionPathExists=%s/PG_VERSION\n' "$old" >"/etc/systemd/system/$manager.d/howdah-taken-over.conf" &&
         sync "/etc/systemd/system/$manager.d" "/etc/systemd/system/$manager.d"/* && systemctl daemon-reload &&
         old_patronictl edit-config --force --quiet --set pause=true
 }
@@ -80,10 +80,10 @@ stop_old() {
     [ -z "$unit" ] || systemctl stop "$unit"
     ! meet "$old" || as_postgres "$bin/pg_ctl" -D "$old" -m fast -t 3600 stop
     if ! as_postgres env LC_ALL=C "$bin/pg_controldata" -D "$old" | grep -q '^Database cluster state: *shut down'; then
-        echo "the server of $old has not shut down in order, or a second one uses the data" >&2
+        echo "the server in $old did not shut down cleanly, or another server is using that directory" >&2
         return 1
     fi
-    [ "$role" = standby ] || [ ! -e "$old/standby.signal" ] || { echo "the server of $old has just ceased to be the primary" >&2 && return 1; }
+    [ "$role" = standby ] || [ ! -e "$old/standby.signal" ] || { echo "the server in $old is no longer the primary" >&2 && return 1; }
 }
 
 # FILE: of the new data directory, from standard input. It may have been a link into /etc.
@@ -111,7 +111,7 @@ if [ -e "$old/PG_VERSION" ]; then
     sync "${new%/*}"
 fi
 [ "$what" != check ] && [ -e "$state/open" ] || exit 0
-[ -e "$new/PG_VERSION" ] || { echo "there are no data in $old, nor in $new" >&2 && exit 1; }
+[ -e "$new/PG_VERSION" ] || { echo "neither $old nor $new contains a data directory" >&2 && exit 1; }
 if ! systemctl -q is-active "$patroni"; then
     as_postgres rm -f "$new/patroni.dynamic.json" # an old Patroni's copy of its DCS, which the new one would take for its own
     if [ -e "$staged" ]; then

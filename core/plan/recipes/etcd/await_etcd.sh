@@ -16,7 +16,7 @@ while ! serves >/dev/null 2>&1; do
     fi
     # Whoever started this may be gone.
     if [ "$(uptime)" -ge "$end" ]; then
-        echo "etcd has had no quorum for 170 s" >&2
+        echo "etcd did not reach quorum within 170 s" >&2
         exit 1
     fi
     sleep 0.2

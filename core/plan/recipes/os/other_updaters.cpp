@@ -36,7 +36,7 @@ QStringList packagesOfCluster(const PlanContext &context, const Host &host)
 /// The list adds to those of other files.
 QString unattendedText(const QStringList &packages)
 {
-    QString text = QStringLiteral("// Written by Howdah: \"howdahctl update\" brings these, one host after another.\n"
+    QString text = QStringLiteral("// Written by Howdah: \"howdahctl update\" updates these, one host at a time.\n"
                                   "Unattended-Upgrade::Package-Blacklist {\n");
     for (QString name : packages)
         text += QStringLiteral("    \"%1$\";\n").arg(name.replace(QLatin1Char('*'), QLatin1String(".*")));
@@ -61,8 +61,7 @@ QString automaticText(const QString &found, QStringList packages)
         }
     }
     const QString own =
-        QStringLiteral(
-            "# Written by Howdah: \"howdahctl update\" brings these, one host after another.\nexcludepkgs = ")
+        QStringLiteral("# Written by Howdah: \"howdahctl update\" updates these, one host at a time.\nexcludepkgs = ")
         + packages.join(QLatin1Char(' '));
     if (base < 0)
         return found + QStringLiteral("\n[base]\n") + own + QLatin1Char('\n');

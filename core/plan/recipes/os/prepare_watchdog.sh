@@ -10,7 +10,7 @@ unusable() {
 }
 # udev may still set the owner of a new device.
 [ -e "$device" ] || { modprobe softdog && udevadm settle --timeout=10; } || :
-[ -e "$device" ] || unusable "$device does not exist, and the module softdog did not create it"
+[ -e "$device" ] || unusable "$device does not exist, and the softdog module did not create it"
 holder=$(find /proc/[0-9]*/fd \( -lname "$device" -o -lname "${device}0" \) ! -user "$owner" -print -quit 2>/dev/null) || :
 [ -z "$holder" ] || unusable "$device is in use by $(cat "${holder%/fd/*}/comm")"
 chown "$owner" "$device"

@@ -5,7 +5,7 @@
 . core/plan/recipes/packages/developer_repository.sh
 name=$(developer_repository)
 if [ -z "$name" ]; then
-    echo "no repository of this host has the libraries for developers (CRB, PowerTools)" >&2
+    echo "this host has no CRB or PowerTools repository to enable" >&2
     exit 1
 fi
 case $name in

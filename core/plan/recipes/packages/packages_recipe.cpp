@@ -29,7 +29,7 @@ QByteArray withoutMainCluster(const FileFact &found)
         return text;
     if (!text.isEmpty() && !text.endsWith('\n'))
         text += '\n';
-    return text + "# Written by Howdah: the cluster is made by Patroni.\ncreate_main_cluster = false\n";
+    return text + "# Written by Howdah: Patroni creates the cluster.\ncreate_main_cluster = false\n";
 }
 
 /// A vendor may keep Patroni and pgBackRest beside its server, where no unit, no script and no person finds them by name.

@@ -71,7 +71,7 @@ std::vector<ManagedFile> yumSource(const Platform &platform, const HostFacts &fa
             .replace(QLatin1String("%3"), isArm ? QStringLiteral("AARCH64-") : QString())
             .replace(QLatin1String("%4"), platform.modules == Modules::On ? QStringLiteral(" haproxy") : QString());
     };
-    QString text = QStringLiteral("# Written by Howdah: PostgreSQL's own packages, and those that they need.\n");
+    QString text = QStringLiteral("# Written by Howdah: the PGDG repositories and their dependencies.\n");
     bool isComplete = true;
     for (const Repository &one : repositories) {
         const QRegularExpression known(filled(one.known), QRegularExpression::CaseInsensitiveOption);

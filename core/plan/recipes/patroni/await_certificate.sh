@@ -11,7 +11,7 @@ while :; do
     case $answer in *'Connection refused'*) exit 0 ;; esac
     [ "$(printf '%s\n' "$answer" | openssl x509 -noout -serial 2>/dev/null)" != "$wanted" ] || exit 0
     if [ "$(date +%s)" -ge "$end" ]; then
-        echo "Patroni does not show the certificate of $file" >&2
+        echo "timed out waiting for Patroni to present the certificate in $file" >&2
         exit 1
     fi
     systemctl reload "$unit" || exit

@@ -79,7 +79,7 @@ begin_anew() {
         can_be_copied || return 0
     fi
     # Whoever started this may be gone, and another run be at work here: then nobody reads this, and it ends here.
-    echo "$1: it is made anew" || exit
+    echo "$1: reinitializing this member" || exit
     systemctl stop "$unit"
     ! is_in_use || fail "howdah-error data-in-use $data"
     if [ "$anew" = bootstrap ]; then
@@ -107,11 +107,11 @@ judge_by_journal() {
     # Somebody leads, by Patroni's last word: who comes after him is given time.
     [[ ${told##*$'\n'} != *"from leader '"* && ${told##*$'\n'} != *'following a leader ('* ]] || led=$SECONDS
     # A copy that fails again and again is no slow one. One that another try may save is given ten of them.
-    ! often 'failed to bootstrap from' 10 || fail "copying the leader's data fails again and again"
+    ! often 'failed to bootstrap from' 10 || fail "the base backup from the leader failed repeatedly"
     # One that shall lead is the first to start, so there is nobody to wait for but who began in vain. The key of a leader that died is gone
     # in 30 s.
     if [ "$path" = /primary ] && often 'waiting for leader to bootstrap' 6; then
-        begin_anew "etcd remembers an earlier cluster of this name" "howdah-error etcd-earlier-cluster"
+        begin_anew "etcd still has keys of an earlier cluster with this name" "howdah-error etcd-earlier-cluster"
     fi
     # Without data there is nothing to start from, and who could lead may never do so. One that still replays its WAL is waited for.
     if [ "$path" != /primary ] && [ $((SECONDS - led)) -ge 300 ] && [[ ${told##*$'\n'} == *'waiting for leader to bootstrap'* ]] &&
@@ -121,7 +121,7 @@ judge_by_journal() {
     # Cut off from etcd while it makes the cluster, Patroni turns its new server into a replica, and then waits for the end of a recovery that
     # has none. Started again it takes the lead, and makes no roles any more.
     if [ "$path" = /primary ] && [ -z "$restarted" ] && often 'waiting for end of recovery after bootstrap' 5; then
-        echo "$cut_off, and is started again" || exit
+        echo "$cut_off; restarting Patroni" || exit
         systemctl restart "$unit" || exit
         restarted=yes began=$(date +%s)
     fi
@@ -169,7 +169,7 @@ give_up_if_certain() {
                 # Patroni tries again in every round of its loop, and is in other states meanwhile.
                 [ "$refused" -gt 0 ] || failed_starts=$((failed_starts + 1))
                 refused=$((refused + 1))
-                [[ $refused -lt 10 && $failed_starts -lt 4 ]] || may_be_rewound || fail "PostgreSQL does not start" ;;
+                [[ $refused -lt 10 && $failed_starts -lt 4 ]] || may_be_rewound || fail "PostgreSQL failed to start" ;;
             *) refused=0 ;;
         esac
         [[ $path == /health && $answer == *'"state": "starting"'* ]] || return 0
@@ -177,7 +177,7 @@ give_up_if_certain() {
         [ $((starting % 5)) -ne 3 ] || have_the_leader_write
     fi
 }
-cut_off="Patroni was cut off from etcd while it made the cluster"
+cut_off="Patroni lost its connection to etcd during bootstrap"
 # The eighth line of PostgreSQL's lock file. Reading it starts no process, and troubles no Patroni.
 server_is_up() { mapfile -t lock <"$data/postmaster.pid" && [[ ${lock[7]:-} == ready* ]]; } 2>/dev/null
 # Once a second, as the host has better things to do meanwhile; but the one question often as soon as the answer may be yes.

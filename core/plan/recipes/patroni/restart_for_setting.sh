@@ -14,7 +14,7 @@ is_listed() { [ -z "$address" ] || run_patronictl 60 "$config" list -f tsv "$clu
 until is_written && is_listed; do
     seconds=$((seconds - 1))
     if [ "$seconds" -le 0 ]; then
-        echo "Patroni on $member has not taken $name = $wanted" >&2
+        echo "timed out waiting for Patroni on $member to apply $name = $wanted" >&2
         exit 1
     fi
     sleep 1

@@ -7,7 +7,7 @@ tries=0
 until run_psql -c 'SHOW archive_command' | grep -qE '^pgbackrest |^\(disabled\)$'; do
     tries=$((tries + 1))
     if [ "$tries" -ge 180 ]; then
-        echo "PostgreSQL has not taken the new archive_command within 90 s" >&2
+        echo "PostgreSQL did not apply the new archive_command within 90 s" >&2
         exit 1
     fi
     sleep 0.5

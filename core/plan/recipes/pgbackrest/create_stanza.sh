@@ -36,7 +36,7 @@ found=$(whose)
     echo "howdah-error stanza-foreign $stanza" >&2
     exit "$status"
 }
-echo "the making of stanza $stanza was cut off, and is brought to its end"
+echo "completing the interrupted creation of stanza $stanza"
 repository --raw repo-put "backup/$stanza/backup.info" <"$aside/backup/$stanza/backup.info" || {
     put=$?
     # 48: no such command, from pgBackRest 2.60 on.

@@ -13,7 +13,7 @@ start() {
     # A connection that is lost meanwhile ends its stdin like any other end, and half a command would pass for a whole one.
     if [ "$(stat -c %s "$script")" != "$size" ]; then
         rm -f "$script"
-        echo "the command did not arrive whole; it was not started" >&2
+        echo "the command was not started because its transfer was incomplete" >&2
         exit 1
     fi
     : >"$log"

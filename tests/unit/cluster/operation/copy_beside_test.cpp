@@ -91,10 +91,10 @@ TEST_F(CopyBeside, TheOldDataAreRenamedWhilePatroniIsStopped)
 TEST_F(CopyBeside, WithoutRoomForBothNothingIsTouched)
 {
     free(1);
-    expectUntouched("no room");
+    expectUntouched("not enough disk space");
     free(1000);
     atLeast_ = 2 << 20;
-    expectUntouched("it needs 2 MiB");
+    expectUntouched("2 MiB needed");
 }
 
 TEST_F(CopyBeside, DataThatLieInSeveralPlacesAreNotTouched)
@@ -111,7 +111,7 @@ TEST_F(CopyBeside, DataThatLieInSeveralPlacesAreNotTouched)
 TEST_F(CopyBeside, WhoHasBecomeLeaderIsLeftAlone)
 {
     startServer();
-    expectUntouched("it may lead");
+    expectUntouched("may be the leader");
 }
 
 TEST_F(CopyBeside, TheServerOfAReplicaEndsFirst)

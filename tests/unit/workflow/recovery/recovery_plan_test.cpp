@@ -115,10 +115,10 @@ TEST_F(RecoveryPlan, DoesNotRecreateEtcdWithoutACopyOfItsData)
     found_.lose(2);
     found_.lose(3);
     expect("pg1", stopEtcd);
-    host("pg1").expect({.contains = "cp -a", .err = "no room for a copy", .status = 1});
+    host("pg1").expect({.contains = "cp -a", .err = "not enough disk space", .status = 1});
     const Outcome outcome = recover("demo");
     EXPECT_EQ(errorKindOf(outcome), ErrorKind::RemoteExit);
-    EXPECT_THAT(errorOf(outcome), HasSubstr("no room for a copy"));
+    EXPECT_THAT(errorOf(outcome), HasSubstr("not enough disk space"));
 }
 
 // It would answer the members that come back, next to the recreated etcd.

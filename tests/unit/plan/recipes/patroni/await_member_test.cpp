@@ -109,7 +109,8 @@ TEST_F(AwaitMember, what_an_interrupted_initdb_left_is_moved_aside_once)
     EXPECT_EQ(done(), "stop patroni_shop.service\npatronictl remove\nstart patroni_shop.service\n");
     ASSERT_EQ(aside().size(), 1);
     EXPECT_TRUE(QFile::exists(host_.filePath(aside().front() + "/PG_VERSION")));
-    EXPECT_TRUE(run.out.contains("the data directory is incomplete: it is made anew")) << run.out.toStdString();
+    EXPECT_TRUE(run.out.contains("the data directory is incomplete: reinitializing this member"))
+        << run.out.toStdString();
 }
 
 /// Patroni ends the recovery after a power cut, which ends a WAL file, and the next may be there already.
@@ -304,7 +305,7 @@ TEST_F(AwaitMember, failed_starts_count_whatever_state_lies_between_them)
                            + "[ $question != /patroni ] || echo >>" + path("polls") + "\n"
                            + "state='start failed'; [ $((polls % 2)) = 0 ] || state=stopped\n"
                            + "echo \"HTTP/1.0 503 no {\\\"state\\\": \\\"$state\\\"}\"\n");
-    expectLeftAlone(await(MemberStart::Replica), "PostgreSQL does not start");
+    expectLeftAlone(await(MemberStart::Replica), "PostgreSQL failed to start");
 }
 
 TEST_F(AwaitMember, a_data_directory_that_cannot_be_read_is_not_incomplete)

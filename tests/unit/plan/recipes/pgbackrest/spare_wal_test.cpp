@@ -40,8 +40,7 @@ protected:
         EXPECT_TRUE(file.exists() || (file.open(QIODevice::WriteOnly) && file.resize(size)));
         const ScriptRun run =
             runHere(Command::program({"sh", wal_.filePath("spare-wal"), QString::number(status), file.fileName()}), {});
-        EXPECT_EQ(run.err.contains("the archive keeps the version that it has"), run.status == 0)
-            << run.err.toStdString();
+        EXPECT_EQ(run.err.contains("already has another version of it"), run.status == 0) << run.err.toStdString();
         return run.status;
     }
 
