@@ -119,7 +119,7 @@ QJsonObject summaryJson(const Project &project, const PlanSummary &summary)
 QString planText(const Plan &plan, bool withDiffs)
 {
     if (plan.isEmpty())
-        return QStringLiteral("Nothing to do: every host is as the project wants it.\n");
+        return QStringLiteral("Nothing to do: all hosts match the project.\n");
     QString text;
     for (const Error &error : plan.blocked)
         text += QStringLiteral("BLOCKED  %1\n").arg(error.what)

@@ -143,7 +143,7 @@ protected:
         qsizetype answered = 0;
         while (terminal.state() != QProcess::NotRunning && terminal.waitForReadyRead(60'000)) {
             shown += terminal.readAll();
-            const qsizetype asked = shown.count("Passphrase of ");
+            const qsizetype asked = shown.count("Passphrase for ");
             // Its line is complete: the echo is off by then.
             if (asked > answered && shown.endsWith(": ") && !typed.isEmpty()) {
                 answered = asked;
@@ -222,7 +222,7 @@ TEST_F(PlanCommand, asks_for_the_passphrase_of_sealed_secrets)
     sealSecrets();
     const Ended ended = planAtTerminal({"wrong horse\n", "right horse\n"});
     EXPECT_EQ(ended.code, planned) << ended.out.toStdString();
-    EXPECT_TRUE(ended.out.contains("The passphrase does not open the secrets.")) << ended.out.toStdString();
+    EXPECT_TRUE(ended.out.contains("Incorrect passphrase for the encrypted secrets file.")) << ended.out.toStdString();
     EXPECT_TRUE(ended.out.contains("pg1/patroni"));
     EXPECT_FALSE(ended.out.contains("horse")) << "what is typed is not shown";
 }
@@ -241,7 +241,7 @@ TEST_F(PlanCommand, says_that_sealed_secrets_need_a_terminal)
     sealSecrets();
     const Ended ended = plan({});
     EXPECT_NE(ended.code, planned);
-    EXPECT_TRUE(QString::fromStdString(ended.said).contains("sealed with a passphrase")) << ended.said;
+    EXPECT_TRUE(QString::fromStdString(ended.said).contains("is encrypted and requires a passphrase")) << ended.said;
 }
 
 TEST_F(PlanCommand, refuses_a_system_that_it_does_not_know)
@@ -258,7 +258,7 @@ TEST_F(PlanCommand, ends_with_the_host_that_does_not_answer)
     sshd.stop();
     const Ended ended = plan({});
     EXPECT_EQ(ended.code, unreachable) << ended.said;
-    EXPECT_TRUE(QString::fromStdString(ended.said).contains("hosts did not answer")) << ended.said;
+    EXPECT_TRUE(QString::fromStdString(ended.said).contains("hosts did not respond")) << ended.said;
 }
 
 } // namespace

@@ -33,8 +33,8 @@ TEST(Planner, one_changed_setting_touches_what_it_must)
         EXPECT_TRUE(step.losses().empty());
     }
     EXPECT_EQ(summariesOf(plan, "pg1/patroni"),
-              "Note that patroni_prod.service has yet to read its settings; Change /etc/patroni_prod.yml; "
-              "patroni_prod.service: reload; Note that patroni_prod.service has read its settings");
+              "Mark the configuration of patroni_prod.service as not yet loaded; Change /etc/patroni_prod.yml; "
+              "patroni_prod.service: reload; Mark the configuration of patroni_prod.service as loaded");
 }
 
 TEST(Planner, each_of_several_disks_has_its_line_in_fstab)
@@ -127,7 +127,8 @@ TEST(Planner, what_alter_system_has_set_is_shown_and_taken_back)
     simulation.facts["pg2"].settings = own;
     const Plan plan = simulation.plan();
     EXPECT_EQ(idsOf(plan), QStringList{"pg2/own-settings"});
-    EXPECT_EQ(summariesOf(plan, "pg2/own-settings"), "Reset work_mem, which is 1GB on pg2 alone; the cluster has 64MB");
+    EXPECT_EQ(summariesOf(plan, "pg2/own-settings"),
+              "Reset work_mem, which is overridden to 1GB on pg2 (cluster value: 64MB)");
     EXPECT_TRUE(plan.steps[0].changes[0].commands[0].input().contains("ALTER SYSTEM RESET work_mem;"));
 }
 
@@ -221,8 +222,10 @@ TEST(Planner, the_leader_of_a_stopped_cluster_is_whose_data_got_farthest)
     EXPECT_NE(simulation.plan().find("pg1/dynamic-config"), nullptr) << "12 is a later timeline than 2";
     const Plan plan = simulation.plan();
     EXPECT_EQ(plan.find("pg1/patroni")->title, QStringLiteral("Start Patroni"));
-    EXPECT_TRUE(summariesOf(plan, "pg1/patroni").endsWith("Wait until PostgreSQL runs and somebody leads"));
-    EXPECT_TRUE(summariesOf(plan, "pg2/patroni").endsWith("Wait until PostgreSQL runs and somebody leads"));
+    EXPECT_TRUE(
+        summariesOf(plan, "pg1/patroni").endsWith("Wait until PostgreSQL is running and the cluster has a leader"));
+    EXPECT_TRUE(
+        summariesOf(plan, "pg2/patroni").endsWith("Wait until PostgreSQL is running and the cluster has a leader"));
     for (const char *id : {"pg1/databases", "pg2/databases", "pg3/databases"}) {
         const Step *step = plan.find(id);
         ASSERT_NE(step, nullptr) << id << ": whoever leads by then has to make them";
@@ -243,7 +246,7 @@ TEST(Planner, a_lost_first_host_is_no_leader)
     EXPECT_TRUE(plan.blocked.empty());
     for (const Step &step : plan.steps)
         EXPECT_TRUE(step.host == "pg1" || step.id.startsWith("pg2/etcd-")) << step.id.toStdString();
-    EXPECT_EQ(summariesOf(plan, "pg1/patroni").count("Wait until PostgreSQL runs"), 1);
+    EXPECT_EQ(summariesOf(plan, "pg1/patroni").count("Wait until PostgreSQL is running"), 1);
     EXPECT_EQ(plan.find("pg1/stanza"), nullptr);
 }
 
@@ -298,7 +301,7 @@ TEST(Planner, what_a_service_has_yet_to_read_it_is_told_by_the_next_run)
     EXPECT_EQ(commandsOf("lb1/haproxy"), "systemctl reload haproxy.service\nrm -f /run/howdah/unread/haproxy.service");
     EXPECT_EQ(commandsOf("pg2/patroni"),
               "systemctl reload patroni_prod.service\n"
-              "systemctl reload patroni_prod.service, until its REST API shows the certificate of the file\n"
+              "systemctl reload patroni_prod.service, until the REST API presents the installed certificate\n"
               "rm -f /run/howdah/unread/patroni_prod.service");
     EXPECT_EQ(commandsOf("pg3/etcd"), "systemctl restart etcd.service\nrm -f /run/howdah/unread/etcd.service");
     simulation.run();
@@ -316,7 +319,7 @@ TEST(Planner, an_upgrade_leaves_etcd_its_quorum)
     simulation.facts["pg3"].etcdHealth.reset();
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 1U);
-    EXPECT_TRUE(plan.blocked.front().what.startsWith("etcd does not serve on pg3"));
+    EXPECT_TRUE(plan.blocked.front().what.startsWith("etcd is down on pg3"));
 }
 
 TEST(Planner, voters_that_run_are_restarted_one_after_the_other)
@@ -396,7 +399,7 @@ TEST(Planner, the_distribution_makes_no_cluster_of_its_own)
     simulation.run([](const Step &step) { return step.id.endsWith("/packages"); });
     EXPECT_EQ(test::contentIn(simulation.facts["pg1"], file).toStdString(),
               "# defaults\n#create_main_cluster = true\nssl = on\n"
-              "# Written by Howdah: the cluster is made by Patroni.\ncreate_main_cluster = false\n");
+              "# Written by Howdah: Patroni creates the cluster.\ncreate_main_cluster = false\n");
 
     theirs.content = Secret(QByteArray("create_main_cluster = false\nssl = on\n"));
     Simulation told(plainProject());

@@ -93,7 +93,7 @@ TEST(ProbeMirrors, ReachedAndNot)
     EXPECT_EQ(items[0].verdict, Verdict::Problem);
     EXPECT_EQ(
         items[0].text,
-        QStringLiteral("packages cannot be fetched from repo.example.com: repo.example.com:8443 gives no answer"));
+        QStringLiteral("cannot download packages from repo.example.com: repo.example.com:8443 is not responding"));
     EXPECT_EQ(items[1].verdict, Verdict::Ok);
 }
 

@@ -29,7 +29,7 @@ QByteArray withoutMainCluster(const FileFact &found)
         return text;
     if (!text.isEmpty() && !text.endsWith('\n'))
         text += '\n';
-    return text + "# Written by Howdah: the cluster is made by Patroni.\ncreate_main_cluster = false\n";
+    return text + "# Written by Howdah: Patroni creates the cluster.\ncreate_main_cluster = false\n";
 }
 
 /// A vendor may keep Patroni and pgBackRest beside its server, where no unit, no script and no person finds them by name.
@@ -42,14 +42,14 @@ Act vendorsPrograms(const Project &project)
     const auto isThere = [](const HostFacts &facts, const QString &program) {
         return facts.file(QStringLiteral("/usr/bin/") + program).kind != FileKind::Absent;
     };
-    return Act{PlanText::tr("Let the vendor's %1 be found in /usr/bin").arg(programs.join(QStringLiteral(", "))),
+    return Act{PlanText::tr("Link the vendor's %1 into /usr/bin").arg(programs.join(QStringLiteral(", "))),
                [=](const HostFacts &facts) {
                    return binDir.isEmpty()
                           || std::all_of(programs.begin(), programs.end(),
                                          [&](const QString &program) { return isThere(facts, program); });
                },
                {Command::script(hostScript("link_vendor_programs.sh"), QStringList{binDir} + programs)
-                    .shownAs(PlanText::tr("ln -s %1/{%2} /usr/bin/, where there is none")
+                    .shownAs(PlanText::tr("ln -s %1/{%2} /usr/bin/ (only the missing ones)")
                                  .arg(binDir, programs.join(QLatin1Char(','))))},
                {},
                {}};

@@ -55,7 +55,7 @@ TEST(RunningCluster, KeepsThePassphraseOfItsBackups)
     simulation.run();
     ASSERT_TRUE(simulation.plan().isEmpty()) << test::textOf(simulation.plan()).toStdString();
     simulation.inputs.secrets.insert(QLatin1String(secret_name::repositoryCipher), Secret(QByteArray("of-a-typo")));
-    expectRefused(simulation, "pg1 has another secret \"backup/cipher-pass\"");
+    expectRefused(simulation, "the secret \"backup/cipher-pass\" on pg1 differs");
 }
 
 TEST(RunningCluster, TakesNoSecretsOfAnother)
@@ -65,7 +65,7 @@ TEST(RunningCluster, TakesNoSecretsOfAnother)
         secret = Secret("new-" + secret.reveal());
     const Plan plan = simulation.plan();
     EXPECT_TRUE(std::any_of(plan.blocked.begin(), plan.blocked.end(), [](const Error &error) {
-        return error.what == "none of this project's secrets is one of the running cluster prod";
+        return error.what == "none of this project's secrets matches the running cluster prod";
     })) << test::textOf(plan).toStdString();
 }
 
@@ -85,7 +85,7 @@ TEST(RunningCluster, KeepsItsPort)
     Simulation simulation = converged(plainProject());
     list(simulation, {"pg1", "pg2", "pg3"}, 5432);
     simulation.project.postgres.port = 5433;
-    expectRefused(simulation, "PostgreSQL on pg1 listens on port 5432, and the project wants 5433");
+    expectRefused(simulation, "PostgreSQL on pg1 listens on port 5432, but the project specifies port 5433");
 }
 
 TEST(RunningCluster, ArchivesIntoNoRepositoryOfAnother)
@@ -100,7 +100,7 @@ TEST(RunningCluster, ArchivesIntoNoRepositoryOfAnother)
     belongsTo(7711140114283767723);
     EXPECT_TRUE(simulation.plan().isEmpty()) << test::textOf(simulation.plan()).toStdString();
     belongsTo(7711140114283767724);
-    expectRefused(simulation, "the repository holds the backups of another cluster prod");
+    expectRefused(simulation, "the repository contains backups of a different cluster named prod");
 }
 
 TEST(RunningCluster, LeavesItsBackupsToWhoLostAllData)
@@ -112,7 +112,8 @@ TEST(RunningCluster, LeavesItsBackupsToWhoLostAllData)
         host.control.clear();
         host.patroni.reset();
     }
-    expectRefused(simulation, "no member has data of cluster prod, but the repository has its backups (seen from pg1)");
+    expectRefused(simulation, "no member has a data directory for cluster prod, but the repository contains backups of "
+                              "the cluster (reported by pg1)");
 }
 
 TEST(RunningCluster, KeepsThePlacesOfItsVoters)
@@ -127,7 +128,7 @@ TEST(RunningCluster, KeepsThePlacesOfItsVoters)
     }
     EXPECT_TRUE(simulation.plan().isEmpty()) << test::textOf(simulation.plan()).toStdString();
     simulation.project.etcd.peerPort = 12380;
-    expectRefused(simulation, "the other voters of etcd reach pg");
+    expectRefused(simulation, "the other etcd members reach pg");
 }
 
 TEST(RunningCluster, AnEmptyMemberWaitsForThoseThatHoldTheData)
