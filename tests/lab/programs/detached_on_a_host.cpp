@@ -119,7 +119,7 @@ TEST_F(DetachedOnAHost, AttachesRefusesStopsAndTimesOut)
         return false;
     };
     EXPECT_EQ(runIt(slow).error().kind, ErrorKind::Cancelled);
-    EXPECT_THAT(notes.join(' ').toStdString(), testing::HasSubstr("attached to it"));
+    EXPECT_THAT(notes.join(' ').toStdString(), testing::HasSubstr("attached to howdah-labtest"));
     std::cout << notes.last().toStdString() << '\n';
     EXPECT_EQ(onHost("systemctl list-units --all --plain --no-legend 'howdah-*'; pgrep -x sleep || :"), "");
 
@@ -138,7 +138,7 @@ TEST_F(DetachedOnAHost, AttachesRefusesStopsAndTimesOut)
         }
         return false;
     };
-    EXPECT_THAT(runIt(slow).error().what.toStdString(), testing::HasSubstr("stopped by somebody else"));
+    EXPECT_THAT(runIt(slow).error().what.toStdString(), testing::HasSubstr("stopped by another user or process"));
 }
 
 TEST_F(DetachedOnAHost, RestartsTheHost)
