@@ -150,7 +150,7 @@
         <translation>Keine Anmeldung</translation>
     </message>
     <message>
-        <source>Not reached</source>
+        <source>Unreachable</source>
         <translation>Nicht erreicht</translation>
     </message>
     <message>
@@ -257,7 +257,7 @@
         <translation>%1 formatieren und einhängen</translation>
     </message>
     <message>
-        <source>use %1 as mounted, set the owner</source>
+        <source>use existing mounts %1, set ownership</source>
         <translation>%1 wie eingehängt nutzen, Besitzer setzen</translation>
     </message>
     <message>
@@ -301,7 +301,7 @@
         <translation>Port %1</translation>
     </message>
     <message>
-        <source>data below %1</source>
+        <source>data under %1</source>
         <translation>Daten unter %1</translation>
     </message>
     <message>
@@ -336,7 +336,7 @@
 <context>
     <name>LocalLab</name>
     <message>
-        <source>Look whether the lab can run here</source>
+        <source>Check the lab requirements</source>
         <translation>Prüfen, ob das Lab hier laufen kann</translation>
     </message>
     <message>
@@ -348,7 +348,7 @@
         <translation>Projekt schreiben</translation>
     </message>
     <message>
-        <source>Note the host keys</source>
+        <source>Record the host keys</source>
         <translation>Host-Schlüssel merken</translation>
     </message>
 </context>
@@ -363,10 +363,10 @@
         <translation>Howdah %1</translation>
     </message>
     <message>
-        <source>PostgreSQL clusters that stay up: Patroni, etcd, pgBackRest and HAProxy on your own hosts.
+        <source>Highly available PostgreSQL clusters with Patroni, etcd, pgBackRest and HAProxy on your own hosts.
 
 Qt %1 · libssh %2
-MIT licence, the Howdah developers. Icons: Breeze, LGPL 3.</source>
+MIT license, the Howdah developers. Icons: Breeze, LGPL 3.</source>
         <translation>PostgreSQL-Cluster, die nicht ausfallen: Patroni, etcd, pgBackRest und HAProxy auf eigenen Hosts.
 
 Qt %1 · libssh %2
@@ -381,15 +381,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Ü&amp;ber Howdah</translation>
     </message>
     <message>
-        <source>Deploys and tends highly available PostgreSQL clusters on your own hosts.</source>
+        <source>Deploy and operate highly available PostgreSQL clusters on your own hosts.</source>
         <translation>Richtet hochverfügbare PostgreSQL-Cluster auf eigenen Hosts ein und pflegt sie.</translation>
     </message>
     <message>
-        <source>File with known host keys instead of ~/.ssh/known_hosts.</source>
+        <source>Known hosts file (default: ~/.ssh/known_hosts).</source>
         <translation>Datei mit bekannten Host-Schlüsseln statt ~/.ssh/known_hosts.</translation>
     </message>
     <message>
-        <source>File (0600) with the secrets instead of the keychain.</source>
+        <source>Secrets file (mode 0600) to use instead of the keychain.</source>
         <translation>Datei (0600) mit den Geheimnissen statt des Schlüsselbunds.</translation>
     </message>
     <message>
@@ -397,7 +397,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Zu öffnende Projektdateien.</translation>
     </message>
     <message>
-        <source>Step to begin with: %1.</source>
+        <source>Step to start at: %1.</source>
         <translation>Schritt für den Beginn: %1.</translation>
     </message>
 </context>
@@ -412,7 +412,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>abgewiesen</translation>
     </message>
     <message>
-        <source>no answer</source>
+        <source>no response</source>
         <translation>keine Antwort</translation>
     </message>
     <message>
@@ -448,7 +448,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>keine Anmeldung</translation>
     </message>
     <message>
-        <source>not reached</source>
+        <source>unreachable</source>
         <translation>nicht erreicht</translation>
     </message>
     <message>
@@ -483,14 +483,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 von %2 Mitgliedern</translation>
     </message>
     <message numerus="yes">
-        <source>%n host(s) not reached</source>
+        <source>%n host(s) unreachable</source>
         <translation>
             <numerusform>%n Host nicht erreicht</numerusform>
             <numerusform>%n Hosts nicht erreicht</numerusform>
         </translation>
     </message>
     <message>
-        <source>A member does not follow</source>
+        <source>A member is not replicating</source>
         <translation>Ein Mitglied folgt nicht</translation>
     </message>
     <message>
@@ -531,11 +531,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Nicht ausgerollt</translation>
     </message>
     <message>
-        <source>Unknown: not reached</source>
+        <source>Unknown: unreachable</source>
         <translation>Unbekannt: nicht erreicht</translation>
     </message>
     <message>
-        <source>%1 takes no connections</source>
+        <source>%1 is not accepting connections</source>
         <translation>%1 nimmt keine Verbindungen an</translation>
     </message>
     <message>
@@ -550,7 +550,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
 <context>
     <name>SecretsText</name>
     <message>
-        <source>%1: &quot;%2&quot; holds a line break.</source>
+        <source>%1: secret &quot;%2&quot; contains a line break.</source>
         <translation>%1: „%2“ enthält einen Zeilenumbruch.</translation>
     </message>
     <message>
@@ -615,7 +615,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Problem</translation>
     </message>
     <message>
-        <source>waits for you</source>
+        <source>action required</source>
         <translation>wartet auf Sie</translation>
     </message>
     <message>
@@ -635,7 +635,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>nicht begonnen</translation>
     </message>
     <message>
-        <source>good</source>
+        <source>OK</source>
         <translation>gut</translation>
     </message>
     <message>
@@ -657,7 +657,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n host(s) not reached</source>
+        <source>%n host(s) unreachable</source>
         <translation>
             <numerusform>%n Host nicht erreicht</numerusform>
             <numerusform>%n Hosts nicht erreicht</numerusform>
@@ -925,167 +925,167 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
 <context>
     <name>howdah::Adoption</name>
     <message>
-        <source>%1 is a standby of a primary that is not among these hosts</source>
+        <source>%1 is a standby, and its primary is not among the specified hosts</source>
         <translation>%1 ist Standby eines Primary, der nicht unter diesen Hosts ist</translation>
     </message>
     <message>
-        <source>Name the primary, too.</source>
+        <source>Add the primary to the list of hosts.</source>
         <translation>Nennen Sie auch den Primary.</translation>
     </message>
     <message>
-        <source>no PostgreSQL runs at port %1 of these hosts</source>
+        <source>PostgreSQL is not running on port %1 on any of the specified hosts</source>
         <translation>auf Port %1 dieser Hosts läuft kein PostgreSQL</translation>
     </message>
     <message>
-        <source>Start it: it is read while it runs.</source>
+        <source>Start PostgreSQL. Only a running server can be inspected.</source>
         <translation>Starten Sie es: Es wird im Betrieb gelesen.</translation>
     </message>
     <message>
-        <source>Name the port of one that runs: %1.</source>
+        <source>Specify the port of a running server: %1.</source>
         <translation>Nennen Sie den Port eines laufenden: %1.</translation>
     </message>
     <message>
-        <source>Leave out the host whose data are not wanted, or stop its server: then it gets a copy.</source>
+        <source>Omit the host whose data you do not need, or stop its server so that it is initialized as a new replica.</source>
         <translation>Lassen Sie den Host weg, dessen Daten nicht gebraucht werden, oder halten Sie seinen Server an: Dann bekommt er eine Kopie.</translation>
     </message>
     <message>
-        <source>%1 and %2 both take writes</source>
+        <source>%1 and %2 are both primaries</source>
         <translation>%1 und %2 nehmen beide Schreibzugriffe an</translation>
     </message>
     <message>
-        <source>%1 does not stream from %2</source>
+        <source>%1 is not streaming from %2</source>
         <translation>%1 streamt nicht von %2</translation>
     </message>
     <message>
-        <source>the replication slot %1 is of none of these standbys, and Patroni would drop it</source>
+        <source>replication slot %1 is not used by any of the specified standbys, and Patroni would drop it</source>
         <translation>der Replikationsslot %1 gehört keinem dieser Standbys, und Patroni würde ihn löschen</translation>
     </message>
     <message>
-        <source>Name the host of its standby, too; or let its reader do without, and drop it.</source>
+        <source>Add the standby that uses the slot to the list of hosts, or reconfigure its consumer to work without a slot and drop the slot.</source>
         <translation>Nennen Sie auch den Host seines Standbys; oder lassen Sie seinen Leser ohne ihn auskommen, und löschen Sie ihn.</translation>
     </message>
     <message>
-        <source>%1 gets the primary’s values in place of its own for: %2.</source>
+        <source>On %1, these settings will be replaced with the primary’s values: %2.</source>
         <translation>%1 bekommt die Werte des Primary statt der eigenen für: %2.</translation>
     </message>
     <message>
-        <source>%1 has other rules in pg_hba.conf than the primary, and gets the primary’s. Add what it needs to postgres.hba.</source>
+        <source>pg_hba.conf on %1 differs from the primary’s and will be replaced with it. Add any rules that this standby needs to postgres.hba.</source>
         <translation>%1 hat andere Regeln in pg_hba.conf als der Primary und bekommt dessen Regeln. Ergänzen Sie in postgres.hba, was er braucht.</translation>
     </message>
     <message>
-        <source>%1 is connected to %2 from %3. To follow a failover it needs: %4</source>
+        <source>Role %1 is connected to %2 from %3. To reconnect after a failover, the client needs this connection string: %4</source>
         <translation>%1 ist von %3 aus mit %2 verbunden. Um einem Failover zu folgen, braucht es: %4</translation>
     </message>
     <message>
-        <source>The primary is PostgreSQL %1 in %2 on %3. Its sessions end once, for some seconds; address, port and passwords stay.</source>
+        <source>The primary is PostgreSQL %1 in %2 on %3. The adoption disconnects its sessions once, with a few seconds of downtime. The address, port and passwords do not change.</source>
         <translation>Der Primary ist PostgreSQL %1 in %2 auf %3. Seine Sitzungen enden einmal, für einige Sekunden; Adresse, Port und Passwörter bleiben.</translation>
     </message>
     <message>
-        <source>These settings may hold secrets, so they stay on the hosts and out of the project: %1.</source>
+        <source>These settings may contain secrets, so they remain on the hosts and are not copied to the project: %1.</source>
         <translation>Diese Einstellungen können Geheimnisse enthalten; sie bleiben auf den Hosts und kommen nicht ins Projekt: %1.</translation>
     </message>
     <message>
-        <source>These roles have md5 passwords, which go on working: %1.</source>
+        <source>These roles have MD5 passwords, which will continue to work: %1.</source>
         <translation>Diese Rollen haben md5-Passwörter, die weiter gelten: %1.</translation>
     </message>
     <message>
-        <source>Tablespaces stay where they are. A new member needs these directories, empty and owned by postgres: %1.</source>
+        <source>Tablespaces are not moved. On a new member, these directories must exist, be empty and be owned by postgres: %1.</source>
         <translation>Tablespaces bleiben, wo sie sind. Ein neues Mitglied braucht diese Verzeichnisse, leer und im Besitz von postgres: %1.</translation>
     </message>
     <message>
-        <source>The publishers of these subscriptions have to let in every member: %1.</source>
+        <source>The publishers of these subscriptions must accept connections from every member: %1.</source>
         <translation>Die Publisher dieser Subskriptionen müssen jedes Mitglied hereinlassen: %1.</translation>
     </message>
     <message>
-        <source>A new member needs these locales, too, before it is deployed: %1.</source>
+        <source>Also install these locales on a new member before you deploy it: %1.</source>
         <translation>Ein neues Mitglied braucht vor dem Ausrollen auch diese Locales: %1.</translation>
     </message>
     <message>
-        <source>No WAL is archived. Give the project a section backup, and the deployment takes the first one.</source>
+        <source>WAL archiving is off. If you add a backup section to the project, the deployment takes the first backup.</source>
         <translation>Es wird kein WAL archiviert. Richten Sie im Projekt Backups ein, dann entsteht beim Ausrollen das erste.</translation>
     </message>
     <message>
-        <source>Its archive goes on until the project gets a section backup. Every member has to be able to write to it.</source>
+        <source>The existing WAL archiving continues until you add a backup section to the project. Every member must be able to write to that archive.</source>
         <translation>Sein Archiv läuft weiter, bis das Projekt eigene Backups bekommt. Jedes Mitglied muss hineinschreiben können.</translation>
     </message>
     <message>
-        <source>The server gets a certificate of the cluster’s CA. Clients that verify it need that CA beforehand, or name yours in security.ca_file.</source>
+        <source>The server will use a certificate signed by the cluster’s CA. Install that CA beforehand on clients that verify the server, or set security.ca_file to your own CA.</source>
         <translation>Der Server bekommt ein Zertifikat von der CA des Clusters. Clients, die es prüfen, brauchen diese CA vorher; oder nennen Sie Ihre in security.ca_file.</translation>
     </message>
     <message>
-        <source>Its socket will be in /var/run/postgresql alone.</source>
+        <source>The server will create its Unix-domain socket only in /var/run/postgresql.</source>
         <translation>Sein Socket liegt künftig nur in /var/run/postgresql.</translation>
     </message>
     <message>
-        <source>Jobs on %1 may name the old data directory or service, or expect it to lead: %2.</source>
+        <source>Cron jobs on %1 may refer to the old data directory or service, or assume that this host is the primary: %2.</source>
         <translation>Jobs auf %1 nennen vielleicht das alte Datenverzeichnis oder den alten Dienst, oder erwarten, dass er führt: %2.</translation>
     </message>
     <message>
-        <source>These stream its WAL and are no members, so that they follow no failover: %1.</source>
+        <source>These replication clients are not cluster members and will not follow a failover: %1.</source>
         <translation>Diese streamen sein WAL und sind keine Mitglieder, folgen also keinem Failover: %1.</translation>
     </message>
     <message>
-        <source>The PostgreSQL of %1 cannot be read</source>
+        <source>Could not inspect PostgreSQL on %1</source>
         <translation>Das PostgreSQL von %1 lässt sich nicht lesen</translation>
     </message>
     <message>
-        <source>It has to be version 14 or newer, and to let the user postgres into every database.</source>
+        <source>The server must be version 14 or later and allow the postgres user to connect to every database.</source>
         <translation>Es muss Version 14 oder neuer sein und den Benutzer postgres in jede Datenbank lassen.</translation>
     </message>
     <message>
-        <source>It runs with the programs of %1, and the cluster’s packages have theirs in %2. Before you deploy, name a vendor’s build in packages.repository, or start one that was compiled by hand with the packaged programs.</source>
+        <source>The server uses the binaries in %1, but the cluster’s packages install theirs in %2. Before you deploy, specify a vendor’s build in packages.repository, or restart a server that was built from source with the packaged binaries.</source>
         <translation>Es läuft mit den Programmen aus %1, und die Pakete des Clusters haben ihre in %2. Nennen Sie vor dem Ausrollen den Build eines Herstellers in packages.repository, oder starten Sie einen selbst übersetzten Server mit den Programmen der Pakete.</translation>
     </message>
     <message>
-        <source>Settings stay as they are, but for paths, certificates and these, which a cluster needs: %1.</source>
+        <source>Settings are preserved, except for paths, certificates and these, which the cluster requires: %1.</source>
         <translation>Die Einstellungen bleiben, bis auf Pfade, Zertifikate und diese, die ein Cluster braucht: %1.</translation>
     </message>
     <message>
-        <source>Commits wait for one standby, which Patroni chooses, and for none while there is none. To have them wait then, too, set patroni.synchronous_mode to strict.</source>
+        <source>Commits will wait for one synchronous standby chosen by Patroni, and will not wait if no standby is available. To block commits in that case, set patroni.synchronous_mode to strict.</source>
         <translation>Commits warten auf einen Standby, den Patroni wählt, und auf keinen, solange es keinen gibt. Sollen sie auch dann warten, setzen Sie patroni.synchronous_mode auf strict.</translation>
     </message>
     <message>
-        <source>rule %1 of pg_hba.conf reads names from a file</source>
+        <source>rule %1 in pg_hba.conf reads database or user names from a file</source>
         <translation>Regel %1 in pg_hba.conf liest Namen aus einer Datei</translation>
     </message>
     <message>
-        <source>Write them into the rule.</source>
+        <source>List the names directly in the rule.</source>
         <translation>Schreiben Sie sie in die Regel.</translation>
     </message>
     <message>
-        <source>rule %1 of pg_hba.conf wants certificates of clients, and the cluster trusts its own CA alone</source>
+        <source>rule %1 in pg_hba.conf requires client certificates, but the cluster trusts only its own CA</source>
         <translation>Regel %1 in pg_hba.conf verlangt Zertifikate von Clients, und der Cluster vertraut nur seiner eigenen CA</translation>
     </message>
     <message>
-        <source>Let these clients in with passwords until they have certificates of that CA.</source>
+        <source>Use password authentication for these clients until they have certificates signed by the cluster’s CA.</source>
         <translation>Lassen Sie diese Clients mit Passwörtern herein, bis sie Zertifikate dieser CA haben.</translation>
     </message>
     <message>
-        <source>the member %1 (%2) would stay behind, and could come to lead beside the others</source>
+        <source>member %1 (%2) would remain in the old cluster and could be promoted, causing split-brain</source>
         <translation>das Mitglied %1 (%2) bliebe zurück und könnte neben den anderen die Führung übernehmen</translation>
     </message>
     <message>
-        <source>Name its host, too, with its server running; or stop and disable its Patroni.</source>
+        <source>Add its host to the list of hosts, with PostgreSQL running, or stop and disable Patroni on it.</source>
         <translation>Nennen Sie auch seinen Host, bei laufendem Server; oder halten Sie sein Patroni an und schalten es ab.</translation>
     </message>
     <message>
-        <source>The etcd that runs there is left alone. The cluster gets one beside it: %1, at ports %2 and %3.</source>
+        <source>The existing etcd is not changed. The cluster gets a separate etcd instance, %1, on ports %2 and %3.</source>
         <translation>Das etcd, das dort läuft, bleibt unberührt. Der Cluster bekommt eines daneben: %1, an den Ports %2 und %3.</translation>
     </message>
     <message>
-        <source>%1 runs with %2, as a cluster called %3 would</source>
+        <source>the existing Patroni (%1, configured in %2) conflicts with the unit or configuration file of a cluster named %3</source>
         <translation>%1 läuft mit %2, wie es ein Cluster namens %3 täte</translation>
     </message>
     <message>
-        <source>If Howdah made it, open its project. Else choose another name: howdahctl adopt --cluster NAME.</source>
+        <source>If Howdah deployed that cluster, open its project. Otherwise, choose another name: howdahctl adopt --cluster NAME.</source>
         <translation>Hat Howdah ihn angelegt, öffnen Sie sein Projekt. Sonst wählen Sie einen anderen Namen: howdahctl adopt --cluster NAME.</translation>
     </message>
     <message>
-        <source>%1 runs it now. That cluster is paused, and must stay so; its members move one by one, the leader first. Timing, synchronous mode and tags come along. Callbacks and all else in %2 do not.</source>
+        <source>PostgreSQL is currently managed by %1. The adoption pauses that Patroni cluster; do not resume it. Its members are moved one at a time, the leader first. Timing settings, synchronous mode and tags are carried over. Callbacks and all other settings in %2 are not.</source>
         <translation>Jetzt betreibt ihn %1. Jener Cluster wird pausiert und muss es bleiben; seine Mitglieder ziehen einzeln um, der Leader zuerst. Zeiten, synchroner Modus und Tags kommen mit, Callbacks und alles Übrige aus %2 nicht.</translation>
     </message>
     <message>
-        <source>Load balancers and monitors that ask Patroni have to ask port %1, with TLS. Give your HAProxy a second line for each member beforehand, and it follows by itself: server NAME-new ADDRESS:%2 check port %1 check-ssl verify none</source>
+        <source>Load balancers and monitoring tools that query Patroni must use port %1 with TLS. To have your HAProxy switch automatically, add a second line for each member beforehand: server NAME-new ADDRESS:%2 check port %1 check-ssl verify none</source>
         <translation>Load-Balancer und Überwachung, die Patroni fragen, müssen Port %1 fragen, mit TLS. Geben Sie Ihrem HAProxy vorher eine zweite Zeile je Mitglied, dann folgt es von selbst: server NAME-new ADRESSE:%2 check port %1 check-ssl verify none</translation>
     </message>
     <message>
@@ -1093,51 +1093,51 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Den Cluster verlassen</translation>
     </message>
     <message>
-        <source>Stop Patroni, so that nobody takes over from the former primary</source>
+        <source>Stop Patroni to prevent a failover from the original primary</source>
         <translation>Patroni anhalten, damit niemand vom früheren Primary übernimmt</translation>
     </message>
     <message>
-        <source>the old server has its own backups</source>
+        <source>the original server has its own backups</source>
         <translation>der alte Server hat seine eigenen Backups</translation>
     </message>
     <message>
-        <source>Give the data back</source>
+        <source>Undo the adoption</source>
         <translation>Die Daten zurückgeben</translation>
     </message>
     <message>
-        <source>Rename %1 to %2, and start the server of before with its own settings</source>
+        <source>Rename %1 to %2, and start the original server with its own settings</source>
         <translation>%1 in %2 umbenennen und den früheren Server mit seinen eigenen Einstellungen starten</translation>
     </message>
     <message>
-        <source>Keep %1 under another name</source>
+        <source>Rename %1 and keep it</source>
         <translation>%1 unter anderem Namen aufbewahren</translation>
     </message>
     <message>
-        <source>ends failover and the cluster&apos;s backups, and load balancers lead nowhere from then on</source>
+        <source>disables failover and the cluster&apos;s backups, and leaves the load balancers without a backend</source>
         <translation>beendet das Failover und die Backups des Clusters; Load-Balancer führen von da an ins Leere</translation>
     </message>
     <message>
-        <source>point clients at %1 again, and take a new backup as you did before</source>
+        <source>point clients at %1 again, and take a new backup with your previous backup method</source>
         <translation>richten Sie die Clients wieder auf %1, und legen Sie wie früher ein neues Backup an</translation>
     </message>
     <message>
-        <source>no host of %1 has a primary that was taken over</source>
+        <source>no host of %1 has an adopted primary</source>
         <translation>kein Host von %1 hat einen übernommenen Primary</translation>
     </message>
     <message>
-        <source>its line &quot;adopt&quot; has to be in the project</source>
+        <source>the adopted host must have the &quot;adopt&quot; key in the project</source>
         <translation>seine Zeile „adopt“ muss im Projekt stehen</translation>
     </message>
     <message>
-        <source>%1 has the newest data, and the primary of before is %2</source>
+        <source>%1 has the newest data, but the original primary is %2</source>
         <translation>%1 hat die neuesten Daten, der frühere Primary ist aber %2</translation>
     </message>
     <message>
-        <source>howdahctl switchover PROJECT --candidate %1, then give it back</source>
+        <source>run howdahctl switchover PROJECT --candidate %1, then undo the adoption</source>
         <translation>howdahctl switchover PROJEKT --candidate %1, dann zurückgeben</translation>
     </message>
     <message>
-        <source>unless it leads: systemctl disable --now %1, and remove that unit</source>
+        <source>unless this member is the leader: systemctl disable --now %1, then remove the unit</source>
         <translation>sofern es nicht führt: systemctl disable --now %1, und diese Unit entfernen</translation>
     </message>
     <message>
@@ -1145,11 +1145,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>mv %1 %1.before-give-back-&lt;Zeit&gt;</translation>
     </message>
     <message>
-        <source>The commands restore and reinit are not available for a cluster with tablespaces.</source>
+        <source>The restore and reinit commands are not available for a cluster with tablespaces.</source>
         <translation>Die Befehle restore und reinit sind für einen Cluster mit Tablespaces nicht verfügbar.</translation>
     </message>
     <message>
-        <source>pgBackRest is configured on %1. If you add a backup section, Howdah replaces /etc/pgbackrest.conf and keeps the original. Otherwise, archiving fails after the take-over until you set pg1-path to the new data directory in: %2.</source>
+        <source>pgBackRest is configured on %1. If you add a backup section, Howdah replaces /etc/pgbackrest.conf and keeps the original. Otherwise, archiving fails after the adoption until you set pg1-path to the new data directory in: %2.</source>
         <translation>Auf %1 ist pgBackRest konfiguriert. Wenn Sie einen Abschnitt backup ergänzen, ersetzt Howdah /etc/pgbackrest.conf und bewahrt das Original auf. Andernfalls schlägt die Archivierung nach der Übernahme fehl, bis Sie pg1-path hier auf das neue Datenverzeichnis setzen: %2.</translation>
     </message>
     <message>
@@ -1157,11 +1157,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL auf %1 wird ohne seine bisherigen Umgebungsvariablen starten. Wenn archive_command oder eine Erweiterung sie braucht, setzen Sie sie auf jedem Mitglied in einem systemd-Drop-in für patroni_%2.service: %3.</translation>
     </message>
     <message>
-        <source>pg_wal on %1 is a link to %2. The take-over keeps the link, but new members, restore and reinit store WAL in the data directory.</source>
+        <source>pg_wal on %1 is a link to %2. The adoption keeps the link, but new members, restore and reinit store WAL in the data directory.</source>
         <translation>pg_wal auf %1 ist ein Link auf %2. Die Übernahme behält den Link, aber neue Mitglieder, restore und reinit speichern WAL im Datenverzeichnis.</translation>
     </message>
     <message>
-        <source>The primary’s configuration replaces that of %1, which differs in: %2.</source>
+        <source>The configuration of %1 will be replaced with the primary’s. They differ in: %2.</source>
         <translation>Die Konfiguration des Primary ersetzt die von %1, die hierin abweicht: %2.</translation>
     </message>
     <message>
@@ -1185,7 +1185,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>sofern archive_mode nicht off ist: SELECT pg_switch_wal(), und auf den Archiver warten</translation>
     </message>
     <message>
-        <source>rule %1 of pg_hba.conf contains a name that is not valid UTF-8</source>
+        <source>rule %1 in pg_hba.conf contains a name that is not valid UTF-8</source>
         <translation>Regel %1 von pg_hba.conf enthält einen Namen, der kein gültiges UTF-8 ist</translation>
     </message>
     <message>
@@ -1208,23 +1208,23 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
 <context>
     <name>howdah::Alerts</name>
     <message>
-        <source>etcd has no quorum, so Patroni cannot choose a leader</source>
+        <source>etcd has no quorum, so Patroni cannot elect a leader</source>
         <translation>etcd hat kein Quorum, also kann Patroni keinen Leader bestimmen</translation>
     </message>
     <message>
-        <source>Patroni does not act: automatic failover is paused</source>
+        <source>automatic failover is paused, so Patroni does not elect a leader</source>
         <translation>Patroni handelt nicht: der automatische Failover ist angehalten</translation>
     </message>
     <message>
-        <source>no member has taken over yet</source>
+        <source>no member has been promoted yet</source>
         <translation>noch kein Mitglied hat übernommen</translation>
     </message>
     <message>
-        <source>no member runs</source>
+        <source>no member is running</source>
         <translation>kein Mitglied läuft</translation>
     </message>
     <message>
-        <source>No host tells how it is: %1</source>
+        <source>Could not read the status of any host: %1</source>
         <translation>Kein Host sagt, wie es ihm geht: %1</translation>
     </message>
     <message>
@@ -1240,23 +1240,23 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>angehalten seit %1</translation>
     </message>
     <message>
-        <source>There is no leader: clients cannot write since %1.</source>
+        <source>The cluster has no leader; clients have been unable to write since %1.</source>
         <translation>Es gibt keinen Leader: seit %1 kann niemand schreiben.</translation>
     </message>
     <message>
-        <source>There is no leader: clients cannot write.</source>
+        <source>The cluster has no leader; clients cannot write.</source>
         <translation>Es gibt keinen Leader: niemand kann schreiben.</translation>
     </message>
     <message>
-        <source>Bring the etcd members back; Patroni then chooses by itself.</source>
+        <source>Bring the etcd members back online. Patroni then elects a leader automatically.</source>
         <translation>Die etcd-Mitglieder zurückbringen; Patroni wählt dann von selbst.</translation>
     </message>
     <message>
-        <source>Resume automatic failover, or fail over to a member that you choose.</source>
+        <source>Resume automatic failover, or fail over manually.</source>
         <translation>Den automatischen Failover fortsetzen, oder auf ein Mitglied Ihrer Wahl umschalten.</translation>
     </message>
     <message>
-        <source>Wait for Patroni’s election, up to ttl; then look at the members’ logs, or fail over.</source>
+        <source>Wait up to ttl seconds for Patroni to elect a leader. If none is elected, check the members’ logs or fail over manually.</source>
         <translation>Bis zu ttl auf Patronis Wahl warten; dann in die Logs der Mitglieder sehen oder einen Failover auslösen.</translation>
     </message>
     <message>
@@ -1264,15 +1264,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Der automatische Failover ist angehalten.</translation>
     </message>
     <message>
-        <source>Automatic failover is paused: if %1 dies, nobody takes over.</source>
+        <source>Automatic failover is paused; if %1 fails, no replica will be promoted.</source>
         <translation>Der automatische Failover ist angehalten: stirbt %1, übernimmt niemand.</translation>
     </message>
     <message>
-        <source>Resume when the work is done.</source>
+        <source>Resume automatic failover when maintenance is complete.</source>
         <translation>Fortsetzen, wenn die Arbeit getan ist.</translation>
     </message>
     <message>
-        <source>Patroni does not reach etcd; %1 goes on in failsafe mode.</source>
+        <source>Patroni cannot reach etcd; %1 is running in failsafe mode.</source>
         <translation>Patroni erreicht etcd nicht; %1 arbeitet im Failsafe-Modus weiter.</translation>
     </message>
     <message>
@@ -1280,19 +1280,19 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>der Leader</translation>
     </message>
     <message>
-        <source>Patroni does not reach etcd: the leader becomes read-only after ttl (%1 s).</source>
+        <source>Patroni cannot reach etcd; the leader becomes read-only when ttl (%1 s) expires.</source>
         <translation>Patroni erreicht etcd nicht: der Leader wird nach ttl (%1 s) schreibgeschützt.</translation>
     </message>
     <message>
-        <source>every member confirms the leader; the loss of one more ends that</source>
+        <source>the leader is demoted as soon as it cannot reach one of the other members</source>
         <translation>jedes Mitglied bestätigt den Leader; fällt noch eines aus, endet das</translation>
     </message>
     <message>
-        <source>what is shown of the members comes from each of them alone</source>
+        <source>the member states shown come from each member directly, not from etcd</source>
         <translation>was von den Mitgliedern gezeigt wird, stammt von jedem allein</translation>
     </message>
     <message>
-        <source>Look at etcd’s logs, and at the network between the members.</source>
+        <source>Check the etcd logs and the network between the members.</source>
         <translation>In die Logs von etcd und auf das Netz zwischen den Mitgliedern sehen.</translation>
     </message>
     <message>
@@ -1300,11 +1300,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die beste Replika</translation>
     </message>
     <message>
-        <source>It can be cancelled until then.</source>
+        <source>You can cancel the switchover until then.</source>
         <translation>Bis dahin lässt er sich absagen.</translation>
     </message>
     <message>
-        <source>etcd on %1 found its data corrupt.</source>
+        <source>etcd on %1 has detected data corruption.</source>
         <translation>etcd auf %1 hält seine Daten für beschädigt.</translation>
     </message>
     <message>
@@ -1312,107 +1312,107 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Alarm %1</translation>
     </message>
     <message>
-        <source>Remove this etcd member and add it anew with an empty directory.</source>
+        <source>Remove this etcd member, then add it again with an empty data directory.</source>
         <translation>Dieses etcd-Mitglied entfernen und mit leerem Verzeichnis neu aufnehmen.</translation>
     </message>
     <message>
-        <source>etcd on %1 holds %2; it stops writing at its quota, 2 GiB by default.</source>
+        <source>The etcd database on %1 has grown to %2; etcd rejects writes at its quota (default: 2 GiB).</source>
         <translation>etcd auf %1 hält %2; an seiner Grenze, sonst 2 GiB, hört es auf zu schreiben.</translation>
     </message>
     <message>
-        <source>Compact and defragment it.</source>
+        <source>Compact and defragment etcd.</source>
         <translation>Kompaktieren und defragmentieren.</translation>
     </message>
     <message>
-        <source>etcd: %1 of %2 vote: it survives no more failures.</source>
+        <source>%1 of %2 etcd members are healthy. One more failure loses quorum.</source>
         <translation>etcd: %1 von %2 stimmen ab: es übersteht keinen weiteren Ausfall.</translation>
     </message>
     <message>
-        <source>etcd: %1 of %2 vote.</source>
+        <source>%1 of %2 etcd members are healthy.</source>
         <translation>etcd: %1 von %2 stimmen.</translation>
     </message>
     <message>
-        <source>no vote of %1</source>
+        <source>etcd is unavailable on %1</source>
         <translation>keine Stimme von %1</translation>
     </message>
     <message>
-        <source>Look at etcd’s log on %1.</source>
+        <source>Check the etcd log on %1.</source>
         <translation>In das Log von etcd auf %1 sehen.</translation>
     </message>
     <message>
-        <source>%1: haproxy is %2.</source>
+        <source>%1: the haproxy service is %2.</source>
         <translation>%1: haproxy ist %2.</translation>
     </message>
     <message>
-        <source>%1: nothing listens on port %2.</source>
+        <source>%1: no process is listening on port %2.</source>
         <translation>%1: auf Port %2 lauscht nichts.</translation>
     </message>
     <message>
-        <source>clients cannot connect through it</source>
+        <source>clients cannot connect through this load balancer</source>
         <translation>niemand kann sich darüber verbinden</translation>
     </message>
     <message>
-        <source>Look at haproxy’s log on %1, and start it.</source>
+        <source>Check the HAProxy log on %1, then start HAProxy.</source>
         <translation>In das Log von haproxy auf %1 sehen und es starten.</translation>
     </message>
     <message>
-        <source>%1: port %2 leads to nobody, although %3 leads.</source>
+        <source>%1: port %2 has no available backend, although %3 is the leader.</source>
         <translation>%1: Port %2 führt zu niemandem, obwohl %3 Leader ist.</translation>
     </message>
     <message>
-        <source>its health checks of the members fail</source>
+        <source>HAProxy’s health checks of the members are failing</source>
         <translation>seine Prüfungen der Mitglieder schlagen fehl</translation>
     </message>
     <message>
-        <source>Check that %1 reaches port %2 of the members.</source>
+        <source>Check that %1 can connect to port %2 on the members.</source>
         <translation>Prüfen, ob %1 den Port %2 der Mitglieder erreicht.</translation>
     </message>
     <message>
-        <source>%1 gets no clients from %2: HAProxy has it as %3.</source>
+        <source>%2 routes no clients to %1: its status in HAProxy is %3.</source>
         <translation>%1 bekommt von %2 keine Clients: HAProxy führt es als %3.</translation>
     </message>
     <message>
-        <source>its last health check: %1</source>
+        <source>last health check: %1</source>
         <translation>seine letzte Prüfung: %1</translation>
     </message>
     <message>
-        <source>Check that %1 reaches port %2 of %3.</source>
+        <source>Check that %1 can connect to port %2 on %3.</source>
         <translation>Prüfen, ob %1 den Port %2 von %3 erreicht.</translation>
     </message>
     <message>
-        <source>a transaction is open on it for %1 (pid %2, user %3) and may hold replay back</source>
+        <source>a transaction has been open on this replica for %1 (PID %2, user %3) and may be delaying WAL replay</source>
         <translation>darauf ist seit %1 eine Transaktion offen (pid %2, Benutzer %3), die das Einspielen aufhalten kann</translation>
     </message>
     <message>
-        <source>%1 is not in the cluster: Patroni does not list it.</source>
+        <source>%1 is missing from Patroni’s list of cluster members.</source>
         <translation>%1 ist nicht im Cluster: Patroni führt es nicht auf.</translation>
     </message>
     <message>
-        <source>its own Patroni answers</source>
+        <source>Patroni on this host is responding</source>
         <translation>sein eigener Patroni antwortet</translation>
     </message>
     <message>
-        <source>no Patroni answers on it</source>
+        <source>Patroni on this host is not responding</source>
         <translation>kein Patroni antwortet darauf</translation>
     </message>
     <message>
-        <source>Look at Patroni’s log on %1, and start its service.</source>
+        <source>Check the Patroni log on %1, then start the Patroni service.</source>
         <translation>In das Log von Patroni auf %1 sehen und den Dienst starten.</translation>
     </message>
     <message>
-        <source>No Patroni answers on %1.</source>
+        <source>Patroni on %1 is not responding.</source>
         <translation>Auf %1 antwortet kein Patroni.</translation>
     </message>
     <message>
-        <source>%1: %2, PostgreSQL does not serve.</source>
+        <source>PostgreSQL on %1 is not accepting connections (state: %2).</source>
         <translation>%1: %2, PostgreSQL bedient niemanden.</translation>
     </message>
     <message>
-        <source>Look at the logs of Patroni and PostgreSQL on %1.</source>
+        <source>Check the Patroni and PostgreSQL logs on %1.</source>
         <translation>In die Logs von Patroni und PostgreSQL auf %1 sehen.</translation>
     </message>
     <message>
-        <source>Wait; if it stays so, look at its logs.</source>
+        <source>Wait. If the state does not change, check the member’s logs.</source>
         <translation>Warten; bleibt es so, in die Logs sehen.</translation>
     </message>
     <message>
@@ -1420,27 +1420,27 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 liegt %2 hinter dem Leader.</translation>
     </message>
     <message>
-        <source>It cannot take over beyond %1. Look at its disks, its network and long queries.</source>
+        <source>A replica that lags by more than %1 is not a failover candidate. Check its disks, network and long-running queries.</source>
         <translation>Über %1 hinaus kann es nicht übernehmen. Auf Platten, Netz und lange Abfragen sehen.</translation>
     </message>
     <message>
-        <source>%1 waits for a restart.</source>
+        <source>%1 has a pending restart.</source>
         <translation>%1 wartet auf einen Neustart.</translation>
     </message>
     <message>
-        <source>settings were changed that take effect with a restart</source>
+        <source>changed settings require a restart to take effect</source>
         <translation>Einstellungen wurden geändert, die erst mit einem Neustart gelten</translation>
     </message>
     <message>
-        <source>Restart it when that suits.</source>
+        <source>Restart the member at a convenient time.</source>
         <translation>Neu starten, wenn es passt.</translation>
     </message>
     <message>
-        <source>%1 is on timeline %2, the leader on %3.</source>
+        <source>%1 is on timeline %2, but the leader is on timeline %3.</source>
         <translation>%1 ist auf Timeline %2, der Leader auf %3.</translation>
     </message>
     <message>
-        <source>%1 could not archive %2: %3 WAL files wait on it.</source>
+        <source>%1 could not archive %2; %3 WAL files are waiting to be archived.</source>
         <translation>%1 konnte %2 nicht archivieren: %3 WAL-Dateien warten dort.</translation>
     </message>
     <message>
@@ -1448,375 +1448,375 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 konnte %2 nicht archivieren.</translation>
     </message>
     <message>
-        <source>nothing after the last archived WAL can be restored, and the disk of the WAL fills</source>
+        <source>changes after the last archived WAL file cannot be restored, and the WAL disk is filling up</source>
         <translation>nach dem letzten archivierten WAL lässt sich nichts wiederherstellen, und die Platte des WAL füllt sich</translation>
     </message>
     <message>
-        <source>Look at pgBackRest’s log on %1, and at the repository.</source>
+        <source>Check the pgBackRest log on %1, and the repository.</source>
         <translation>In das Log von pgBackRest auf %1 und auf das Repository sehen.</translation>
     </message>
     <message>
-        <source>Backups: no backup yet.</source>
+        <source>Backups: no backup has been taken yet.</source>
         <translation>Backups: noch keines.</translation>
     </message>
     <message>
-        <source>Back up now: without a backup, archived WAL restores nothing.</source>
+        <source>Take a backup now. Archived WAL cannot be restored without a base backup.</source>
         <translation>Jetzt sichern: ohne Backup stellt archiviertes WAL nichts wieder her.</translation>
     </message>
     <message>
-        <source>Backups: the full backup of %1 was not made; the last backup is of %2.</source>
+        <source>Backups: the full backup scheduled for %1 was missed; the last backup finished at %2.</source>
         <translation>Backups: das volle Backup von %1 fehlt; das letzte ist von %2.</translation>
     </message>
     <message>
-        <source>Backups: the differential backup of %1 was not made; the last backup is of %2.</source>
+        <source>Backups: the differential backup scheduled for %1 was missed; the last backup finished at %2.</source>
         <translation>Backups: das differenzielle Backup von %1 fehlt; das letzte ist von %2.</translation>
     </message>
     <message>
-        <source>Look at the backup timer’s log on the leader, or back up now.</source>
+        <source>Check the backup timer’s log on the leader, or take a backup now.</source>
         <translation>In das Log des Backup-Timers auf dem Leader sehen oder jetzt sichern.</translation>
     </message>
     <message>
-        <source>%1 does not tell how it is: %2</source>
+        <source>Could not read the status of %1: %2</source>
         <translation>%1 sagt nicht, wie es ihm geht: %2</translation>
     </message>
     <message>
-        <source>%1 is not reached: %2</source>
+        <source>%1 is unreachable: %2</source>
         <translation>%1 wird nicht erreicht: %2</translation>
     </message>
     <message>
-        <source>Is the host on, and is its network up?</source>
+        <source>Check that the host is powered on and connected to the network.</source>
         <translation>Ist der Host an, und steht sein Netz?</translation>
     </message>
     <message>
-        <source>%1: %2 is %3 % full, %4 are left.</source>
+        <source>%1: %2 is %3 % full (%4 free).</source>
         <translation>%1: %2 ist zu %3 % voll, %4 sind frei.</translation>
     </message>
     <message>
-        <source>%1 WAL files wait to be archived</source>
+        <source>%1 WAL files are waiting to be archived</source>
         <translation>%1 WAL-Dateien warten auf das Archiv</translation>
     </message>
     <message>
-        <source>Make room or grow the disk: PostgreSQL stops when it is full. Delete nothing in pg_wal.</source>
+        <source>Free space or enlarge the disk; PostgreSQL stops when it is full. Do not delete files in pg_wal.</source>
         <translation>Platz schaffen oder die Platte vergrößern: ist sie voll, hält PostgreSQL an. Nichts in pg_wal löschen.</translation>
     </message>
     <message>
-        <source>the host says that it is synchronized</source>
+        <source>the host reports that its clock is synchronized</source>
         <translation>der Host sagt, sie werde abgeglichen</translation>
     </message>
     <message>
-        <source>no time service keeps it</source>
+        <source>the clock is not synchronized by a time service</source>
         <translation>kein Zeitdienst gleicht sie ab</translation>
     </message>
     <message>
-        <source>Leases of etcd and requests to S3 can fail: set up a time service.</source>
+        <source>Set up time synchronization. Clock skew can cause etcd leases and S3 requests to fail.</source>
         <translation>Leases von etcd und Anfragen an S3 können scheitern: einen Zeitdienst einrichten.</translation>
     </message>
     <message>
-        <source>%1: the certificate %2 ends in %3.</source>
+        <source>%1: certificate %2 expires in %3.</source>
         <translation>%1: das Zertifikat %2 läuft in %3 ab.</translation>
     </message>
     <message>
-        <source>%1: the certificate %2 has ended.</source>
+        <source>%1: certificate %2 has expired.</source>
         <translation>%1: das Zertifikat %2 ist abgelaufen.</translation>
     </message>
     <message>
-        <source>Give the project a new one, and deploy again.</source>
+        <source>Add a new certificate to the project, then deploy again.</source>
         <translation>Dem Projekt ein neues geben und erneut ausrollen.</translation>
     </message>
     <message>
-        <source>Deploy again: that makes a new one.</source>
+        <source>Deploy again to renew the certificate.</source>
         <translation>Erneut ausrollen: das erzeugt ein neues.</translation>
     </message>
     <message>
-        <source>Start etcd on %1; nothing else is needed once enough vote. If it is gone for good, recover the cluster (Recover in the menu Cluster, or howdahctl recover).</source>
+        <source>Start etcd on %1; no other action is needed once quorum is restored. If the loss is permanent, use Recover in the Cluster menu, or howdahctl recover.</source>
         <translation>etcd auf %1 starten; mehr ist nicht nötig, sobald genug stimmen. Ist es für immer verloren, den Cluster wieder anfahren (Wiederanlauf im Menü Cluster, oder howdahctl recover).</translation>
     </message>
     <message>
-        <source>after pg_rewind it waits for the leader’s next write, and nothing is written</source>
+        <source>after pg_rewind, the replica is waiting for the next write on the leader, which is idle</source>
         <translation>nach pg_rewind wartet es auf den nächsten Schreibvorgang des Leaders, und es wird nichts geschrieben</translation>
     </message>
     <message>
-        <source>Write something on %1; SELECT txid_current() is enough.</source>
+        <source>Generate WAL on %1, for example with SELECT txid_current().</source>
         <translation>Etwas auf %1 schreiben; SELECT txid_current() genügt.</translation>
     </message>
     <message>
-        <source>It has received the rest and can take over, but its readers see old data. Look at long queries on it.</source>
+        <source>The replica has received the WAL and can be promoted, but its queries return stale data until replay catches up. Check it for long-running queries.</source>
         <translation>Den Rest hat er empfangen und kann übernehmen, aber seine Leser sehen alte Daten. Sehen Sie nach langen Abfragen auf ihm.</translation>
     </message>
     <message>
-        <source>Backups: the repository cannot be read: %1.</source>
+        <source>Backups: could not read the repository: %1.</source>
         <translation>Backups: Das Repository ist nicht lesbar: %1.</translation>
     </message>
     <message>
-        <source>what it holds is not known</source>
+        <source>the available backups are unknown</source>
         <translation>was es enthält, ist nicht bekannt</translation>
     </message>
     <message>
-        <source>Check hosts says whether it can be reached, and with which key.</source>
+        <source>Run “Check hosts” to test the connection to the repository and the key.</source>
         <translation>„Hosts prüfen“ sagt, ob es erreichbar ist und mit welchem Schlüssel.</translation>
     </message>
     <message>
-        <source>Backups: the newest one, %1, has pages whose checksums are wrong.</source>
+        <source>Backups: the newest backup, %1, contains pages with checksum errors.</source>
         <translation>Backups: Das neueste, %1, hat Seiten mit falschen Prüfsummen.</translation>
     </message>
     <message>
-        <source>the data on the leader’s disk are damaged, and older backups are removed in time</source>
+        <source>data on the leader’s disk is corrupt, and older backups will eventually expire</source>
         <translation>die Daten auf der Platte des Leaders sind beschädigt, und ältere Backups werden mit der Zeit entfernt</translation>
     </message>
     <message>
-        <source>Look at pgBackRest’s log for the files. Keep the last good backup.</source>
+        <source>Check the pgBackRest log for the affected files. Keep the last good backup.</source>
         <translation>Das Log von pgBackRest nennt die Dateien. Behalten Sie das letzte gute Backup.</translation>
     </message>
     <message>
-        <source>%1 is %2 ahead of the leader: its data went another way.</source>
+        <source>%1 has diverged: it is %2 ahead of the leader.</source>
         <translation>%1 ist dem Leader um %2 voraus: Seine Daten gingen einen anderen Weg.</translation>
     </message>
     <message>
-        <source>it wrote WAL of its own and follows nobody; if the leader is lost now, it takes over without the last rows</source>
+        <source>the member has written its own WAL and is not replicating; if the leader fails now, it is promoted without the latest commits</source>
         <translation>er schrieb eigenes WAL und folgt niemandem; geht der Leader jetzt verloren, übernimmt er ohne die letzten Zeilen</translation>
     </message>
     <message>
-        <source>Nobody else follows the leader, so this may be the only copy of the last rows. Compare them before you copy %1 anew.</source>
+        <source>No other replica is following the leader, so this member may have the only copy of the latest commits. Compare the data before you reinitialize %1.</source>
         <translation>Niemand sonst folgt dem Leader; dies könnte also die einzige Kopie der letzten Zeilen sein. Vergleichen Sie sie, bevor Sie %1 neu kopieren.</translation>
     </message>
     <message>
-        <source>nobody streams WAL to it: it reads the archive, cannot reach the leader, or its data went another way</source>
+        <source>the replica is not streaming: it is restoring WAL from the archive, cannot reach the leader, or has diverged</source>
         <translation>niemand sendet ihm WAL: Er liest das Archiv, erreicht den Leader nicht, oder seine Daten gingen einen anderen Weg</translation>
     </message>
     <message>
-        <source>If it does not catch up, look at PostgreSQL’s log on %1. Where it asks in vain for WAL, or finds an incorrect prev-link, copy it anew.</source>
+        <source>If the replica does not catch up, check the PostgreSQL log on %1. If the log reports unavailable WAL or an incorrect prev-link, reinitialize the replica.</source>
         <translation>Holt er nicht auf, sehen Sie in das Log von PostgreSQL auf %1. Fragt er dort vergeblich nach WAL oder findet er einen „incorrect prev-link“, kopieren Sie ihn neu.</translation>
     </message>
     <message>
-        <source>Two servers take writes: %1 does, although %2 leads.</source>
+        <source>Split-brain: %1 is accepting writes, although %2 is the leader.</source>
         <translation>Zwei Server nehmen Schreibzugriffe an: auch %1, obwohl %2 führt.</translation>
     </message>
     <message>
-        <source>its Patroni hangs, and PostgreSQL goes on as it was; what clients write there is lost when it follows again</source>
+        <source>Patroni on this member is hung and has not demoted PostgreSQL; writes to it will be lost when it rejoins as a replica</source>
         <translation>sein Patroni hängt, und PostgreSQL macht weiter wie zuvor; was Clients dort schreiben, ist verloren, sobald es wieder folgt</translation>
     </message>
     <message>
-        <source>its Patroni does not run, and PostgreSQL goes on as it was; what clients write there is lost when it follows again</source>
+        <source>Patroni on this member is not running and has not demoted PostgreSQL; writes to it will be lost when it rejoins as a replica</source>
         <translation>sein Patroni läuft nicht, und PostgreSQL macht weiter wie zuvor; was Clients dort schreiben, ist verloren, sobald es wieder folgt</translation>
     </message>
     <message>
-        <source>Stop it now: howdahctl stop PROJECT %1 patroni. Its data stay as they are; save what only they have before you start it again.</source>
+        <source>Stop the member now: howdahctl stop PROJECT %1 patroni. Its data is not changed; save any rows that exist only there before you start it again.</source>
         <translation>Jetzt anhalten: howdahctl stop PROJEKT %1 patroni. Seine Daten bleiben, wie sie sind; sichern Sie, was nur dort steht, bevor Sie es wieder starten.</translation>
     </message>
     <message>
-        <source>Keep clients away from it and save what they wrote there; then howdahctl start PROJECT %1 patroni makes it a replica.</source>
+        <source>Block client access to the member and save the data written to it. Then run howdahctl start PROJECT %1 patroni to make it a replica.</source>
         <translation>Halten Sie Clients davon fern, und sichern Sie, was sie dort geschrieben haben; dann macht howdahctl start PROJEKT %1 patroni es zur Replika.</translation>
     </message>
     <message>
-        <source>%1 keeps WAL for a logical replication slot: %2.</source>
+        <source>%1 is retaining WAL for a logical replication slot: %2.</source>
         <translation>%1 hält WAL für einen logischen Replikationsslot zurück: %2.</translation>
     </message>
     <message>
-        <source>it was left behind when another member took over, and its disk fills</source>
+        <source>the slot was left behind by a leader change, and the disk is filling up</source>
         <translation>er blieb zurück, als ein anderes Mitglied übernahm, und die Platte läuft voll</translation>
     </message>
     <message>
-        <source>If nobody reads through it there, drop it on %1: SELECT pg_drop_replication_slot(&apos;%2&apos;).</source>
+        <source>If the slot has no consumer on %1, drop it there: SELECT pg_drop_replication_slot(&apos;%2&apos;).</source>
         <translation>Wenn dort niemand über ihn liest, löschen Sie ihn auf %1: SELECT pg_drop_replication_slot(&apos;%2&apos;).</translation>
     </message>
     <message>
-        <source>the cluster went on to timeline %1, and no member that runs was there: %2 is on %3</source>
+        <source>the cluster reached timeline %1, but no running member did; %2 is on timeline %3</source>
         <translation>der Cluster kam bis zur Zeitlinie %1, und kein laufendes Mitglied war dort: %2 ist auf %3</translation>
     </message>
     <message>
-        <source>%1 is on the older timeline %2, and its WAL ends farther than that of %3 on %4; so Patroni lets neither lead</source>
+        <source>%1 is on the older timeline %2 but has a higher WAL position than %3 on timeline %4, so Patroni promotes neither</source>
         <translation>%1 ist auf der älteren Zeitlinie %2, und sein WAL reicht weiter als das von %3 auf %4; darum lässt Patroni keines von beiden führen</translation>
     </message>
     <message>
-        <source>Bring back %1: the newest rows are there alone. Only if that is impossible, go on without them: howdahctl failover PROJECT %2.</source>
+        <source>Bring %1 back online; no running member has the latest commits. Only if that is impossible, fail over and lose those commits: howdahctl failover PROJECT %2.</source>
         <translation>Bringen Sie %1 zurück: Nur dort stehen die neuesten Zeilen. Nur wenn das unmöglich ist, geht es ohne sie weiter: howdahctl failover PROJEKT %2.</translation>
     </message>
     <message>
-        <source>This does not end by itself: howdahctl failover PROJECT %1. Of those who run, it has the newest rows; copy nobody anew before.</source>
+        <source>A manual failover is required: howdahctl failover PROJECT %1. That member has the latest commits of all running members. Do not reinitialize any member until the failover completes.</source>
         <translation>Das endet nicht von selbst: howdahctl failover PROJEKT %1. Von denen, die laufen, hat es die neuesten Zeilen; kopieren Sie vorher kein Mitglied neu.</translation>
     </message>
     <message>
-        <source>%1 does not go by the cluster’s settings: %2.</source>
+        <source>Settings on %1 differ from the cluster configuration: %2.</source>
         <translation>%1 richtet sich nicht nach den Einstellungen des Clusters: %2.</translation>
     </message>
     <message>
-        <source>Deploy to set it back, or put the value into the project: then all members have it.</source>
+        <source>Deploy to revert the change, or add the value to the project to apply it to all members.</source>
         <translation>Ausrollen setzt es zurück; oder den Wert ins Projekt aufnehmen: dann haben ihn alle Mitglieder.</translation>
     </message>
     <message>
-        <source>Correct it in the project, and deploy: a value that PostgreSQL cannot read is marked there.</source>
+        <source>Correct the value in the project, where invalid values are marked, then deploy.</source>
         <translation>Im Projekt berichtigen und ausrollen; ein Wert, den PostgreSQL nicht lesen kann, ist dort markiert.</translation>
     </message>
     <message>
-        <source>%1: PostgreSQL does not take line %2 of %3: %4.</source>
+        <source>%1: PostgreSQL rejected line %2 of %3: %4.</source>
         <translation>%1: PostgreSQL nimmt Zeile %2 von %3 nicht an: %4.</translation>
     </message>
     <message>
-        <source>it goes on with what it read before, and could not start again</source>
+        <source>PostgreSQL is still running with the previous configuration, but would fail to restart</source>
         <translation>es arbeitet mit dem weiter, was es zuvor gelesen hat, und könnte nicht wieder starten</translation>
     </message>
     <message>
-        <source>etcd is out of space and grants no lease, so Patroni cannot choose a leader</source>
+        <source>etcd is out of space and cannot grant leases, so Patroni cannot elect a leader</source>
         <translation>etcd hat keinen Platz mehr und vergibt kein Lease, also kann Patroni keinen Leader bestimmen</translation>
     </message>
     <message>
-        <source>Make room in etcd (Recover in the menu Cluster, or howdahctl recover).</source>
+        <source>Free space in etcd with Recover in the Cluster menu, or with howdahctl recover.</source>
         <translation>Platz in etcd schaffen (Wiederanlauf im Menü Cluster, oder howdahctl recover).</translation>
     </message>
     <message>
-        <source>alarm %1 of %2</source>
+        <source>alarm %1 on %2</source>
         <translation>Alarm %1 von %2</translation>
     </message>
     <message>
-        <source>etcd is out of space: it takes no writes, so nobody could take over the cluster.</source>
+        <source>etcd is out of space and rejects writes, so failover is not possible.</source>
         <translation>etcd hat keinen Platz mehr: es nimmt nichts Neues an, also könnte niemand den Cluster übernehmen.</translation>
     </message>
     <message>
-        <source>%1 takes no new connections: %2.</source>
+        <source>%1 is not accepting new connections: %2.</source>
         <translation>%1 nimmt keine neuen Verbindungen an: %2.</translation>
     </message>
     <message>
-        <source>Patroni sees nothing of it, as it keeps its connection</source>
+        <source>Patroni does not detect this because it reuses an existing connection</source>
         <translation>Patroni merkt davon nichts, da es seine Verbindung behält</translation>
     </message>
     <message>
-        <source>Look at the load, the memory and the disks of %1. If it stays so, switch the host off: another member takes over.</source>
+        <source>Check the load, memory and disks on %1. If the problem persists, power off the host to trigger a failover.</source>
         <translation>Last, Speicher und Platten von %1 ansehen. Bleibt es so, den Host ausschalten: dann übernimmt ein anderes Mitglied.</translation>
     </message>
     <message>
-        <source>Look at the load, the memory and the disks of %1, and at PostgreSQL’s log.</source>
+        <source>Check the load, memory and disks on %1, and the PostgreSQL log.</source>
         <translation>Last, Speicher und Platten von %1 ansehen, und das Protokoll von PostgreSQL.</translation>
     </message>
     <message>
-        <source>%1 takes no new connections: every one is in use.</source>
+        <source>%1 is not accepting new connections: all connection slots are in use.</source>
         <translation>%1 nimmt keine neuen Verbindungen an: alle sind vergeben.</translation>
     </message>
     <message>
-        <source>End sessions that do nothing, or stop the application that opens so many.</source>
+        <source>Terminate idle sessions, or stop the application that is opening too many connections.</source>
         <translation>Sitzungen beenden, die nichts tun, oder die Anwendung anhalten, die so viele öffnet.</translation>
     </message>
     <message>
-        <source>%1: PostgreSQL lets nobody in who could tell how it is: %2.</source>
+        <source>%1: PostgreSQL rejected the login used for health checks: %2.</source>
         <translation>%1: PostgreSQL lässt niemanden ein, der sagen könnte, wie es ihm geht: %2.</translation>
     </message>
     <message>
-        <source>Let the system’s user postgres log in over the local socket (“local all postgres peer” in pg_hba.conf).</source>
+        <source>Allow the operating system user postgres to log in over the local socket (“local all postgres peer” in pg_hba.conf).</source>
         <translation>Den Systembenutzer postgres über den lokalen Socket anmelden lassen („local all postgres peer“ in pg_hba.conf).</translation>
     </message>
     <message>
-        <source>Whether %1 takes connections could not be tried: %2.</source>
+        <source>Could not check whether %1 accepts connections: %2.</source>
         <translation>Ob %1 Verbindungen annimmt, ließ sich nicht prüfen: %2.</translation>
     </message>
     <message>
-        <source>Run psql on %1 as the user postgres.</source>
+        <source>Run psql on %1 as the postgres user.</source>
         <translation>psql auf %1 als Benutzer postgres ausführen.</translation>
     </message>
     <message>
-        <source>the last %1 are for superusers</source>
+        <source>the last %1 connections are reserved for superusers</source>
         <translation>die letzten %1 sind für Superuser</translation>
     </message>
     <message>
-        <source>End sessions that do nothing, or stop the application that opens so many. To raise max_connections takes a restart.</source>
+        <source>Terminate idle sessions, or stop the application that is opening too many connections. Increasing max_connections requires a restart.</source>
         <translation>Sitzungen beenden, die nichts tun, oder die Anwendung anhalten, die so viele öffnet. max_connections zu erhöhen braucht einen Neustart.</translation>
     </message>
     <message>
-        <source>the replication slot %1 keeps %2 of WAL, for somebody who does not fetch it</source>
+        <source>replication slot %1 retains %2 of WAL that its consumer has not read</source>
         <translation>der Replikationsslot %1 hält %2 WAL für jemanden, der es nicht abholt</translation>
     </message>
     <message>
-        <source>Make room or grow the disk: etcd ends when it is full, and its vote is gone.</source>
+        <source>Free space or enlarge the disk; when it is full, this etcd member stops and no longer counts toward quorum.</source>
         <translation>Platz schaffen oder die Platte vergrößern: ist sie voll, endet etcd, und seine Stimme fehlt.</translation>
     </message>
     <message>
-        <source>Make room or grow the disk: the system and the services write their files and logs there.</source>
+        <source>Free space or enlarge the disk; the operating system and services write their files and logs to it.</source>
         <translation>Platz schaffen oder die Platte vergrößern: System und Dienste schreiben dort ihre Dateien und Protokolle.</translation>
     </message>
     <message>
-        <source>%1: %2 has room for %3 more files only, however large it is.</source>
+        <source>%1: %2 has only %3 free inodes.</source>
         <translation>%1: %2 hat nur noch für %3 Dateien Platz, so groß es auch ist.</translation>
     </message>
     <message>
-        <source>its inodes are used up by many small files</source>
+        <source>a large number of small files is using up the inodes</source>
         <translation>viele kleine Dateien haben seine Inodes aufgebraucht</translation>
     </message>
     <message>
-        <source>Find the directory with most files (du --inodes -x %1), and remove what nobody needs.</source>
+        <source>Find the directory with the most files (du --inodes -x %1), and remove the files that you do not need.</source>
         <translation>Das Verzeichnis mit den meisten Dateien suchen (du --inodes -x %1) und entfernen, was niemand braucht.</translation>
     </message>
     <message>
-        <source>%1: %2 WAL files (%3) wait to be archived, the oldest for %4.</source>
+        <source>%1: %2 WAL files (%3) are waiting to be archived, the oldest for %4.</source>
         <translation>%1: %2 WAL-Dateien (%3) warten auf das Archiv, die älteste seit %4.</translation>
     </message>
     <message>
-        <source>At this pace its disk is full in %1.</source>
+        <source>At this rate, the disk will be full in %1.</source>
         <translation>Geht es so weiter, ist seine Platte in %1 voll.</translation>
     </message>
     <message>
-        <source>more is written than the repository takes in the same time</source>
+        <source>WAL is being generated faster than it can be archived</source>
         <translation>es wird mehr geschrieben, als das Repository in derselben Zeit aufnimmt</translation>
     </message>
     <message>
-        <source>%1: port %2 leads to nobody: whoever reads there is locked out.</source>
+        <source>%1: port %2 has no available backend, so read-only clients cannot connect.</source>
         <translation>%1: Port %2 führt zu niemandem: wer dort liest, ist ausgesperrt.</translation>
     </message>
     <message>
-        <source>it has no replica that serves</source>
+        <source>no replica is available to this load balancer</source>
         <translation>es hat keine Replika, die dient</translation>
     </message>
     <message>
-        <source>Bring a replica back. Until then, port %1 takes readers, too.</source>
+        <source>Bring a replica back online. Until then, read-only clients can use port %1.</source>
         <translation>Eine Replika zurückbringen. Bis dahin nimmt Port %1 auch Leser an.</translation>
     </message>
     <message>
-        <source>%1 takes no new connections: %2 of %3 are in use.</source>
+        <source>%1 is not accepting new connections: %2 of %3 connections are in use.</source>
         <translation>%1 nimmt keine neuen Verbindungen an: %2 von %3 sind vergeben.</translation>
     </message>
     <message>
-        <source>another server has PostgreSQL’s port on %1</source>
+        <source>another server is using the PostgreSQL port on %1</source>
         <translation>ein anderer Server hat den Port von PostgreSQL auf %1</translation>
     </message>
     <message>
-        <source>Deploy again: the plan names that server, and keeps Debian’s own away for good.</source>
+        <source>Deploy again. The plan identifies the conflicting server, and permanently disables it if it is Debian’s default cluster.</source>
         <translation>Erneut ausrollen: Der Plan nennt diesen Server und hält Debians eigenen auf Dauer fern.</translation>
     </message>
     <message>
-        <source>%1 cannot start: %2 has port %3.</source>
+        <source>%1 cannot start: port %3 is in use by %2.</source>
         <translation>%1 kann nicht starten: %2 hat Port %3.</translation>
     </message>
     <message>
-        <source>it is no server of this cluster</source>
+        <source>that server does not belong to this cluster</source>
         <translation>er gehört nicht zu diesem Cluster</translation>
     </message>
     <message>
-        <source>Deploy again: that stops it and keeps it from starting with the host. Its data stay.</source>
+        <source>Deploy again to stop the conflicting server and disable it at boot. Its data is kept.</source>
         <translation>Erneut ausrollen: Das hält ihn an und lässt ihn nicht mehr mit dem Host starten. Seine Daten bleiben.</translation>
     </message>
     <message>
-        <source>Stop it, and keep it from starting with the host.</source>
+        <source>Stop the conflicting server and disable it at boot.</source>
         <translation>Halten Sie ihn an, und lassen Sie ihn nicht mehr mit dem Host starten.</translation>
     </message>
     <message>
-        <source>At the next boot of %1, PostgreSQL %2 takes port %3.</source>
+        <source>At the next boot of %1, PostgreSQL %2 will occupy port %3.</source>
         <translation>Beim nächsten Start von %1 nimmt PostgreSQL %2 Port %3.</translation>
     </message>
     <message>
-        <source>Debian starts it before this cluster’s server, which then cannot start</source>
+        <source>Debian starts that server first, which prevents this cluster’s server from starting</source>
         <translation>Debian startet ihn vor dem Server dieses Clusters, der dann nicht starten kann</translation>
     </message>
     <message>
-        <source>Deploy again: that keeps it from starting. Its data stay.</source>
+        <source>Deploy again to disable the conflicting server. Its data is kept.</source>
         <translation>Erneut ausrollen: Dann startet er nicht mehr. Seine Daten bleiben.</translation>
     </message>
     <message>
-        <source>what the update has mended takes effect with a restart</source>
+        <source>the updated software takes effect only after a restart</source>
         <translation>was die Aktualisierung behoben hat, wirkt erst nach einem Neustart</translation>
     </message>
     <message>
-        <source>%1 runs PostgreSQL %2, and %3 is installed.</source>
+        <source>%1 is running PostgreSQL %2, but %3 is installed.</source>
         <translation>Auf %1 läuft PostgreSQL %2, und %3 ist installiert.</translation>
     </message>
     <message>
-        <source>%1 runs Patroni %2, and %3 is installed.</source>
+        <source>%1 is running Patroni %2, but %3 is installed.</source>
         <translation>Auf %1 läuft Patroni %2, und %3 ist installiert.</translation>
     </message>
     <message>
@@ -1824,158 +1824,158 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1: %2 von %3 Verbindungen sind belegt.</translation>
     </message>
     <message>
-        <source>Correct it before the next restart.</source>
+        <source>Correct the file before the next restart.</source>
         <translation>Vor dem nächsten Neustart korrigieren.</translation>
     </message>
     <message>
-        <source>If you can, bring back %1 first, which may have newer rows.</source>
+        <source>If possible, bring %1 back online first, in case it has newer commits.</source>
         <translation>Wenn möglich, zuerst %1 zurückbringen: Dort können neuere Zeilen sein.</translation>
     </message>
     <message>
-        <source>%1 does not get through to PostgreSQL on %2: clients hang.</source>
+        <source>%1 cannot connect to PostgreSQL on %2; client connections hang.</source>
         <translation>%1 kommt nicht zu PostgreSQL auf %2 durch: Clients hängen.</translation>
     </message>
     <message>
-        <source>Patroni’s port %1 is open to it, PostgreSQL’s port %2 is not</source>
+        <source>the load balancer can reach Patroni (port %1) but not PostgreSQL (port %2)</source>
         <translation>Patronis Port %1 ist für ihn offen, PostgreSQLs Port %2 nicht</translation>
     </message>
     <message>
-        <source>Let %1 reach port %2 of %3: a firewall between them, or one on %3, stops it.</source>
+        <source>Allow connections from %1 to port %2 on %3. A firewall on the network or on %3 is blocking them.</source>
         <translation>%1 muss Port %2 von %3 erreichen: Eine Firewall dazwischen oder auf %3 verhindert es.</translation>
     </message>
     <message numerus="yes">
-        <source>%1: %n page(s) of the database %2 were damaged when they were read.</source>
+        <source>%1: %n corrupt page(s) detected in database %2.</source>
         <translation>
             <numerusform>%1: %n Seite der Datenbank %2 war beim Lesen beschädigt.</numerusform>
             <numerusform>%1: %n Seiten der Datenbank %2 waren beim Lesen beschädigt.</numerusform>
         </translation>
     </message>
     <message>
-        <source>their checksum is wrong: its disk, its memory or a program has changed the data</source>
+        <source>checksum verification failed; the disk, the memory or another program has altered the data</source>
         <translation>ihre Prüfsumme stimmt nicht: Platte, Arbeitsspeicher oder ein Programm hat die Daten verändert</translation>
     </message>
     <message>
-        <source>Switch over to a member without such an alert, then copy %1 anew (reinitialize). Keep the last good backup.</source>
+        <source>Switch over to a member that does not have this alert, then reinitialize %1. Keep the last good backup.</source>
         <translation>Zu einem Mitglied ohne diese Meldung wechseln, dann %1 neu kopieren (neu initialisieren). Die letzte gute Sicherung aufheben.</translation>
     </message>
     <message>
-        <source>Copy %1 anew (reinitialize). If it happens again, its disk or its memory is at fault.</source>
+        <source>Reinitialize %1. If the corruption recurs, its disk or memory is faulty.</source>
         <translation>%1 neu kopieren (neu initialisieren). Kommt es wieder vor, liegt es an Platte oder Arbeitsspeicher.</translation>
     </message>
     <message>
-        <source>The database %1 takes no more writes after another %2 million transactions.</source>
+        <source>Transaction ID wraparound: database %1 stops accepting writes in %2 million transactions.</source>
         <translation>Die Datenbank %1 nimmt nach weiteren %2 Millionen Transaktionen nichts mehr an.</translation>
     </message>
     <message>
-        <source>autovacuum does not get to its oldest rows: a transaction that stays open, a prepared one or a replication slot holds it back, or it is too slow</source>
+        <source>autovacuum is not freezing the oldest rows: it is too slow, or is held back by a long-running transaction, a prepared transaction or a replication slot</source>
         <translation>Autovacuum kommt nicht an ihre ältesten Zeilen: Eine offen gebliebene oder vorbereitete Transaktion oder ein Replikations-Slot hält es auf, oder es ist zu langsam</translation>
     </message>
     <message>
-        <source>End what holds it back (pg_stat_activity, pg_prepared_xacts, pg_replication_slots), then VACUUM (FREEZE) in %1.</source>
+        <source>Find and remove the blocker (pg_stat_activity, pg_prepared_xacts, pg_replication_slots), then run VACUUM (FREEZE) in %1.</source>
         <translation>Beenden, was es aufhält (pg_stat_activity, pg_prepared_xacts, pg_replication_slots), dann VACUUM (FREEZE) in %1.</translation>
     </message>
     <message>
-        <source>%1 applies nothing of what the leader writes: its replay is paused.</source>
+        <source>WAL replay is paused on %1; changes from the leader are not being applied.</source>
         <translation>%1 wendet nichts von dem an, was der Leader schreibt: Das Nachspielen ist angehalten.</translation>
     </message>
     <message>
-        <source>somebody has called pg_wal_replay_pause(); who reads there sees old data, and its disk fills</source>
+        <source>pg_wal_replay_pause() was called; queries on this replica return stale data, and its disk is filling up</source>
         <translation>jemand hat pg_wal_replay_pause() aufgerufen; wer dort liest, sieht alte Daten, und die Platte füllt sich</translation>
     </message>
     <message>
-        <source>On %1: SELECT pg_wal_replay_resume().</source>
+        <source>Run on %1: SELECT pg_wal_replay_resume().</source>
         <translation>Auf %1: SELECT pg_wal_replay_resume().</translation>
     </message>
     <message>
-        <source>Patroni on %1 hangs: it runs, and does not answer.</source>
+        <source>Patroni on %1 is running but not responding.</source>
         <translation>Patroni auf %1 hängt: Es läuft und antwortet nicht.</translation>
     </message>
     <message>
-        <source>its PostgreSQL goes on as it was, and nobody looks after it</source>
+        <source>PostgreSQL on this member keeps its current state and is no longer managed</source>
         <translation>sein PostgreSQL läuft weiter wie bisher, und niemand kümmert sich darum</translation>
     </message>
     <message>
-        <source>Stop it and start it again: howdahctl stop PROJECT %1 patroni, then howdahctl start PROJECT %1 patroni.</source>
+        <source>Restart Patroni: howdahctl stop PROJECT %1 patroni, then howdahctl start PROJECT %1 patroni.</source>
         <translation>Anhalten und wieder starten: howdahctl stop PROJEKT %1 patroni, dann howdahctl start PROJEKT %1 patroni.</translation>
     </message>
     <message>
-        <source>On %1, %2 does not start with the host.</source>
+        <source>%1: %2 is not enabled at boot.</source>
         <translation>Auf %1 startet %2 nicht mit dem Host.</translation>
     </message>
     <message>
-        <source>somebody has switched that off; it runs until the next boot</source>
+        <source>the unit was disabled; it keeps running only until the next reboot</source>
         <translation>jemand hat das abgeschaltet; es läuft bis zum nächsten Neustart</translation>
     </message>
     <message>
-        <source>Deploy again: that switches it on.</source>
+        <source>Deploy again to enable it.</source>
         <translation>Erneut bereitstellen: Das schaltet es ein.</translation>
     </message>
     <message>
-        <source>Backups: the timer %1 is off on %2.</source>
+        <source>Backups: timer %1 is inactive on %2.</source>
         <translation>Sicherungen: Der Timer %1 ist auf %2 aus.</translation>
     </message>
     <message>
-        <source>while %1 leads, nobody makes these backups</source>
+        <source>these scheduled backups do not run while %1 is the leader</source>
         <translation>solange %1 führt, macht niemand diese Sicherungen</translation>
     </message>
     <message>
-        <source>Take it back on %1 (ALTER SYSTEM RESET %2; SELECT pg_reload_conf()), or give it to all members: it can be a parameter of the project.</source>
+        <source>Reset the parameter on %1 (ALTER SYSTEM RESET %2; SELECT pg_reload_conf()), or add it to the project to apply it to all members.</source>
         <translation>Auf %1 zurücknehmen (ALTER SYSTEM RESET %2; SELECT pg_reload_conf()) oder allen Mitgliedern geben: Es kann ein Parameter des Projekts sein.</translation>
     </message>
     <message>
-        <source>%1 says: %2</source>
+        <source>%1 reports: %2</source>
         <translation>%1 sagt: %2</translation>
     </message>
     <message>
-        <source>The clock of %1 is %2 s ahead of that of %3.</source>
+        <source>The clock on %1 is %2 s ahead of the clock on %3.</source>
         <translation>Die Uhr von %1 geht gegenüber der von %3 um %2 s vor.</translation>
     </message>
     <message>
-        <source>The clock of %1 is %2 s behind that of %3.</source>
+        <source>The clock on %1 is %2 s behind the clock on %3.</source>
         <translation>Die Uhr von %1 geht gegenüber der von %3 um %2 s nach.</translation>
     </message>
     <message>
-        <source>This computer’s clock is %1 s behind that of %2.</source>
+        <source>This computer’s clock is %1 s behind the clock on %2.</source>
         <translation>Die Uhr dieses Computers geht gegenüber der von %2 um %1 s nach.</translation>
     </message>
     <message>
-        <source>This computer’s clock is %1 s ahead of that of %2.</source>
+        <source>This computer’s clock is %1 s ahead of the clock on %2.</source>
         <translation>Die Uhr dieses Computers geht gegenüber der von %2 um %1 s vor.</translation>
     </message>
     <message>
-        <source>See which of the two is wrong: timedatectl.</source>
+        <source>Run timedatectl on both to find out which clock is wrong.</source>
         <translation>Nachsehen, welche der beiden falsch geht: timedatectl.</translation>
     </message>
     <message>
-        <source>Copy it anew now: howdahctl reinit PROJECT %1.</source>
+        <source>Reinitialize the member now: howdahctl reinit PROJECT %1.</source>
         <translation>Kopieren Sie ihn jetzt neu: howdahctl reinit PROJECT %1.</translation>
     </message>
     <message>
-        <source>a running leader goes on only while every member confirms it</source>
+        <source>the current leader keeps its role only while it can reach every member</source>
         <translation>ein laufender Leader macht nur weiter, solange jedes Mitglied ihn bestätigt</translation>
     </message>
     <message>
-        <source>a running leader becomes read-only after ttl</source>
+        <source>the current leader becomes read-only when ttl expires</source>
         <translation>ein laufender Leader nimmt nach ttl nur noch Lesezugriffe an</translation>
     </message>
     <message>
-        <source>%1 run, and do not reach each other</source>
+        <source>the etcd members on %1 are running but cannot reach each other</source>
         <translation>%1 laufen und erreichen einander nicht</translation>
     </message>
     <message>
-        <source>etcd: %1 of %2 run, %3 have to agree: Patroni cannot choose a leader.</source>
+        <source>etcd has no quorum (%1 of %2 members running, %3 required); Patroni cannot elect a leader.</source>
         <translation>etcd: %1 von %2 laufen, %3 müssen sich einig sein: Patroni kann keinen Leader bestimmen.</translation>
     </message>
     <message>
-        <source>Let them reach each other on TCP %1.</source>
+        <source>Allow connections between the etcd members on TCP port %1.</source>
         <translation>Lassen Sie sie einander über TCP %1 erreichen.</translation>
     </message>
     <message>
-        <source>Nothing of cluster %1 is on its hosts yet.</source>
+        <source>Cluster %1 has not been deployed yet.</source>
         <translation>Auf den Hosts ist noch nichts vom Cluster %1.</translation>
     </message>
     <message>
-        <source>Deploy it (Review in the window, or howdahctl deploy).</source>
+        <source>Deploy it from the Review page of the desktop app, or with howdahctl deploy.</source>
         <translation>Rollen Sie ihn aus (Prüfen im Fenster, oder howdahctl deploy).</translation>
     </message>
     <message>
@@ -1983,35 +1983,35 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Ein Switchover auf %1 ist für %2 geplant.</translation>
     </message>
     <message>
-        <source>it leads: if it is down, nobody can write until another member takes over, within %1 s</source>
+        <source>this host is the leader; if it is down, clients cannot write until a replica is promoted, within %1 s</source>
         <translation>er ist der Leader: Ist er aus, kann niemand schreiben, bis binnen %1 s ein anderes Mitglied übernimmt</translation>
     </message>
     <message>
-        <source>no other load balancer is there: if it is down, clients that come through it are locked out</source>
+        <source>no other load balancer is available; if this host is down, clients that use it cannot connect</source>
         <translation>es gibt keinen anderen Load-Balancer: Ist er aus, sind Clients ausgesperrt, die über ihn kommen</translation>
     </message>
     <message>
-        <source>old copies of the data lie beside them (%1): remove those that nobody needs</source>
+        <source>old data directories are using space (%1); remove those that you no longer need</source>
         <translation>daneben liegen alte Kopien der Daten (%1): Entfernen Sie die, die niemand braucht</translation>
     </message>
     <message>
-        <source>Bring it into force, one host after another: howdahctl update PROJECT.</source>
+        <source>Apply it with a rolling update: howdahctl update PROJECT.</source>
         <translation>In Kraft setzen, ein Host nach dem anderen: howdahctl update PROJECT.</translation>
     </message>
     <message>
-        <source>%1 still runs code that an update has replaced: %2.</source>
+        <source>%1 is still running binaries or libraries that an update has replaced: %2.</source>
         <translation>Auf %1 läuft noch Code, den ein Update ersetzt hat: %2.</translation>
     </message>
     <message>
-        <source>the leader is newer than a replica, which may not understand all of its WAL</source>
+        <source>the leader runs a newer version than a replica, which may be unable to replay all of its WAL</source>
         <translation>der Leader ist neuer als eine Replika, die vielleicht nicht sein ganzes WAL versteht</translation>
     </message>
     <message>
-        <source>with Patroni 4 beside one before 3.1, a failover may not happen</source>
+        <source>failover may not work when Patroni 4 is mixed with versions before 3.1</source>
         <translation>mit Patroni 4 neben einem vor 3.1 kann ein Failover ausbleiben</translation>
     </message>
     <message>
-        <source>voters of etcd may be one minor version apart, and no more</source>
+        <source>etcd members must not differ by more than one minor version</source>
         <translation>die Stimmen von etcd dürfen höchstens eine Nebenversion auseinander sein</translation>
     </message>
     <message>
@@ -2019,39 +2019,39 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 auf %2</translation>
     </message>
     <message>
-        <source>%1 runs in several versions: %2.</source>
+        <source>The hosts run different versions of %1: %2.</source>
         <translation>%1 läuft in mehreren Versionen: %2.</translation>
     </message>
     <message>
-        <source>not every host is updated yet; these versions work together</source>
+        <source>some hosts have not been updated yet; these versions are compatible</source>
         <translation>noch ist nicht jeder Host aktualisiert; diese Versionen passen zusammen</translation>
     </message>
     <message>
-        <source>Bring the others up to date: howdahctl update PROJECT.</source>
+        <source>Update the remaining hosts: howdahctl update PROJECT.</source>
         <translation>Aktualisieren Sie die übrigen: howdahctl update PROJEKT.</translation>
     </message>
     <message>
-        <source>Somebody has run “pgbackrest stop” on %1. If that is over, remove its stop file: %2</source>
+        <source>pgBackRest was disabled on %1 with “pgbackrest stop”. To enable it again, remove the stop file: %2</source>
         <translation>Jemand hat auf %1 „pgbackrest stop“ ausgeführt. Ist das erledigt, entfernen Sie die Stoppdatei: %2</translation>
     </message>
     <message>
-        <source>%1 gets no WAL, although it says that it streams.</source>
+        <source>%1 is not receiving WAL, although it reports that it is streaming.</source>
         <translation>%1 bekommt kein WAL, obwohl es Streaming meldet.</translation>
     </message>
     <message>
-        <source>no member has a connection of it; its readers see old data</source>
+        <source>no member has a replication connection from this replica; queries on it return stale data</source>
         <translation>kein Mitglied hat eine Verbindung von ihm; seine Leser sehen alte Daten</translation>
     </message>
     <message>
-        <source>It connects anew within a minute. If not, look at its network and at PostgreSQL’s log on %1.</source>
+        <source>The replica should reconnect within a minute. If it does not, check the network and the PostgreSQL log on %1.</source>
         <translation>Es verbindet sich binnen einer Minute neu. Sehen Sie sonst nach seinem Netz und in das Log von PostgreSQL auf %1.</translation>
     </message>
     <message>
-        <source>Find the error of archive_command in the PostgreSQL log on %1. The command must work on every member.</source>
+        <source>Check the PostgreSQL log on %1 for the archive_command error. The command must work on every member.</source>
         <translation>Suchen Sie den Fehler von archive_command im Log von PostgreSQL auf %1. Der Befehl muss auf jedem Mitglied funktionieren.</translation>
     </message>
     <message>
-        <source>the repository does not answer: archive_command waits for it, and nothing after the last archived WAL can be restored</source>
+        <source>archive_command is blocked because the repository is not responding; changes after the last archived WAL file cannot be restored</source>
         <translation>das Repository antwortet nicht: archive_command wartet darauf, und nichts nach dem letzten archivierten WAL lässt sich wiederherstellen</translation>
     </message>
     <message>
@@ -2059,11 +2059,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Backups: %1 kann das Repository nicht lesen: %2.</translation>
     </message>
     <message>
-        <source>archiving and backups fail while it is the leader, and it cannot run a restore</source>
+        <source>archiving and backups fail while this member is the leader, and it cannot run a restore</source>
         <translation>Archivierung und Backups schlagen fehl, solange dieses Mitglied der Leader ist, und es kann keine Wiederherstellung ausführen</translation>
     </message>
     <message>
-        <source>Deploy to restore its pgBackRest configuration. If the error remains, check that host&apos;s instance role and route to the bucket, or its mount of the repository.</source>
+        <source>Deploy to restore the host&apos;s pgBackRest configuration. If the error persists, check the host&apos;s instance role and route to the bucket, or its repository mount.</source>
         <translation>Rollen Sie aus, um seine pgBackRest-Konfiguration wiederherzustellen. Bleibt der Fehler, prüfen Sie auf diesem Host die Instanzrolle und die Route zum Bucket oder die Einhängung des Repositorys.</translation>
     </message>
     <message>
@@ -2079,7 +2079,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Führen Sie noch keinen Failover aus: %1 hat womöglich die letzten Commits, und seine Datenplatte ist nicht eingehängt.</translation>
     </message>
     <message>
-        <source>the server’s files in /dev/shm were removed, for example by RemoveIPC of systemd-logind</source>
+        <source>the server’s files in /dev/shm were removed, for example by systemd-logind (RemoveIPC)</source>
         <translation>die Dateien des Servers in /dev/shm wurden entfernt, zum Beispiel durch RemoveIPC von systemd-logind</translation>
     </message>
     <message>
@@ -2103,7 +2103,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die Sequenz %1 in der Datenbank %2 hat %3 % ihres Wertebereichs verbraucht.</translation>
     </message>
     <message>
-        <source>inserts fail when it reaches the limit</source>
+        <source>inserts will fail when the sequence reaches its limit</source>
         <translation>an der Grenze schlagen Einfügungen fehl</translation>
     </message>
     <message>
@@ -2143,7 +2143,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>autovacuum entfernt keine toten Zeilen und aktualisiert keine Statistiken</translation>
     </message>
     <message>
-        <source>queries ignore damaged pages and can return wrong results</source>
+        <source>queries ignore corrupt pages and can return wrong results</source>
         <translation>Abfragen ignorieren beschädigte Seiten und können falsche Ergebnisse liefern</translation>
     </message>
     <message>
@@ -2155,11 +2155,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>ein Stromausfall kann Seiten beschädigen, und pg_rewind kann einen früheren Leader nicht wieder aufnehmen</translation>
     </message>
     <message>
-        <source>it is the leader, and automatic failover is paused: if it is down, clients cannot write until you resume or fail over</source>
+        <source>this host is the leader, and automatic failover is paused; if it is down, clients cannot write until you resume or fail over</source>
         <translation>er ist der Leader, und der automatische Failover ist pausiert: Ist er ausgefallen, können Clients erst wieder schreiben, wenn Sie fortsetzen oder einen Failover ausführen</translation>
     </message>
     <message>
-        <source>it did not follow the last change of leader; after a crash of the old leader, it may be waiting for the rest of an incomplete WAL record</source>
+        <source>the replica did not follow the last leader change; if the old leader crashed, it may be waiting for the rest of an incomplete WAL record</source>
         <translation>es ist dem letzten Wechsel des Leaders nicht gefolgt; nach einem Absturz des alten Leaders wartet es womöglich auf den Rest eines unvollständigen WAL-Eintrags</translation>
     </message>
     <message>
@@ -2171,7 +2171,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL kann auf %1 nicht starten: %2 ist nicht eingehängt.</translation>
     </message>
     <message>
-        <source>the data directory is on that disk, which was missing or late at boot, or was unmounted</source>
+        <source>the data directory is on that disk, which was unmounted or was not available in time at boot</source>
         <translation>das Datenverzeichnis liegt auf dieser Platte, die beim Booten fehlte, zu spät erschien oder ausgehängt wurde</translation>
     </message>
     <message>
@@ -2183,7 +2183,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL ist auf %1 gestoppt, und Patroni startet es nicht, solange der Cluster pausiert ist.</translation>
     </message>
     <message>
-        <source>Resume automatic failover: in Monitor, or howdahctl resume PROJECT.</source>
+        <source>Resume automatic failover in Monitor, or with howdahctl resume PROJECT.</source>
         <translation>Setzen Sie den automatischen Failover fort: im Monitor oder mit howdahctl resume PROJECT.</translation>
     </message>
     <message>
@@ -2207,7 +2207,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 ist Mitglied des Clusters, steht aber nicht im Projekt.</translation>
     </message>
     <message>
-        <source>the project file may be out of date; only what Patroni reports about this member is known</source>
+        <source>the project file may be out of date; Patroni is the only source of information about this member</source>
         <translation>die Projektdatei ist möglicherweise veraltet; über dieses Mitglied ist nur bekannt, was Patroni meldet</translation>
     </message>
     <message>
@@ -2227,7 +2227,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Backups: Das neueste Backup, %1, gehört nicht zur Historie der Timeline %2 des Clusters.</translation>
     </message>
     <message>
-        <source>it cannot be restored to the present</source>
+        <source>this backup cannot be recovered to the current state of the cluster</source>
         <translation>es lässt sich nicht bis zur Gegenwart wiederherstellen</translation>
     </message>
     <message>
@@ -2275,7 +2275,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Backups: Das neueste Backup, %1, lässt sich nicht wiederherstellen: %2 fehlt (insgesamt fehlend: %3).</translation>
     </message>
     <message>
-        <source>files were removed from the repository, for example by a lifecycle rule of the bucket</source>
+        <source>files were removed from the repository, for example by a bucket lifecycle rule</source>
         <translation>Dateien wurden aus dem Repository entfernt, etwa durch eine Lifecycle-Regel des Buckets</translation>
     </message>
     <message>
@@ -2319,7 +2319,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1: Der Replikationsslot %2 ist inaktiv und hält %3 WAL zurück.</translation>
     </message>
     <message>
-        <source>it is invalidated after another %1</source>
+        <source>the slot will be invalidated after another %1 of WAL</source>
         <translation>nach weiteren %1 wird er ungültig</translation>
     </message>
     <message>
@@ -2327,7 +2327,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>WAL sammelt sich an, bis die Platte voll ist</translation>
     </message>
     <message>
-        <source>Check that its consumer is running and keeps up.</source>
+        <source>Check that the slot’s consumer is running and keeping up.</source>
         <translation>Prüfen Sie, ob sein Abnehmer läuft und Schritt hält.</translation>
     </message>
     <message>
@@ -2335,15 +2335,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Beenden Sie die Transaktion oder die Sitzung: howdahctl activity PROJECT %1 --terminate %2.</translation>
     </message>
     <message>
-        <source>%1: session %2 of %3 has been idle in a transaction for %4.</source>
+        <source>%1: session %2 (user %3) has been idle in transaction for %4.</source>
         <translation>%1: Die Sitzung %2 von %3 ist in einer Transaktion untätig (Dauer: %4).</translation>
     </message>
     <message>
-        <source>it keeps its locks and can prevent VACUUM from removing dead rows</source>
+        <source>the session holds its locks and can prevent VACUUM from removing dead rows</source>
         <translation>sie behält ihre Sperren und kann VACUUM daran hindern, tote Zeilen zu entfernen</translation>
     </message>
     <message>
-        <source>%1: session %2 of %3 has been waiting for a lock for %4.</source>
+        <source>%1: session %2 (user %3) has been waiting for a lock for %4.</source>
         <translation>%1: Die Sitzung %2 von %3 wartet auf eine Sperre (Dauer: %4).</translation>
     </message>
     <message>
@@ -2355,11 +2355,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Suchen und beenden Sie die blockierende Transaktion: howdahctl activity PROJECT %1.</translation>
     </message>
     <message>
-        <source>session %1 holds back the xmin horizon</source>
+        <source>session %1 is holding back the xmin horizon</source>
         <translation>die Sitzung %1 hält den xmin-Horizont zurück</translation>
     </message>
     <message>
-        <source>standby %1 holds back the xmin horizon</source>
+        <source>standby %1 is holding back the xmin horizon</source>
         <translation>der Standby %1 hält den xmin-Horizont zurück</translation>
     </message>
     <message>
@@ -2367,7 +2367,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Beenden Sie die älteste Transaktion auf diesem Standby.</translation>
     </message>
     <message>
-        <source>replication slot %1 holds back the xmin horizon</source>
+        <source>replication slot %1 is holding back the xmin horizon</source>
         <translation>der Replikationsslot %1 hält den xmin-Horizont zurück</translation>
     </message>
     <message>
@@ -2383,7 +2383,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die vorbereitete Transaktion %1 in der Datenbank %2 ist noch offen (Dauer: %3).</translation>
     </message>
     <message>
-        <source>it keeps its locks and prevents VACUUM from removing dead rows, even after a restart</source>
+        <source>the transaction holds its locks and prevents VACUUM from removing dead rows, even after a restart</source>
         <translation>sie behält ihre Sperren und hindert VACUUM daran, tote Zeilen zu entfernen, auch nach einem Neustart</translation>
     </message>
     <message>
@@ -2434,91 +2434,91 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
 <context>
     <name>howdah::Cluster</name>
     <message>
-        <source>%1 did not answer</source>
+        <source>%1 did not respond</source>
         <translation>%1 hat nicht geantwortet</translation>
     </message>
     <message>
-        <source>it has no leader</source>
+        <source>there is no leader</source>
         <translation>er hat keinen Leader</translation>
     </message>
     <message>
-        <source>no member lists %1</source>
+        <source>%1 is missing from Patroni’s member list</source>
         <translation>kein Mitglied führt %1 auf</translation>
     </message>
     <message>
-        <source>%1 takes no new connections</source>
+        <source>%1 is not accepting new connections</source>
         <translation>%1 nimmt keine neuen Verbindungen an</translation>
     </message>
     <message>
-        <source>%1 of %2 etcd voters are healthy</source>
+        <source>%1 of %2 etcd members are healthy</source>
         <translation>%1 von %2 Stimmen in etcd sind gesund</translation>
     </message>
     <message>
-        <source>etcd takes no writes (alarm %1)</source>
+        <source>etcd is rejecting writes (alarm %1)</source>
         <translation>etcd nimmt nichts Neues an (Alarm %1)</translation>
     </message>
     <message>
-        <source>its members are on different timelines</source>
+        <source>the members are on different timelines</source>
         <translation>seine Mitglieder sind auf verschiedenen Timelines</translation>
     </message>
     <message>
-        <source>howdahctl status %1 shows how it goes on; howdahctl logs %1 MEMBER says why</source>
+        <source>check the current state with howdahctl status %1, and find the cause with howdahctl logs %1 MEMBER</source>
         <translation>howdahctl status %1 zeigt, wie es weitergeht; howdahctl logs %1 MEMBER sagt, warum</translation>
     </message>
     <message>
-        <source>%1 runs and does not stream; howdahctl logs says why. If it repeats &quot;invalid record length&quot;, the member&apos;s WAL went another way than the leader&apos;s, as after a power cut right behind its first copy: copy it anew with howdahctl reinit %2 %1</source>
+        <source>%1 is running but not streaming; find the cause with howdahctl logs. If the log repeats &quot;invalid record length&quot;, the member has diverged from the leader, for example after a power failure right after it was initialized. Reinitialize it with howdahctl reinit %2 %1</source>
         <translation>%1 läuft und streamt nicht; howdahctl logs sagt, warum. Wiederholt sich dort „invalid record length“, ging das WAL des Mitglieds einen anderen Weg als das des Leaders, etwa nach einem Stromausfall gleich nach seiner ersten Kopie: Kopieren Sie es neu mit howdahctl reinit %2 %1</translation>
     </message>
     <message>
-        <source>the journal %1 could not be written: %2</source>
+        <source>could not write event history file %1: %2</source>
         <translation>das Journal %1 ließ sich nicht schreiben: %2</translation>
     </message>
     <message>
-        <source>the configuration is a list of keys and values</source>
+        <source>the configuration must be a mapping of keys to values</source>
         <translation>die Konfiguration besteht aus Schlüsseln und Werten</translation>
     </message>
     <message>
-        <source>write and read through %1</source>
+        <source>test a write and a read through %1</source>
         <translation>über %1 schreiben und lesen</translation>
     </message>
     <message>
-        <source>the cluster does not serve through %1 (ports %2 and %3)</source>
+        <source>could not verify the cluster through load balancer %1 (ports %2 and %3)</source>
         <translation>der Cluster bedient über %1 keine Clients (Ports %2 und %3)</translation>
     </message>
     <message>
-        <source>look at HAProxy&apos;s statistics page and at `pc list %1` on a member</source>
+        <source>check the HAProxy statistics page, and run `pc list %1` on a member</source>
         <translation>sehen Sie sich die Statistikseite von HAProxy an, und auf einem Mitglied `pc list %1`</translation>
     </message>
     <message>
-        <source>what answers through %1 is no leader with its replicas</source>
+        <source>load balancer %1 does not route connections to the leader and its replicas</source>
         <translation>was über %1 antwortet, ist kein Leader mit seinen Replikas</translation>
     </message>
     <message>
-        <source>Patroni does not answer: %1</source>
+        <source>Patroni is not responding: %1</source>
         <translation>Patroni antwortet nicht: %1</translation>
     </message>
     <message>
-        <source>look at the state of its service on that host</source>
+        <source>check the status of the Patroni service on that host</source>
         <translation>prüfen Sie den Zustand seines Dienstes auf diesem Host</translation>
     </message>
     <message>
-        <source>what answers there is no HTTP server</source>
+        <source>the response is not valid HTTP</source>
         <translation>was dort antwortet, ist kein HTTP-Server</translation>
     </message>
     <message>
-        <source>etcd did not answer on this host: add the etcd members on the Hosts page.</source>
+        <source>etcd did not respond on this host. Add the etcd members on the Hosts page.</source>
         <translation>etcd hat auf diesem Host nicht geantwortet: Tragen Sie die etcd-Mitglieder auf der Seite „Hosts“ ein.</translation>
     </message>
     <message>
-        <source>No Patroni answers on port %1 of %2.</source>
+        <source>Patroni is not responding on port %1 of %2.</source>
         <translation>Auf Port %1 von %2 antwortet kein Patroni.</translation>
     </message>
     <message>
-        <source>It answers, but does not list its members: is it older than version 3?</source>
+        <source>Patroni responds but does not list the cluster members. Check that it is version 3 or later.</source>
         <translation>Es antwortet, nennt aber seine Mitglieder nicht: Ist es älter als Version 3?</translation>
     </message>
     <message>
-        <source>Is this a member of the cluster, and is this the port of its REST API?</source>
+        <source>Check that this host is a cluster member and that the port is Patroni’s REST API port.</source>
         <translation>Ist das ein Mitglied des Clusters, und ist das der Port seiner REST-API?</translation>
     </message>
     <message>
@@ -2526,7 +2526,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 ist Mitglied eines Standby-Clusters.</translation>
     </message>
     <message>
-        <source>Howdah watches clusters that take writes: connect to the one that it copies.</source>
+        <source>Standby clusters are not supported. Connect to the primary cluster instead.</source>
         <translation>Howdah beobachtet Cluster, die Schreibzugriffe annehmen: Verbinden Sie sich mit dem Cluster, den dieser kopiert.</translation>
     </message>
     <message>
@@ -2534,72 +2534,72 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni auf %1 nennt keine Mitglieder.</translation>
     </message>
     <message>
-        <source>This Patroni does not tell the name of its cluster: enter it on the Hosts page.</source>
+        <source>Patroni does not report the cluster name. Enter it on the Hosts page.</source>
         <translation>Dieses Patroni nennt den Namen seines Clusters nicht: Tragen Sie ihn auf der Seite „Hosts“ ein.</translation>
     </message>
     <message>
-        <source>The cluster has no leader at the moment.</source>
+        <source>The cluster currently has no leader.</source>
         <translation>Der Cluster hat gerade keinen Leader.</translation>
     </message>
     <message>
-        <source>%1: reached at the addresses that the cluster uses; change them on the Hosts page if this computer needs others.</source>
+        <source>Howdah connects to %1 at the addresses that the cluster uses internally. If this computer needs different addresses, change them on the Hosts page.</source>
         <translation>%1: erreicht unter den Adressen, die der Cluster benutzt; ändern Sie sie auf der Seite „Hosts“, wenn dieser Rechner andere braucht.</translation>
     </message>
     <message>
-        <source>Patroni knows no load balancers: add them on the Hosts page.</source>
+        <source>No load balancers were found in the Patroni configuration. Add them on the Hosts page.</source>
         <translation>Patroni kennt keine Load-Balancer: Tragen Sie sie auf der Seite „Hosts“ ein.</translation>
     </message>
     <message>
-        <source>No backups were found: if there are some, describe them on the Backups page.</source>
+        <source>No backup configuration was found. If the cluster has backups, configure them on the Backups page.</source>
         <translation>Es wurden keine Backups gefunden: Gibt es welche, beschreiben Sie sie auf der Seite „Backups“.</translation>
     </message>
     <message>
-        <source>PostgreSQL did not tell what its sessions do</source>
+        <source>Could not parse the result of the pg_stat_activity query</source>
         <translation>PostgreSQL hat nicht gesagt, was seine Sitzungen tun</translation>
     </message>
     <message>
-        <source>PostgreSQL on %1 does not tell what it does</source>
+        <source>Could not query PostgreSQL on %1</source>
         <translation>PostgreSQL auf %1 sagt nicht, was es tut</translation>
     </message>
     <message>
-        <source>see the member’s state and its log</source>
+        <source>check the member’s state and log</source>
         <translation>sehen Sie nach dem Zustand des Mitglieds und in sein Log</translation>
     </message>
     <message>
-        <source>This server has not loaded pg_stat_statements</source>
+        <source>pg_stat_statements is not loaded on this server</source>
         <translation>Dieser Server hat pg_stat_statements nicht geladen</translation>
     </message>
     <message>
-        <source>add it to the extensions of the project and of a database, deploy, and restart the members</source>
+        <source>add pg_stat_statements to the project’s extensions and to those of a database, then deploy and restart the members</source>
         <translation>nehmen Sie es in die Erweiterungen des Projekts und einer Datenbank auf, rollen Sie aus und starten Sie die Mitglieder neu</translation>
     </message>
     <message>
-        <source>The extension pg_stat_statements is neither in the database postgres nor in the busiest others</source>
+        <source>Extension pg_stat_statements is not installed in the postgres database or in the other most active databases</source>
         <translation>Die Erweiterung pg_stat_statements ist weder in der Datenbank postgres noch in den meistbenutzten anderen</translation>
     </message>
     <message>
-        <source>run CREATE EXTENSION pg_stat_statements in the database postgres, on the leader</source>
+        <source>run CREATE EXTENSION pg_stat_statements in the postgres database on the leader</source>
         <translation>führen Sie auf dem Leader in der Datenbank postgres CREATE EXTENSION pg_stat_statements aus</translation>
     </message>
     <message>
-        <source>PostgreSQL did not tell its queries</source>
+        <source>Could not parse the result of the pg_stat_statements query</source>
         <translation>PostgreSQL hat seine Abfragen nicht genannt</translation>
     </message>
     <message>
-        <source>The journal %1 could not be read: %2</source>
+        <source>Could not read event history file %1: %2</source>
         <translation>Das Journal %1 ließ sich nicht lesen: %2</translation>
     </message>
     <message>
-        <source>Of the journal %1 only the end was read</source>
+        <source>Only the most recent part of event history file %1 was read</source>
         <translation>Vom Journal %1 wurde nur das Ende gelesen</translation>
     </message>
     <message>
-        <source>The journal %1 has damaged lines</source>
+        <source>Event history file %1 contains corrupt lines</source>
         <translation>Das Journal %1 hat beschädigte Zeilen</translation>
     </message>
     <message>
-        <source>Howdah did not make this cluster: it can be watched and steered, and not deployed to. “Take over PostgreSQL…” moves it to Howdah.</source>
-        <translation>Howdah hat diesen Cluster nicht angelegt: Er lässt sich beobachten und steuern, aber nicht ausrollen. „PostgreSQL übernehmen…“ holt ihn zu Howdah.</translation>
+        <source>This cluster was not deployed by Howdah. You can monitor and manage it, but you cannot deploy to it until you adopt it.</source>
+        <translation>Howdah hat diesen Cluster nicht angelegt: Er lässt sich überwachen und verwalten, aber erst nach einer Übernahme ausrollen.</translation>
     </message>
     <message>
         <source>read pg_stat_activity</source>
@@ -2610,7 +2610,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die Abfrage der Sitzung %1 abbrechen</translation>
     </message>
     <message>
-        <source>end session %1</source>
+        <source>terminate session %1</source>
         <translation>Sitzung %1 beenden</translation>
     </message>
     <message>
@@ -2626,27 +2626,27 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation> und </translation>
     </message>
     <message>
-        <source>%1 is: %2</source>
+        <source>%1 is in state &quot;%2&quot;</source>
         <translation>%1 ist: %2</translation>
     </message>
     <message>
-        <source>%1 %2 of %3:%4</source>
+        <source>%1 %2 on %3:%4</source>
         <translation>%1 %2 an %3:%4</translation>
     </message>
     <message>
-        <source>%1 is no load balancer of this cluster: it stays a client.</source>
+        <source>%1 is not a load balancer of this cluster, so it is treated as a client.</source>
         <translation>%1 ist kein Load-Balancer dieses Clusters: Er bleibt ein Client.</translation>
     </message>
     <message>
-        <source>HAProxy&apos;s file on %1 cannot be read: %2</source>
+        <source>Could not read the HAProxy configuration on %1: %2</source>
         <translation>Die Datei von HAProxy auf %1 ist nicht zu lesen: %2</translation>
     </message>
     <message>
-        <source>HAProxy&apos;s file on %1 was changed by hand, and these ports could not be read from it: %2. Set them on the Network page.</source>
+        <source>The HAProxy configuration on %1 was edited manually, and these ports could not be read from it: %2. Set them on the Network page.</source>
         <translation>Die Datei von HAProxy auf %1 wurde von Hand geändert, und diese Ports waren darin nicht zu lesen: %2. Tragen Sie sie auf der Seite Netzwerk ein.</translation>
     </message>
     <message>
-        <source>Its databases could not be read: name them on the PostgreSQL page.</source>
+        <source>Could not read the list of databases. Add them on the PostgreSQL page.</source>
         <translation>Seine Datenbanken waren nicht zu lesen: Tragen Sie sie auf der Seite PostgreSQL ein.</translation>
     </message>
     <message>
@@ -2658,7 +2658,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 steht nicht im Projekt</translation>
     </message>
     <message>
-        <source>Patroni on %1 does not answer</source>
+        <source>Patroni on %1 is not responding</source>
         <translation>Patroni auf %1 antwortet nicht</translation>
     </message>
     <message>
@@ -3888,26 +3888,26 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>aus Patronis History</translation>
     </message>
     <message>
-        <source>leads now</source>
+        <source>current leader</source>
         <translation>ist jetzt Leader</translation>
     </message>
     <message>
-        <source>watched</source>
+        <source>monitored</source>
         <translation>beobachtet</translation>
     </message>
     <message>
-        <source>%1; asked for by %2</source>
+        <source>%1; requested by %2</source>
         <translation>%1; verlangt von %2</translation>
     </message>
 </context>
 <context>
     <name>howdah::Facts</name>
     <message>
-        <source>Looking inside %1 ended early</source>
+        <source>The inspection of %1 did not complete</source>
         <translation>Der Blick in %1 endete vorzeitig</translation>
     </message>
     <message>
-        <source>Look again; the host may be busy.</source>
+        <source>The host may be busy. Try again.</source>
         <translation>Sehen Sie noch einmal nach; vielleicht ist der Host ausgelastet.</translation>
     </message>
     <message>
@@ -3919,15 +3919,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>unbekannt</translation>
     </message>
     <message>
-        <source>databases %1</source>
+        <source>databases: %1</source>
         <translation>Datenbanken: %1</translation>
     </message>
     <message>
-        <source>its filesystem is empty</source>
+        <source>empty file system</source>
         <translation>das Dateisystem ist leer</translation>
     </message>
     <message>
-        <source>in it %1</source>
+        <source>contents: %1</source>
         <translation>darin: %1</translation>
     </message>
     <message>
@@ -3935,75 +3935,75 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 von %2 belegt</translation>
     </message>
     <message>
-        <source>%1 on %2 could not be looked into</source>
+        <source>could not inspect %1 on %2</source>
         <translation>In %1 auf %2 ließ sich nicht hineinsehen</translation>
     </message>
     <message>
-        <source>The filesystem may be damaged, or was not unmounted cleanly. Nothing was written.</source>
+        <source>The file system may be damaged or may not have been unmounted cleanly. Nothing was written.</source>
         <translation>Das Dateisystem ist vielleicht beschädigt oder wurde nicht sauber ausgehängt. Es wurde nichts geschrieben.</translation>
     </message>
     <message>
-        <source>PostgreSQL %1 without any data of its own in %2</source>
+        <source>PostgreSQL %1 (no user data in %2)</source>
         <translation>PostgreSQL %1 ohne eigene Daten in %2</translation>
     </message>
     <message>
-        <source>PostgreSQL %1 with somebody&apos;s data in %2</source>
+        <source>PostgreSQL %1 (user data in %2)</source>
         <translation>PostgreSQL %1 mit fremden Daten in %2</translation>
     </message>
     <message>
-        <source>PostgreSQL %1 with the databases %2 in %3</source>
+        <source>PostgreSQL %1 (databases %2 in %3)</source>
         <translation>PostgreSQL %1 mit den Datenbanken %2 in %3</translation>
     </message>
     <message>
-        <source>gather facts</source>
+        <source>collect host information</source>
         <translation>Fakten sammeln</translation>
     </message>
     <message>
-        <source>mount %1 read-only, look inside, unmount</source>
+        <source>mount %1 read-only, inspect it, unmount</source>
         <translation>%1 nur lesend einhängen, hineinsehen, aushängen</translation>
     </message>
     <message>
-        <source>systemctl does not tell what services there are</source>
+        <source>could not list the services with systemctl</source>
         <translation>systemctl sagt nicht, welche Dienste es gibt</translation>
     </message>
     <message>
-        <source>Is the host overloaded, or does systemd hang there? Then run again.</source>
+        <source>Check whether the host is overloaded or systemd is not responding, then try again.</source>
         <translation>Ist der Host überlastet, oder hängt dort systemd? Versuchen Sie es danach erneut.</translation>
     </message>
     <message>
-        <source>the firewall does not tell its rules</source>
+        <source>could not read the firewall rules</source>
         <translation>die Firewall nennt ihre Regeln nicht</translation>
     </message>
     <message>
-        <source>Is the host overloaded, or does its firewall hang? Then run again.</source>
+        <source>Check whether the host is overloaded or its firewall service is not responding, then try again.</source>
         <translation>Ist der Host überlastet, oder hängt seine Firewall? Versuchen Sie es danach erneut.</translation>
     </message>
     <message>
-        <source>its files could not be read: %1</source>
+        <source>could not read files on the host: %1</source>
         <translation>seine Dateien ließen sich nicht lesen: %1</translation>
     </message>
     <message>
-        <source>Is the host overloaded, or does a file system hang there? Then run again.</source>
+        <source>Check whether the host is overloaded or a file system is not responding, then try again.</source>
         <translation>Ist der Host überlastet, oder hängt dort ein Dateisystem? Versuchen Sie es danach erneut.</translation>
     </message>
     <message>
-        <source>%1: gathering facts ended with status %2</source>
+        <source>%1: could not collect host information (exit code %2)</source>
         <translation>%1: das Sammeln der Fakten endete mit Status %2</translation>
     </message>
     <message>
-        <source>the fact script did not start</source>
+        <source>the script that collects host information did not start</source>
         <translation>das Faktenskript ist nicht gestartet</translation>
     </message>
     <message>
-        <source>Log in by hand and run `sudo sh -s`: it should wait for input and print nothing.</source>
+        <source>Log in manually and run `sudo sh -s`. It should wait for input and print nothing.</source>
         <translation>Melden Sie sich von Hand an und führen Sie `sudo sh -s` aus: Es sollte auf Eingabe warten und nichts ausgeben.</translation>
     </message>
     <message>
-        <source>the output of the fact script is cut off</source>
+        <source>the host information is truncated</source>
         <translation>die Ausgabe des Faktenskripts ist abgeschnitten</translation>
     </message>
     <message>
-        <source>Try again; when it stays so, the host ended the script.</source>
+        <source>Try again. If the error persists, the host is terminating the script that collects the information.</source>
         <translation>Versuchen Sie es erneut; bleibt es so, hat der Host das Skript beendet.</translation>
     </message>
     <message>
@@ -4027,7 +4027,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Parameter %1</translation>
     </message>
     <message>
-        <source>%1 lacks a writable directory %2, which %3 uses.</source>
+        <source>%1 has no writable directory %2, which %3 uses.</source>
         <translation>Auf %1 fehlt ein beschreibbares Verzeichnis %2; verwendet von: %3.</translation>
     </message>
     <message>
@@ -4035,15 +4035,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Legen Sie das Verzeichnis auf %1 mit dem Eigentümer postgres an.</translation>
     </message>
     <message>
-        <source>%1 lacks the library %2, which %3 uses.</source>
+        <source>%1 is missing library %2, which %3 uses.</source>
         <translation>Auf %1 fehlt die Bibliothek %2; verwendet von: %3.</translation>
     </message>
     <message>
-        <source>Install its package on %1, in the version that the database uses.</source>
+        <source>On %1, install the library&apos;s package in the version that the database uses.</source>
         <translation>Installieren Sie ihr Paket auf %1 in der Version, die die Datenbank verwendet.</translation>
     </message>
     <message>
-        <source>%1 lacks the locale %2, which %3 uses.</source>
+        <source>%1 is missing locale %2, which %3 uses.</source>
         <translation>Auf %1 fehlt die Locale %2; verwendet von: %3.</translation>
     </message>
     <message>
@@ -4051,19 +4051,19 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Installieren oder erzeugen Sie die Locale auf %1. Wenn PostgreSQL dort läuft, starten Sie es neu.</translation>
     </message>
     <message>
-        <source>%1 lacks the text search file %2, which %3 uses.</source>
+        <source>%1 is missing text search file %2, which %3 uses.</source>
         <translation>Auf %1 fehlt die Textsuchedatei %2; verwendet von: %3.</translation>
     </message>
     <message>
-        <source>Copy it from the leader to the tsearch_data directory of PostgreSQL on %1.</source>
+        <source>Copy the file from the leader to PostgreSQL&apos;s tsearch_data directory on %1.</source>
         <translation>Kopieren Sie sie vom Leader in das Verzeichnis tsearch_data von PostgreSQL auf %1.</translation>
     </message>
     <message>
-        <source>%1 lacks the file %2, which %3 uses.</source>
+        <source>%1 is missing file %2, which %3 uses.</source>
         <translation>Auf %1 fehlt die Datei %2; verwendet von: %3.</translation>
     </message>
     <message>
-        <source>Copy it from the leader to %1, readable by postgres.</source>
+        <source>Copy the file from the leader to %1 and make it readable by postgres.</source>
         <translation>Kopieren Sie sie vom Leader auf %1, lesbar für postgres.</translation>
     </message>
     <message>
@@ -4075,7 +4075,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Verwenden Sie auf allen Mitgliedern dieselbe Datei.</translation>
     </message>
     <message>
-        <source>%1 sorts text with %2 and the leader %3 with %4, so indexes in %5 may return wrong results.</source>
+        <source>Collation versions differ: %1 uses %2 and the leader %3 uses %4, so indexes in %5 may return wrong results.</source>
         <translation>%1 sortiert Text mit %2 und der Leader %3 mit %4; Indexe in %5 können daher falsche Ergebnisse liefern.</translation>
     </message>
     <message>
@@ -4083,11 +4083,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Verwenden Sie auf allen Mitgliedern dieselbe Betriebssystemversion, oder führen Sie nach einer Beförderung REINDEX aus.</translation>
     </message>
     <message>
-        <source>Provide it on %1 as on %2.</source>
+        <source>Install or create it on %1 to match %2.</source>
         <translation>Stellen Sie das auf %1 so bereit wie auf %2.</translation>
     </message>
     <message>
-        <source>Install that version of its package on all members, or run ALTER EXTENSION … UPDATE in the database.</source>
+        <source>Install that version of the extension on all members, or run ALTER EXTENSION … UPDATE in the database.</source>
         <translation>Installieren Sie diese Version ihres Pakets auf allen Mitgliedern, oder führen Sie in der Datenbank ALTER EXTENSION … UPDATE aus.</translation>
     </message>
     <message>
@@ -4103,7 +4103,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Erstellen Sie danach ein neues Basis-Backup, denn das Archiv hat eine Lücke.</translation>
     </message>
     <message>
-        <source>As leader, %1 would discard WAL instead of archiving it as %2 does.</source>
+        <source>If promoted, %1 would discard WAL instead of archiving it as %2 does.</source>
         <translation>Als Leader würde %1 WAL verwerfen, statt es wie %2 zu archivieren.</translation>
     </message>
     <message>
@@ -4127,7 +4127,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Gleichen Sie pg_ident.conf im Datenverzeichnis beider Mitglieder an, und laden Sie deren Konfiguration neu.</translation>
     </message>
     <message>
-        <source>%1 cannot read the backup repository, so as leader it could not archive WAL: %2</source>
+        <source>%1 cannot read the backup repository, so it could not archive WAL if promoted: %2</source>
         <translation>%1 kann das Backup-Repository nicht lesen und könnte als Leader kein WAL archivieren: %2</translation>
     </message>
     <message>
@@ -4135,7 +4135,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Prüfen Sie auf %1 die Netzwerkroute und die Zugangsdaten für das Repository.</translation>
     </message>
     <message>
-        <source>Not all databases on %1 could be read, so the comparison of the members is incomplete.</source>
+        <source>Some databases on %1 could not be read, so the member comparison is incomplete.</source>
         <translation>Auf %1 konnten nicht alle Datenbanken gelesen werden; der Vergleich der Mitglieder ist daher unvollständig.</translation>
     </message>
     <message>
@@ -4147,7 +4147,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 und %2 weitere</translation>
     </message>
     <message>
-        <source>look for the libraries, locales, dictionaries and paths that the leader uses</source>
+        <source>check for the libraries, locales, dictionaries and paths that the leader uses</source>
         <translation>die Bibliotheken, Locales, Wörterbücher und Pfade suchen, die der Leader verwendet</translation>
     </message>
     <message>
@@ -4158,50 +4158,50 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
 <context>
     <name>howdah::Guard</name>
     <message>
-        <source>not agreed to lose %1; nothing was changed</source>
+        <source>the loss of %1 was not confirmed; nothing was changed</source>
         <translation>dem Verlust wurde nicht zugestimmt: %1; nichts wurde geändert</translation>
     </message>
     <message>
-        <source>type %1 to agree</source>
+        <source>type %1 to confirm</source>
         <translation>tippen Sie %1, um zuzustimmen</translation>
     </message>
     <message>
-        <source>nobody agreed to lose %1; nothing was changed</source>
+        <source>the confirmation does not cover the loss of %1; nothing was changed</source>
         <translation>niemand hat diesem Verlust zugestimmt: %1; nichts wurde geändert</translation>
     </message>
     <message>
-        <source>look again at what would be lost, and agree to it</source>
+        <source>review what would be lost and confirm again</source>
         <translation>sehen Sie sich noch einmal an, was verloren ginge, und stimmen Sie zu</translation>
     </message>
 </context>
 <context>
     <name>howdah::History</name>
     <message>
-        <source>The history %1 could not be written: %2</source>
+        <source>Could not write history file %1: %2</source>
         <translation>Der Verlauf %1 ließ sich nicht schreiben: %2</translation>
     </message>
     <message>
-        <source>see to the room and the rights in its folder</source>
+        <source>check the free space and permissions of its directory</source>
         <translation>prüfen Sie Platz und Rechte in seinem Ordner</translation>
     </message>
     <message>
-        <source>The history %1 could not be read: %2</source>
+        <source>Could not read history file %1: %2</source>
         <translation>Der Verlauf %1 ließ sich nicht lesen: %2</translation>
     </message>
     <message>
-        <source>see to its rights, or remove it: it is begun anew</source>
+        <source>check the file’s permissions, or delete it to start a new history</source>
         <translation>prüfen Sie seine Rechte oder entfernen Sie ihn: Er wird neu begonnen</translation>
     </message>
     <message>
-        <source>The journal of %1 could not be read</source>
+        <source>Could not read the systemd journal on %1</source>
         <translation>Das Journal von %1 ließ sich nicht lesen</translation>
     </message>
     <message>
-        <source>try journalctl on that host</source>
+        <source>run journalctl on that host</source>
         <translation>versuchen Sie journalctl auf diesem Host</translation>
     </message>
     <message>
-        <source>its end is not in the journal</source>
+        <source>no result in the run log</source>
         <translation>sein Ende steht nicht im Journal</translation>
     </message>
     <message>
@@ -4217,7 +4217,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>angehalten</translation>
     </message>
     <message>
-        <source>The journal %1 tells of no run</source>
+        <source>Run log %1 does not contain a run</source>
         <translation>Das Journal %1 berichtet von keinem Lauf</translation>
     </message>
     <message>
@@ -4225,7 +4225,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Wann</translation>
     </message>
     <message>
-        <source>Who</source>
+        <source>User</source>
         <translation>Wer</translation>
     </message>
     <message>
@@ -4237,11 +4237,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>This computer’s journal has none in this period.</source>
+        <source>No entries in this computer’s event history for this period.</source>
         <translation>Das Journal dieses Rechners hat dazu in diesem Zeitraum keinen Eintrag.</translation>
     </message>
     <message>
-        <source>Entries of an earlier Howdah do not say whether they were restores: see who did what.</source>
+        <source>Entries written by earlier Howdah versions do not identify restores. See the Operations section.</source>
         <translation>Einträge eines früheren Howdah sagen nicht, ob sie Wiederherstellungen waren: siehe „Wer was getan hat“.</translation>
     </message>
     <message>
@@ -4249,7 +4249,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Backups</translation>
     </message>
     <message>
-        <source>Ended</source>
+        <source>Finished</source>
         <translation>Beendet</translation>
     </message>
     <message>
@@ -4269,31 +4269,31 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Abgelegt</translation>
     </message>
     <message>
-        <source>Damaged pages</source>
+        <source>Corrupt pages</source>
         <translation>Defekte Seiten</translation>
     </message>
     <message>
-        <source>The repository has none.</source>
+        <source>The repository contains no backups.</source>
         <translation>Das Repository hat keine.</translation>
     </message>
     <message>
-        <source>The project has no backups.</source>
+        <source>Backups are not configured in the project.</source>
         <translation>Das Projekt sieht keine Backups vor.</translation>
     </message>
     <message>
-        <source>By the project: in %1, encrypted; days kept: %2.</source>
+        <source>Configured repository: %1, encrypted; retention in days: %2.</source>
         <translation>Laut Projekt: in %1, verschlüsselt; Aufbewahrung in Tagen: %2.</translation>
     </message>
     <message>
-        <source>By the project: in %1, not encrypted by pgBackRest; days kept: %2.</source>
+        <source>Configured repository: %1, not encrypted by pgBackRest; retention in days: %2.</source>
         <translation>Laut Projekt: in %1, nicht von pgBackRest verschlüsselt; Aufbewahrung in Tagen: %2.</translation>
     </message>
     <message>
-        <source>The repository could not be read. %1</source>
+        <source>Could not read the repository. %1</source>
         <translation>Das Repository ließ sich nicht lesen. %1</translation>
     </message>
     <message>
-        <source>By the repository’s list a restore reaches from %1 to %2.</source>
+        <source>According to the repository, point-in-time recovery is possible from %1 to %2.</source>
         <translation>Laut Liste des Repositorys reicht eine Wiederherstellung von %1 bis %2.</translation>
     </message>
     <message>
@@ -4305,11 +4305,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>keine gefunden</translation>
     </message>
     <message>
-        <source>Restores tried</source>
+        <source>Restore attempts</source>
         <translation>Versuchte Wiederherstellungen</translation>
     </message>
     <message>
-        <source>Changes of leader</source>
+        <source>Leader changes</source>
         <translation>Wechsel des Leaders</translation>
     </message>
     <message>
@@ -4317,35 +4317,35 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Neuer Leader</translation>
     </message>
     <message>
-        <source>Timeline that ended</source>
+        <source>Previous timeline</source>
         <translation>Beendete Timeline</translation>
     </message>
     <message>
-        <source>Patroni’s history has none in this period.</source>
+        <source>No leader changes in Patroni’s history for this period.</source>
         <translation>Patronis History hat in diesem Zeitraum keinen.</translation>
     </message>
     <message>
-        <source>No member told Patroni’s history.</source>
+        <source>Could not read Patroni’s history from any member.</source>
         <translation>Kein Mitglied hat Patronis History genannt.</translation>
     </message>
     <message>
-        <source>Problems seen</source>
+        <source>Recorded problems</source>
         <translation>Gesehene Probleme</translation>
     </message>
     <message>
-        <source>Only while Monitor was open on this computer: of other times this says nothing.</source>
+        <source>Problems are recorded only while Monitor is open on this computer. Other periods are not covered.</source>
         <translation>Nur solange der Monitor auf diesem Rechner offen war: Über andere Zeiten sagt dies nichts.</translation>
     </message>
     <message>
-        <source>These are the last %1 of %2.</source>
+        <source>Showing the last %1 of %2 entries.</source>
         <translation>Dies sind die letzten %1 von %2.</translation>
     </message>
     <message>
-        <source>Who did what</source>
+        <source>Operations</source>
         <translation>Wer was getan hat</translation>
     </message>
     <message>
-        <source>From the journals of this account on this computer, which it can change. What was done from elsewhere, or on the hosts by hand, is not in them.</source>
+        <source>Source: the event history and run logs of this user account on this computer, which the account can modify. Operations run from elsewhere or manually on the hosts are not included.</source>
         <translation>Aus den Journalen dieses Kontos auf diesem Rechner, die es ändern kann. Was von anderswo oder von Hand auf den Hosts getan wurde, steht nicht darin.</translation>
     </message>
     <message>
@@ -4381,7 +4381,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Timeline</translation>
     </message>
     <message>
-        <source>Behind</source>
+        <source>Lag</source>
         <translation>Rückstand</translation>
     </message>
     <message>
@@ -4397,7 +4397,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Versionen</translation>
     </message>
     <message>
-        <source>Of</source>
+        <source>Component</source>
         <translation>Von</translation>
     </message>
     <message>
@@ -4409,7 +4409,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Hosts</translation>
     </message>
     <message>
-        <source>PostgreSQL, Patroni and etcd as they run; the others as they are installed.</source>
+        <source>The running version is shown for PostgreSQL, Patroni and etcd, and the installed version for the other components.</source>
         <translation>PostgreSQL, Patroni und etcd, wie sie laufen; die anderen, wie sie installiert sind.</translation>
     </message>
     <message>
@@ -4425,19 +4425,19 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Gültig bis</translation>
     </message>
     <message>
-        <source>Howdah has laid down none.</source>
+        <source>Howdah has not installed any certificates.</source>
         <translation>Howdah hat keine abgelegt.</translation>
     </message>
     <message>
-        <source>missing, or not readable</source>
+        <source>missing or unreadable</source>
         <translation>fehlt oder ist nicht lesbar</translation>
     </message>
     <message>
-        <source>Not read on %1.</source>
+        <source>Could not be read on %1.</source>
         <translation>Auf %1 nicht gelesen.</translation>
     </message>
     <message>
-        <source>Settings of PostgreSQL</source>
+        <source>PostgreSQL settings</source>
         <translation>Einstellungen von PostgreSQL</translation>
     </message>
     <message>
@@ -4445,11 +4445,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Parameter</translation>
     </message>
     <message>
-        <source>In force</source>
+        <source>Current value</source>
         <translation>In Kraft</translation>
     </message>
     <message>
-        <source>Those that a file or Patroni sets, and those of safety and logging. Texts that may hold a secret are not shown.</source>
+        <source>Lists the settings that are set in a file or by Patroni, and those related to safety and logging. Values that may contain a secret are not shown.</source>
         <translation>Was eine Datei oder Patroni setzt, dazu Sicherheit und Protokollierung. Texte, die ein Geheimnis enthalten können, werden nicht gezeigt.</translation>
     </message>
     <message>
@@ -4457,11 +4457,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>unbekannt</translation>
     </message>
     <message>
-        <source>synchronous, while there is a replica</source>
+        <source>synchronous while a replica is available</source>
         <translation>synchron, solange es eine Replika gibt</translation>
     </message>
     <message>
-        <source>strictly synchronous</source>
+        <source>synchronous (strict)</source>
         <translation>streng synchron</translation>
     </message>
     <message>
@@ -4477,7 +4477,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>gesund</translation>
     </message>
     <message>
-        <source>not healthy</source>
+        <source>unhealthy</source>
         <translation>nicht gesund</translation>
     </message>
     <message>
@@ -4485,7 +4485,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Leader</translation>
     </message>
     <message>
-        <source>nobody</source>
+        <source>none</source>
         <translation>niemand</translation>
     </message>
     <message>
@@ -4505,7 +4505,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Replikation</translation>
     </message>
     <message>
-        <source>%1 of %2 voters seen healthy</source>
+        <source>%1 of %2 members healthy</source>
         <translation>%1 von %2 Stimmen gesund gesehen</translation>
     </message>
     <message>
@@ -4517,7 +4517,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 bis %2</translation>
     </message>
     <message>
-        <source>%1 did not answer: %2</source>
+        <source>%1 did not respond: %2</source>
         <translation>%1 hat nicht geantwortet: %2</translation>
     </message>
     <message>
@@ -4533,7 +4533,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Hinweis</translation>
     </message>
     <message>
-        <source>Alerts now</source>
+        <source>Current alerts</source>
         <translation>Aktuelle Alarme</translation>
     </message>
     <message>
@@ -4545,19 +4545,19 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Was zu tun ist</translation>
     </message>
     <message>
-        <source>There are none.</source>
+        <source>No alerts.</source>
         <translation>Es gibt keine.</translation>
     </message>
     <message>
-        <source>Report on the cluster %1</source>
+        <source>Report for cluster %1</source>
         <translation>Bericht über den Cluster %1</translation>
     </message>
     <message>
-        <source>Made with Howdah at %1 by %2. All times are UTC.</source>
+        <source>Generated with Howdah at %1 by %2. All times are UTC.</source>
         <translation>Erstellt mit Howdah am %1 von %2. Alle Zeiten sind UTC.</translation>
     </message>
     <message>
-        <source>On %1 settings are not in force as the cluster has them.</source>
+        <source>The settings in effect on %1 differ from the cluster configuration.</source>
         <translation>Auf %1 gelten Einstellungen nicht so, wie der Cluster sie hat.</translation>
     </message>
     <message>
@@ -4565,11 +4565,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Update</translation>
     </message>
     <message>
-        <source>Take-over</source>
+        <source>Adoption</source>
         <translation>Übernahme</translation>
     </message>
     <message>
-        <source>Undoing the take-over</source>
+        <source>Undo adoption</source>
         <translation>Rücknahme der Übernahme</translation>
     </message>
     <message>
@@ -4584,35 +4584,35 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
 <context>
     <name>howdah::Import</name>
     <message>
-        <source>%1:%2: %3 was not carried over: put such options into ~/.ssh/config, a jump host into ssh.jump_host.</source>
+        <source>%1:%2: %3 was not imported. Put SSH options in ~/.ssh/config and a jump host in ssh.jump_host.</source>
         <translation>%1:%2: %3 wurde nicht übernommen: Solche Optionen gehören in ~/.ssh/config, ein Jump-Host in ssh.jump_host.</translation>
     </message>
     <message>
-        <source>etcd runs where the inventory&apos;s own group says; use_external_dcs was not needed.</source>
+        <source>etcd was assigned to the hosts in the inventory&apos;s etcd group; use_external_dcs was ignored.</source>
         <translation>etcd läuft dort, wo die eigene Gruppe des Inventorys es vorsieht; use_external_dcs war dafür nicht nötig.</translation>
     </message>
     <message>
-        <source>use_external_dcs is on and there is no HAProxy host: etcd was placed on the PostgreSQL hosts.</source>
+        <source>use_external_dcs is enabled but there is no HAProxy host, so etcd was assigned to the PostgreSQL hosts.</source>
         <translation>use_external_dcs ist an, und es gibt keinen HAProxy-Host: etcd kam auf die PostgreSQL-Hosts.</translation>
     </message>
     <message>
-        <source>with_haproxy_load_balancing is off: the group balancers was left out.</source>
+        <source>with_haproxy_load_balancing is disabled, so the balancers group was not imported.</source>
         <translation>with_haproxy_load_balancing ist aus: Die Gruppe balancers wurde weggelassen.</translation>
     </message>
     <message>
-        <source>Several hosts are called master (%1): the cluster begins with %2.</source>
+        <source>Several hosts are marked as master (%1); %2 will be the initial leader.</source>
         <translation>Mehrere Hosts heißen master (%1): Der Cluster beginnt mit %2.</translation>
     </message>
     <message>
-        <source>The hosts reach each other by the addresses that SSH uses; on EC2 set cluster_address to the private ones.</source>
+        <source>The hosts connect to each other through their SSH addresses. On EC2, set cluster_address to each host&apos;s private address.</source>
         <translation>Die Hosts erreichen einander unter den Adressen, die SSH benutzt; auf EC2 setzen Sie cluster_address auf die privaten.</translation>
     </message>
     <message>
-        <source>Device names such as /dev/xvdb can change with a reboot: better name the disks by /dev/disk/by-id in hosts[].devices.</source>
+        <source>Device names such as /dev/xvdb can change after a reboot. Use /dev/disk/by-id paths in hosts[].devices.</source>
         <translation>Gerätenamen wie /dev/xvdb können sich mit einem Neustart ändern: Nennen Sie die Platten in hosts[].devices besser nach /dev/disk/by-id.</translation>
     </message>
     <message>
-        <source>HAProxy&apos;s statistics page listens on 127.0.0.1; for another address set haproxy.stats_bind and haproxy.stats_user.</source>
+        <source>The HAProxy statistics page listens on 127.0.0.1. To use another address, set haproxy.stats_bind and haproxy.stats_user.</source>
         <translation>Die Statistikseite von HAProxy lauscht auf 127.0.0.1; für eine andere Adresse setzen Sie haproxy.stats_bind und haproxy.stats_user.</translation>
     </message>
     <message>
@@ -4620,55 +4620,55 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die Variable postgresql_cluster fehlt</translation>
     </message>
     <message>
-        <source>It holds name, primary_port, replica_port, patroni_port and datadir_parent. Or name the cluster: --cluster NAME.</source>
+        <source>Define it with the keys name, primary_port, replica_port, patroni_port and datadir_parent, or specify --cluster NAME.</source>
         <translation>Sie enthält name, primary_port, replica_port, patroni_port und datadir_parent. Oder nennen Sie den Cluster: --cluster NAME.</translation>
     </message>
     <message>
-        <source>nothing names the cluster</source>
+        <source>no cluster name was found</source>
         <translation>der Name des Clusters steht nirgends</translation>
     </message>
     <message>
-        <source>Give its variables as a second file, or name it: --cluster NAME.</source>
+        <source>Add the variables file as a second file, or specify --cluster NAME.</source>
         <translation>Geben Sie seine Variablen als zweite Datei an, oder nennen Sie ihn: --cluster NAME.</translation>
     </message>
     <message>
-        <source>the files describe the cluster %1, and not %2</source>
+        <source>the files describe cluster %1, not %2</source>
         <translation>die Dateien beschreiben den Cluster %1, nicht %2</translation>
     </message>
     <message>
-        <source>The hosts are those of the groups of &quot;%1&quot;.</source>
+        <source>The hosts were imported from the groups of cluster &quot;%1&quot;.</source>
         <translation>Die Hosts sind die der Gruppen von „%1“.</translation>
     </message>
     <message>
-        <source>an inventory of autobase</source>
+        <source>an autobase inventory</source>
         <translation>Inventory von autobase</translation>
     </message>
     <message>
-        <source>an inventory of the pg-patroni-backrest playbook</source>
+        <source>a pg-patroni-backrest inventory</source>
         <translation>Inventory des Playbooks pg-patroni-backrest</translation>
     </message>
     <message>
-        <source>an inventory of Ansible</source>
+        <source>an Ansible inventory</source>
         <translation>Inventory von Ansible</translation>
     </message>
     <message>
-        <source>backups by WAL-G</source>
+        <source>WAL-G backups</source>
         <translation>Backups mit WAL-G</translation>
     </message>
     <message>
-        <source>backups by pg_probackup</source>
+        <source>pg_probackup backups</source>
         <translation>Backups mit pg_probackup</translation>
     </message>
     <message>
-        <source>the virtual address %1 (with one of your own, set postgres.listen to all)</source>
+        <source>the virtual IP address %1 (if you manage one yourself, set postgres.listen to all)</source>
         <translation>die virtuelle Adresse %1 (haben Sie eine eigene, setzen Sie postgres.listen auf all)</translation>
     </message>
     <message>
-        <source>Consul, in whose place is etcd</source>
+        <source>Consul (replaced by etcd)</source>
         <translation>Consul, an dessen Stelle etcd steht</translation>
     </message>
     <message>
-        <source>an etcd that is there already</source>
+        <source>an existing etcd cluster</source>
         <translation>ein etcd, das es schon gibt</translation>
     </message>
     <message>
@@ -4676,35 +4676,35 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Schemas und Privilegien</translation>
     </message>
     <message>
-        <source>Howdah does not have: %1.</source>
+        <source>Not supported by Howdah: %1.</source>
         <translation>In Howdah gibt es nicht: %1.</translation>
     </message>
     <message>
-        <source>Nothing names the cluster (patroni_cluster_name): it got autobase&apos;s own name.</source>
+        <source>patroni_cluster_name is not set, so the cluster was given the autobase default name.</source>
         <translation>Der Name des Clusters steht nirgends (patroni_cluster_name): Er bekam den, den autobase vorgibt.</translation>
     </message>
     <message>
-        <source>The cluster had no TLS: the new one has, and takes clients without it, too (security.plain_clients).</source>
+        <source>The source cluster did not use TLS. The new cluster uses TLS but also accepts unencrypted client connections (security.plain_clients).</source>
         <translation>Der Cluster hatte kein TLS: Der neue hat es und nimmt Clients auch ohne an (security.plain_clients).</translation>
     </message>
     <message>
-        <source>the inventory holds several clusters: %1</source>
+        <source>the inventory contains several clusters: %1</source>
         <translation>das Inventory enthält mehrere Cluster: %1</translation>
     </message>
     <message>
-        <source>Choose one: --cluster %1.</source>
+        <source>Select one, for example with --cluster %1.</source>
         <translation>Wählen Sie einen: --cluster %1.</translation>
     </message>
     <message>
-        <source>the groups of PostgreSQL hosts are empty: %1</source>
+        <source>the PostgreSQL host groups are empty: %1</source>
         <translation>die Gruppen der PostgreSQL-Hosts sind leer: %1</translation>
     </message>
     <message>
-        <source>Write your hosts into them; a # before a line makes it a comment.</source>
+        <source>Add your hosts to these groups. Lines that start with # are comments.</source>
         <translation>Tragen Sie dort Ihre Hosts ein; ein # am Anfang macht eine Zeile zum Kommentar.</translation>
     </message>
     <message>
-        <source>no group of PostgreSQL hosts was found</source>
+        <source>no PostgreSQL host group was found</source>
         <translation>keine Gruppe von PostgreSQL-Hosts gefunden</translation>
     </message>
     <message>
@@ -4712,31 +4712,31 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Nennen Sie die Gruppen [master], [replica] und [haproxy], wie das Playbook es tut.</translation>
     </message>
     <message>
-        <source>Hosts without a group were left out: %1.</source>
+        <source>Ungrouped hosts were not imported: %1.</source>
         <translation>Hosts ohne Gruppe wurden weggelassen: %1.</translation>
     </message>
     <message>
-        <source>this is a project file of Howdah already</source>
+        <source>the file is already a Howdah project file</source>
         <translation>das ist schon eine Projektdatei von Howdah</translation>
     </message>
     <message>
-        <source>There is nothing to import: howdahctl check %1.</source>
+        <source>No import is needed. Run howdahctl check %1.</source>
         <translation>Es gibt nichts zu importieren: howdahctl check %1.</translation>
     </message>
     <message>
-        <source>this is a manifest of Kubernetes</source>
+        <source>Kubernetes manifests cannot be imported</source>
         <translation>das ist ein Manifest von Kubernetes</translation>
     </message>
     <message>
-        <source>A patroni.yml can be read: `patronictl show-config` and `patronictl list` of a running cluster say the same.</source>
+        <source>Import a patroni.yml, or the output of `patronictl show-config` and `patronictl list` from the running cluster.</source>
         <translation>Howdah liest eine patroni.yml: `patronictl show-config` und `patronictl list` eines laufenden Clusters sagen dasselbe.</translation>
     </message>
     <message>
-        <source>this configures a plugin that asks for the hosts</source>
+        <source>dynamic inventories (inventory plugins) cannot be imported</source>
         <translation>das konfiguriert ein Plugin, das die Hosts erst abfragt</translation>
     </message>
     <message>
-        <source>Write them down first: ansible-inventory -i %1 --list --yaml &gt; inventory.yml.</source>
+        <source>Export a static inventory first: ansible-inventory -i %1 --list --yaml &gt; inventory.yml.</source>
         <translation>Schreiben Sie sie zuerst in eine Datei: ansible-inventory -i %1 --list --yaml &gt; inventory.yml.</translation>
     </message>
     <message>
@@ -4748,71 +4748,71 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Importieren Sie eine entschlüsselte Kopie: ansible-vault view %1 &gt; copy.</translation>
     </message>
     <message>
-        <source>An expression of Jinja needs quotes: &quot;{{ … }}&quot;.</source>
+        <source>Quote Jinja expressions: &quot;{{ … }}&quot;.</source>
         <translation>Ein Jinja-Ausdruck braucht Anführungszeichen: &quot;{{ … }}&quot;.</translation>
     </message>
     <message>
-        <source>%1 cannot be read: %2</source>
+        <source>could not read %1: %2</source>
         <translation>%1 ist nicht lesbar: %2</translation>
     </message>
     <message>
-        <source>%1 cannot be read: it is a folder</source>
+        <source>could not read %1: it is a directory</source>
         <translation>%1 ist nicht lesbar: Es ist ein Ordner</translation>
     </message>
     <message>
-        <source>Name the inventory in it. Its group_vars and host_vars are found.</source>
+        <source>Specify the inventory file in that directory. Its group_vars and host_vars are read automatically.</source>
         <translation>Nennen Sie das Inventory darin. Seine group_vars und host_vars werden gefunden.</translation>
     </message>
     <message>
-        <source>the file is larger than the limit of %1 bytes</source>
+        <source>the file exceeds the size limit of %1 bytes</source>
         <translation>die Datei ist größer als die erlaubten %1 Bytes</translation>
     </message>
     <message>
-        <source>Is this the right file? Of a large inventory, the groups of the cluster and their variables are enough.</source>
+        <source>Check that this is the right file. From a large inventory, only the cluster&apos;s groups and their variables are needed.</source>
         <translation>Ist das die richtige Datei? Von einem großen Inventory genügen die Gruppen des Clusters und ihre Variablen.</translation>
     </message>
     <message>
-        <source>Passwords for SSH and sudo were left out: howdahctl asks for them when it connects.</source>
+        <source>SSH and sudo passwords were not imported; howdahctl prompts for them when it connects.</source>
         <translation>Passwörter für SSH und sudo wurden weggelassen: howdahctl fragt beim Verbinden danach.</translation>
     </message>
     <message>
-        <source>Encrypted with ansible-vault, and left out: %1.</source>
+        <source>Values encrypted with ansible-vault were not imported: %1.</source>
         <translation>Mit ansible-vault verschlüsselt und weggelassen: %1.</translation>
     </message>
     <message>
-        <source>the file is not a map of variables</source>
+        <source>the file is not a YAML map of variables</source>
         <translation>die Datei besteht nicht aus Variablen mit ihren Werten</translation>
     </message>
     <message>
-        <source>Import group_vars/all/vars.yml of the playbook.</source>
+        <source>Import the playbook&apos;s group_vars/all/vars.yml.</source>
         <translation>Importieren Sie group_vars/all/vars.yml des Playbooks.</translation>
     </message>
     <message>
-        <source>this is a second inventory, besides %1</source>
+        <source>only one inventory can be imported at a time, and %1 is also an inventory</source>
         <translation>das ist ein zweites Inventory neben %1</translation>
     </message>
     <message>
-        <source>Import each by itself.</source>
+        <source>Import each inventory separately.</source>
         <translation>Importieren Sie jedes für sich.</translation>
     </message>
     <message>
-        <source>%1: this names no hosts</source>
+        <source>no hosts were found in %1</source>
         <translation>%1: Hier stehen keine Hosts</translation>
     </message>
     <message>
-        <source>Give the inventory, too: hosts.cfg, pigsty.yml, or a patroni.yml.</source>
+        <source>Also specify a file that lists the hosts: hosts.cfg, pigsty.yml or a patroni.yml.</source>
         <translation>Geben Sie auch das Inventory an: hosts.cfg, pigsty.yml oder eine patroni.yml.</translation>
     </message>
     <message>
-        <source>Full backups were kept by their number (%1); backup.retain_days %2 keeps as many.</source>
+        <source>Retention by number of full backups (%1) was converted to the equivalent backup.retain_days: %2.</source>
         <translation>Volle Backups wurden nach Anzahl aufbewahrt (%1); backup.retain_days %2 bewahrt ebenso viele auf.</translation>
     </message>
     <message>
-        <source>Passwords and keys are never in a project, and these were left out: %1. `howdahctl import … --secrets FILE` keeps them; without it Howdah makes new ones, and asks for the keys of the bucket.</source>
+        <source>Passwords and keys are never stored in a project, so these were not imported: %1. To keep them, run `howdahctl import … --secrets FILE`. Otherwise Howdah generates new ones and prompts for the S3 keys.</source>
         <translation>Passwörter und Schlüssel stehen nie in einem Projekt; diese wurden weggelassen: %1. `howdahctl import … --secrets FILE` bewahrt sie auf; ohne das erzeugt Howdah neue und fragt nach den Schlüsseln des Buckets.</translation>
     </message>
     <message>
-        <source>%1:%2: %3; it was left out.</source>
+        <source>%1:%2: %3; the value was not imported.</source>
         <translation>%1:%2: %3; das wurde weggelassen.</translation>
     </message>
     <message>
@@ -4820,11 +4820,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>„%1“ ist ein Jinja-Ausdruck</translation>
     </message>
     <message>
-        <source>Howdah puts in plain variables alone; write the value itself.</source>
+        <source>Howdah substitutes only simple variables. Replace the expression with its value.</source>
         <translation>Howdah setzt nur einfache Variablen ein; schreiben Sie den Wert selbst hin.</translation>
     </message>
     <message>
-        <source>Left out, as only Ansible can work them out (Jinja): %1.</source>
+        <source>Not imported, because only Ansible can evaluate their Jinja expressions: %1.</source>
         <translation>Weggelassen, weil nur Ansible es auswerten kann (Jinja): %1.</translation>
     </message>
     <message>
@@ -4840,31 +4840,31 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Speichern Sie die Datei als UTF-8.</translation>
     </message>
     <message>
-        <source>the line holds a code point that is no character</source>
+        <source>the line contains a Unicode noncharacter</source>
         <translation>die Zeile enthält einen Codepunkt, der kein Zeichen ist</translation>
     </message>
     <message>
-        <source>Is this a text file? Write the line anew.</source>
+        <source>Check that this is a text file, and retype the line.</source>
         <translation>Ist das eine Textdatei? Schreiben Sie die Zeile neu.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a section</source>
+        <source>invalid section header &quot;%1&quot;</source>
         <translation>„%1“ ist kein Abschnitt</translation>
     </message>
     <message>
-        <source>Ansible knows [group], [group:children] and [group:vars].</source>
+        <source>Valid section headers are [group], [group:children] and [group:vars].</source>
         <translation>Ansible kennt [group], [group:children] und [group:vars].</translation>
     </message>
     <message>
-        <source>unknown kind of section &quot;:%1&quot;</source>
+        <source>unknown section type &quot;:%1&quot;</source>
         <translation>unbekannte Art von Abschnitt „:%1“</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; stands where a host name belongs</source>
+        <source>expected a host name, found &quot;%1&quot;</source>
         <translation>„%1“ steht dort, wo ein Hostname hingehört</translation>
     </message>
     <message>
-        <source>A line begins with the host; variables of a group belong in [%1:vars].</source>
+        <source>Start each line with a host name. Put group variables in [%1:vars].</source>
         <translation>Eine Zeile beginnt mit dem Host; Variablen einer Gruppe gehören in [%1:vars].</translation>
     </message>
     <message>
@@ -4872,23 +4872,23 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>„%1“ hat nicht die Form variable=value</translation>
     </message>
     <message>
-        <source>Put a value with blanks in quotes.</source>
+        <source>Quote values that contain spaces.</source>
         <translation>Setzen Sie einen Wert mit Leerzeichen in Anführungszeichen.</translation>
     </message>
     <message>
-        <source>more than %1 hosts</source>
+        <source>the inventory has more than %1 hosts</source>
         <translation>mehr als %1 Hosts</translation>
     </message>
     <message>
-        <source>Import a copy with the cluster&apos;s own groups.</source>
+        <source>Import a copy that contains only this cluster&apos;s groups.</source>
         <translation>Importieren Sie eine Kopie, die nur die Gruppen des Clusters enthält.</translation>
     </message>
     <message>
-        <source>[%1:children] takes one group a line</source>
+        <source>[%1:children] must list one group per line</source>
         <translation>[%1:children] nimmt eine Gruppe je Zeile</translation>
     </message>
     <message>
-        <source>[%1:children] names the group &quot;%2&quot;, which does not exist</source>
+        <source>[%1:children] refers to group &quot;%2&quot;, which does not exist</source>
         <translation>[%1:children] nennt die Gruppe „%2“, die es nicht gibt</translation>
     </message>
     <message>
@@ -4896,11 +4896,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die Gruppe „%1“ enthält sich selbst</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a range</source>
+        <source>invalid range &quot;%1&quot;</source>
         <translation>„%1“ ist kein Bereich</translation>
     </message>
     <message>
-        <source>Ranges are written [1:3], [01:10] or [a:c].</source>
+        <source>Write a range as [1:3], [01:10] or [a:c].</source>
         <translation>Bereiche schreibt man [1:3], [01:10] oder [a:c].</translation>
     </message>
     <message>
@@ -4908,103 +4908,103 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>der Bereich „%1“ ist leer</translation>
     </message>
     <message>
-        <source>the range &quot;%1&quot; stands for more than %2 hosts</source>
+        <source>the range &quot;%1&quot; expands to more than %2 hosts</source>
         <translation>der Bereich „%1“ steht für mehr als %2 Hosts</translation>
     </message>
     <message>
-        <source>a quote (%1) is not closed</source>
+        <source>unterminated quote (%1)</source>
         <translation>ein Anführungszeichen (%1) wird nicht geschlossen</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; stands for more than %2 hosts</source>
+        <source>&quot;%1&quot; expands to more than %2 hosts</source>
         <translation>„%1“ steht für mehr als %2 Hosts</translation>
     </message>
     <message>
-        <source>the cluster would have %1 hosts</source>
+        <source>too many hosts for one cluster: %1</source>
         <translation>der Cluster hätte %1 Hosts</translation>
     </message>
     <message>
-        <source>Put its own hosts into the groups [master], [replica] and [haproxy].</source>
+        <source>List only this cluster&apos;s hosts in the groups [master], [replica] and [haproxy].</source>
         <translation>Setzen Sie seine eigenen Hosts in die Gruppen [master], [replica] und [haproxy].</translation>
     </message>
     <message>
-        <source>Hosts got names here: %1.</source>
+        <source>These hosts were renamed (original name in parentheses): %1.</source>
         <translation>Hosts haben hier Namen bekommen: %1.</translation>
     </message>
     <message>
-        <source>Encrypted with ansible-vault, and not read: %1. Import a copy from `ansible-vault view`, where it says more than passwords.</source>
+        <source>Files encrypted with ansible-vault were not read: %1. If they contain settings other than passwords, import a copy decrypted with `ansible-vault view`.</source>
         <translation>Mit ansible-vault verschlüsselt und nicht gelesen: %1. Steht dort mehr als Passwörter, importieren Sie eine Kopie aus `ansible-vault view`.</translation>
     </message>
     <message>
-        <source>the files do not speak of the cluster %1</source>
+        <source>cluster %1 was not found in the files</source>
         <translation>in den Dateien kommt der Cluster %1 nicht vor</translation>
     </message>
     <message>
-        <source>They have: %1.</source>
+        <source>Available clusters: %1.</source>
         <translation>Vorhanden: %1.</translation>
     </message>
     <message>
-        <source>nothing names the cluster (scope)</source>
+        <source>no cluster name (scope) was found</source>
         <translation>der Name des Clusters steht nirgends (scope)</translation>
     </message>
     <message>
-        <source>the files are of several clusters: %1</source>
+        <source>the files describe several clusters: %1</source>
         <translation>die Dateien gehören zu mehreren Clustern: %1</translation>
     </message>
     <message>
-        <source>Name the one to take: --cluster %1.</source>
+        <source>Specify the cluster to import: --cluster %1.</source>
         <translation>Nennen Sie den gewünschten: --cluster %1.</translation>
     </message>
     <message>
-        <source>These hosts have etcd alone: %1. If other clusters use it, remove them, and give the members the role etcd.</source>
+        <source>These hosts run only etcd: %1. If other clusters use that etcd, remove these hosts from the project and assign the etcd role to the PostgreSQL hosts.</source>
         <translation>Diese Hosts haben nur etcd: %1. Benutzen es auch andere Cluster, entfernen Sie die Hosts, und geben Sie den Mitgliedern die Rolle etcd.</translation>
     </message>
     <message>
-        <source>etcd takes the place of %1.</source>
+        <source>The new cluster uses etcd instead of %1.</source>
         <translation>etcd tritt an die Stelle von %1.</translation>
     </message>
     <message>
-        <source>the list has more than %1 members</source>
+        <source>the member list has more than %1 members</source>
         <translation>die Liste hat mehr als %1 Mitglieder</translation>
     </message>
     <message>
-        <source>Give what `patronictl list` prints for this one cluster.</source>
+        <source>Import the output of `patronictl list` for this cluster only.</source>
         <translation>Geben Sie die Ausgabe von `patronictl list` für diesen einen Cluster an.</translation>
     </message>
     <message>
-        <source>the files name no member of the cluster %1</source>
+        <source>no members of cluster %1 were found in the files</source>
         <translation>die Dateien nennen kein Mitglied des Clusters %1</translation>
     </message>
     <message>
-        <source>Save what `patronictl list` prints, and give it as a second file.</source>
+        <source>Save the output of `patronictl list` and add it as a second file.</source>
         <translation>Speichern Sie die Ausgabe von `patronictl list`, und geben Sie sie als zweite Datei an.</translation>
     </message>
     <message>
-        <source>A patroni.yml knows one member: for the others give what `patronictl list` prints as a second file, or the patroni.yml of each.</source>
+        <source>A patroni.yml describes only one member. To import the others, add the output of `patronictl list` as a second file, or add each member&apos;s patroni.yml.</source>
         <translation>Eine patroni.yml kennt nur ein Mitglied: Geben Sie für die anderen die Ausgabe von `patronictl list` als zweite Datei an, oder die patroni.yml eines jeden.</translation>
     </message>
     <message>
-        <source>SSH uses the addresses of the members; set the user and, where it is another one, each address.</source>
+        <source>The members&apos; addresses are also used for SSH. Set the SSH user, and change the address of any host that uses a different one for SSH.</source>
         <translation>SSH benutzt die Adressen der Mitglieder; setzen Sie den Benutzer und, wo sie abweicht, die jeweilige Adresse.</translation>
     </message>
     <message>
-        <source>Patroni does not know databases and load balancers: fill in postgres.databases, and give a host the role haproxy.</source>
+        <source>A Patroni configuration does not include databases or load balancers. Fill in postgres.databases and assign the haproxy role to a host.</source>
         <translation>Patroni kennt weder Datenbanken noch Load-Balancer: Füllen Sie postgres.databases aus, und geben Sie einem Host die Rolle haproxy.</translation>
     </message>
     <message>
-        <source>a configuration of Patroni</source>
+        <source>a Patroni configuration</source>
         <translation>Konfiguration von Patroni</translation>
     </message>
     <message>
-        <source>PostgreSQL %1 was found in the paths. Where the hosts&apos; Debian has another version, set packages.source to pgdg.</source>
+        <source>PostgreSQL %1 was detected from the paths. If the hosts&apos; distribution ships a different version, set packages.source to pgdg.</source>
         <translation>PostgreSQL %1 ergab sich aus den Pfaden. Hat das Debian der Hosts eine andere Version, setzen Sie packages.source auf pgdg.</translation>
     </message>
     <message>
-        <source>PostgreSQL had no TLS: the new cluster has, and takes clients without it, too (security.plain_clients).</source>
+        <source>The source server did not use TLS. The new cluster uses TLS but also accepts unencrypted client connections (security.plain_clients).</source>
         <translation>PostgreSQL hatte kein TLS: Der neue Cluster hat es und nimmt Clients auch ohne an (security.plain_clients).</translation>
     </message>
     <message>
-        <source>no group with hosts has a pg_cluster</source>
+        <source>no host group defines pg_cluster</source>
         <translation>keine Gruppe mit Hosts hat ein pg_cluster</translation>
     </message>
     <message>
@@ -5012,39 +5012,39 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>das Inventory hat keinen Cluster „%1“</translation>
     </message>
     <message>
-        <source>It has: %1.</source>
+        <source>Available clusters: %1.</source>
         <translation>Vorhanden: %1.</translation>
     </message>
     <message>
-        <source>The hosts of etcd serve other clusters, too: the members of this one get an etcd of their own.</source>
+        <source>The inventory&apos;s etcd hosts also serve other clusters, so this cluster gets its own etcd on its PostgreSQL hosts.</source>
         <translation>Die Hosts von etcd bedienen auch andere Cluster: Die Mitglieder dieses Clusters bekommen ein eigenes etcd.</translation>
     </message>
     <message>
-        <source>an inventory of pigsty</source>
+        <source>a Pigsty inventory</source>
         <translation>Inventory von pigsty</translation>
     </message>
     <message>
-        <source>Collections of extensions have no counterpart: name those that you use in postgres.extensions (%1).</source>
+        <source>Extension groups were not imported (%1). List the individual extensions that you use in postgres.extensions.</source>
         <translation>Für Sammlungen von Erweiterungen gibt es keine Entsprechung: Nennen Sie die, die Sie benutzen, in postgres.extensions (%1).</translation>
     </message>
     <message>
-        <source>PgBouncer, which its ports 5433 and 5434 lead to: applications come to PostgreSQL itself</source>
+        <source>PgBouncer (behind Pigsty&apos;s ports 5433 and 5434), so applications connect to PostgreSQL without a pooler</source>
         <translation>PgBouncer, zu dem dort die Ports 5433 und 5434 führen: Anwendungen kommen direkt zu PostgreSQL</translation>
     </message>
     <message>
-        <source>It holds name, primary_port, replica_port, patroni_port and datadir_parent.</source>
+        <source>Its keys are name, primary_port, replica_port, patroni_port and datadir_parent.</source>
         <translation>Sie enthält name, primary_port, replica_port, patroni_port und datadir_parent.</translation>
     </message>
     <message>
-        <source>postgresql_cluster must hold maps</source>
+        <source>the items of postgresql_cluster must be maps</source>
         <translation>postgresql_cluster muss Gruppen von Schlüsseln enthalten</translation>
     </message>
     <message>
-        <source>postgresql_cluster describes a second cluster</source>
+        <source>postgresql_cluster defines more than one cluster</source>
         <translation>postgresql_cluster beschreibt einen zweiten Cluster</translation>
     </message>
     <message>
-        <source>A project is one cluster: import each from a file of its own.</source>
+        <source>A project describes one cluster. Import each cluster from a separate file.</source>
         <translation>Ein Projekt ist ein Cluster: Importieren Sie jeden aus einer eigenen Datei.</translation>
     </message>
     <message>
@@ -5056,7 +5056,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>postgresql_cluster hat keinen Namen</translation>
     </message>
     <message>
-        <source>Give it one, such as prod.</source>
+        <source>Add a name, such as prod.</source>
         <translation>Geben Sie ihm einen, etwa prod.</translation>
     </message>
     <message>
@@ -5064,67 +5064,67 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>eine Platte hat keinen mount_point</translation>
     </message>
     <message>
-        <source>Each has mount_point, device_raw and device_formatted.</source>
+        <source>Each disk needs mount_point, device_raw and device_formatted.</source>
         <translation>Jede hat mount_point, device_raw und device_formatted.</translation>
     </message>
     <message>
-        <source>add_disk is on and disk_list is empty: no disks were carried over.</source>
+        <source>add_disk is enabled but disk_list is empty, so no disks were imported.</source>
         <translation>add_disk ist an, und disk_list ist leer: Es wurden keine Platten übernommen.</translation>
     </message>
     <message>
-        <source>PostGIS is installed as the playbook did; for TimescaleDB add &quot;timescaledb&quot; to postgres.extensions.</source>
+        <source>PostGIS will be installed, as in the playbook. For TimescaleDB, add &quot;timescaledb&quot; to postgres.extensions.</source>
         <translation>PostGIS wird installiert, wie es das Playbook tat; für TimescaleDB tragen Sie „timescaledb“ in postgres.extensions ein.</translation>
     </message>
     <message>
-        <source>Clients other than the project&apos;s hosts are let in by postgres.client_networks only.</source>
+        <source>Clients other than the project&apos;s hosts can connect only from the networks in postgres.client_networks.</source>
         <translation>Andere Clients als die Hosts des Projekts lässt nur postgres.client_networks herein.</translation>
     </message>
     <message>
-        <source>The playbook updated the operating system and rebooted; switch on os.upgrade and os.allow_reboot for the same.</source>
+        <source>The playbook upgraded the operating system and rebooted the hosts. To do the same, enable os.upgrade and os.allow_reboot.</source>
         <translation>Das Playbook hat das Betriebssystem aktualisiert und die Hosts neu gestartet; wollen Sie das auch, schalten Sie os.upgrade und os.allow_reboot ein.</translation>
     </message>
     <message>
-        <source>Give the cluster &quot;%1&quot; a name of small letters, digits, _ and -.</source>
+        <source>&quot;%1&quot; is not a valid cluster name. Use lowercase letters, digits, _ and -.</source>
         <translation>Geben Sie dem Cluster „%1“ einen Namen aus Kleinbuchstaben, Ziffern, _ und -.</translation>
     </message>
     <message>
-        <source>The cluster &quot;%1&quot; is named &quot;%2&quot; here: lower case, digits, _ and - only.</source>
+        <source>Cluster &quot;%1&quot; was renamed to &quot;%2&quot;: only lowercase letters, digits, _ and - are allowed.</source>
         <translation>Der Cluster „%1“ heißt hier „%2“: nur Kleinbuchstaben, Ziffern, _ und -.</translation>
     </message>
     <message>
-        <source>Left out of %1: %2. %3</source>
+        <source>Not imported into %1: %2. %3</source>
         <translation>Weggelassen aus %1: %2. %3</translation>
     </message>
     <message>
-        <source>Parameters that Howdah decides itself were left out: %1.</source>
+        <source>Parameters managed by Howdah were not imported: %1.</source>
         <translation>Parameter, die Howdah selbst bestimmt, wurden weggelassen: %1.</translation>
     </message>
     <message>
-        <source>backup.s3.ca_file must be a file on this computer: copy %1 from a host, and name the copy.</source>
+        <source>backup.s3.ca_file must be a file on this computer. Copy %1 from a host and set the path of the copy.</source>
         <translation>backup.s3.ca_file muss eine Datei auf diesem Rechner sein: Kopieren Sie %1 von einem Host, und nennen Sie die Kopie.</translation>
     </message>
     <message>
-        <source>No backups were carried over: %1. Fill in &quot;backup&quot;: a bucket, or a mount that all hosts share.</source>
+        <source>The backup settings were not imported: %1. In the &quot;backup&quot; section, configure an S3 bucket or a mount shared by all hosts.</source>
         <translation>Backups wurden nicht übernommen: %1. Füllen Sie „backup“ aus: ein Bucket oder ein eingehängtes Verzeichnis, das alle Hosts teilen.</translation>
     </message>
     <message>
-        <source>they lie on a repository host (%1), which Howdah does not have</source>
+        <source>Howdah does not support a dedicated repository host (%1)</source>
         <translation>sie liegen auf einem Repository-Host (%1), den es in Howdah nicht gibt</translation>
     </message>
     <message>
-        <source>Howdah has no repository of the type %1</source>
+        <source>Howdah does not support repository type %1</source>
         <translation>Howdah hat kein Repository vom Typ %1</translation>
     </message>
     <message>
-        <source>each host keeps its own, and they would die with it</source>
+        <source>the repository is local to each host, so losing a host loses its backups</source>
         <translation>jeder Host bewahrt seine eigenen auf, und sie gingen mit ihm verloren</translation>
     </message>
     <message>
-        <source>Where backups go stands in pgbackrest.conf: give that as a further file, or fill in the backup&apos;s type, bucket, endpoint and region.</source>
+        <source>The backup repository is defined in pgbackrest.conf. Add that file to the import, or set the backup type, bucket, endpoint and region.</source>
         <translation>Wohin die Backups gehen, steht in pgbackrest.conf: Geben Sie diese als weitere Datei an, oder tragen Sie Art, Bucket, Endpunkt und Region der Backups ein.</translation>
     </message>
     <message>
-        <source>No calendar event means the same as cron&apos;s &quot;%1&quot;: look at the schedules of &quot;backup&quot;.</source>
+        <source>The cron schedule &quot;%1&quot; has no equivalent systemd calendar event. Review the schedules in the &quot;backup&quot; section.</source>
         <translation>Kein Kalenderereignis bedeutet dasselbe wie „%1“ bei cron: Prüfen Sie die Zeitpläne in „backup“.</translation>
     </message>
     <message>
@@ -5136,15 +5136,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>„%1“ ist mit ansible-vault verschlüsselt</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; must be true or false, and &quot;%2&quot; was found</source>
+        <source>&quot;%1&quot; must be true or false; found &quot;%2&quot;</source>
         <translation>„%1“ verlangt true oder false, gefunden wurde „%2“</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; must be a number, and &quot;%2&quot; was found</source>
+        <source>&quot;%1&quot; must be a number; found &quot;%2&quot;</source>
         <translation>„%1“ verlangt eine Zahl, gefunden wurde „%2“</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; must be a port, and &quot;%2&quot; was found</source>
+        <source>&quot;%1&quot; must be a port number; found &quot;%2&quot;</source>
         <translation>„%1“ verlangt einen Port, gefunden wurde „%2“</translation>
     </message>
     <message>
@@ -5156,7 +5156,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>„%1“ muss eine Liste sein</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; must hold maps</source>
+        <source>the items of &quot;%1&quot; must be maps</source>
         <translation>„%1“ muss Gruppen von Schlüsseln enthalten</translation>
     </message>
     <message>
@@ -5188,7 +5188,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>alle Hosts außer %1</translation>
     </message>
     <message>
-        <source>%1:%2: not imported from the group %3, including their variables: %4.</source>
+        <source>%1:%2: these hosts of group %3 and their variables were not imported: %4.</source>
         <translation>%1:%2: aus der Gruppe %3 samt ihren Variablen nicht importiert: %4.</translation>
     </message>
     <message>
@@ -5200,7 +5200,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Geben Sie ein Ansible-Inventory, eine pigsty.yml oder eine patroni.yml an.</translation>
     </message>
     <message>
-        <source>The member list %1 was not imported: the hosts are those of the inventory.</source>
+        <source>The member list %1 was not imported; the hosts come from the inventory.</source>
         <translation>Die Mitgliederliste %1 wurde nicht importiert: Die Hosts stammen aus dem Inventory.</translation>
     </message>
     <message>
@@ -5212,7 +5212,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Nicht importiert aus %1: %2.</translation>
     </message>
     <message>
-        <source>The tag %1 of %2 is the text &quot;%3&quot;, which Patroni treats as true; it was imported as true.</source>
+        <source>Tag %1 of %2 is the string &quot;%3&quot;, which Patroni treats as true; it was imported as true.</source>
         <translation>Das Tag %1 von %2 ist der Text „%3“, den Patroni als wahr wertet; es wurde als true importiert.</translation>
     </message>
     <message>
@@ -5224,7 +5224,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 nennt für %2 die Adresse %3, Port %4; das Projekt verwendet %5, Port %6.</translation>
     </message>
     <message>
-        <source>The members of the cluster %1 were not imported.</source>
+        <source>The members of cluster %1 were not imported.</source>
         <translation>Die Mitglieder des Clusters %1 wurden nicht importiert.</translation>
     </message>
     <message>
@@ -5236,7 +5236,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Von %1.listen (%2) wurde nur der Port importiert: Jedes Mitglied lauscht auf seiner eigenen Adresse.</translation>
     </message>
     <message>
-        <source>Of pg_extensions, only those that a database uses were imported. Add any others that you need to postgres.extensions: %1.</source>
+        <source>Only the pg_extensions entries that a database uses were imported. Add any others that you need to postgres.extensions: %1.</source>
         <translation>Von pg_extensions wurden nur die importiert, die eine Datenbank verwendet. Tragen Sie weitere bei Bedarf in postgres.extensions ein: %1.</translation>
     </message>
     <message>
@@ -5252,7 +5252,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>synchronous_mode ist quorum; der neue Cluster verwendet stattdessen einen synchronen Standby.</translation>
     </message>
     <message>
-        <source>The incremental backup at &quot;%1&quot; was imported as a differential backup.</source>
+        <source>The incremental backup scheduled at &quot;%1&quot; was imported as a differential backup.</source>
         <translation>Das inkrementelle Backup um „%1“ wurde als differenzielles Backup importiert.</translation>
     </message>
     <message>
@@ -5292,7 +5292,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>mehrere Instanzen auf einem Host</translation>
     </message>
     <message>
-        <source>Give each member its own host in a copy of the files.</source>
+        <source>In a copy of the files, assign each member to a separate host.</source>
         <translation>Geben Sie in einer Kopie der Dateien jedem Mitglied einen eigenen Host.</translation>
     </message>
     <message>
@@ -5351,11 +5351,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
 <context>
     <name>howdah::Operation</name>
     <message>
-        <source>%1 bytes behind when last seen</source>
+        <source>last known lag: %1 bytes</source>
         <translation>zuletzt %1 Bytes zurück</translation>
     </message>
     <message>
-        <source>its lag is not known</source>
+        <source>lag unknown</source>
         <translation>ihr Rückstand ist nicht bekannt</translation>
     </message>
     <message>
@@ -5371,23 +5371,23 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>der Cluster %1 hat keinen Leader, der die Rolle abgeben könnte</translation>
     </message>
     <message>
-        <source>a failover is what a cluster without a leader needs</source>
+        <source>use a failover when the cluster has no leader</source>
         <translation>ein Cluster ohne Leader braucht einen Failover</translation>
     </message>
     <message>
-        <source>bring a replica back first</source>
+        <source>bring a replica back online first</source>
         <translation>zuerst eine Replika zurückholen</translation>
     </message>
     <message>
-        <source>%1 cannot take over: %2</source>
+        <source>%1 cannot be promoted: %2</source>
         <translation>%1 kann nicht übernehmen: %2</translation>
     </message>
     <message>
-        <source>it is no member</source>
+        <source>it is not a member</source>
         <translation>es ist kein Mitglied</translation>
     </message>
     <message>
-        <source>it is the leader</source>
+        <source>it is already the leader</source>
         <translation>es ist der Leader</translation>
     </message>
     <message>
@@ -5395,27 +5395,27 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>der Status ist „%1“</translation>
     </message>
     <message>
-        <source>name a running replica</source>
+        <source>specify a running replica</source>
         <translation>eine laufende Replika nennen</translation>
     </message>
     <message>
-        <source>cluster %1 is paused: Patroni chooses nobody by itself</source>
+        <source>cluster %1 is paused, so Patroni does not choose a candidate automatically</source>
         <translation>der Cluster %1 ist pausiert: Patroni wählt niemanden von selbst</translation>
     </message>
     <message>
-        <source>name the candidate, or resume first</source>
+        <source>specify a candidate, or resume automatic failover first</source>
         <translation>den Kandidaten nennen oder zuerst fortsetzen</translation>
     </message>
     <message>
-        <source>%1 is stopped cleanly; everything that it has committed reaches %2 (%3).</source>
+        <source>%1 is shut down cleanly; all committed transactions are replicated to %2 (%3).</source>
         <translation>%1 wird sauber angehalten; alles dort Bestätigte erreicht %2 (%3).</translation>
     </message>
     <message>
-        <source>Writes fail for a few seconds, until %1 is promoted and HAProxy has seen it.</source>
+        <source>Writes fail for a few seconds, until %1 is promoted and HAProxy detects the change.</source>
         <translation>Schreibzugriffe scheitern einige Sekunden lang, bis %1 Leader ist und HAProxy es gesehen hat.</translation>
     </message>
     <message>
-        <source>%1 comes back as a replica by itself.</source>
+        <source>%1 rejoins as a replica automatically.</source>
         <translation>%1 kommt von selbst als Replika zurück.</translation>
     </message>
     <message>
@@ -5423,7 +5423,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Offene Verbindungen zum Leader werden geschlossen.</translation>
     </message>
     <message>
-        <source>It happens at %1, if the cluster is healthy then.</source>
+        <source>The switchover runs at %1 if the cluster is healthy at that time.</source>
         <translation>Es geschieht um %1, wenn der Cluster dann gesund ist.</translation>
     </message>
     <message>
@@ -5431,31 +5431,31 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Failover zu %1</translation>
     </message>
     <message>
-        <source>%1 leads and is healthy</source>
+        <source>%1 is the leader and is healthy</source>
         <translation>%1 führt und ist gesund</translation>
     </message>
     <message>
-        <source>a switchover does the same without loss</source>
+        <source>use a switchover to change the leader without data loss</source>
         <translation>ein Switchover leistet dasselbe ohne Verlust</translation>
     </message>
     <message>
-        <source>it is no member of the cluster</source>
+        <source>it is not a member of the cluster</source>
         <translation>es ist kein Mitglied des Clusters</translation>
     </message>
     <message>
-        <source>name a member that runs</source>
+        <source>specify a running member</source>
         <translation>ein laufendes Mitglied nennen</translation>
     </message>
     <message>
-        <source>%1 becomes leader whatever it lacks: %2. What the old leader had committed beyond that is lost.</source>
+        <source>%1 is promoted even if it is behind (%2). Commits that it has not received from the old leader are lost.</source>
         <translation>%1 wird Leader, was auch immer fehlt: %2. Was der alte Leader darüber hinaus bestätigt hatte, ist verloren.</translation>
     </message>
     <message>
-        <source>If the old leader still serves somewhere, switch it off first: two leaders would diverge.</source>
+        <source>If the old leader is still running, shut it down first to prevent split-brain.</source>
         <translation>Falls der alte Leader noch irgendwo arbeitet, ihn zuerst ausschalten: zwei Leader liefen auseinander.</translation>
     </message>
     <message>
-        <source>The old leader is rewound, or made anew, when it comes back.</source>
+        <source>The old leader is rewound or reinitialized when it rejoins.</source>
         <translation>Der alte Leader wird zurückgespult oder neu aufgebaut, wenn er zurückkommt.</translation>
     </message>
     <message>
@@ -5463,27 +5463,27 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL auf %1 neu starten</translation>
     </message>
     <message>
-        <source>%1 is no member of the cluster</source>
+        <source>%1 is not a member of the cluster</source>
         <translation>%1 gehört nicht zum Cluster</translation>
     </message>
     <message>
-        <source>Patroni on %1 gives no answer, and no other member lists it</source>
+        <source>Patroni on %1 is not responding, and no other member lists it</source>
         <translation>Patroni auf %1 antwortet nicht, und kein anderes Mitglied führt es auf</translation>
     </message>
     <message>
-        <source>see howdahctl status</source>
+        <source>check howdahctl status</source>
         <translation>siehe howdahctl status</translation>
     </message>
     <message>
-        <source>%1 waits for no restart</source>
+        <source>%1 has no pending restart</source>
         <translation>%1 wartet auf keinen Neustart</translation>
     </message>
     <message>
-        <source>It is the leader: writes stop until it is back. A switchover first keeps that to a few seconds.</source>
+        <source>This member is the leader, so writes stop until it has restarted. Switch over first to limit the downtime to a few seconds.</source>
         <translation>Es ist der Leader: bis er zurück ist, ruhen die Schreibzugriffe. Ein Switchover vorweg begrenzt das auf wenige Sekunden.</translation>
     </message>
     <message>
-        <source>Restart %1 first: a replica that allows less than its leader, of %2, stops replaying until it is restarted.</source>
+        <source>Restart %1 first. A replica stops replaying WAL until it is restarted if these settings are lower than on the leader: %2.</source>
         <translation>Zuerst %1 neu starten: eine Replika, die von %2 weniger zulässt als ihr Leader, spielt bis zu ihrem Neustart nichts mehr ein.</translation>
     </message>
     <message>
@@ -5491,15 +5491,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation> und </translation>
     </message>
     <message>
-        <source>Only %1 restarts; there is no failover. Its readers are disconnected.</source>
+        <source>Only %1 restarts; there is no failover. Its clients are disconnected.</source>
         <translation>Nur %1 startet neu; es gibt keinen Failover. Lesende Verbindungen dorthin brechen ab.</translation>
     </message>
     <message>
-        <source>a replica needs at least what its leader %1 runs with, of %2</source>
+        <source>these settings must not be lower on a replica than on the leader, %1: %2</source>
         <translation>eine Replika braucht von %2 mindestens so viel, wie ihr Leader %1 hat</translation>
     </message>
     <message>
-        <source>%1 would go on waiting: %2</source>
+        <source>%1 would still have a pending restart: %2</source>
         <translation>%1 würde weiter warten: %2</translation>
     </message>
     <message>
@@ -5507,15 +5507,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>zuerst %1 neu starten, dann %2</translation>
     </message>
     <message>
-        <source>It goes on waiting for another one unless it has replayed the start of %1 by then, which lowered %2.</source>
+        <source>The replica will need another restart unless it has already replayed the WAL from the restart of %1, which lowered %2.</source>
         <translation>Es wartet auf einen weiteren, falls es bis dahin den Start von %1, der %2 gesenkt hat, nicht eingespielt hat.</translation>
     </message>
     <message>
-        <source>It goes on waiting for another restart: %1. Restart %2 first.</source>
+        <source>The replica will need another restart, because %1. Restart %2 first.</source>
         <translation>Es wartet dann auf einen weiteren Neustart: %1. Zuerst %2 neu starten.</translation>
     </message>
     <message>
-        <source>It happens at %1.</source>
+        <source>The restart runs at %1.</source>
         <translation>Es geschieht um %1.</translation>
     </message>
     <message>
@@ -5523,15 +5523,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Konfiguration von %1 neu laden</translation>
     </message>
     <message>
-        <source>Settings that need no restart take effect; nothing is interrupted.</source>
+        <source>Settings that do not require a restart take effect. Connections are not interrupted.</source>
         <translation>Einstellungen, die keinen Neustart brauchen, werden wirksam; nichts wird unterbrochen.</translation>
     </message>
     <message>
-        <source>Copy %1 anew</source>
+        <source>Reinitialize %1</source>
         <translation>%1 neu kopieren</translation>
     </message>
     <message>
-        <source>%1 is the leader: its data is the cluster&apos;s</source>
+        <source>%1 is the leader and cannot be reinitialized</source>
         <translation>%1 ist der Leader: seine Daten sind die des Clusters</translation>
     </message>
     <message>
@@ -5539,39 +5539,39 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>zuerst ein Switchover</translation>
     </message>
     <message>
-        <source>there is no leader to copy from</source>
+        <source>the cluster has no leader to reinitialize from</source>
         <translation>es gibt keinen Leader, von dem kopiert werden könnte</translation>
     </message>
     <message>
-        <source>The data of %1 is removed by Patroni and copied anew, from %2.</source>
+        <source>Patroni deletes the data directory of %1 and reinitializes it from %2.</source>
         <translation>Patroni entfernt die Daten von %1 und kopiert sie neu, von %2.</translation>
     </message>
     <message>
-        <source>the backup repository, else from %1</source>
+        <source>the backup repository, or from %1 if that fails</source>
         <translation>dem Backup-Repository, sonst von %1</translation>
     </message>
     <message>
-        <source>Until that is done %1 can neither serve readers nor take over.</source>
+        <source>Until this completes, %1 cannot serve read queries or be promoted.</source>
         <translation>Bis das fertig ist, kann %1 weder Lesende bedienen noch übernehmen.</translation>
     </message>
     <message>
-        <source>Pause automatic failover of %1</source>
+        <source>Pause automatic failover for %1</source>
         <translation>Automatischen Failover von %1 pausieren</translation>
     </message>
     <message>
-        <source>If %1 dies, nobody takes over until you resume.</source>
+        <source>If %1 fails, no replica is promoted until you resume automatic failover.</source>
         <translation>Stirbt %1, übernimmt niemand, bis Sie fortsetzen.</translation>
     </message>
     <message>
-        <source>cluster %1 is paused already</source>
+        <source>cluster %1 is already paused</source>
         <translation>der Cluster %1 ist bereits pausiert</translation>
     </message>
     <message>
-        <source>Resume automatic failover of %1</source>
+        <source>Resume automatic failover for %1</source>
         <translation>Automatischen Failover von %1 fortsetzen</translation>
     </message>
     <message>
-        <source>Patroni takes over again: it starts members that are stopped, and elects a leader if there is none.</source>
+        <source>Patroni resumes managing the cluster: it starts stopped members and elects a leader if there is none.</source>
         <translation>Patroni übernimmt wieder: es startet angehaltene Mitglieder und wählt einen Leader, wenn keiner da ist.</translation>
     </message>
     <message>
@@ -5583,7 +5583,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Dynamische Konfiguration von %1 ändern</translation>
     </message>
     <message>
-        <source>nothing would change</source>
+        <source>there are no changes to apply</source>
         <translation>es würde sich nichts ändern</translation>
     </message>
     <message>
@@ -5591,7 +5591,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Geplanten Switchover von %1 absagen</translation>
     </message>
     <message>
-        <source>The leader stays.</source>
+        <source>The leader does not change.</source>
         <translation>Der Leader bleibt.</translation>
     </message>
     <message>
@@ -5599,51 +5599,51 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Geplanten Neustart von %1 absagen</translation>
     </message>
     <message>
-        <source>It keeps running.</source>
+        <source>The member keeps running.</source>
         <translation>Es läuft weiter.</translation>
     </message>
     <message>
-        <source>%1 waits for another restart</source>
+        <source>%1 still has a pending restart</source>
         <translation>%1 wartet auf einen weiteren Neustart</translation>
     </message>
     <message>
-        <source>%1 waits for another restart: %2</source>
+        <source>%1 still has a pending restart: %2</source>
         <translation>%1 wartet auf einen weiteren Neustart: %2</translation>
     </message>
     <message>
-        <source>There is about %1 to copy: the databases at the last backup.</source>
+        <source>About %1 must be copied (the database size at the last backup).</source>
         <translation>Zu kopieren sind etwa %1: so groß waren die Datenbanken beim letzten Backup.</translation>
     </message>
     <message>
-        <source>There is at most %1 to copy: that much is used on the disks of %2&apos;s data.</source>
+        <source>At most %1 must be copied (the space used on the data disks of %2).</source>
         <translation>Zu kopieren sind höchstens %1: so viel ist auf den Platten der Daten von %2 belegt.</translation>
     </message>
     <message>
-        <source>How much there is to copy is not known.</source>
+        <source>The amount of data to copy is unknown.</source>
         <translation>Wie viel zu kopieren ist, ist nicht bekannt.</translation>
     </message>
     <message>
-        <source>At the pace of the last full backup that takes about %1.</source>
+        <source>At the speed of the last full backup, this takes about %1.</source>
         <translation>Im Tempo des letzten vollen Backups ist das in etwa %1 getan.</translation>
     </message>
     <message>
-        <source>At %1 a second that takes about %2.</source>
+        <source>At %1 per second, this takes about %2.</source>
         <translation>Mit %1 je Sekunde ist das in etwa %2 getan.</translation>
     </message>
     <message>
-        <source>what the lost leader had committed and %1 has not received</source>
+        <source>transactions committed on the failed leader that %1 has not received</source>
         <translation>was der verlorene Leader bestätigt und %1 nicht erhalten hat</translation>
     </message>
     <message>
-        <source>Restart PostgreSQL on every member, one after another</source>
+        <source>Rolling restart of PostgreSQL on all members</source>
         <translation>PostgreSQL auf allen Mitgliedern neu starten, eines nach dem anderen</translation>
     </message>
     <message>
-        <source>Restart PostgreSQL on every replica, one after another</source>
+        <source>Rolling restart of PostgreSQL on all replicas</source>
         <translation>PostgreSQL auf allen Replikas neu starten, eine nach der anderen</translation>
     </message>
     <message>
-        <source>nobody waits for a restart</source>
+        <source>no member has a pending restart</source>
         <translation>niemand wartet auf einen Neustart</translation>
     </message>
     <message>
@@ -5651,15 +5651,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>es gibt kein Mitglied, das neu zu starten wäre</translation>
     </message>
     <message>
-        <source>In this order: %1.</source>
+        <source>Restart order: %1.</source>
         <translation>In dieser Reihenfolge: %1.</translation>
     </message>
     <message>
-        <source>The next one begins when the one before serves again; the first that does not ends it.</source>
+        <source>Each member is restarted after the previous one accepts connections again. The rolling restart stops at the first failure.</source>
         <translation>Das nächste beginnt, wenn das vorige wieder dient; das erste, bei dem das ausbleibt, beendet die Reihe.</translation>
     </message>
     <message>
-        <source>%1 leads: writes stop until it is back. Nobody takes over meanwhile.</source>
+        <source>%1 is the leader, so writes stop until it has restarted. There is no failover.</source>
         <translation>%1 ist Leader: bis zur Rückkehr wird nicht geschrieben. Niemand übernimmt inzwischen.</translation>
     </message>
     <message>
@@ -5683,11 +5683,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 auf den Platten belegt</translation>
     </message>
     <message>
-        <source>Patroni %1 on %2 copies from where the configuration says</source>
+        <source>Patroni %1 on %2 can reinitialize only from the configured source</source>
         <translation>Patroni %1 auf %2 kopiert von dort, wo die Konfiguration es sagt</translation>
     </message>
     <message>
-        <source>it can be told to copy from the leader since version 4.1</source>
+        <source>reinitializing from the leader requires Patroni 4.1 or later</source>
         <translation>erst seit Version 4.1 lässt es sich den Leader als Quelle vorgeben</translation>
     </message>
     <message>
@@ -5715,15 +5715,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>HAProxy auf %1 anhalten</translation>
     </message>
     <message>
-        <source>The cluster is paused: only Patroni ends. PostgreSQL on %1 goes on running, and nobody watches over it.</source>
+        <source>The cluster is paused, so only Patroni stops. PostgreSQL on %1 keeps running unmanaged.</source>
         <translation>Der Cluster ist pausiert: nur Patroni endet. PostgreSQL auf %1 läuft weiter, und niemand wacht darüber.</translation>
     </message>
     <message>
-        <source>PostgreSQL on %1 is shut down; its readers are disconnected.</source>
+        <source>PostgreSQL on %1 is shut down, and its clients are disconnected.</source>
         <translation>PostgreSQL auf %1 wird heruntergefahren; Lesende verlieren ihre Verbindung.</translation>
     </message>
     <message>
-        <source>Until it is started again %1 cannot take over, and falls behind.</source>
+        <source>Until it is started again, %1 falls behind and cannot be promoted.</source>
         <translation>Bis zum nächsten Start kann %1 nicht übernehmen und fällt zurück.</translation>
     </message>
     <message>
@@ -5731,67 +5731,67 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL auf %1, dem Leader, wird sauber heruntergefahren.</translation>
     </message>
     <message>
-        <source>%1 takes over; writes fail for a few seconds. A switchover first does the same while it can still be called off.</source>
+        <source>%1 is promoted, and writes fail for a few seconds. Switching over first has the same effect, and can still be canceled.</source>
         <translation>%1 übernimmt; einige Sekunden lang scheitern Schreibzugriffe. Ein Switchover zuvor tut dasselbe, solange es sich noch abbrechen lässt.</translation>
     </message>
     <message>
-        <source>Nobody can take over: nothing can be written until it is started again.</source>
+        <source>No replica can be promoted, so writes fail until this member is started again.</source>
         <translation>Niemand kann übernehmen: bis zum nächsten Start kann nichts geschrieben werden.</translation>
     </message>
     <message>
-        <source>%1 of %2 voters are left, and %3 are needed.</source>
+        <source>%1 of %2 etcd members remain; quorum requires %3.</source>
         <translation>%1 von %2 Stimmen bleiben, und %3 sind nötig.</translation>
     </message>
     <message>
-        <source>Without a quorum the leader becomes read-only after ttl (%1 s), and nobody takes over.</source>
+        <source>Without quorum, the leader becomes read-only when ttl (%1 s) expires, and failover is not possible.</source>
         <translation>Ohne Quorum nimmt der Leader nach ttl (%1 s) nichts mehr an, und niemand übernimmt.</translation>
     </message>
     <message>
-        <source>Clients that come through %1 are disconnected.</source>
+        <source>Clients connected through %1 are disconnected.</source>
         <translation>Clients, die über %1 kommen, verlieren ihre Verbindung.</translation>
     </message>
     <message>
-        <source>No other load balancer runs: clients reach the databases only directly.</source>
+        <source>No other load balancer is running, so clients can only connect to the members directly.</source>
         <translation>Kein anderer Load-Balancer läuft: Clients erreichen die Datenbanken nur noch direkt.</translation>
     </message>
     <message>
-        <source>%1 goes on for those who know of it.</source>
+        <source>Clients that are configured to use %1 can still connect.</source>
         <translation>%1 läuft weiter für alle, die davon wissen.</translation>
     </message>
     <message>
-        <source>the project has no %1 on %2</source>
+        <source>the project does not define %1 on %2</source>
         <translation>das Projekt hat kein %1 auf %2</translation>
     </message>
     <message>
-        <source>%1 does not answer</source>
+        <source>%1 is not responding</source>
         <translation>%1 antwortet nicht</translation>
     </message>
     <message>
-        <source>%1 runs on %2 already</source>
+        <source>%1 is already running on %2</source>
         <translation>%1 läuft auf %2 bereits</translation>
     </message>
     <message>
-        <source>PostgreSQL comes back with it, as a replica while another member leads.</source>
+        <source>Patroni starts PostgreSQL, as a replica if another member is the leader.</source>
         <translation>PostgreSQL kommt damit zurück, als Replika, solange ein anderes Mitglied Leader ist.</translation>
     </message>
     <message>
-        <source>It votes again as soon as it has caught up.</source>
+        <source>The etcd member counts toward quorum again as soon as it has caught up.</source>
         <translation>Es stimmt wieder ab, sobald der Rückstand aufgeholt ist.</translation>
     </message>
     <message>
-        <source>Clients can come through it again.</source>
+        <source>Clients can connect through this load balancer again.</source>
         <translation>Clients können wieder darüber kommen.</translation>
     </message>
     <message>
-        <source>It stays off until it is started here, or the host is.</source>
+        <source>The service stays stopped until you start it or the host reboots.</source>
         <translation>Es bleibt aus, bis es hier gestartet wird oder der Host neu startet.</translation>
     </message>
     <message>
-        <source>Every member takes it over within loop_wait seconds.</source>
+        <source>Every member applies the change within loop_wait seconds.</source>
         <translation>Jedes Mitglied übernimmt es innerhalb von loop_wait Sekunden.</translation>
     </message>
     <message>
-        <source>Waits for a restart of each member, which you choose: %1.</source>
+        <source>Takes effect when you restart each member: %1.</source>
         <translation>Wartet auf einen Neustart jedes Mitglieds, den Sie wählen: %1.</translation>
     </message>
     <message>
@@ -5799,171 +5799,171 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Wirkt ohne Neustart: %1.</translation>
     </message>
     <message>
-        <source>The rules that let clients in are replaced as a whole; whoever is connected stays so.</source>
+        <source>All pg_hba.conf rules are replaced. Existing connections are not affected.</source>
         <translation>Die Zugangsregeln werden als Ganzes ersetzt; wer verbunden ist, bleibt es.</translation>
     </message>
     <message>
-        <source>left behind on timeline %1: what was written there last may exist nowhere else</source>
+        <source>still on timeline %1; the last commits on that timeline may not exist anywhere else</source>
         <translation>zurückgeblieben auf Timeline %1: Was dort zuletzt geschrieben wurde, gibt es vielleicht nirgends sonst</translation>
     </message>
     <message>
-        <source>Patroni can be told to copy from the leader only when the copy overwrites the old data</source>
+        <source>forcing a reinitialization from the leader requires overwriting the old data</source>
         <translation>Patroni lässt sich nur dann auf den Leader als Quelle festlegen, wenn die Kopie die alten Daten überschreibt</translation>
     </message>
     <message>
-        <source>let it overwrite them, or let the configuration say from where</source>
+        <source>choose to overwrite the old data, or use the configured source</source>
         <translation>Lassen Sie sie überschreiben, oder lassen Sie die Konfiguration die Quelle bestimmen</translation>
     </message>
     <message>
-        <source>%1 has no data that can be read, so there is nothing to keep</source>
+        <source>%1 has no readable data directory to keep</source>
         <translation>%1 hat keine lesbaren Daten, also ist nichts zu behalten</translation>
     </message>
     <message>
-        <source>let the copy overwrite what is there</source>
+        <source>reinitialize with the option to overwrite the old data</source>
         <translation>Lassen Sie die Kopie überschreiben, was dort liegt</translation>
     </message>
     <message>
-        <source>the cluster is paused, and Patroni copies to no empty directory until it is resumed</source>
+        <source>the cluster is paused, and Patroni does not initialize an empty data directory while paused</source>
         <translation>Der Cluster ist pausiert, und bis zum Fortsetzen kopiert Patroni nichts in ein leeres Verzeichnis</translation>
     </message>
     <message>
-        <source>resume it first, or let the copy overwrite the old data</source>
+        <source>resume automatic failover first, or choose to overwrite the old data</source>
         <translation>Setzen Sie ihn zuerst fort, oder lassen Sie die Kopie die alten Daten überschreiben</translation>
     </message>
     <message>
-        <source>The data of %1 is copied anew, from %2. The old data stay beside it as %3.before-copy-&lt;time&gt;, until you remove them.</source>
+        <source>%1 is reinitialized from %2. The old data directory is kept as %3.before-copy-&lt;time&gt; until you remove it.</source>
         <translation>Die Daten von %1 werden neu kopiert, von %2. Die alten bleiben daneben als %3.before-copy-&lt;Zeit&gt;, bis Sie sie entfernen.</translation>
     </message>
     <message>
-        <source>%1 has no room for a copy of %2 beside the old data: %3 are free</source>
+        <source>not enough disk space on %1 to keep the old data: the new copy needs %2, and %3 is free</source>
         <translation>%1 hat keinen Platz für eine Kopie von %2 neben den alten Daten: %3 sind frei</translation>
     </message>
     <message>
-        <source>make room, or let the copy overwrite the old data</source>
+        <source>free disk space, or choose to overwrite the old data</source>
         <translation>Schaffen Sie Platz, oder lassen Sie die Kopie die alten Daten überschreiben</translation>
     </message>
     <message>
-        <source>%1 is being copied at this moment</source>
+        <source>%1 is already being initialized</source>
         <translation>%1 wird gerade kopiert</translation>
     </message>
     <message>
-        <source>wait for it, or let another copy overwrite what it has</source>
+        <source>wait for it to finish, or start again with the option to overwrite the old data</source>
         <translation>Warten Sie das ab, oder lassen Sie eine weitere Kopie überschreiben, was dort liegt</translation>
     </message>
     <message>
-        <source>etcd is two clusters: %1 is one of %2, and %3 one of %4</source>
+        <source>etcd has split into two clusters: %1 is in a cluster with members %2, and %3 is in one with members %4</source>
         <translation>etcd ist zwei Cluster: %1 gehört zu %2 und %3 zu %4</translation>
     </message>
     <message>
-        <source>stop etcd on the voters that should not have come back (systemctl stop etcd), and look again</source>
+        <source>stop the etcd members that should not have been restarted (systemctl stop etcd), then try again</source>
         <translation>halten Sie etcd auf den Hosts an, die nicht hätten zurückkommen sollen (systemctl stop etcd), und sehen Sie noch einmal nach</translation>
     </message>
     <message>
-        <source>Make etcd on %1 a voter anew</source>
+        <source>Re-add %1 to the etcd cluster</source>
         <translation>etcd auf %1 neu zur Stimme machen</translation>
     </message>
     <message>
-        <source>Wait until etcd serves</source>
+        <source>Wait for etcd quorum</source>
         <translation>Warten, bis etcd arbeitet</translation>
     </message>
     <message>
-        <source>it does not run</source>
+        <source>it is not running</source>
         <translation>es läuft nicht</translation>
     </message>
     <message>
-        <source>it is no member of the etcd that serves; what data it has is of an earlier one</source>
+        <source>it is not a member of the running etcd cluster; any data it has belongs to an earlier cluster</source>
         <translation>es gehört nicht zu dem etcd, das arbeitet; seine Daten stammen von einem früheren</translation>
     </message>
     <message>
-        <source>its data are gone</source>
+        <source>its data is missing</source>
         <translation>seine Daten sind weg</translation>
     </message>
     <message>
-        <source>it has its data, and does not run</source>
+        <source>it has its data but is not running</source>
         <translation>es hat seine Daten und läuft nicht</translation>
     </message>
     <message>
-        <source>A voter that joins anew copies all keys from those that serve; data that it has is renamed, not removed.</source>
+        <source>A re-added etcd member copies all keys from the running members. Its existing data directory is renamed, not deleted.</source>
         <translation>Eine Stimme, die neu beitritt, kopiert alle Schlüssel von denen, die arbeiten; was sie an Daten hat, wird umbenannt, nicht entfernt.</translation>
     </message>
     <message>
-        <source>%1 of %2 voters have their data, %3 make a quorum: no key is lost</source>
+        <source>%1 of %2 etcd members have their data, and quorum requires %3; no keys are lost</source>
         <translation>%1 von %2 Stimmen haben ihre Daten, %3 ergeben ein Quorum: kein Schlüssel ist verloren</translation>
     </message>
     <message>
-        <source>Patroni starts no PostgreSQL without it</source>
+        <source>Patroni does not start PostgreSQL without etcd</source>
         <translation>ohne es startet Patroni kein PostgreSQL</translation>
     </message>
     <message>
-        <source>no voter of etcd that answers has its data, and %1 may</source>
+        <source>no reachable etcd member has data; it may still exist on %1 (unreachable)</source>
         <translation>keine antwortende Stimme von etcd hat ihre Daten, %1 womöglich schon</translation>
     </message>
     <message>
-        <source>bring %1 back first; a new etcd beside the old one would be a second cluster</source>
+        <source>bring %1 back online first; initializing etcd now would create a second etcd cluster</source>
         <translation>holen Sie zuerst %1 zurück; ein neues etcd neben dem alten wäre ein zweiter Cluster</translation>
     </message>
     <message>
-        <source>no voter has its data: etcd begins anew, empty</source>
+        <source>no etcd member has data, so a new, empty etcd cluster is created</source>
         <translation>keine Stimme hat ihre Daten: etcd beginnt neu und leer</translation>
     </message>
     <message>
-        <source>etcd has lost every key. Patroni writes them anew from the member that is started first: the system identifier from its data, the settings from what it keeps beside them. A scheduled switchover and the history of leaders are gone.</source>
+        <source>All etcd keys are lost. Patroni recreates them from the first member that starts: the system identifier from its data directory, and the settings from its saved copy of the configuration. Any scheduled switchover and the leader history are lost.</source>
         <translation>etcd hat alle Schlüssel verloren. Patroni schreibt sie neu aus dem Mitglied, das zuerst startet: den System-Identifier aus dessen Daten, die Einstellungen aus dem, was daneben liegt. Ein geplanter Switchover und die Geschichte der Leader sind weg.</translation>
     </message>
     <message>
-        <source>no other voter may answer while %1 becomes an etcd of its own</source>
+        <source>no other etcd member may be running while %1 forms a new cluster</source>
         <translation>keine andere Stimme darf antworten, während %1 ein eigenes etcd wird</translation>
     </message>
     <message>
-        <source>its data are copied at rest</source>
+        <source>etcd must be stopped to copy its data</source>
         <translation>seine Daten werden im Stillstand kopiert</translation>
     </message>
     <message>
-        <source>Copy the data of etcd on %1 aside</source>
+        <source>Back up the etcd data directory on %1</source>
         <translation>Die Daten von etcd auf %1 beiseite kopieren</translation>
     </message>
     <message>
-        <source>so that there is a way back</source>
+        <source>allows a rollback</source>
         <translation>damit es einen Weg zurück gibt</translation>
     </message>
     <message>
-        <source>Make etcd on %1 a cluster of one, once</source>
+        <source>Force a new single-member etcd cluster on %1</source>
         <translation>etcd auf %1 einmalig zu einem Cluster aus einem machen</translation>
     </message>
     <message>
-        <source>%1 of %2 voters are left, %3 would make a quorum; it keeps its keys and forgets the others</source>
+        <source>%1 of %2 etcd members remain, and quorum requires %3; this member keeps its keys and removes the other members</source>
         <translation>%1 von %2 Stimmen sind übrig, %3 ergäben ein Quorum; es behält seine Schlüssel und vergisst die anderen</translation>
     </message>
     <message>
-        <source>its data are of the etcd that lost its quorum</source>
+        <source>its data belongs to the etcd cluster that lost quorum</source>
         <translation>seine Daten sind von dem etcd, das sein Quorum verloren hat</translation>
     </message>
     <message>
-        <source>its data are gone; it copies them from %1</source>
+        <source>its data is missing and will be copied from %1</source>
         <translation>seine Daten sind weg; es kopiert sie von %1</translation>
     </message>
     <message>
-        <source>The keys that %1 has are kept: the cluster&apos;s settings, its system identifier, the history of leaders. What the others agreed on after %1 last heard of them is lost.</source>
+        <source>The etcd keys on %1 are kept: the cluster configuration, the system identifier and the leader history. Changes that the other etcd members committed after %1 lost contact with them are lost.</source>
         <translation>Die Schlüssel von %1 bleiben: die Einstellungen des Clusters, sein System-Identifier, die Geschichte der Leader. Was die anderen vereinbart haben, nachdem %1 zuletzt von ihnen gehört hat, ist verloren.</translation>
     </message>
     <message>
-        <source>If %1 can be switched on again, do that instead and look again: with %2 voters etcd serves by itself, and nothing is lost.</source>
+        <source>If you can bring %1 back online, do that instead and check again. With %2 members, etcd regains quorum automatically and no keys are lost.</source>
         <translation>Lässt sich %1 wieder einschalten, tun Sie lieber das und sehen noch einmal nach: mit %2 Stimmen arbeitet etcd von selbst, und nichts ist verloren.</translation>
     </message>
     <message>
-        <source>%1 must not come back with its old etcd unattended: enough old voters that see each other would agree on a second leader. Switch one on at a time, and run this again: it makes that voter anew.</source>
+        <source>Do not let %1 start unattended with the old etcd data: if enough old etcd members reach each other, a second leader can be elected (split-brain). Power on one host at a time and run the recovery again to re-add its etcd member.</source>
         <translation>%1 darf mit dem alten etcd nicht unbeaufsichtigt zurückkommen: genug alte Stimmen, die einander sehen, würden sich auf einen zweiten Leader einigen. Schalten Sie einen Host nach dem anderen ein, und starten Sie dies jeweils noch einmal: es baut diese Stimme neu auf.</translation>
     </message>
     <message>
-        <source>Until another voter is back, the cluster stops whenever %1 does.</source>
+        <source>Until another etcd member is back, %1 is a single point of failure for the cluster.</source>
         <translation>Bis eine weitere Stimme zurück ist, steht der Cluster, sobald %1 steht.</translation>
     </message>
     <message>
-        <source>Nothing of etcd is removed: data that are replaced are copied or renamed to ….before-recovery-….</source>
+        <source>No etcd data is deleted. Replaced data directories are copied or renamed to *.before-recovery-*.</source>
         <translation>Von etcd wird nichts entfernt: ersetzte Daten werden kopiert oder umbenannt in ….before-recovery-….</translation>
     </message>
     <message>
-        <source>no data directory %1; is its disk mounted?</source>
+        <source>data directory %1 does not exist; check that its disk is mounted</source>
         <translation>kein Datenverzeichnis %1; ist seine Platte eingehängt?</translation>
     </message>
     <message>
@@ -5971,7 +5971,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 ist leer</translation>
     </message>
     <message>
-        <source>%1 cannot be read as a cluster&apos;s data</source>
+        <source>%1 is not a readable PostgreSQL data directory</source>
         <translation>%1 ist nicht als Daten eines Clusters lesbar</translation>
     </message>
     <message>
@@ -5991,31 +5991,31 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>unbekannt</translation>
     </message>
     <message>
-        <source>%1: unknown: %2</source>
+        <source>%1: state unknown: %2</source>
         <translation>%1: unbekannt: %2</translation>
     </message>
     <message>
-        <source>leads</source>
+        <source>leader</source>
         <translation>ist Leader</translation>
     </message>
     <message>
-        <source>Patroni and PostgreSQL run</source>
+        <source>Patroni and PostgreSQL are running</source>
         <translation>Patroni und PostgreSQL laufen</translation>
     </message>
     <message>
-        <source>Patroni runs, PostgreSQL does not</source>
+        <source>Patroni is running, PostgreSQL is stopped</source>
         <translation>Patroni läuft, PostgreSQL nicht</translation>
     </message>
     <message>
-        <source>PostgreSQL runs, Patroni does not</source>
+        <source>PostgreSQL is running, Patroni is stopped</source>
         <translation>PostgreSQL läuft, Patroni nicht</translation>
     </message>
     <message>
-        <source>off, and without a unit of this cluster</source>
+        <source>stopped, with no systemd unit for this cluster</source>
         <translation>aus, und ohne Unit dieses Clusters</translation>
     </message>
     <message>
-        <source>off, and does not start with its host</source>
+        <source>stopped and not enabled at boot</source>
         <translation>aus, und startet nicht mit dem Host</translation>
     </message>
     <message>
@@ -6023,19 +6023,19 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>aus</translation>
     </message>
     <message>
-        <source>etcd on %1: unknown: %2</source>
+        <source>etcd on %1: state unknown: %2</source>
         <translation>etcd auf %1: unbekannt: %2</translation>
     </message>
     <message>
-        <source>serves</source>
+        <source>healthy</source>
         <translation>arbeitet</translation>
     </message>
     <message>
-        <source>runs without a quorum</source>
+        <source>running without quorum</source>
         <translation>läuft ohne Quorum</translation>
     </message>
     <message>
-        <source>has failed</source>
+        <source>failed</source>
         <translation>ist gescheitert</translation>
     </message>
     <message>
@@ -6043,7 +6043,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>etcd auf %1: %2, %3</translation>
     </message>
     <message>
-        <source>has its data</source>
+        <source>its data is present</source>
         <translation>hat seine Daten</translation>
     </message>
     <message>
@@ -6055,27 +6055,27 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>, Revision %1</translation>
     </message>
     <message>
-        <source>%1 wrote on to %2 on timeline %3, which %4 left at %5: what stands between is not in the cluster, and is rewound when %1 follows.</source>
+        <source>%1 has diverged: it wrote up to %2 on timeline %3, but %4 left that timeline at %5. The changes in between are not in the cluster, and are discarded when %1 is rewound and rejoins.</source>
         <translation>%1 schrieb weiter bis %2 auf Timeline %3, die %4 bei %5 verließ: was dazwischen steht, ist nicht im Cluster und wird zurückgespult, wenn %1 folgt.</translation>
     </message>
     <message>
-        <source>%1 is unknown and may be newer than %2. Going on without it gives up whatever it has beyond %3: it is rewound, or made anew, when it comes back.</source>
+        <source>The state of %1 is unknown, and it may have newer data than %2. If you continue without it, any changes it has after %3 are lost: it is rewound or reinitialized when it rejoins.</source>
         <translation>%1 ist unbekannt und womöglich neuer als %2. Ohne %1 fortzufahren gibt auf, was dort über %3 hinausgeht: bei der Rückkehr wird es zurückgespult oder neu aufgebaut.</translation>
     </message>
     <message>
-        <source>The write-ahead log of %1 could not be read to its end, so it may be newer than %2. Look again: its disk may be faster then. Going on gives up whatever %1 has beyond %3.</source>
+        <source>The WAL on %1 could not be read to the end, so it may have newer data than %2. Check again, in case its disk was only slow. If you continue, any changes on %1 after %3 are lost.</source>
         <translation>Das Write-Ahead-Log von %1 ließ sich nicht bis zum Ende lesen, also ist %1 womöglich neuer als %2. Sehen Sie noch einmal nach: die Platte ist dann vielleicht schneller. Fortfahren gibt auf, was %1 über %3 hinaus hat.</translation>
     </message>
     <message>
-        <source>the only member with the cluster&apos;s data that could be read: %1</source>
+        <source>the only member with readable cluster data: %1</source>
         <translation>das einzige Mitglied, dessen Cluster-Daten lesbar waren: %1</translation>
     </message>
     <message>
-        <source>%1, as far as %2; no member goes farther</source>
+        <source>%1, the same position as %2; no member is further ahead</source>
         <translation>%1, so weit wie %2; kein Mitglied reicht weiter</translation>
     </message>
     <message>
-        <source>newest: %1; next is %2 at %3</source>
+        <source>has the newest data: %1; next is %2 at %3</source>
         <translation>am neuesten: %1; danach %2 bei %3</translation>
     </message>
     <message>
@@ -6083,27 +6083,27 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni auf %1 starten</translation>
     </message>
     <message>
-        <source>Wait until %1 follows</source>
+        <source>Wait for %1 to rejoin as a replica</source>
         <translation>Warten, bis %1 folgt</translation>
     </message>
     <message>
-        <source>it catches up, is rewound, or copies the leader&apos;s data</source>
+        <source>it catches up, is rewound, or is reinitialized from the leader</source>
         <translation>es holt auf, wird zurückgespult oder kopiert die Daten des Leaders</translation>
     </message>
     <message>
-        <source>Make a full backup</source>
+        <source>Take a full backup</source>
         <translation>Ein volles Backup machen</translation>
     </message>
     <message>
-        <source>%1 has no data and was kept from starting, as by a restore that was cut short: older backups may lead to what that left behind</source>
+        <source>%1 has no data and is disabled, as after an interrupted restore; older backups could recover it to the abandoned timeline</source>
         <translation>%1 hat keine Daten und war am Starten gehindert, wie von einer abgebrochenen Wiederherstellung: ältere Backups führen womöglich zu dem, was sie verlassen hat</translation>
     </message>
     <message>
-        <source>it follows the leader</source>
+        <source>it rejoins as a replica</source>
         <translation>es folgt dem Leader</translation>
     </message>
     <message>
-        <source>it has no data, and copies the leader&apos;s; never before there is one</source>
+        <source>it has no data and is initialized from the leader, so it starts only after a leader is elected</source>
         <translation>es hat keine Daten und kopiert die des Leaders; nie, bevor es einen gibt</translation>
     </message>
     <message>
@@ -6111,111 +6111,111 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni auf %1 anhalten</translation>
     </message>
     <message>
-        <source>it could be elected before %1, which is newer or as new</source>
+        <source>it could be elected before %1, whose data is at least as recent</source>
         <translation>es könnte vor %1 gewählt werden, das neuer oder ebenso neu ist</translation>
     </message>
     <message>
-        <source>Wait until %1 leads</source>
+        <source>Wait for %1 to become the leader</source>
         <translation>Warten, bis %1 Leader ist</translation>
     </message>
     <message>
-        <source>nobody else is started before</source>
+        <source>no other member is started until then</source>
         <translation>vorher wird niemand sonst gestartet</translation>
     </message>
     <message>
-        <source>%1 leads; there is nothing to recover.</source>
+        <source>%1 is the leader; there is nothing to recover.</source>
         <translation>%1 ist Leader; es gibt nichts wieder anzufahren.</translation>
     </message>
     <message>
-        <source>Everything runs that is needed: the cluster chooses its leader by itself. Wait, and look again (howdahctl status).</source>
+        <source>All required services are running, and Patroni will elect a leader automatically. Wait, then check with howdahctl status.</source>
         <translation>Alles Nötige läuft: der Cluster wählt seinen Leader selbst. Warten Sie, und sehen Sie noch einmal nach (howdahctl status).</translation>
     </message>
     <message>
-        <source>The cluster has no leader; %1 is newest and goes first.</source>
+        <source>The cluster has no leader; %1 has the newest data and is started first.</source>
         <translation>Der Cluster hat keinen Leader; %1 ist am neuesten und startet zuerst.</translation>
     </message>
     <message>
-        <source>The cluster has no leader; %1 is the newest that could be read, and goes first.</source>
+        <source>The cluster has no leader; %1 has the newest data that could be read and is started first.</source>
         <translation>Der Cluster hat keinen Leader; %1 ist von den lesbaren Mitgliedern am neuesten und startet zuerst.</translation>
     </message>
     <message>
-        <source>%1 leads; the others can be brought back.</source>
+        <source>%1 is the leader; the other members can be brought back online.</source>
         <translation>%1 ist Leader; die anderen lassen sich zurückholen.</translation>
     </message>
     <message>
-        <source>No voter of etcd has its data; etcd begins anew, and %1 is newest and goes first.</source>
+        <source>No etcd member has data, so etcd is recreated empty; %1 has the newest PostgreSQL data and is started first.</source>
         <translation>Keine Stimme von etcd hat ihre Daten; etcd beginnt neu, und %1 ist am neuesten und startet zuerst.</translation>
     </message>
     <message>
-        <source>etcd has lost its quorum: %1 of %2 voters are left. It can be made anew from %3.</source>
+        <source>etcd has lost quorum: %1 of %2 members remain. It can be rebuilt from %3.</source>
         <translation>etcd hat sein Quorum verloren: %1 von %2 Stimmen sind übrig. Es lässt sich aus %3 neu aufbauen.</translation>
     </message>
     <message>
-        <source>no member of the cluster could be read</source>
+        <source>could not read the state of any cluster member</source>
         <translation>kein Mitglied des Clusters war lesbar</translation>
     </message>
     <message>
-        <source>switch the hosts on, and look again</source>
+        <source>power on the hosts, then try again</source>
         <translation>schalten Sie die Hosts ein, und sehen Sie noch einmal nach</translation>
     </message>
     <message>
-        <source>the members hold different clusters, and nothing says which one is right</source>
+        <source>the members have different system identifiers, and Howdah cannot determine which one belongs to this cluster</source>
         <translation>die Mitglieder tragen verschiedene Cluster, und nichts sagt, welcher der richtige ist</translation>
     </message>
     <message>
-        <source>compare their system identifiers above; move the wrong data directory aside, and look again</source>
+        <source>compare the system identifiers above, move the wrong data directory aside, then try again</source>
         <translation>vergleichen Sie oben ihre System-Identifier; benennen Sie das falsche Datenverzeichnis um, und sehen Sie noch einmal nach</translation>
     </message>
     <message>
-        <source>no member that could be read holds the cluster&apos;s data</source>
+        <source>the cluster’s data was not found on any reachable member</source>
         <translation>kein lesbares Mitglied hat die Daten des Clusters</translation>
     </message>
     <message>
-        <source>mount its disk, or bring the other members back; starting now would begin an empty cluster. If all data is lost, restore the backup first</source>
+        <source>mount the data disk, or bring the other members back online; starting now would initialize an empty cluster. If all data is lost, restore from backup first</source>
         <translation>hängen Sie die Platte ein, oder holen Sie die anderen Mitglieder zurück; jetzt zu starten begänne einen leeren Cluster. Sind alle Daten verloren, stellen Sie zuerst das Backup wieder her</translation>
     </message>
     <message>
-        <source>the cluster is paused: Patroni starts and promotes nobody</source>
+        <source>the cluster is paused, so Patroni does not start or promote any member</source>
         <translation>der Cluster ist pausiert: Patroni startet und befördert niemanden</translation>
     </message>
     <message>
-        <source>resume it (howdahctl resume), and look again</source>
+        <source>run howdahctl resume, then try again</source>
         <translation>setzen Sie ihn fort (howdahctl resume), und sehen Sie noch einmal nach</translation>
     </message>
     <message>
-        <source>The cluster is paused: Patroni promotes nobody by itself. Resume it (howdahctl resume) when Patroni runs again.</source>
+        <source>The cluster is paused, so Patroni does not promote any member automatically. Run howdahctl resume when Patroni is running again.</source>
         <translation>Der Cluster ist pausiert: Patroni befördert niemanden von selbst. Setzen Sie ihn fort (howdahctl resume), sobald Patroni wieder läuft.</translation>
     </message>
     <message>
-        <source>etcd serves and knows nothing of this cluster. Patroni writes its keys anew from the member that is started first.</source>
+        <source>etcd is healthy but has no keys for this cluster. Patroni recreates them from the first member that starts.</source>
         <translation>etcd arbeitet und weiß nichts von diesem Cluster. Patroni schreibt dessen Schlüssel neu aus dem Mitglied, das zuerst startet.</translation>
     </message>
     <message>
-        <source>%1 holds another cluster&apos;s data (system identifier %2, not %3): it is not started.</source>
+        <source>%1 is not started, because its data belongs to another cluster (system identifier %2, expected %3).</source>
         <translation>%1 hat die Daten eines anderen Clusters (System-Identifier %2, nicht %3): es wird nicht gestartet.</translation>
     </message>
     <message>
-        <source>Until etcd serves again nobody leads: PostgreSQL is read-only or off.</source>
+        <source>Until etcd is available again, the cluster has no leader and PostgreSQL is read-only or stopped.</source>
         <translation>Bis etcd wieder arbeitet, gibt es keinen Leader: PostgreSQL ist nur lesbar oder aus.</translation>
     </message>
     <message>
-        <source>%1 goes on leading meanwhile.</source>
+        <source>%1 remains the leader during the recovery.</source>
         <translation>%1 bleibt derweil Leader.</translation>
     </message>
     <message>
-        <source>everything that etcd knew</source>
+        <source>all data stored in etcd</source>
         <translation>alles, was etcd wusste</translation>
     </message>
     <message>
-        <source>what etcd knew and its voter on %1 does not</source>
+        <source>etcd changes that the member on %1 has not received</source>
         <translation>was etcd wusste und seine Stimme auf %1 nicht</translation>
     </message>
     <message>
-        <source>what %1 alone has committed: it could not be read</source>
+        <source>any commits that exist only on %1, whose data could not be read</source>
         <translation>was allein %1 bestätigt hat: es war nicht lesbar</translation>
     </message>
     <message>
-        <source>what %1 alone has committed: its log could not be read to the end</source>
+        <source>any commits that exist only on %1, whose WAL could not be read to the end</source>
         <translation>was allein %1 bestätigt hat: sein Log war nicht bis zum Ende lesbar</translation>
     </message>
     <message>
@@ -6227,7 +6227,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 hat kein Backup-Repository</translation>
     </message>
     <message>
-        <source>set one up in the project, and deploy</source>
+        <source>configure a repository in the project, then deploy</source>
         <translation>richten Sie eines im Projekt ein, und spielen Sie es aus</translation>
     </message>
     <message>
@@ -6235,51 +6235,51 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>der Cluster hat keinen Leader</translation>
     </message>
     <message>
-        <source>bring it back first (howdahctl recover): its newest data are kept, too</source>
+        <source>run howdahctl recover first, so that the newest data is preserved as well</source>
         <translation>fahren Sie ihn zuerst wieder an (howdahctl recover): auch seine neuesten Daten bleiben so erhalten</translation>
     </message>
     <message>
-        <source>name a database host of the project, or none</source>
+        <source>specify a database host of the project, or omit the host</source>
         <translation>nennen Sie einen Datenbank-Host des Projekts oder keinen</translation>
     </message>
     <message>
-        <source>the data of %1 cannot be seen</source>
+        <source>could not inspect the data directory on %1</source>
         <translation>die Daten von %1 sind nicht zu sehen</translation>
     </message>
     <message>
-        <source>every member has to be there: one that comes back later would bring the data that were left behind</source>
+        <source>every member must be available; a member that rejoined later would bring back data from before the restore</source>
         <translation>alle Mitglieder müssen da sein: eines, das später zurückkommt, brächte die verlassenen Daten mit</translation>
     </message>
     <message>
-        <source>%1 is tagged nofailover, and would not lead with the restored data</source>
+        <source>%1 is tagged nofailover and cannot become the leader after the restore</source>
         <translation>%1 trägt nofailover und würde mit den wiederhergestellten Daten nicht Leader</translation>
     </message>
     <message>
-        <source>let another member make the copy</source>
+        <source>run the restore on another member</source>
         <translation>lassen Sie ein anderes Mitglied die Kopie machen</translation>
     </message>
     <message>
-        <source>the cluster is paused: Patroni would end and leave PostgreSQL running</source>
+        <source>the cluster is paused, so stopping Patroni would leave PostgreSQL running</source>
         <translation>der Cluster ist pausiert: Patroni würde enden und PostgreSQL laufen lassen</translation>
     </message>
     <message>
-        <source>resume it first (howdahctl resume)</source>
+        <source>run howdahctl resume first</source>
         <translation>setzen Sie ihn zuerst fort (howdahctl resume)</translation>
     </message>
     <message>
-        <source>%1 is yet to come</source>
+        <source>recovery target %1 is in the future</source>
         <translation>%1 kommt erst noch</translation>
     </message>
     <message>
-        <source>it is %1 now</source>
+        <source>the current time is %1</source>
         <translation>jetzt ist es %1</translation>
     </message>
     <message>
-        <source>at %1 the cluster went back to %2: what was written between is on timeline %3</source>
+        <source>at %1, the cluster was restored to %2; changes made between those times are on timeline %3</source>
         <translation>am %1 kehrte der Cluster zu %2 zurück: was dazwischen geschrieben wurde, liegt auf Timeline %3</translation>
     </message>
     <message>
-        <source>name that timeline to return there (howdahctl restore --timeline %1)</source>
+        <source>specify that timeline to recover along it (howdahctl restore --timeline %1)</source>
         <translation>nennen Sie diese Timeline, um dorthin zurückzukehren (howdahctl restore --timeline %1)</translation>
     </message>
     <message>
@@ -6287,27 +6287,27 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>im Repository war kein Backup zu finden</translation>
     </message>
     <message>
-        <source>howdahctl check says whether it can be reached; howdahctl backup makes one</source>
+        <source>test access to the repository with howdahctl check, or take a backup with howdahctl backup</source>
         <translation>howdahctl check sagt, ob es erreichbar ist; howdahctl backup macht eines</translation>
     </message>
     <message>
-        <source>nothing can be restored to %1</source>
+        <source>no backup is available for recovery target %1</source>
         <translation>auf %1 lässt sich nichts wiederherstellen</translation>
     </message>
     <message>
-        <source>the oldest backup ended at %1: choose a moment after it</source>
+        <source>the oldest backup finished at %1; choose a later recovery target</source>
         <translation>das älteste Backup endete am %1: wählen Sie einen Zeitpunkt danach</translation>
     </message>
     <message>
-        <source>%1 has %2</source>
+        <source>%1 has %2 free</source>
         <translation>%1 hat %2</translation>
     </message>
     <message>
-        <source>there is no room for another copy beside the data, which takes %1: %2</source>
+        <source>not enough disk space for the restored data directory, which needs %1: %2</source>
         <translation>neben den Daten ist kein Platz für eine weitere Kopie, die %1 braucht: %2</translation>
     </message>
     <message>
-        <source>what members have is kept, not overwritten: make room on those disks, or enlarge them</source>
+        <source>free space on those disks or enlarge them; the existing data directories are kept, not overwritten</source>
         <translation>was die Mitglieder haben, bleibt und wird nicht überschrieben: schaffen Sie Platz auf diesen Platten, oder vergrößern Sie sie</translation>
     </message>
     <message>
@@ -6315,99 +6315,99 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>, Timeline %1</translation>
     </message>
     <message>
-        <source>; %1 free beside its data</source>
+        <source>; %1 free on its data disk</source>
         <translation>; %1 frei neben seinen Daten</translation>
     </message>
     <message>
-        <source>backup %1 (%2), ended at %3, %4</source>
+        <source>backup %1 (%2), finished at %3, %4</source>
         <translation>Backup %1 (%2), beendet am %3, %4</translation>
     </message>
     <message>
-        <source>The cluster serves on while %1 copies the data from the repository and replays the log. %2</source>
+        <source>The cluster stays available while %1 restores the backup and replays WAL. %2</source>
         <translation>Der Cluster arbeitet weiter, während %1 die Daten aus dem Repository kopiert und das Log einspielt. %2</translation>
     </message>
     <message>
-        <source>The copy stays beside the data of %1; nothing else is changed.</source>
+        <source>The restored data directory is placed next to the current one on %1. Nothing else is changed.</source>
         <translation>Die Kopie bleibt neben den Daten von %1; sonst ändert sich nichts.</translation>
     </message>
     <message>
-        <source>Then PostgreSQL is off on all members until %1 leads with the restored data: some minutes.</source>
+        <source>PostgreSQL is then stopped on all members until %1 becomes the leader with the restored data. Expect a few minutes of downtime.</source>
         <translation>Dann ist PostgreSQL auf allen Mitgliedern aus, bis %1 mit den wiederhergestellten Daten Leader ist: einige Minuten.</translation>
     </message>
     <message>
-        <source>Until then nothing can be written: the synchronous mode is strict.</source>
+        <source>Until then, writes are blocked, because synchronous mode is strict.</source>
         <translation>Bis dahin kann nichts geschrieben werden: der synchrone Modus ist strikt.</translation>
     </message>
     <message>
-        <source>What the members have now is renamed, and stays on their disks until you remove it.</source>
+        <source>The current data directories are renamed and kept on the members until you remove them.</source>
         <translation>Was die Mitglieder jetzt haben, wird umbenannt und bleibt auf ihren Platten, bis Sie es entfernen.</translation>
     </message>
     <message>
-        <source>Archive what %1 has written until now</source>
+        <source>Archive the current WAL on %1</source>
         <translation>Archivieren, was %1 bisher geschrieben hat</translation>
     </message>
     <message>
-        <source>recovery finds the moment by what comes after it</source>
+        <source>recovery needs WAL written after the target to detect that it has reached it</source>
         <translation>der Zeitpunkt wird an dem erkannt, was danach kommt</translation>
     </message>
     <message>
-        <source>beside its data; the cluster serves on</source>
+        <source>in a separate directory; the cluster stays available</source>
         <translation>neben seinen Daten; der Cluster arbeitet weiter</translation>
     </message>
     <message>
-        <source>Archive what %1 has written since</source>
+        <source>Archive the remaining WAL on %1</source>
         <translation>Archivieren, was %1 seitdem geschrieben hat</translation>
     </message>
     <message>
-        <source>a way back leads there</source>
+        <source>allows you to recover to the state before this restore</source>
         <translation>ein Weg zurück führt dorthin</translation>
     </message>
     <message>
-        <source>last, as it leads; from here on the cluster does not serve</source>
+        <source>the leader is stopped last; downtime starts here</source>
         <translation>zuletzt, als Leader; ab hier arbeitet der Cluster nicht</translation>
     </message>
     <message>
-        <source>it must not take the lead</source>
+        <source>prevents it from being promoted</source>
         <translation>es darf nicht Leader werden</translation>
     </message>
     <message>
-        <source>Rename the data of %1</source>
+        <source>Rename the data directory on %1</source>
         <translation>Die Daten von %1 umbenennen</translation>
     </message>
     <message>
-        <source>they are of a future that no longer comes, and are kept</source>
+        <source>it contains changes after the recovery target, and is kept</source>
         <translation>sie sind aus einer Zukunft, die nicht mehr kommt, und bleiben erhalten</translation>
     </message>
     <message>
-        <source>Have Patroni forget how far the cluster was</source>
+        <source>Clear the last leader position from etcd</source>
         <translation>Patroni vergessen lassen, wie weit der Cluster war</translation>
     </message>
     <message>
-        <source>it would let nobody lead who is behind that</source>
+        <source>Patroni does not promote a member that is behind that position</source>
         <translation>es ließe sonst niemanden Leader werden, der dahinter liegt</translation>
     </message>
     <message>
-        <source>Put the copy in the place of the data of %1</source>
+        <source>Swap in the restored data directory on %1</source>
         <translation>Die Kopie an die Stelle der Daten von %1 setzen</translation>
     </message>
     <message>
-        <source>nobody else has data</source>
+        <source>it is the only member with data</source>
         <translation>niemand sonst hat Daten</translation>
     </message>
     <message>
-        <source>the cluster serves again</source>
+        <source>downtime ends here</source>
         <translation>der Cluster arbeitet wieder</translation>
     </message>
     <message>
-        <source>the others are copied from it: older ones lead to what was left behind</source>
+        <source>the replicas are initialized from this backup; older backups could recover them to the abandoned timeline</source>
         <translation>die anderen werden daraus kopiert: ältere führen zu dem, was verlassen wurde</translation>
     </message>
     <message>
-        <source>it copies the restored data</source>
+        <source>it is reinitialized with the restored data</source>
         <translation>es kopiert die wiederhergestellten Daten</translation>
     </message>
     <message>
-        <source>then the cluster is whole again</source>
+        <source>restores the cluster’s redundancy</source>
         <translation>dann ist der Cluster wieder vollständig</translation>
     </message>
     <message>
@@ -6415,119 +6415,119 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Eine Kopie von %1 wiederherstellen, Stand %2</translation>
     </message>
     <message>
-        <source>Take cluster %1 back to %2</source>
+        <source>Point-in-time recovery of cluster %1 to %2</source>
         <translation>Cluster %1 auf %2 zurücksetzen</translation>
     </message>
     <message>
-        <source>everything that was written to %1 after %2</source>
+        <source>all changes made to %1 after %2</source>
         <translation>alles, was nach %2 in %1 geschrieben wurde</translation>
     </message>
     <message>
-        <source>that is the last %1</source>
+        <source>covers the last %1</source>
         <translation>das sind die letzten %1</translation>
     </message>
     <message>
-        <source>%1 serves alone until it is backed up and %2 has copied it.</source>
+        <source>%1 runs without a replica until a new backup is taken and %2 is reinitialized.</source>
         <translation>%1 arbeitet allein, bis ein Backup davon da ist und %2 es kopiert hat.</translation>
     </message>
     <message>
-        <source>%1 serves alone until it is backed up and the others have copied it.</source>
+        <source>%1 runs without replicas until a new backup is taken and the other members are reinitialized.</source>
         <translation>%1 arbeitet allein, bis ein Backup davon da ist und die anderen es kopiert haben.</translation>
     </message>
     <message>
-        <source>its data come first</source>
+        <source>its data directory must be prepared first</source>
         <translation>zuerst kommen seine Daten an die Reihe</translation>
     </message>
     <message>
-        <source>Rename the data of %1 back</source>
+        <source>Move the previous data directory back on %1</source>
         <translation>Den Daten von %1 ihren Namen zurückgeben</translation>
     </message>
     <message>
-        <source>a restore was cut short before its copy took their place</source>
+        <source>a restore was interrupted before the restored data directory replaced it</source>
         <translation>eine Wiederherstellung wurde abgebrochen, bevor ihre Kopie an deren Stelle kam</translation>
     </message>
     <message>
-        <source>The data of %1 were restored, and no server has opened them yet. The cluster goes on as of the moment of that restore.</source>
+        <source>The data directory of %1 was restored, but PostgreSQL has not been started on it yet. The cluster continues from the recovery target of that restore.</source>
         <translation>Die Daten von %1 wurden wiederhergestellt, und noch kein Server hat sie geöffnet. Der Cluster macht mit dem Zeitpunkt dieser Wiederherstellung weiter.</translation>
     </message>
     <message>
-        <source>A restore was cut short before it changed any data. The cluster goes on as it was, and the same restore can be asked for again.</source>
+        <source>A restore was interrupted before it changed any data. The cluster continues with its previous data, and you can run the same restore again.</source>
         <translation>Eine Wiederherstellung wurde abgebrochen, bevor sie Daten verändert hat. Der Cluster macht weiter, wie er war, und dieselbe Wiederherstellung kann noch einmal verlangt werden.</translation>
     </message>
     <message>
-        <source>End the recovery of the restored data of %1</source>
+        <source>Finish recovery of the restored data directory on %1</source>
         <translation>Das Recovery der wiederhergestellten Daten von %1 beenden</translation>
     </message>
     <message>
-        <source>Patroni would replay what was written after their moment, too</source>
+        <source>otherwise Patroni would replay WAL past the recovery target</source>
         <translation>Patroni würde auch einspielen, was nach ihrem Zeitpunkt geschrieben wurde</translation>
     </message>
     <message>
-        <source>a restore has renamed its data to %1, </source>
+        <source>data directory renamed to %1 by a restore, </source>
         <translation>eine Wiederherstellung hat seine Daten in %1 umbenannt, </translation>
     </message>
     <message>
-        <source>restored, and not opened yet, </source>
+        <source>restored but not started yet, </source>
         <translation>wiederhergestellt und noch nicht geöffnet, </translation>
     </message>
     <message>
-        <source>those are renamed</source>
+        <source>the current data directory is renamed</source>
         <translation>diese werden umbenannt</translation>
     </message>
     <message>
-        <source>a restore was cut short, and its copy may lead on %1, whose data cannot be seen</source>
+        <source>a restore was interrupted, and the restored data directory may be in use on %1, whose data could not be inspected</source>
         <translation>eine Wiederherstellung wurde abgebrochen, und ihre Kopie führt womöglich auf %1, dessen Daten nicht zu sehen sind</translation>
     </message>
     <message>
-        <source>switch that host on, mount its disk, and look again. If it is lost for good, bring the data back from the repository (pgbackrest restore): what the members had may not start, as the log has gone on without it</source>
+        <source>power on that host, mount its disk, and try again. If the host is permanently lost, restore from the repository (pgbackrest restore); the members’ previous data directories may not start, because the WAL history has moved on without them</source>
         <translation>diesen Host einschalten, seine Platte einhängen und noch einmal nachsehen. Ist er für immer verloren, die Daten aus dem Repository zurückholen (pgbackrest restore): Was die Mitglieder hatten, startet womöglich nicht, weil das Log ohne es weitergegangen ist</translation>
     </message>
     <message>
-        <source>it has the restored data: %1</source>
+        <source>it has the restored data directory: %1</source>
         <translation>es hat die wiederhergestellten Daten: %1</translation>
     </message>
     <message>
-        <source>The cluster has no leader; %1 has restored data and goes first.</source>
+        <source>The cluster has no leader; %1 has the restored data directory and is started first.</source>
         <translation>Der Cluster hat keinen Leader; %1 hat wiederhergestellte Daten und startet zuerst.</translation>
     </message>
     <message>
-        <source>to any moment</source>
+        <source>to any point in time</source>
         <translation>zu jedem Zeitpunkt</translation>
     </message>
     <message>
-        <source>Then the cluster went back: what was written until %1 is on timeline %2.</source>
+        <source>The cluster was later restored to this point. Changes made from here until %1 are on timeline %2.</source>
         <translation>Danach ging der Cluster zurück: Was bis %1 geschrieben wurde, steht auf Timeline %2.</translation>
     </message>
     <message>
-        <source>WAL %1 is not archived.</source>
+        <source>WAL file %1 has not been archived.</source>
         <translation>WAL %1 ist nicht archiviert.</translation>
     </message>
     <message>
-        <source>%1 is on timeline %2, and no history says that %3 came by it: what %1 alone wrote there is not in the cluster, and is rewound when %1 follows.</source>
+        <source>%1 is on timeline %2, which is not in the known timeline history of %3. Changes that exist only on %1 are not in the cluster, and are discarded when %1 is rewound and rejoins.</source>
         <translation>%1 ist auf Timeline %2, und keine Historie sagt, dass %3 von dort kam: was nur %1 dort geschrieben hat, ist nicht im Cluster und wird zurückgespult, wenn %1 folgt.</translation>
     </message>
     <message>
-        <source>to keep it, copy %1 of %2 before</source>
+        <source>to keep these changes, copy %1 on %2 first</source>
         <translation>um es zu behalten, kopieren Sie vorher %1 von %2</translation>
     </message>
     <message>
-        <source>what %1 alone wrote on timeline %2</source>
+        <source>changes written only on %1, on timeline %2</source>
         <translation>was nur %1 auf Timeline %2 geschrieben hat</translation>
     </message>
     <message>
-        <source>what %1 alone wrote on timeline %2 after %3</source>
+        <source>changes written only on %1, on timeline %2 after %3</source>
         <translation>was nur %1 auf Timeline %2 nach %3 geschrieben hat</translation>
     </message>
     <message>
-        <source>%1 of write-ahead log</source>
+        <source>%1 of WAL</source>
         <translation>%1 Write-Ahead-Log</translation>
     </message>
     <message>
-        <source>Nothing can be written until then: the synchronous mode is strict, and there is no other replica.</source>
+        <source>Writes are blocked until this replica is back, because synchronous mode is strict and there is no other replica.</source>
         <translation>Bis dahin kann nichts geschrieben werden: Der synchrone Modus ist strikt, und es gibt keine andere Replika.</translation>
     </message>
     <message>
-        <source>the replica that is best then</source>
+        <source>the best replica at that time</source>
         <translation>die dann beste Replika</translation>
     </message>
     <message>
@@ -6535,39 +6535,39 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Führung von %1 abgeben</translation>
     </message>
     <message>
-        <source>%1 has no replica that could take over</source>
+        <source>%1 has no replica to promote</source>
         <translation>%1 hat keine Replika, die übernehmen könnte</translation>
     </message>
     <message>
-        <source>no replica of %1 can take over: %2</source>
+        <source>no replica of %1 can be promoted: %2</source>
         <translation>keine Replika von %1 kann übernehmen: %2</translation>
     </message>
     <message>
-        <source>%1 is stopped cleanly; everything that it has committed reaches its successor.</source>
+        <source>%1 is shut down cleanly; all committed transactions are replicated to the new leader.</source>
         <translation>%1 wird sauber angehalten; alles, was es bestätigt hat, erreicht seinen Nachfolger.</translation>
     </message>
     <message>
-        <source>Logical replication slots that stay behind: %1. Whoever reads through them has to be set up anew. Those in postgres.slots of the project go along.</source>
+        <source>These logical replication slots do not move to the new leader: %1. Their consumers must be set up again. Only slots listed in postgres.slots are moved.</source>
         <translation>Logische Replikationsslots, die zurückbleiben: %1. Wer über sie liest, muss neu eingerichtet werden. Die in postgres.slots des Projekts gehen mit.</translation>
     </message>
     <message>
-        <source>Not seen serving, and possibly with later rows: %1. If one can come back soon, wait for it.</source>
+        <source>These members are unavailable and may have newer commits: %1. If one can be brought back soon, wait for it.</source>
         <translation>Nicht in Betrieb zu sehen und vielleicht mit späteren Zeilen: %1. Wenn eines bald zurückkommen kann, warten Sie darauf.</translation>
     </message>
     <message>
-        <source>Without a quorum the leader goes on only while every member confirms it, and nobody takes over.</source>
+        <source>Without quorum, the leader keeps its role only while it can reach every member, and failover is not possible.</source>
         <translation>Ohne Quorum macht der Leader nur weiter, solange jedes Mitglied ihn bestätigt, und niemand übernimmt.</translation>
     </message>
     <message>
-        <source>nobody will take over by itself: %1</source>
+        <source>no member will be promoted automatically: %1</source>
         <translation>von selbst wird niemand übernehmen: %1</translation>
     </message>
     <message>
-        <source>Forget old versions of etcd’s keys</source>
+        <source>Compact etcd</source>
         <translation>Alte Fassungen der Schlüssel von etcd vergessen</translation>
     </message>
     <message>
-        <source>etcd is out of space and takes no writes; every key stays as it is</source>
+        <source>etcd is out of space and rejects writes; compaction removes only old revisions of keys</source>
         <translation>etcd hat keinen Platz mehr und nimmt nichts Neues an; jeder Schlüssel bleibt, wie er ist</translation>
     </message>
     <message>
@@ -6575,27 +6575,27 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>etcd auf %1 defragmentieren</translation>
     </message>
     <message>
-        <source>it gives the room back; the others serve meanwhile</source>
+        <source>reclaims the freed space; the other etcd members stay available</source>
         <translation>es gibt den Platz zurück; die anderen dienen unterdessen</translation>
     </message>
     <message>
-        <source>Take back etcd’s alarm</source>
+        <source>Disarm the etcd alarm</source>
         <translation>Den Alarm von etcd zurücknehmen</translation>
     </message>
     <message>
-        <source>it takes writes again, and Patroni can choose a leader</source>
+        <source>etcd then accepts writes again, and Patroni can elect a leader</source>
         <translation>es nimmt wieder Neues an, und Patroni kann einen Leader bestimmen</translation>
     </message>
     <message>
-        <source>Patroni runs, and PostgreSQL cannot start: %1 has its port</source>
+        <source>Patroni is running, but PostgreSQL cannot start: its port is in use by %1</source>
         <translation>Patroni läuft, und PostgreSQL kann nicht starten: %1 hat seinen Port</translation>
     </message>
     <message>
-        <source>off, and could not start: %1 has its port</source>
+        <source>stopped and cannot start: its port is in use by %1</source>
         <translation>aus, und könnte nicht starten: %1 hat seinen Port</translation>
     </message>
     <message>
-        <source>etcd is out of space: it takes no writes, and nobody can be chosen to lead. Room can be made.</source>
+        <source>etcd is out of space and rejects writes, so no leader can be elected. Recovery can free space.</source>
         <translation>etcd hat keinen Platz mehr: Es nimmt nichts Neues an, und niemand kann Leader werden. Platz lässt sich schaffen.</translation>
     </message>
     <message>
@@ -6603,15 +6603,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 auf %2</translation>
     </message>
     <message>
-        <source>the members cannot start, because another server has their port: %1</source>
+        <source>the members cannot start because another server is using their port: %1</source>
         <translation>die Mitglieder können nicht starten, weil ein anderer Server ihren Port hat: %1</translation>
     </message>
     <message>
-        <source>deploy again (howdahctl deploy): the plan names that server, stops Debian&apos;s own and keeps it from starting with the host; its data stay</source>
+        <source>run howdahctl deploy. The plan identifies the conflicting server; if it is Debian’s default cluster, it is stopped and disabled at boot, and its data is kept</source>
         <translation>erneut ausrollen (howdahctl deploy): Der Plan nennt diesen Server, hält Debians eigenen an und lässt ihn nicht mehr mit dem Host starten; seine Daten bleiben</translation>
     </message>
     <message>
-        <source>Patroni itself goes by it from its next look on: %1.</source>
+        <source>Takes effect in Patroni’s next HA loop: %1.</source>
         <translation>Patroni selbst richtet sich ab seinem nächsten Blick danach: %1.</translation>
     </message>
     <message>
@@ -6627,15 +6627,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 hält die Leader-Sperre, steht aber nicht im Projekt; sein Zustand lässt sich daher nicht prüfen</translation>
     </message>
     <message>
-        <source>%1 does not answer but holds the leader lock for up to %2 s; automatic failover is paused, so fail over or resume when the lock has expired</source>
+        <source>%1 is not responding but holds the leader lock for up to %2 s; automatic failover is paused, so fail over or resume when the lock has expired</source>
         <translation>%1 antwortet nicht, hält aber noch bis zu %2 s die Leader-Sperre; der automatische Failover ist pausiert: Führen Sie nach Ablauf der Sperre einen Failover aus, oder beenden Sie die Pause</translation>
     </message>
     <message>
-        <source>%1 does not answer but holds the leader lock; Patroni is waiting up to %2 s for the lock to expire before it elects a new leader</source>
+        <source>%1 is not responding but holds the leader lock; Patroni is waiting up to %2 s for the lock to expire before it elects a new leader</source>
         <translation>%1 antwortet nicht, hält aber die Leader-Sperre; Patroni wartet bis zu %2 s auf ihren Ablauf und wählt dann einen neuen Leader</translation>
     </message>
     <message>
-        <source>wait for the lock to expire. If it does not, %1 is still running and renews it: check the connection from this computer to %1</source>
+        <source>wait for the lock to expire. If it does not, %1 is still running and renewing it: check the connection from this computer to %1</source>
         <translation>warten Sie, bis die Sperre abläuft. Läuft sie nicht ab, läuft %1 noch und erneuert sie: Prüfen Sie die Verbindung von diesem Rechner zu %1</translation>
     </message>
     <message>
@@ -6651,7 +6651,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Diese ungeloggten Tabellen und Sequenzen verlieren ihren Inhalt: %1. Um ihn zu behalten, führen Sie vorher ALTER TABLE … SET LOGGED aus.</translation>
     </message>
     <message>
-        <source>%1 is not mounted, so its data are unknown</source>
+        <source>%1 is not mounted, so the state of its data is unknown</source>
         <translation>%1 ist nicht eingehängt, daher sind die Daten unbekannt</translation>
     </message>
     <message>
@@ -6659,15 +6659,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>es steht nicht im Projekt</translation>
     </message>
     <message>
-        <source>Only if the disk is lost for good, remove its line from /etc/fstab instead: that gives up the data that only %1 has.</source>
+        <source>Only if the disk is permanently lost, remove its line from /etc/fstab instead. Any data that exists only on %1 is then lost.</source>
         <translation>Nur wenn die Platte endgültig verloren ist, entfernen Sie stattdessen ihre Zeile aus /etc/fstab: Damit geben Sie die Daten auf, die nur %1 hat.</translation>
     </message>
     <message>
-        <source>%1 is not mounted on %2, which may have the newest data</source>
+        <source>%2 may have the newest data, but its data disk %1 is not mounted</source>
         <translation>%1 ist auf %2 nicht eingehängt, wo die neuesten Daten liegen können</translation>
     </message>
     <message>
-        <source>%1 is not mounted on %2</source>
+        <source>%2: %1 is not mounted</source>
         <translation>%1 ist auf %2 nicht eingehängt</translation>
     </message>
     <message>
@@ -6675,11 +6675,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 kann keine Schreibzugriffe annehmen: %2 ist voll</translation>
     </message>
     <message>
-        <source>PostgreSQL starts on no member; %1 reports: %2</source>
+        <source>PostgreSQL fails to start on every member; %1 reports: %2</source>
         <translation>PostgreSQL startet auf keinem Mitglied; %1 meldet: %2</translation>
     </message>
     <message>
-        <source>Fix the error, on %1 first: it has the newest data. For the full log, run howdahctl logs PROJECT %1.</source>
+        <source>Fix the error on %1 first, because it has the newest data. For the full log, run howdahctl logs PROJECT %1.</source>
         <translation>Beheben Sie den Fehler, zuerst auf %1: Dort liegen die neuesten Daten. Das ganze Log zeigt howdahctl logs PROJECT %1.</translation>
     </message>
     <message>
@@ -6695,11 +6695,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL läuft auf %1 nach einem Fehler nicht: %2.</translation>
     </message>
     <message>
-        <source>%1 is the leader, and no service has to be started.</source>
+        <source>%1 is the leader, and no service needs to be started.</source>
         <translation>%1 ist der Leader, und kein Dienst muss gestartet werden.</translation>
     </message>
     <message>
-        <source>The data of %1 could not be read and may be the newest. If Patroni elects no leader, bring %1 back before you consider a failover.</source>
+        <source>Could not read the data on %1, which may be the newest. If Patroni does not elect a leader, bring %1 back online before you consider a failover.</source>
         <translation>Die Daten von %1 konnten nicht gelesen werden und sind womöglich die neuesten. Wenn Patroni keinen Leader wählt, holen Sie %1 zurück, bevor Sie einen Failover erwägen.</translation>
     </message>
     <message>
@@ -6707,11 +6707,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni kann noch ein anderes Mitglied wählen: siehe howdahctl status.</translation>
     </message>
     <message>
-        <source>Restore and verify a copy on %1, as of %2</source>
+        <source>Restore to %2 on %1 and verify the result</source>
         <translation>Auf %1 eine Kopie mit Stand %2 wiederherstellen und prüfen</translation>
     </message>
     <message>
-        <source>Archive the new timeline of %1</source>
+        <source>Archive the new timeline on %1</source>
         <translation>Die neue Timeline von %1 archivieren</translation>
     </message>
     <message>
@@ -6726,19 +6726,19 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
 <context>
     <name>howdah::Plan</name>
     <message>
-        <source>cluster %1 is run by %2, which Howdah did not set up: it is only watched and steered</source>
+        <source>cluster %1 runs under %2, which Howdah did not set up, so Howdah can only monitor and operate it</source>
         <translation>der Cluster %1 wird von %2 betrieben, das Howdah nicht eingerichtet hat: Er wird nur beobachtet und gesteuert</translation>
     </message>
     <message>
-        <source>use the tool that made it; or, while it runs, move it to Howdah: howdahctl adopt HOST…</source>
+        <source>use the tool that deployed the cluster, or adopt the running cluster with howdahctl adopt HOST…</source>
         <translation>nehmen Sie das Werkzeug, das ihn angelegt hat; oder holen Sie ihn im laufenden Betrieb zu Howdah: howdahctl adopt HOST…</translation>
     </message>
     <message>
-        <source>nothing is known of %1, so nothing can be planned</source>
+        <source>cannot create a plan: no information could be collected from %1</source>
         <translation>über %1 ist nichts bekannt, daher lässt sich nichts planen</translation>
     </message>
     <message>
-        <source>make it reachable, or take it out of the project</source>
+        <source>make the host reachable, or remove it from the project</source>
         <translation>machen Sie den Host erreichbar, oder nehmen Sie ihn aus dem Projekt</translation>
     </message>
     <message>
@@ -6766,71 +6766,71 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Statistik von HAProxy</translation>
     </message>
     <message>
-        <source>%1, named by packages.folder, has a file that cannot be read, %2: %3</source>
+        <source>could not read file %2 in %1 (packages.folder): %3</source>
         <translation>%1, genannt in packages.folder, enthält eine Datei, die nicht lesbar ist, %2: %3</translation>
     </message>
     <message>
-        <source>let your account read it</source>
+        <source>give your account read access to the file</source>
         <translation>geben Sie Ihrem Konto das Recht, sie zu lesen</translation>
     </message>
     <message>
-        <source>%1, named by packages.folder, has no packages</source>
+        <source>%1 (packages.folder) contains no packages</source>
         <translation>%1, genannt in packages.folder, enthält keine Pakete</translation>
     </message>
     <message>
-        <source>put the .deb or .rpm files of all packages there, with those that they need</source>
+        <source>put the .deb or .rpm files of all packages and their dependencies in that folder</source>
         <translation>legen Sie die .deb- oder .rpm-Dateien aller Pakete dort ab, samt ihren Abhängigkeiten</translation>
     </message>
     <message>
-        <source>%1, named by packages.folder, has rpms without an index</source>
+        <source>%1 (packages.folder) contains RPM files but no repository metadata</source>
         <translation>%1, genannt in packages.folder, enthält RPM-Pakete ohne Index</translation>
     </message>
     <message>
-        <source>make it on a host with dnf: createrepo_c %1</source>
+        <source>create the metadata on a host with dnf: createrepo_c %1</source>
         <translation>erzeugen Sie ihn auf einem Host mit dnf: createrepo_c %1</translation>
     </message>
     <message>
-        <source>%1, named by %2, cannot be read: %3</source>
+        <source>could not read file %1 (%2): %3</source>
         <translation>%1, genannt in %2, ist nicht lesbar: %3</translation>
     </message>
     <message>
-        <source>correct %1, or put the file there</source>
+        <source>correct %1, or put the file at that path</source>
         <translation>berichtigen Sie %1, oder legen Sie die Datei dort ab</translation>
     </message>
     <message>
-        <source>%1 would run PostgreSQL %2 and %3 PostgreSQL %4; members of a cluster run one version</source>
+        <source>%1 would run PostgreSQL %2, but %3 would run PostgreSQL %4; all members must run the same version</source>
         <translation>auf %1 liefe PostgreSQL %2, auf %3 aber PostgreSQL %4; die Mitglieder eines Clusters brauchen dieselbe Version</translation>
     </message>
     <message>
-        <source>take hosts of one release, or set packages.source to pgdg and postgres.version</source>
+        <source>use the same OS release on all members, or set packages.source to pgdg and set postgres.version</source>
         <translation>nehmen Sie Hosts mit demselben Release, oder setzen Sie packages.source auf pgdg und geben Sie postgres.version an</translation>
     </message>
     <message>
-        <source>%1 has %2 and %3 has %4, which sort texts of %5 differently: after a switchover, indexes would miss rows that are there</source>
+        <source>%1 has %2 and %3 has %4, whose collations for %5 differ; after a switchover, index scans could miss existing rows</source>
         <translation>%1 hat %2 und %3 hat %4, die Texte in %5 verschieden sortieren: Nach einem Switchover fänden Indizes vorhandene Zeilen nicht</translation>
     </message>
     <message>
-        <source>take hosts of one release; a new cluster can also have postgres.locale: C.UTF-8</source>
+        <source>use the same OS release on all members; for a new cluster, you can set postgres.locale to C.UTF-8 instead</source>
         <translation>nehmen Sie Hosts mit demselben Release; für einen neuen Cluster geht auch postgres.locale: C.UTF-8</translation>
     </message>
     <message>
-        <source>lets the superuser postgres log in from the members alone, no longer from client networks and through load balancers</source>
+        <source>restricts logins of the superuser postgres to the members, and rejects them from client networks and through load balancers</source>
         <translation>erlaubt dem Superuser postgres die Anmeldung nur noch von den Mitgliedern aus, nicht mehr aus Client-Netzen und über Load-Balancer</translation>
     </message>
     <message>
-        <source>for an exception, add a line to postgres.hba in the project: hostssl all postgres ADDRESS/32 scram-sha-256</source>
+        <source>to allow an exception, add a rule to postgres.hba in the project: hostssl all postgres ADDRESS/32 scram-sha-256</source>
         <translation>für eine Ausnahme ergänzen Sie postgres.hba im Projekt um eine Zeile: hostssl all postgres ADRESSE/32 scram-sha-256</translation>
     </message>
     <message>
-        <source>takes a line out of pg_hba.conf: %1</source>
+        <source>removes a rule from pg_hba.conf: %1</source>
         <translation>entfernt eine Zeile aus pg_hba.conf: %1</translation>
     </message>
     <message>
-        <source>to keep it, add it to postgres.hba in the project</source>
+        <source>to keep the rule, add it to postgres.hba in the project</source>
         <translation>soll sie bleiben, nehmen Sie sie im Projekt in postgres.hba auf</translation>
     </message>
     <message>
-        <source>Make sure that Patroni&apos;s roles are there</source>
+        <source>Create missing Patroni roles</source>
         <translation>Dafür sorgen, dass es Patronis Rollen gibt</translation>
     </message>
     <message>
@@ -6838,15 +6838,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Unterbrochenes Anlegen beenden</translation>
     </message>
     <message>
-        <source>Create role %1, which Patroni could not</source>
+        <source>Create role %1, which Patroni failed to create</source>
         <translation>Rolle %1 anlegen, was Patroni nicht konnte</translation>
     </message>
     <message>
-        <source>Create role %1, if Patroni could not</source>
+        <source>Create role %1 if Patroni failed to create it</source>
         <translation>Rolle %1 anlegen, falls Patroni es nicht konnte</translation>
     </message>
     <message>
-        <source>Create databases and extensions if this member leads</source>
+        <source>Create databases and extensions if this member is the leader</source>
         <translation>Datenbanken und Erweiterungen anlegen, wenn dieses Mitglied führt</translation>
     </message>
     <message>
@@ -6870,7 +6870,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>unter %1 ist auf %2 nichts eingehängt</translation>
     </message>
     <message>
-        <source>mount it, or set disks.mode to format and name a blank device, or to none</source>
+        <source>mount a file system there, set disks.mode to format and specify a blank device, or set disks.mode to none</source>
         <translation>hängen Sie dort etwas ein; oder setzen Sie disks.mode auf format und nennen Sie ein leeres Gerät; oder setzen Sie es auf none</translation>
     </message>
     <message>
@@ -6878,11 +6878,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Platten vorbereiten</translation>
     </message>
     <message>
-        <source>%1 and %2 on %3 are to be on the same device %4</source>
+        <source>%1 and %2 on %3 are both assigned to device %4</source>
         <translation>%1 und %2 sollen auf %3 auf demselben Gerät %4 liegen</translation>
     </message>
     <message>
-        <source>name another device for one of them</source>
+        <source>specify a different device for one of the mount points</source>
         <translation>nennen Sie für eines von beiden ein anderes Gerät</translation>
     </message>
     <message>
@@ -6894,7 +6894,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>dynamische Konfiguration von %1</translation>
     </message>
     <message>
-        <source>Set PostgreSQL&apos;s parameters and access rules</source>
+        <source>Set PostgreSQL parameters and access rules</source>
         <translation>Parameter und Zugriffsregeln von PostgreSQL setzen</translation>
     </message>
     <message>
@@ -6902,55 +6902,55 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Dynamische Konfiguration setzen</translation>
     </message>
     <message>
-        <source>%1 of %2 voters of etcd have lost their data, and the members of cluster %3 have theirs</source>
+        <source>%1 of %2 etcd members have lost their data, but the members of cluster %3 still have their PostgreSQL data</source>
         <translation>%1 von %2 Stimmen in etcd haben ihre Daten verloren, die Mitglieder des Clusters %3 haben ihre noch</translation>
     </message>
     <message>
-        <source>recover the cluster instead (howdahctl recover; in the window Cluster, Recover): it makes etcd anew and starts the newest member first</source>
+        <source>run howdahctl recover instead (desktop app: Cluster &gt; Recover), which rebuilds etcd and starts the most advanced member first</source>
         <translation>lassen Sie den Cluster stattdessen wieder anlaufen (howdahctl recover; im Fenster Wiederanlauf im Menü Cluster): Das legt etcd neu an und startet das Mitglied mit den neuesten Daten zuerst</translation>
     </message>
     <message>
-        <source>etcd is out of space (alarm NOSPACE), and takes no writes</source>
+        <source>etcd is out of space (NOSPACE alarm) and rejects writes</source>
         <translation>etcd hat keinen Platz mehr (Alarm NOSPACE) und nimmt keine Schreibzugriffe an</translation>
     </message>
     <message>
-        <source>make room in it first (howdahctl recover; in the window Cluster, Recover)</source>
+        <source>free space in etcd first with howdahctl recover (desktop app: Cluster &gt; Recover)</source>
         <translation>schaffen Sie dort zuerst Platz (howdahctl recover; im Fenster Wiederanlauf im Menü Cluster)</translation>
     </message>
     <message>
-        <source>the other voters of etcd reach %1 at %2, and the project wants %3</source>
+        <source>the other etcd members reach %1 at %2, but the project specifies %3</source>
         <translation>die übrigen Stimmen in etcd erreichen %1 unter %2, das Projekt verlangt aber %3</translation>
     </message>
     <message>
-        <source>etcd on %1 runs with TLS, and the project wants it without</source>
+        <source>etcd on %1 uses TLS, but the project disables TLS</source>
         <translation>etcd auf %1 läuft mit TLS, das Projekt verlangt es aber ohne</translation>
     </message>
     <message>
-        <source>etcd on %1 runs without TLS, and the project wants it with</source>
+        <source>etcd on %1 does not use TLS, but the project enables TLS</source>
         <translation>etcd auf %1 läuft ohne TLS, das Projekt verlangt es aber mit</translation>
     </message>
     <message>
-        <source>take &quot;tls: false&quot; out of the project&apos;s section security: a cluster keeps TLS once it has it</source>
+        <source>remove &quot;tls: false&quot; from the project&apos;s security section: TLS cannot be disabled on a deployed cluster</source>
         <translation>entfernen Sie „tls: false“ aus dem Abschnitt security des Projekts: Ein Cluster, der TLS einmal hat, behält es</translation>
     </message>
     <message>
-        <source>write &quot;security: {tls: false}&quot; into the project: a cluster that was deployed without TLS stays without</source>
+        <source>add &quot;security: {tls: false}&quot; to the project: TLS cannot be enabled on a cluster that was deployed without it</source>
         <translation>schreiben Sie „security: {tls: false}“ ins Projekt: Ein Cluster, der ohne TLS ausgerollt wurde, bleibt ohne</translation>
     </message>
     <message>
-        <source>%1 trusts another CA than the one among this project&apos;s secrets</source>
+        <source>%1 trusts a different CA than the one in this project&apos;s secrets</source>
         <translation>%1 vertraut einer anderen CA als der in den Geheimnissen dieses Projekts</translation>
     </message>
     <message>
-        <source>deploy with the secrets that the cluster was made with (%1 and %2): with a new CA its members would no longer trust each other</source>
+        <source>deploy with the cluster&apos;s original secrets (%1 and %2): with a new CA, the members would no longer trust each other</source>
         <translation>rollen Sie mit den Geheimnissen aus, mit denen der Cluster angelegt wurde (%1 und %2): Mit einer neuen CA würden seine Mitglieder einander nicht mehr vertrauen</translation>
     </message>
     <message>
-        <source>etcd already runs on %1 with settings that are not of cluster %2</source>
+        <source>etcd is already running on %1 with a configuration that does not belong to cluster %2</source>
         <translation>auf %1 läuft schon ein etcd, dessen Einstellungen nicht zum Cluster %2 gehören</translation>
     </message>
     <message>
-        <source>take the role etcd to other hosts, or stop that etcd and move %1 aside; to run beside it, set etcd.own_service and other ports</source>
+        <source>assign the etcd role to other hosts, or stop that etcd and move %1 aside; to run both, set etcd.own_service and different ports</source>
         <translation>geben Sie die Rolle etcd anderen Hosts, oder halten Sie dieses etcd an und legen Sie %1 beiseite; sollen beide nebeneinander laufen, setzen Sie etcd.own_service und andere Ports</translation>
     </message>
     <message>
@@ -6958,31 +6958,31 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 auf %2 hat etcd %3, mit dem Patroni nicht arbeiten kann</translation>
     </message>
     <message>
-        <source>give the role etcd to hosts of a newer release, or set packages.source to custom with a repository that has etcd 3.4 or newer</source>
+        <source>assign the etcd role to hosts with a newer OS release, or set packages.source to custom with a repository that provides etcd 3.4 or later</source>
         <translation>geben Sie die Rolle etcd Hosts mit einem neueren Release, oder setzen Sie packages.source auf custom, mit einem Repository, das etcd 3.4 oder neuer hat</translation>
     </message>
     <message>
-        <source>%1 on %2 holds the data of an etcd that Howdah did not set up there</source>
+        <source>%1 on %2 contains etcd data that Howdah did not create</source>
         <translation>%1 auf %2 enthält die Daten eines etcd, das Howdah dort nicht eingerichtet hat</translation>
     </message>
     <message>
-        <source>was etcd.own_service changed? Set it back. Else, if no cluster needs it any more, move it aside: mv %1 %1.old</source>
+        <source>if etcd.own_service was changed, revert the change. Otherwise, if no cluster needs the data, move it aside: mv %1 %1.old</source>
         <translation>wurde etcd.own_service geändert? Dann setzen Sie es zurück. Sonst legen Sie das Verzeichnis beiseite, wenn kein Cluster es mehr braucht: mv %1 %1.old</translation>
     </message>
     <message>
-        <source>if no cluster needs it any more, move it aside: mv %1 %1.old</source>
+        <source>if no cluster needs the data, move it aside: mv %1 %1.old</source>
         <translation>legen Sie das Verzeichnis beiseite, wenn kein Cluster es mehr braucht: mv %1 %1.old</translation>
     </message>
     <message>
-        <source>etcd on %1 cannot listen on %2: it takes addresses, no names</source>
+        <source>etcd on %1 cannot listen on %2: etcd requires an IP address, not a host name</source>
         <translation>etcd auf %1 kann nicht an %2 lauschen: Es nimmt Adressen, keine Namen</translation>
     </message>
     <message>
-        <source>set cluster_address of %1 to its address</source>
+        <source>set cluster_address of %1 to the host&apos;s IP address</source>
         <translation>setzen Sie cluster_address von %1 auf die Adresse des Hosts</translation>
     </message>
     <message>
-        <source>set cluster_address of %1 to its address (it has %2)</source>
+        <source>set cluster_address of %1 to one of the host&apos;s IP addresses (%2)</source>
         <translation>setzen Sie cluster_address von %1 auf die Adresse des Hosts (er hat %2)</translation>
     </message>
     <message>
@@ -6990,35 +6990,35 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>etcd einrichten und starten</translation>
     </message>
     <message>
-        <source>Wait for etcd&apos;s quorum</source>
+        <source>Wait for etcd quorum</source>
         <translation>Auf das Quorum von etcd warten</translation>
     </message>
     <message>
-        <source>Wait until etcd on %1 serves with its quorum</source>
+        <source>Wait until etcd on %1 is healthy and has quorum</source>
         <translation>Warten, bis etcd auf %1 mit Quorum arbeitet</translation>
     </message>
     <message>
-        <source>Take voters off etcd&apos;s list</source>
+        <source>Remove etcd members</source>
         <translation>Voter aus der Liste von etcd nehmen</translation>
     </message>
     <message>
-        <source>Take %1 off the list of etcd&apos;s members</source>
+        <source>Remove %1 from the etcd cluster</source>
         <translation>%1 aus der Mitgliederliste von etcd nehmen</translation>
     </message>
     <message>
-        <source>Give the new voter its vote</source>
+        <source>Promote the new etcd member</source>
         <translation>Dem neuen Voter seine Stimme geben</translation>
     </message>
     <message>
-        <source>Give %1 its vote in etcd, as soon as it has caught up</source>
+        <source>Promote etcd learner %1 to a voting member when it has caught up</source>
         <translation>%1 seine Stimme in etcd geben, sobald es aufgeholt hat</translation>
     </message>
     <message>
-        <source>Add a voter to etcd</source>
+        <source>Add an etcd member</source>
         <translation>Einen Voter in etcd aufnehmen</translation>
     </message>
     <message>
-        <source>List %1 among etcd&apos;s members, without a vote</source>
+        <source>Add %1 to etcd as a learner (non-voting member)</source>
         <translation>%1 ohne Stimme in die Mitgliederliste von etcd aufnehmen</translation>
     </message>
     <message>
@@ -7026,39 +7026,39 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>etcd anhalten</translation>
     </message>
     <message>
-        <source>the project has no voter here</source>
+        <source>this host has no etcd role in the project</source>
         <translation>das Projekt hat hier keine Stimme in etcd</translation>
     </message>
     <message>
-        <source>%1 would join etcd anew, and %2, where its data belong, is not mounted there</source>
+        <source>%1 would rejoin etcd as a new member, but %2, where its etcd data is stored, is not mounted</source>
         <translation>%1 würde etcd neu beitreten, und %2, wohin seine Daten gehören, ist dort nicht eingehängt</translation>
     </message>
     <message>
-        <source>mount it: its data may be on it; or take it out of /etc/fstab</source>
+        <source>mount the file system, which may still contain the data, or remove it from /etc/fstab</source>
         <translation>hängen Sie es ein, denn die Daten liegen vielleicht darauf; oder nehmen Sie es aus /etc/fstab</translation>
     </message>
     <message>
-        <source>etcd on %1 serves, and is no member of the one on %2</source>
+        <source>etcd on %1 is running, but is not a member of the etcd cluster on %2</source>
         <translation>etcd auf %1 arbeitet, ist aber kein Mitglied des etcd auf %2</translation>
     </message>
     <message>
-        <source>find out which of them the cluster uses, and stop the other one</source>
+        <source>find out which etcd cluster Patroni uses, and stop the other one</source>
         <translation>finden Sie heraus, welches von beiden der Cluster nutzt, und halten Sie das andere an</translation>
     </message>
     <message>
-        <source>%1 of %2 voters of etcd would be replaced at once, and it can spare %3</source>
+        <source>%1 of %2 etcd members would be replaced at once, but etcd can lose only %3 without losing quorum</source>
         <translation>%1 von %2 Stimmen in etcd würden auf einmal ersetzt, entbehren kann es aber nur %3</translation>
     </message>
     <message>
-        <source>replace fewer (%1 would come anew): give some their role back, deploy, and go on with the next</source>
+        <source>replace fewer members at a time (%1 would be added): give the etcd role back to some of the old hosts, deploy, then replace the rest</source>
         <translation>ersetzen Sie weniger auf einmal (neu kämen: %1): Geben Sie einigen ihre Rolle zurück, rollen Sie aus, und fahren Sie mit den nächsten fort</translation>
     </message>
     <message>
-        <source>Join the etcd that runs</source>
+        <source>Join the running etcd cluster</source>
         <translation>Dem laufenden etcd beitreten</translation>
     </message>
     <message>
-        <source>Open the firewall for the cluster</source>
+        <source>Open firewall ports</source>
         <translation>Firewall für den Cluster öffnen</translation>
     </message>
     <message>
@@ -7066,35 +7066,35 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>HAProxy einrichten und starten</translation>
     </message>
     <message>
-        <source>%1 on %2 serves something that Howdah did not set up</source>
+        <source>%1 on %2 contains a configuration that Howdah did not create</source>
         <translation>%1 auf %2 dient etwas, das Howdah nicht eingerichtet hat</translation>
     </message>
     <message>
-        <source>give the role haproxy to another host, or move that file aside</source>
+        <source>assign the haproxy role to another host, or move that file aside</source>
         <translation>geben Sie die Rolle haproxy einem anderen Host, oder legen Sie diese Datei beiseite</translation>
     </message>
     <message>
-        <source>Let HAProxy use the cluster&apos;s ports (SELinux stays on)</source>
+        <source>Allow HAProxy to use the cluster&apos;s ports (SELinux stays enabled)</source>
         <translation>HAProxy die Ports des Clusters erlauben (SELinux bleibt an)</translation>
     </message>
     <message>
-        <source>Switch off the module postgresql, which hides the packages of other sources</source>
+        <source>Disable the dnf module postgresql, which hides packages from other repositories</source>
         <translation>Das Modul postgresql abschalten, das die Pakete anderer Quellen verdeckt</translation>
     </message>
     <message>
-        <source>Switch on the repository with libraries for developers, which extensions need</source>
+        <source>Enable the developer repository (CRB), which the extensions require</source>
         <translation>Das Repository mit den Entwicklerbibliotheken einschalten, die Erweiterungen brauchen</translation>
     </message>
     <message>
-        <source>Restart PostgreSQL for its new address</source>
+        <source>Restart PostgreSQL on its new address</source>
         <translation>PostgreSQL für die neue Adresse neu starten</translation>
     </message>
     <message>
-        <source>Listen at %1</source>
+        <source>Listen on %1</source>
         <translation>Verbindungen unter %1 annehmen</translation>
     </message>
     <message>
-        <source>Restart PostgreSQL for new libraries</source>
+        <source>Restart PostgreSQL to load new libraries</source>
         <translation>PostgreSQL für neue Bibliotheken neu starten</translation>
     </message>
     <message>
@@ -7106,7 +7106,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Locale %1 erzeugen</translation>
     </message>
     <message>
-        <source>cluster %1 runs on %2, and its data are not in %3</source>
+        <source>cluster %1 is running on %2, but its data directory is not %3</source>
         <translation>der Cluster %1 läuft auf %2, seine Daten liegen aber nicht in %3</translation>
     </message>
     <message>
@@ -7114,11 +7114,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>setzen Sie postgres.data_parent auf %1</translation>
     </message>
     <message>
-        <source>set postgres.data_parent to the directory above them; Patroni&apos;s file on %1 names it</source>
+        <source>set postgres.data_parent to the parent of the data directory; see Patroni&apos;s configuration file on %1</source>
         <translation>setzen Sie postgres.data_parent auf das Verzeichnis über den Daten; Patronis Datei auf %1 nennt es</translation>
     </message>
     <message>
-        <source>they are in %1, which Howdah did not make: it can watch and steer this cluster, and not deploy to it</source>
+        <source>the data directory is %1, which Howdah did not create: Howdah can monitor and operate this cluster, but cannot deploy to it</source>
         <translation>sie liegen in %1, das Howdah nicht angelegt hat: Es kann diesen Cluster beobachten und steuern, aber nicht darauf ausrollen</translation>
     </message>
     <message>
@@ -7126,55 +7126,55 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1, und %2</translation>
     </message>
     <message>
-        <source>make Patroni forget the old one: pc remove %1 on %2</source>
+        <source>remove the old cluster from etcd (run pc remove %1 on %2)</source>
         <translation>lassen Sie Patroni den alten Cluster vergessen: pc remove %1 auf %2</translation>
     </message>
     <message>
-        <source>remove the keys below /service/%1/ on %2 (etcdctl&apos;s del --prefix)</source>
+        <source>delete the etcd keys under /service/%1/ on %2 (etcdctl del --prefix)</source>
         <translation>entfernen Sie auf %2 die Schlüssel unter /service/%1/ (del --prefix von etcdctl)</translation>
     </message>
     <message>
-        <source>etcd remembers it (system identifier %1, seen from %2)</source>
+        <source>the cluster is still registered in etcd (system identifier %1, reported by %2)</source>
         <translation>etcd kennt ihn noch (System-Identifier %1, gesehen von %2 aus)</translation>
     </message>
     <message>
-        <source>the repository has its backups (seen from %1)</source>
+        <source>the repository contains backups of the cluster (reported by %1)</source>
         <translation>das Repository hat seine Backups (gesehen von %1 aus)</translation>
     </message>
     <message>
-        <source>set another backup.path, so that the old backups stay</source>
+        <source>set a different backup.path to keep the old backups</source>
         <translation>setzen Sie einen anderen backup.path, damit die alten Backups bleiben</translation>
     </message>
     <message>
-        <source>bring the data back to %1 if they can be had: is a disk not mounted, or was the directory moved aside? Else set backup.start_from_backup: then the newest backup is brought back. To begin with an empty cluster instead, %2</source>
+        <source>if the data still exists, put it back in %1 (check for an unmounted disk or a moved directory). Otherwise set backup.start_from_backup to restore the latest backup. To start with an empty cluster instead, %2</source>
         <translation>bringen Sie die Daten nach %1 zurück, wenn es sie noch gibt: Ist eine Platte nicht eingehängt, oder wurde das Verzeichnis beiseitegelegt? Sonst setzen Sie backup.start_from_backup: Dann wird das neueste Backup zurückgeholt. Um stattdessen mit einem leeren Cluster zu beginnen, %2</translation>
     </message>
     <message>
-        <source>bring the data back to %1 if they can be had: is a disk not mounted, or was the directory moved aside? To begin with an empty cluster instead, %2</source>
+        <source>if the data still exists, put it back in %1 (check for an unmounted disk or a moved directory). To start with an empty cluster instead, %2</source>
         <translation>bringen Sie die Daten nach %1 zurück, wenn es sie noch gibt: Ist eine Platte nicht eingehängt, oder wurde das Verzeichnis beiseitegelegt? Um stattdessen mit einem leeren Cluster zu beginnen, %2</translation>
     </message>
     <message>
-        <source>no member has data of cluster %1, but %2</source>
+        <source>no member has a data directory for cluster %1, but %2</source>
         <translation>kein Mitglied hat Daten des Clusters %1, aber %2</translation>
     </message>
     <message>
-        <source>before the newest backup can be brought back, %1</source>
+        <source>before the latest backup can be restored, %1</source>
         <translation>bevor das neueste Backup zurückgeholt werden kann, %1</translation>
     </message>
     <message>
-        <source>takes the tag %1 (%2) away from %3</source>
+        <source>removes the tag %1 (%2) from %3</source>
         <translation>nimmt %3 das Tag %1 (%2)</translation>
     </message>
     <message>
-        <source>to keep it, write it below %1 in the project: tags: {%2: %3}</source>
+        <source>to keep the tag, add it to host %1 in the project: tags: {%2: %3}</source>
         <translation>soll es bleiben, schreiben Sie es im Projekt unter %1: tags: {%2: %3}</translation>
     </message>
     <message>
-        <source>Wait until its etcd serves again</source>
+        <source>Wait until etcd is healthy again</source>
         <translation>Warten, bis etcd dort wieder arbeitet</translation>
     </message>
     <message>
-        <source>Wait until its PostgreSQL runs again</source>
+        <source>Wait until PostgreSQL is running again</source>
         <translation>Warten, bis PostgreSQL dort wieder läuft</translation>
     </message>
     <message>
@@ -7182,11 +7182,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Betriebssystem aktualisieren</translation>
     </message>
     <message>
-        <source>Reboot if the upgrade asks for it</source>
+        <source>Reboot if the upgrade requires it</source>
         <translation>Neu starten, falls die Aktualisierung es verlangt</translation>
     </message>
     <message>
-        <source>Reboot, only if that is needed then</source>
+        <source>Reboot if required</source>
         <translation>Neu starten, aber nur, wenn es dann nötig ist</translation>
     </message>
     <message>
@@ -7198,83 +7198,83 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Uhr synchronisieren</translation>
     </message>
     <message>
-        <source>etcd does not serve on %1, and the upgrade would take away one more of its %2 voters: the cluster would stand still</source>
+        <source>etcd is down on %1, and the upgrade would stop another of its %2 members: etcd would lose quorum and the cluster would stop accepting writes</source>
         <translation>etcd arbeitet auf %1 nicht, und die Aktualisierung nähme ihm eine weitere seiner %2 Stimmen: Der Cluster stünde still</translation>
     </message>
     <message>
-        <source>deploy with os.upgrade: false first, which starts it, then upgrade</source>
+        <source>first deploy with os.upgrade: false to start etcd, then upgrade</source>
         <translation>rollen Sie zuerst mit os.upgrade: false aus, was etcd startet, und aktualisieren Sie dann</translation>
     </message>
     <message>
-        <source>%1 runs on port %2 of %3, and starts with the host</source>
+        <source>%1 is running on port %2 of %3 and starts at boot</source>
         <translation>%1 läuft auf %3 an Port %2 und startet mit dem Host</translation>
     </message>
     <message>
-        <source>%1 runs on port %2 of %3</source>
+        <source>%1 is running on port %2 of %3</source>
         <translation>%1 läuft auf %3 an Port %2</translation>
     </message>
     <message>
-        <source>if nobody needs it there any more, let the deployment stop it and keep it from starting again, which leaves its data: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}</source>
+        <source>if that server is no longer needed, allow the deployment to stop and disable it (its data is kept): postgres: {stop_other_servers: [{host: %1, cluster: %2}]}</source>
         <translation>wenn ihn dort niemand mehr braucht, lassen Sie den Rollout diesen Server anhalten und seinen Start abschalten; seine Daten bleiben: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}</translation>
     </message>
     <message>
-        <source>if nobody needs it there any more, let the deployment stop it and keep it from starting again, which leaves its data: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}; or set postgres.port to another one</source>
+        <source>if that server is no longer needed, allow the deployment to stop and disable it (its data is kept): postgres: {stop_other_servers: [{host: %1, cluster: %2}]}; or set postgres.port to a different port</source>
         <translation>wenn ihn dort niemand mehr braucht, lassen Sie den Rollout diesen Server anhalten und seinen Start abschalten; seine Daten bleiben: postgres: {stop_other_servers: [{host: %1, cluster: %2}]}; oder setzen Sie postgres.port auf einen anderen Port</translation>
     </message>
     <message>
-        <source>Have systemd forget to start it</source>
+        <source>Reload systemd to disable the server at boot</source>
         <translation>systemd mitteilen, dass es ihn nicht mehr starten soll</translation>
     </message>
     <message>
-        <source>Stop %1; its data stay there</source>
+        <source>Stop %1 (its data is kept)</source>
         <translation>%1 anhalten; die Daten bleiben dort</translation>
     </message>
     <message>
-        <source>something already listens on port %1 of %2</source>
+        <source>another process is already listening on port %1 of %2</source>
         <translation>auf %2 lauscht schon etwas an Port %1</translation>
     </message>
     <message>
-        <source>%1 already listens on port %2 of %3</source>
+        <source>%1 is already listening on port %2 of %3</source>
         <translation>auf %3 lauscht schon %1 an Port %2</translation>
     </message>
     <message>
-        <source>stop that server and keep it from starting again (systemctl disable --now, if it is a service)</source>
+        <source>stop and disable that server (systemctl disable --now, if it is a service)</source>
         <translation>halten Sie diesen Server an und schalten Sie seinen Start ab (systemctl disable --now, wenn er ein Dienst ist)</translation>
     </message>
     <message>
-        <source>stop that server and keep it from starting again (systemctl disable --now, if it is a service), or set postgres.port to another one</source>
+        <source>stop and disable that server (systemctl disable --now, if it is a service), or set postgres.port to a different port</source>
         <translation>halten Sie diesen Server an und schalten Sie seinen Start ab (systemctl disable --now, wenn er ein Dienst ist), oder setzen Sie postgres.port auf einen anderen Port</translation>
     </message>
     <message>
-        <source>Keep other servers off PostgreSQL&apos;s port</source>
+        <source>Free the PostgreSQL port</source>
         <translation>Andere Server vom Port von PostgreSQL fernhalten</translation>
     </message>
     <message>
-        <source>howdahctl update does that, one host after another: run it every month</source>
+        <source>run howdahctl update every month to apply these updates as a rolling update</source>
         <translation>das übernimmt howdahctl update, Host für Host: Führen Sie es jeden Monat aus</translation>
     </message>
     <message>
-        <source>keeps needrestart from restarting the cluster&apos;s services</source>
+        <source>prevents needrestart from restarting the cluster&apos;s services</source>
         <translation>hindert needrestart daran, die Dienste des Clusters neu zu starten</translation>
     </message>
     <message>
-        <source>keeps unattended-upgrades from updating the cluster&apos;s packages</source>
+        <source>prevents unattended-upgrades from updating the cluster&apos;s packages</source>
         <translation>hindert unattended-upgrades daran, die Pakete des Clusters zu aktualisieren</translation>
     </message>
     <message>
-        <source>keeps dnf-automatic from updating the cluster&apos;s packages</source>
+        <source>prevents dnf-automatic from updating the cluster&apos;s packages</source>
         <translation>hindert dnf-automatic daran, die Pakete des Clusters zu aktualisieren</translation>
     </message>
     <message>
-        <source>Take back what ALTER SYSTEM has set</source>
+        <source>Reset ALTER SYSTEM overrides</source>
         <translation>Zurücknehmen, was ALTER SYSTEM gesetzt hat</translation>
     </message>
     <message>
-        <source>Reset %1, which is %2 on %3 alone; the cluster has %4</source>
+        <source>Reset %1, which is overridden to %2 on %3 (cluster value: %4)</source>
         <translation>%1 zurücksetzen, das nur auf %3 den Wert %2 hat; im Cluster gilt %4</translation>
     </message>
     <message>
-        <source>Let the vendor&apos;s %1 be found in /usr/bin</source>
+        <source>Link the vendor&apos;s %1 into /usr/bin</source>
         <translation>%1 des Anbieters in /usr/bin auffindbar machen</translation>
     </message>
     <message>
@@ -7282,79 +7282,79 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Pakete installieren</translation>
     </message>
     <message>
-        <source>the password of the role %1 has letters beyond ASCII, which Patroni cannot set</source>
+        <source>the password of role %1 contains non-ASCII characters, which Patroni cannot set</source>
         <translation>das Passwort der Rolle %1 enthält Zeichen außerhalb von ASCII, die Patroni nicht setzen kann</translation>
     </message>
     <message>
-        <source>write another one for &quot;%1&quot; into the secrets, or take it out, and one is made</source>
+        <source>store a different password as &quot;%1&quot; in the secrets, or remove that entry to have one generated</source>
         <translation>schreiben Sie für „%1“ ein anderes in die Geheimnisse, oder entfernen Sie es, dann wird eines erzeugt</translation>
     </message>
     <message>
-        <source>Set the passwords of roles</source>
+        <source>Set role passwords</source>
         <translation>Passwörter der Rollen setzen</translation>
     </message>
     <message>
-        <source>Store the password of role %1 anew; it stays the same</source>
+        <source>Rehash the password of role %1 (the password does not change)</source>
         <translation>Passwort der Rolle %1 neu speichern; es bleibt dasselbe</translation>
     </message>
     <message>
-        <source>Give role %1 the password that the secrets have for it</source>
+        <source>Set the password of role %1 from the secrets</source>
         <translation>Der Rolle %1 das Passwort geben, das in den Geheimnissen steht</translation>
     </message>
     <message>
-        <source>%1 on %2 already holds a PostgreSQL %3 cluster (system identifier %4, last checkpoint %5) that Howdah did not make</source>
+        <source>%1 on %2 already contains a PostgreSQL %3 cluster (system identifier %4, last checkpoint %5) that Howdah did not create</source>
         <translation>%1 auf %2 enthält schon einen Cluster von PostgreSQL %3 (System-Identifier %4, letzter Checkpoint %5), den Howdah nicht angelegt hat</translation>
     </message>
     <message>
-        <source>move it aside (mv %1 %1.old), or choose another postgres.data_parent or cluster name</source>
+        <source>move the directory aside (mv %1 %1.old), or choose a different postgres.data_parent or cluster name</source>
         <translation>legen Sie das Verzeichnis beiseite (mv %1 %1.old), oder wählen Sie ein anderes postgres.data_parent oder einen anderen Clusternamen</translation>
     </message>
     <message>
-        <source>%1 on %2 is not empty and holds no complete PostgreSQL cluster</source>
+        <source>%1 on %2 is not empty, but is not a complete PostgreSQL data directory</source>
         <translation>%1 auf %2 ist nicht leer und enthält keinen vollständigen PostgreSQL-Cluster</translation>
     </message>
     <message>
-        <source>look at it and move it aside: mv %1 %1.old</source>
+        <source>inspect the directory, then move it aside: mv %1 %1.old</source>
         <translation>sehen Sie sich das Verzeichnis an und legen Sie es beiseite: mv %1 %1.old</translation>
     </message>
     <message>
-        <source>%1 on %2 is of PostgreSQL %3, and the project wants %4</source>
+        <source>%1 on %2 is a PostgreSQL %3 data directory, but the project specifies version %4</source>
         <translation>%1 auf %2 gehört zu PostgreSQL %3, das Projekt verlangt aber %4</translation>
     </message>
     <message>
-        <source>set postgres.version to %1; an upgrade is a task of its own</source>
+        <source>set postgres.version to %1; a deployment does not perform major upgrades</source>
         <translation>setzen Sie postgres.version auf %1; ein Upgrade ist eine eigene Aufgabe</translation>
     </message>
     <message>
-        <source>%1 and %2 hold different clusters: system identifiers %3 and %4</source>
+        <source>%1 and %2 contain different clusters: system identifiers %3 and %4</source>
         <translation>%1 und %2 enthalten verschiedene Cluster: System-Identifier %3 und %4</translation>
     </message>
     <message>
-        <source>decide which one is right, and move the other&apos;s %1 aside</source>
+        <source>decide which cluster to keep, and move %1 aside on the other host</source>
         <translation>entscheiden Sie, welcher der richtige ist, und legen Sie beim anderen %1 beiseite</translation>
     </message>
     <message>
-        <source>lets PostgreSQL on %1 listen at %2, from its next restart on</source>
+        <source>makes PostgreSQL on %1 listen on %2 after its next restart</source>
         <translation>lässt PostgreSQL auf %1 ab dem nächsten Neustart an %2 lauschen</translation>
     </message>
     <message>
-        <source>then restart the members, one after the other: in Monitor, or howdahctl restart --role any PROJECT</source>
+        <source>run a rolling restart afterward, in Monitor or with howdahctl restart --role any PROJECT</source>
         <translation>starten Sie danach die Mitglieder nacheinander neu: in Monitor oder mit howdahctl restart --role any PROJEKT</translation>
     </message>
     <message>
-        <source>lets the members alone change the cluster through Patroni&apos;s REST API of %1; everybody may read there as before</source>
+        <source>restricts write requests to Patroni&apos;s REST API on %1 to the members; read access is unchanged</source>
         <translation>erlaubt nur noch den Mitgliedern, den Cluster über Patronis REST-API auf %1 zu ändern; lesen darf dort weiterhin jeder</translation>
     </message>
     <message>
-        <source>what switches over or restarts from elsewhere has to do so on a member, or with howdahctl</source>
+        <source>external tools that run switchovers or restarts must run on a member or use howdahctl</source>
         <translation>was von anderswo Switchover oder Neustarts auslöst, muss das auf einem Mitglied oder mit howdahctl tun</translation>
     </message>
     <message>
-        <source>sets failover_priority of %1, which Patroni %2 does not know</source>
+        <source>sets failover_priority on %1, which Patroni %2 does not support</source>
         <translation>setzt für %1 failover_priority, das Patroni %2 nicht kennt</translation>
     </message>
     <message>
-        <source>it takes Patroni 3.2; until then only nofailover decides who may lead</source>
+        <source>failover_priority requires Patroni 3.2 or later; older versions use only nofailover to exclude candidates</source>
         <translation>dafür braucht es Patroni 3.2; bis dahin entscheidet allein nofailover, wer führen darf</translation>
     </message>
     <message>
@@ -7374,31 +7374,31 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni als Replika starten</translation>
     </message>
     <message>
-        <source>Wait until PostgreSQL is initialized and leads</source>
+        <source>Wait until PostgreSQL is initialized and is the leader</source>
         <translation>Warten, bis PostgreSQL initialisiert ist und führt</translation>
     </message>
     <message>
-        <source>Wait until PostgreSQL runs and somebody leads</source>
+        <source>Wait until PostgreSQL is running and the cluster has a leader</source>
         <translation>Warten, bis PostgreSQL läuft und jemand führt</translation>
     </message>
     <message>
-        <source>Wait until PostgreSQL runs</source>
+        <source>Wait until PostgreSQL is running</source>
         <translation>Warten, bis PostgreSQL läuft</translation>
     </message>
     <message>
-        <source>Lay down Patroni&apos;s configuration</source>
+        <source>Write the Patroni configuration</source>
         <translation>Konfiguration von Patroni ablegen</translation>
     </message>
     <message>
-        <source>Create %1, which Patroni fills</source>
+        <source>Create an empty %1 for Patroni</source>
         <translation>%1 anlegen, das Patroni füllt</translation>
     </message>
     <message>
-        <source>%1 on %2 is of another server&apos;s backups: %3</source>
+        <source>%1 on %2 contains stanzas of another server: %3</source>
         <translation>%1 auf %2 gehört zu den Backups eines anderen Servers: %3</translation>
     </message>
     <message>
-        <source>take another host, or, if no server needs it any more, move it aside: it may hold the only copy of their passphrase</source>
+        <source>use another host, or move the file aside if no server needs it; keep it, because it may contain the only copy of the backup passphrase</source>
         <translation>nehmen Sie einen anderen Host, oder legen Sie die Datei beiseite, wenn kein Server sie mehr braucht: Sie enthält vielleicht die einzige Kopie der Passphrase dieser Backups</translation>
     </message>
     <message>
@@ -7406,15 +7406,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die Stanza für Backups anlegen</translation>
     </message>
     <message>
-        <source>Check archiving</source>
+        <source>Verify WAL archiving</source>
         <translation>Archivierung prüfen</translation>
     </message>
     <message>
-        <source>%1 leads, and does not see the backups that other members have in %2</source>
+        <source>the leader %1 cannot see the backups that other members have in %2</source>
         <translation>%1 führt, sieht aber die Backups nicht, die andere Mitglieder in %2 haben</translation>
     </message>
     <message>
-        <source>mount the shared directory there on %1: a second repository would split the cluster&apos;s backups</source>
+        <source>mount the shared directory at that path on %1: otherwise the backups would be split across two repositories</source>
         <translation>hängen Sie das gemeinsame Verzeichnis auf %1 dort ein: Ein zweites Repository würde die Backups des Clusters aufspalten</translation>
     </message>
     <message>
@@ -7422,15 +7422,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Stanza %1 im Repository anlegen</translation>
     </message>
     <message>
-        <source>%1 (adds backup.info where that was cut off)</source>
+        <source>%1 (adds backup.info if an earlier attempt was interrupted)</source>
         <translation>%1 (ergänzt backup.info, wo das abgebrochen wurde)</translation>
     </message>
     <message>
-        <source>Archive one WAL segment to prove it</source>
+        <source>Archive one WAL segment as a test</source>
         <translation>Zur Probe ein WAL-Segment archivieren</translation>
     </message>
     <message>
-        <source>Make the first full backup</source>
+        <source>Take the first full backup</source>
         <translation>Erstes volles Backup anlegen</translation>
     </message>
     <message>
@@ -7438,99 +7438,99 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Backups planen</translation>
     </message>
     <message>
-        <source>the project has no such schedule</source>
+        <source>the project does not schedule this backup type</source>
         <translation>das Projekt hat keinen solchen Zeitplan</translation>
     </message>
     <message>
-        <source>Schedule no backups</source>
+        <source>Disable scheduled backups</source>
         <translation>Keine Backups planen</translation>
     </message>
     <message>
-        <source>the project has no backups</source>
+        <source>backups are disabled in the project</source>
         <translation>das Projekt hat keine Backups</translation>
     </message>
     <message>
-        <source>Let nobody in with a certificate that was replaced</source>
+        <source>Revoke replaced certificates</source>
         <translation>Niemanden mehr mit ersetztem Zertifikat einlassen</translation>
     </message>
     <message>
-        <source>%1 has another secret &quot;%2&quot; than this project&apos;s secrets</source>
+        <source>the secret &quot;%2&quot; on %1 differs from the one in this project&apos;s secrets</source>
         <translation>auf %1 lautet das Geheimnis „%2“ anders als in den Geheimnissen dieses Projekts</translation>
     </message>
     <message>
-        <source>put the passphrase of before back among the secrets: what is in the repository can be read with it alone. For another one, set another backup.path, too</source>
+        <source>put the previous passphrase back in the secrets: the repository cannot be read without it. To use a new passphrase, also set a different backup.path</source>
         <translation>tragen Sie die frühere Passphrase wieder in die Geheimnisse ein: Nur mit ihr ist lesbar, was im Repository liegt. Für eine andere setzen Sie auch einen anderen backup.path</translation>
     </message>
     <message>
-        <source>none of this project&apos;s secrets is one of the running cluster %1</source>
+        <source>none of this project&apos;s secrets matches the running cluster %1</source>
         <translation>keines der Geheimnisse dieses Projekts gehört zum laufenden Cluster %1</translation>
     </message>
     <message>
-        <source>deploy with the secrets that it was made with (--secrets FILE, or the keychain of that desktop). To change them all, leave the password of Patroni&apos;s REST API (%1) for a second deployment</source>
+        <source>deploy with the cluster&apos;s original secrets (--secrets FILE, or the keychain of the computer that deployed it). To change all secrets, change the Patroni REST API password (%1) in a second deployment</source>
         <translation>rollen Sie mit den Geheimnissen aus, mit denen er angelegt wurde (--secrets DATEI, oder der Schlüsselbund jenes Desktops). Wollen Sie alle ändern, heben Sie das Passwort von Patronis REST-API (%1) für einen zweiten Rollout auf</translation>
     </message>
     <message>
-        <source>%1 is a running member of cluster %2, and the project does not have it as one</source>
+        <source>%1 is a running member of cluster %2, but is not a member in the project</source>
         <translation>%1 ist ein laufendes Mitglied des Clusters %2, im Projekt aber nicht</translation>
     </message>
     <message>
-        <source>put it back into the project; or end it first: switch over if it leads, then on %1 `systemctl disable --now %2`, and deploy again half a minute later</source>
+        <source>add it back to the project, or stop it first: switch over if it is the leader, run `systemctl disable --now %2` on %1, wait 30 seconds, and deploy again</source>
         <translation>nehmen Sie es wieder ins Projekt auf; oder beenden Sie es zuerst: Switchover, falls es führt, dann auf %1 `systemctl disable --now %2`, und eine halbe Minute später erneut ausrollen</translation>
     </message>
     <message>
-        <source>PostgreSQL on %1 listens on port %2, and the project wants %3</source>
+        <source>PostgreSQL on %1 listens on port %2, but the project specifies port %3</source>
         <translation>PostgreSQL auf %1 lauscht an Port %2, das Projekt verlangt aber %3</translation>
     </message>
     <message>
-        <source>set postgres.port to %1: a running cluster keeps its port</source>
+        <source>set postgres.port to %1: the port of a running cluster cannot be changed</source>
         <translation>setzen Sie postgres.port auf %1: Ein laufender Cluster behält seinen Port</translation>
     </message>
     <message>
-        <source>cluster %1 uses the etcd on %2, and the project has none of these voters</source>
+        <source>cluster %1 uses etcd on %2, but none of these etcd members is in the project</source>
         <translation>der Cluster %1 nutzt das etcd auf %2, und das Projekt hat keine dieser Stimmen</translation>
     </message>
     <message>
-        <source>keep one of them at first, and deploy: the voters that come learn from it what etcd knows. Then replace that one, too</source>
+        <source>keep one of them and deploy, so that the new etcd members can replicate its data. Then replace that member too</source>
         <translation>behalten Sie zunächst eine davon und rollen Sie aus: Von ihr lernen die neuen Stimmen, was etcd weiß. Ersetzen Sie danach auch diese</translation>
     </message>
     <message>
-        <source>the repository holds the backups of another cluster %1 (system identifier %2; this one has %3)</source>
+        <source>the repository contains backups of a different cluster named %1 (system identifier %2; this cluster has %3)</source>
         <translation>das Repository enthält die Backups eines anderen Clusters %1 (System-Identifier %2; dieser hat %3)</translation>
     </message>
     <message>
-        <source>set another backup.path, or another bucket: each cluster needs a place of its own</source>
+        <source>set a different backup.path or bucket: each cluster needs its own location</source>
         <translation>setzen Sie einen anderen backup.path oder ein anderes Bucket: Jeder Cluster braucht seinen eigenen Platz</translation>
     </message>
     <message>
-        <source>the repository of %1 is not encrypted, and the project wants it to be</source>
+        <source>the repository of %1 is not encrypted, but the project enables encryption</source>
         <translation>das Repository von %1 ist nicht verschlüsselt, das Projekt verlangt es aber verschlüsselt</translation>
     </message>
     <message>
-        <source>the repository of %1 is encrypted, and the project wants it not to be</source>
+        <source>the repository of %1 is encrypted, but the project disables encryption</source>
         <translation>das Repository von %1 ist verschlüsselt, das Projekt verlangt es aber unverschlüsselt</translation>
     </message>
     <message>
-        <source>set backup.encrypt back, or another backup.path, where new backups begin</source>
+        <source>revert backup.encrypt, or set a different backup.path to start a new repository</source>
         <translation>setzen Sie backup.encrypt zurück, oder setzen Sie einen anderen backup.path, in dem neue Backups beginnen</translation>
     </message>
     <message>
-        <source>Patroni runs on %1, or starts with it, and would make an empty cluster before the data are back</source>
+        <source>Patroni is running or enabled on %1, and would initialize an empty cluster before the backup is restored</source>
         <translation>Patroni läuft auf %1 oder startet mit dem Host, und würde einen leeren Cluster anlegen, bevor die Daten zurück sind</translation>
     </message>
     <message>
-        <source>on %1: systemctl disable --now %2</source>
+        <source>on %1, run: systemctl disable --now %2</source>
         <translation>auf %1: systemctl disable --now %2</translation>
     </message>
     <message>
-        <source>Make sure that the repository has no backups of an earlier cluster %1</source>
+        <source>Verify that the repository has no backups of an earlier cluster named %1</source>
         <translation>Sicherstellen, dass das Repository keine Backups eines früheren Clusters %1 enthält</translation>
     </message>
     <message>
-        <source>Bring back the newest backup</source>
+        <source>Restore the latest backup</source>
         <translation>Das neueste Backup zurückholen</translation>
     </message>
     <message>
-        <source>Restore the newest backup of %1, and the log after it</source>
+        <source>Restore the latest backup of %1 and replay the archived WAL</source>
         <translation>Das neueste Backup von %1 und das WAL danach wiederherstellen</translation>
     </message>
     <message>
@@ -7538,15 +7538,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 auf %2</translation>
     </message>
     <message>
-        <source>if %1 shall do without these data, stop their server and move them aside</source>
+        <source>if %1 does not need this data, stop the old server and move its data directory aside</source>
         <translation>soll %1 ohne diese Daten auskommen, halten Sie deren Server an und legen Sie sie beiseite</translation>
     </message>
     <message>
-        <source>%1 holds data, and so does %2</source>
+        <source>both %1 and %2 contain a data directory</source>
         <translation>%1 enthält Daten, und %2 ebenfalls</translation>
     </message>
     <message>
-        <source>%1 is of PostgreSQL %2, and the project wants %3</source>
+        <source>%1 is a PostgreSQL %2 data directory, but the project specifies version %3</source>
         <translation>%1 gehört zu PostgreSQL %2, das Projekt verlangt aber %3</translation>
     </message>
     <message>
@@ -7554,175 +7554,175 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>setzen Sie postgres.version auf %1</translation>
     </message>
     <message>
-        <source>%1 lacks %2, whose installation may update and restart the server</source>
+        <source>%1 is missing packages whose installation could update and restart the server: %2</source>
         <translation>auf %1 fehlt %2; die Installation könnte den Server aktualisieren und neu starten</translation>
     </message>
     <message>
-        <source>install that yourself, in the version of the server that runs</source>
+        <source>install them manually, in the same version as the running server</source>
         <translation>installieren Sie das selbst, in der Version des laufenden Servers</translation>
     </message>
     <message>
-        <source>%1 is no copy of the data of %2: system identifiers %3 and %4</source>
+        <source>%1 is not a replica of %2: system identifiers %3 and %4 differ</source>
         <translation>%1 ist keine Kopie der Daten von %2: System-Identifier %3 und %4</translation>
     </message>
     <message>
-        <source>%1 takes writes, and is not the only one that does or did</source>
+        <source>%1 is a primary, but another server is or was a primary too (possible split-brain)</source>
         <translation>%1 nimmt Schreibzugriffe an und ist nicht der einzige Server, der das tut oder tat</translation>
     </message>
     <message>
-        <source>if howdahctl give-back was cut, give it again. Else decide which data are right; %1</source>
+        <source>if howdahctl give-back was interrupted, run it again. Otherwise decide which data to keep; %1</source>
         <translation>wurde howdahctl give-back unterbrochen, führen Sie es erneut aus. Sonst entscheiden Sie, welche Daten die richtigen sind; %1</translation>
     </message>
     <message>
-        <source>no server answers for %1, at port %2</source>
+        <source>the server for %1 is not responding on port %2</source>
         <translation>für %1 antwortet an Port %2 kein Server</translation>
     </message>
     <message>
-        <source>on %1: %2, which starts it as before</source>
+        <source>run %2 on %1 to start the original server again</source>
         <translation>auf %1: %2; das startet ihn wie früher</translation>
     </message>
     <message>
-        <source>start it as before, and set postgres.port to its port</source>
+        <source>start the server as usual, and set postgres.port to its port</source>
         <translation>starten Sie ihn wie früher, und setzen Sie postgres.port auf seinen Port</translation>
     </message>
     <message>
-        <source>the Patroni that %1 has already uses the unit or the file of cluster %2</source>
+        <source>the existing Patroni on %1 already uses the systemd unit or configuration file of cluster %2</source>
         <translation>das vorhandene Patroni auf %1 nutzt die Unit oder die Datei des Clusters %2</translation>
     </message>
     <message>
-        <source>give the cluster another name</source>
+        <source>choose a different cluster name</source>
         <translation>geben Sie dem Cluster einen anderen Namen</translation>
     </message>
     <message>
-        <source>the Patroni that %1 has already answers at port %2</source>
+        <source>the existing Patroni on %1 already listens on port %2</source>
         <translation>das vorhandene Patroni auf %1 antwortet an Port %2</translation>
     </message>
     <message>
-        <source>set patroni.rest_port to a free one</source>
+        <source>set patroni.rest_port to a free port</source>
         <translation>setzen Sie patroni.rest_port auf einen freien Port</translation>
     </message>
     <message>
-        <source>the role %1, which Patroni logs in as, is there with a password that the secrets do not have</source>
+        <source>role %1, which Patroni uses, already exists with a password that differs from the one in the secrets</source>
         <translation>die Rolle %1, mit der sich Patroni anmeldet, gibt es schon, mit einem Passwort, das nicht in den Geheimnissen steht</translation>
     </message>
     <message>
-        <source>deploy with &quot;howdahctl rotate PROJECT --typed %1&quot; and type it; or rename that role</source>
+        <source>deploy with &quot;howdahctl rotate PROJECT --typed %1&quot; and enter the existing password, or rename the role</source>
         <translation>rollen Sie mit „howdahctl rotate PROJEKT --typed %1“ aus und tippen Sie es ein; oder benennen Sie diese Rolle um</translation>
     </message>
     <message>
-        <source>the cluster cannot begin both with a backup and with the data of %1</source>
+        <source>the cluster cannot both start from a backup and adopt the data on %1</source>
         <translation>der Cluster kann nicht zugleich mit einem Backup und mit den Daten von %1 beginnen</translation>
     </message>
     <message>
-        <source>take backup.start_from_backup out</source>
+        <source>remove backup.start_from_backup from the project</source>
         <translation>entfernen Sie backup.start_from_backup</translation>
     </message>
     <message>
-        <source>os.upgrade would restart the server of %1 before anybody could take its place</source>
+        <source>os.upgrade would restart the server on %1 before a replica can be promoted</source>
         <translation>os.upgrade würde den Server auf %1 neu starten, bevor jemand seinen Platz einnehmen könnte</translation>
     </message>
     <message>
-        <source>leave it out, and afterwards: howdahctl update --system</source>
+        <source>remove os.upgrade, and run howdahctl update --system after the adoption</source>
         <translation>lassen Sie es weg, und danach: howdahctl update --system</translation>
     </message>
     <message>
-        <source>%1 is the primary, and with nofailover it would not lead</source>
+        <source>%1 is the primary, but its nofailover tag would prevent it from becoming the leader</source>
         <translation>%1 ist der Primary, würde mit nofailover aber nicht führen</translation>
     </message>
     <message>
-        <source>set that tag after the take-over</source>
+        <source>set the tag after the adoption</source>
         <translation>setzen Sie dieses Tag nach der Übernahme</translation>
     </message>
     <message>
-        <source>%1 archives with a library, beside which pgBackRest cannot</source>
+        <source>%1 uses archive_library, which cannot be combined with WAL archiving by pgBackRest</source>
         <translation>%1 archiviert mit einer Bibliothek, neben der pgBackRest nicht archivieren kann</translation>
     </message>
     <message>
-        <source>reset archive_library, or leave the section backup out</source>
+        <source>reset archive_library, or remove the backup section from the project</source>
         <translation>setzen Sie archive_library zurück, oder lassen Sie den Abschnitt backup weg</translation>
     </message>
     <message>
-        <source>etcd on %1 knows another cluster %2</source>
+        <source>etcd on %1 already contains a different cluster named %2</source>
         <translation>etcd auf %1 kennt einen anderen Cluster %2</translation>
     </message>
     <message>
-        <source>give this one another name</source>
+        <source>choose a different name for this cluster</source>
         <translation>geben Sie diesem einen anderen Namen</translation>
     </message>
     <message>
-        <source>no host has the data of a primary where its line &quot;adopt&quot; says, and the cluster would be an empty one</source>
+        <source>no host has a primary&apos;s data directory at its &quot;adopt&quot; path, so the cluster would start empty</source>
         <translation>kein Host hat dort, wohin seine Zeile „adopt“ zeigt, die Daten eines Primary; der Cluster wäre leer</translation>
     </message>
     <message>
-        <source>is a disk not mounted, or the primary&apos;s host missing? howdahctl adopt --check HOST… says what is there</source>
+        <source>check that all disks are mounted and the primary&apos;s host is in the project; howdahctl adopt --check HOST… shows the existing servers</source>
         <translation>ist eine Platte nicht eingehängt, oder fehlt der Host des Primary? howdahctl adopt --check HOST… sagt, was vorhanden ist</translation>
     </message>
     <message>
-        <source>Create role %1, unless it is there</source>
+        <source>Create role %1 if it does not exist</source>
         <translation>Rolle %1 anlegen, falls es sie nicht gibt</translation>
     </message>
     <message>
-        <source>ends the archive that %1 writes now: backups of before cannot be rolled forward past the take-over</source>
+        <source>stops the existing WAL archiving on %1: older backups cannot be rolled forward past the adoption</source>
         <translation>beendet das Archiv, das %1 jetzt schreibt: Frühere Backups lassen sich nicht über die Übernahme hinaus nachfahren</translation>
     </message>
     <message>
-        <source>to keep that archive, leave the section backup out of the project</source>
+        <source>to keep the existing archiving, remove the backup section from the project</source>
         <translation>soll dieses Archiv bleiben, lassen Sie den Abschnitt backup im Projekt weg</translation>
     </message>
     <message>
-        <source>Take over PostgreSQL</source>
+        <source>Adopt PostgreSQL</source>
         <translation>PostgreSQL übernehmen</translation>
     </message>
     <message>
-        <source>Stop the server of %1, rename that to %2, and start it under Patroni</source>
+        <source>Stop the server, rename %1 to %2, and start the server under Patroni</source>
         <translation>Den Server von %1 anhalten, das Verzeichnis in %2 umbenennen und ihn unter Patroni starten</translation>
     </message>
     <message>
-        <source>ends every session on %1, for some seconds</source>
+        <source>disconnects all sessions on %1 and causes a few seconds of downtime</source>
         <translation>beendet alle Sitzungen auf %1, für einige Sekunden</translation>
     </message>
     <message>
-        <source>the way back, at any step: howdahctl give-back PROJECT</source>
+        <source>to undo the adoption at any step, run howdahctl give-back PROJECT</source>
         <translation>der Weg zurück, nach jedem Schritt: howdahctl give-back PROJEKT</translation>
     </message>
     <message>
-        <source>Look at the server that is there</source>
+        <source>Check the existing server</source>
         <translation>Den vorhandenen Server prüfen</translation>
     </message>
     <message>
-        <source>Make sure that %1 can be taken over</source>
+        <source>Verify that %1 can be adopted</source>
         <translation>Sicherstellen, dass %1 übernommen werden kann</translation>
     </message>
     <message>
-        <source>Note that %1 has yet to read its settings</source>
+        <source>Mark the configuration of %1 as not yet loaded</source>
         <translation>Vermerken, dass %1 seine Einstellungen noch lesen muss</translation>
     </message>
     <message>
-        <source>Note that %1 has yet to start with its new program</source>
+        <source>Mark %1 as needing a restart for its new binary</source>
         <translation>Vermerken, dass %1 noch mit seinem neuen Programm starten muss</translation>
     </message>
     <message>
-        <source>Note that %1 has read its settings</source>
+        <source>Mark the configuration of %1 as loaded</source>
         <translation>Vermerken, dass %1 seine Einstellungen gelesen hat</translation>
     </message>
     <message>
-        <source>Note that %1 runs its new program</source>
+        <source>Mark %1 as running its new binary</source>
         <translation>Vermerken, dass %1 mit seinem neuen Programm läuft</translation>
     </message>
     <message>
-        <source>the passphrase of the backups cannot be changed</source>
+        <source>the passphrase of the backup repository cannot be changed</source>
         <translation>die Passphrase der Backups lässt sich nicht ändern</translation>
     </message>
     <message>
-        <source>what is in the repository can only be read with it. Set another backup.path, where new backups begin, and write a new passphrase into the secrets</source>
+        <source>the existing backups can only be read with the current passphrase. To start a new repository, set a different backup.path and store a new passphrase in the secrets</source>
         <translation>nur mit ihr ist lesbar, was im Repository liegt. Setzen Sie einen anderen backup.path, in dem neue Backups beginnen, und schreiben Sie eine neue Passphrase in die Geheimnisse</translation>
     </message>
     <message>
-        <source>cluster %1 has no secret called &quot;%2&quot;</source>
+        <source>cluster %1 has no secret named &quot;%2&quot;</source>
         <translation>der Cluster %1 hat kein Geheimnis namens „%2“</translation>
     </message>
     <message>
-        <source>it has %1</source>
+        <source>available secrets: %1</source>
         <translation>er hat: %1</translation>
     </message>
     <message>
@@ -7730,27 +7730,27 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>meinten Sie „%1“?</translation>
     </message>
     <message>
-        <source>Make sure that etcd can spare this voter</source>
+        <source>Check that all etcd members are healthy</source>
         <translation>Sicherstellen, dass etcd diese Stimme entbehren kann</translation>
     </message>
     <message>
-        <source>Make sure that the cluster can spare this member</source>
+        <source>Check that the other members are running</source>
         <translation>Sicherstellen, dass der Cluster dieses Mitglied entbehren kann</translation>
     </message>
     <message>
-        <source>Hand over leadership: writers are interrupted for some seconds</source>
+        <source>Switch over; writes are interrupted for a few seconds</source>
         <translation>Die Führung abgeben: Schreibzugriffe sind für einige Sekunden unterbrochen</translation>
     </message>
     <message>
-        <source>Hand over leadership, should it have come here by then</source>
+        <source>Switch over if this member has become the leader</source>
         <translation>Die Führung abgeben, falls sie bis dahin hier liegt</translation>
     </message>
     <message>
-        <source>(cut off)</source>
+        <source>(interrupted)</source>
         <translation>(abgebrochen)</translation>
     </message>
     <message>
-        <source>all packages of the system (%1)</source>
+        <source>all system packages (%1)</source>
         <translation>alle Pakete des Systems (%1)</translation>
     </message>
     <message>
@@ -7758,19 +7758,19 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Aktualisieren: %1</translation>
     </message>
     <message>
-        <source>choose an hour at which that can be borne</source>
+        <source>schedule the update for a time when this downtime is acceptable</source>
         <translation>wählen Sie eine Uhrzeit, zu der das tragbar ist</translation>
     </message>
     <message>
-        <source>leaves clients without a load balancer while %1 boots</source>
+        <source>leaves clients without a load balancer while %1 reboots</source>
         <translation>lässt die Clients ohne Load-Balancer, während %1 hochfährt</translation>
     </message>
     <message>
-        <source>Restart etcd, and wait until it serves again</source>
+        <source>Restart etcd and wait until it is healthy</source>
         <translation>etcd neu starten und warten, bis es wieder arbeitet</translation>
     </message>
     <message>
-        <source>Restart Patroni and PostgreSQL, and wait until it has caught up</source>
+        <source>Restart Patroni and PostgreSQL, and wait for the member to catch up</source>
         <translation>Patroni und PostgreSQL neu starten und warten, bis das Mitglied aufgeholt hat</translation>
     </message>
     <message>
@@ -7778,23 +7778,23 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>lässt die Clients ohne Server, während %1 neu startet</translation>
     </message>
     <message>
-        <source>Have HAProxy begin anew</source>
+        <source>Reload HAProxy</source>
         <translation>HAProxy neu beginnen lassen</translation>
     </message>
     <message>
-        <source>Update the databases&apos; extensions</source>
+        <source>Update extensions</source>
         <translation>Die Erweiterungen der Datenbanken aktualisieren</translation>
     </message>
     <message>
-        <source>Bring each extension of each database to the version of its package</source>
+        <source>Update the extensions in every database to their installed package versions</source>
         <translation>Jede Erweiterung jeder Datenbank auf die Version ihres Pakets bringen</translation>
     </message>
     <message>
-        <source>Ask the package sources</source>
+        <source>Check for updates</source>
         <translation>Die Paketquellen fragen</translation>
     </message>
     <message>
-        <source>Refresh the lists of packages</source>
+        <source>Refresh the package lists</source>
         <translation>Paketlisten auffrischen</translation>
     </message>
     <message>
@@ -7802,67 +7802,67 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Den Host aktualisieren</translation>
     </message>
     <message>
-        <source>nobody leads cluster %1</source>
+        <source>cluster %1 has no leader</source>
         <translation>niemand führt den Cluster %1</translation>
     </message>
     <message>
-        <source>howdahctl status says why; an update begins with a cluster that serves</source>
+        <source>find the cause with howdahctl status; a rolling update requires a healthy cluster</source>
         <translation>howdahctl status nennt den Grund; eine Aktualisierung setzt einen Cluster voraus, der arbeitet</translation>
     </message>
     <message>
-        <source>%1 is paused, so that nobody would take over</source>
+        <source>cannot start the rolling update: %1 is paused, so automatic failover is disabled</source>
         <translation>%1 ist pausiert, daher würde niemand übernehmen</translation>
     </message>
     <message>
-        <source>howdahctl resume, then update</source>
+        <source>run howdahctl resume, then update</source>
         <translation>howdahctl resume, dann aktualisieren</translation>
     </message>
     <message>
-        <source>%1 does not carry its part, and the update would take away one more host</source>
+        <source>cannot start the rolling update: %1 is unhealthy, and the update would take another host offline</source>
         <translation>%1 trägt seinen Teil nicht, und die Aktualisierung nähme einen weiteren Host weg</translation>
     </message>
     <message>
-        <source>see howdahctl status; update when it is back</source>
+        <source>check howdahctl status, and update when the host is healthy again</source>
         <translation>siehe howdahctl status; aktualisieren Sie, wenn der Host zurück ist</translation>
     </message>
     <message>
-        <source>etcd on %1 would go from %2 to %3, and it takes one minor version at a time</source>
+        <source>cannot update etcd on %1 from %2 to %3: etcd must be upgraded one minor version at a time</source>
         <translation>etcd auf %1 ginge von %2 auf %3, es verträgt aber nur eine Nebenversion auf einmal</translation>
     </message>
     <message>
-        <source>offer it the version between them first</source>
+        <source>update to the intermediate version first, from your package source</source>
         <translation>bieten Sie ihm zuerst die Version dazwischen an</translation>
     </message>
     <message>
-        <source>etcd on %1 cannot go from %2 to %3: it may have kept members that 3.6 would bring back</source>
+        <source>cannot update etcd on %1 from %2 to %3: version 3.6 could bring back members that were removed</source>
         <translation>etcd auf %1 kann nicht von %2 auf %3 gehen: Es hat vielleicht Mitglieder behalten, die 3.6 zurückbrächte</translation>
     </message>
     <message>
-        <source>update to 3.5.32 or a later 3.5 first, from your package source</source>
+        <source>update to 3.5.32 or a later 3.5 release first, from your package source</source>
         <translation>aktualisieren Sie zuerst aus Ihrer Paketquelle auf 3.5.32 oder eine spätere 3.5</translation>
     </message>
     <message>
-        <source>Patroni on %1 cannot go from %2 to %3 one member after another: beside each other, nobody may take over</source>
+        <source>cannot run a rolling update of Patroni on %1 from %2 to %3: failover may not work while these versions are mixed</source>
         <translation>Patroni auf %1 kann nicht Mitglied für Mitglied von %2 auf %3 gehen: Laufen beide nebeneinander, übernimmt womöglich niemand</translation>
     </message>
     <message>
-        <source>offer it a version from 3.1 to 3.3 first</source>
+        <source>update to a version from 3.1 to 3.3 first, from your package source</source>
         <translation>bieten Sie ihm zuerst eine Version von 3.1 bis 3.3 an</translation>
     </message>
     <message>
-        <source>%1 would be %2 on %3 and %4 on %5, and members need the same</source>
+        <source>%1 would be version %2 on %3 but %4 on %5; all members need the same version</source>
         <translation>%1 hätte auf %3 die Version %2 und auf %5 die Version %4; die Mitglieder brauchen aber dieselbe</translation>
     </message>
     <message>
-        <source>give both the same package source, or wait for the mirror that is behind; a package that is on hold has to be so on all members</source>
+        <source>use the same package source on both hosts, or wait for the outdated mirror to catch up; a held package must be held on all members</source>
         <translation>geben Sie beiden dieselbe Paketquelle, oder warten Sie auf den Spiegel, der zurückliegt; ein zurückgehaltenes Paket muss auf allen Mitgliedern zurückgehalten sein</translation>
     </message>
     <message>
-        <source>sets what takes effect only with a restart: %1</source>
+        <source>changes settings that require a restart: %1</source>
         <translation>setzt, was erst mit einem Neustart wirkt: %1</translation>
     </message>
     <message>
-        <source>systemctl stop %2; if it is there, mv %1/member %1/member.left-&lt;time&gt;</source>
+        <source>systemctl stop %2; mv %1/member %1/member.left-&lt;time&gt; (if it exists)</source>
         <translation>systemctl stop %2; falls vorhanden, mv %1/member %1/member.left-&lt;Zeit&gt;</translation>
     </message>
     <message>
@@ -7870,51 +7870,51 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>etcd einmal mit ETCD_INITIAL_CLUSTER_STATE=existing starten</translation>
     </message>
     <message>
-        <source>ask Patroni&apos;s REST API until this member leads, or until it is clear that it cannot</source>
+        <source>poll Patroni&apos;s REST API until this member is the leader or has failed</source>
         <translation>Patronis REST-API fragen, bis dieses Mitglied führt oder feststeht, dass es das nicht kann</translation>
     </message>
     <message>
-        <source>ask Patroni&apos;s REST API until this member runs and somebody leads, or until it is clear that it cannot</source>
+        <source>poll Patroni&apos;s REST API until this member is running and the cluster has a leader, or the member has failed</source>
         <translation>Patronis REST-API fragen, bis dieses Mitglied läuft und jemand führt oder feststeht, dass es das nicht kann</translation>
     </message>
     <message>
-        <source>ask Patroni&apos;s REST API until this member runs, or until it is clear that it cannot</source>
+        <source>poll Patroni&apos;s REST API until this member is running or has failed</source>
         <translation>Patronis REST-API fragen, bis dieses Mitglied läuft oder feststeht, dass es das nicht kann</translation>
     </message>
     <message>
-        <source>if %1 is what an interrupted initdb left and nobody ever led the cluster, once: stop Patroni, remove the keys of that try from etcd (patronictl remove), mv %1 %1.interrupted-&lt;time&gt;, start Patroni</source>
+        <source>if %1 is left over from an interrupted initdb and the cluster never had a leader, retry once: stop Patroni, remove that attempt&apos;s keys from etcd (patronictl remove), mv %1 %1.interrupted-&lt;time&gt;, start Patroni</source>
         <translation>falls %1 der Rest eines abgebrochenen initdb ist und nie jemand den Cluster geführt hat, einmal: Patroni anhalten, die Schlüssel jenes Versuchs aus etcd entfernen (patronictl remove), mv %1 %1.interrupted-&lt;Zeit&gt;, Patroni starten</translation>
     </message>
     <message>
-        <source>if %1 is what an interrupted copy left and Patroni recovered as if it had led, once: stop Patroni, mv %1 %1.interrupted-&lt;time&gt;, start Patroni</source>
+        <source>if %1 is left over from an interrupted base backup and Patroni ran crash recovery on it as a former leader, retry once: stop Patroni, mv %1 %1.interrupted-&lt;time&gt;, start Patroni</source>
         <translation>falls %1 der Rest einer abgebrochenen Kopie ist, den Patroni wiederhergestellt hat, als hätte er geführt, einmal: Patroni anhalten, mv %1 %1.interrupted-&lt;Zeit&gt;, Patroni starten</translation>
     </message>
     <message>
-        <source>if %1 is what an interrupted copy left, once: stop Patroni, mv %1 %1.interrupted-&lt;time&gt;, start Patroni</source>
+        <source>if %1 is left over from an interrupted base backup, retry once: stop Patroni, mv %1 %1.interrupted-&lt;time&gt;, start Patroni</source>
         <translation>falls %1 der Rest einer abgebrochenen Kopie ist, einmal: Patroni anhalten, mv %1 %1.interrupted-&lt;Zeit&gt;, Patroni starten</translation>
     </message>
     <message>
-        <source>while it starts, have the leader write now and then (SELECT txid_current()), which a member may wait for after pg_rewind</source>
+        <source>during startup, periodically generate WAL on the leader (SELECT txid_current()), which a member may need after pg_rewind</source>
         <translation>während es startet, den Leader ab und zu schreiben lassen (SELECT txid_current()), worauf ein Mitglied nach pg_rewind warten kann</translation>
     </message>
     <message>
-        <source>etcdctl endpoint health, until it is</source>
+        <source>poll etcdctl endpoint health until it succeeds</source>
         <translation>etcdctl endpoint health, bis es gesund ist</translation>
     </message>
     <message>
-        <source>dnf config-manager --set-enabled crb (or as it is called here)</source>
+        <source>dnf config-manager --set-enabled crb (or this distribution&apos;s equivalent)</source>
         <translation>dnf config-manager --set-enabled crb (oder wie es hier heißt)</translation>
     </message>
     <message>
-        <source>keep %1/*-VERSION.so in howdah-kept there, and watch: what a package removes is linked back, also at boot (/etc/tmpfiles.d/howdah-libraries.conf)</source>
+        <source>keep copies of %1/*-VERSION.so in the howdah-kept subdirectory, and link back any library that a package removes, also at boot (/etc/tmpfiles.d/howdah-libraries.conf)</source>
         <translation>%1/*-VERSION.so dort in howdah-kept aufbewahren und überwachen: was ein Paket entfernt, wird wieder verlinkt, auch beim Start des Hosts (/etc/tmpfiles.d/howdah-libraries.conf)</translation>
     </message>
     <message>
-        <source>end the watch of %1</source>
+        <source>stop watching %1</source>
         <translation>die Überwachung von %1 beenden</translation>
     </message>
     <message>
-        <source>patronictl restart %1 %2, when Patroni has read the new %3</source>
+        <source>patronictl restart %1 %2, after Patroni has loaded the new %3</source>
         <translation>patronictl restart %1 %2, sobald Patroni den neuen Wert von %3 gelesen hat</translation>
     </message>
     <message>
@@ -7924,29 +7924,29 @@ locale-gen --keep-existing</source>
 locale-gen --keep-existing</translation>
     </message>
     <message>
-        <source>if a kernel came after the host booted, /run/reboot-required is there, or dnf needs-restarting says so: systemctl reboot</source>
+        <source>systemctl reboot, if a kernel was installed since boot, /run/reboot-required exists, or dnf needs-restarting requires it</source>
         <translation>falls seit dem Start des Hosts ein Kernel kam, /run/reboot-required da ist oder dnf needs-restarting es sagt: systemctl reboot</translation>
     </message>
     <message>
-        <source>ln -s %1/{%2} /usr/bin/, where there is none</source>
+        <source>ln -s %1/{%2} /usr/bin/ (only the missing ones)</source>
         <translation>ln -s %1/{%2} /usr/bin/, wo es noch fehlt</translation>
     </message>
     <message>
-        <source>SHOW archive_command, until it is pgBackRest&apos;s</source>
+        <source>poll SHOW archive_command until it uses pgBackRest</source>
         <translation>SHOW archive_command, bis es das von pgBackRest ist</translation>
     </message>
     <message>
-        <source>pgbackrest repo-ls backup/%1, which must be empty</source>
+        <source>pgbackrest repo-ls backup/%1 (must be empty)</source>
         <translation>pgbackrest repo-ls backup/%1, was leer sein muss</translation>
     </message>
     <message>
-        <source>keep its settings in %1
-if another Patroni runs it: pause that cluster
-CHECKPOINT; stop it
+        <source>save the server&apos;s settings in %1
+if another Patroni manages the server: pause that cluster
+CHECKPOINT; stop the server
 mv %2 %3
-write its settings to postgresql.base.conf there
+write the settings to postgresql.base.conf in that directory
 systemctl enable --now %4
-keep the old service from starting with the host</source>
+disable the old service at boot</source>
         <translation>seine Einstellungen in %1 aufbewahren
 falls ein anderes Patroni ihn betreibt: jenen Cluster pausieren
 CHECKPOINT; ihn anhalten
@@ -7956,47 +7956,47 @@ systemctl enable --now %4
 den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     </message>
     <message>
-        <source>ask as howdahctl adopt --check does; changes nothing</source>
+        <source>run the checks of howdahctl adopt --check (read-only)</source>
         <translation>fragen wie howdahctl adopt --check; ändert nichts</translation>
     </message>
     <message>
-        <source>patronictl list, until these run: %1</source>
+        <source>poll patronictl list until these members are running: %1</source>
         <translation>patronictl list, bis diese laufen: %1</translation>
     </message>
     <message>
-        <source>etcdctl endpoint health --cluster, until all are</source>
+        <source>poll etcdctl endpoint health --cluster until all members are healthy</source>
         <translation>etcdctl endpoint health --cluster, bis alle gesund sind</translation>
     </message>
     <message>
-        <source>ask pg_stat_wal_receiver until it streams, less than 16 MiB behind</source>
+        <source>poll pg_stat_wal_receiver until the member is streaming with less than 16 MiB of lag</source>
         <translation>pg_stat_wal_receiver fragen, bis es streamt, mit weniger als 16 MiB Rückstand</translation>
     </message>
     <message>
-        <source>systemctl %1 %2, unless the host has booted since</source>
+        <source>systemctl %1 %2, unless the host has rebooted since the update</source>
         <translation>systemctl %1 %2, sofern der Host seither nicht neu gestartet ist</translation>
     </message>
     <message>
-        <source>where this member leads: ALTER EXTENSION … UPDATE, in every database</source>
+        <source>if this member is the leader: ALTER EXTENSION … UPDATE in every database</source>
         <translation>falls dieses Mitglied führt: ALTER EXTENSION … UPDATE, in jeder Datenbank</translation>
     </message>
     <message>
-        <source>systemctl reload %1, until its REST API shows the certificate of the file</source>
+        <source>systemctl reload %1, until the REST API presents the installed certificate</source>
         <translation>systemctl reload %1, bis seine REST-API das Zertifikat der Datei zeigt</translation>
     </message>
     <message>
-        <source>Wait until Patroni shows its certificate</source>
+        <source>Wait until Patroni has loaded its certificate</source>
         <translation>Warten, bis Patroni sein Zertifikat zeigt</translation>
     </message>
     <message>
-        <source>most voters have to stay where they are meanwhile: set the addresses and etcd.peer_port back, then change one host and deploy, and so on</source>
+        <source>a majority of etcd members must keep their addresses: revert the addresses and etcd.peer_port, then change and deploy one host at a time</source>
         <translation>die meisten Stimmen müssen derweil bleiben, wo sie sind: Setzen Sie die Adressen und etcd.peer_port zurück, ändern Sie dann einen Host, rollen Sie aus, und so fort</translation>
     </message>
     <message>
-        <source>an etcd of fewer than three voters cannot spare one: set the address and etcd.peer_port back, give three hosts the role etcd and deploy; then change the address, and deploy again</source>
+        <source>etcd needs at least three members to move one: revert the address and etcd.peer_port, assign the etcd role to three hosts and deploy; then change the address and deploy again</source>
         <translation>ein etcd mit weniger als drei Stimmen kann keine entbehren: Setzen Sie die Adresse und etcd.peer_port zurück, geben Sie drei Hosts die Rolle etcd und rollen Sie aus; ändern Sie dann die Adresse, und rollen Sie erneut aus</translation>
     </message>
     <message>
-        <source>the packages in %1, named by packages.folder, are larger than the limit of %2</source>
+        <source>the packages in %1 (packages.folder) exceed the size limit of %2</source>
         <translation>die Pakete in %1 (packages.folder) überschreiten die Grenze von %2</translation>
     </message>
     <message>
@@ -8020,7 +8020,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>ändern Sie die Methode der Regel in scram-sha-256, oder setzen Sie diese Regel davor: %1</translation>
     </message>
     <message>
-        <source>Label %1 for PostgreSQL, unless it has an SELinux label</source>
+        <source>Set the SELinux label of %1 for PostgreSQL if it has none</source>
         <translation>%1 für PostgreSQL kennzeichnen, sofern es kein SELinux-Label hat</translation>
     </message>
     <message>
@@ -8044,7 +8044,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>pgBackRest auf %1 würde die Dateien in %2 mit Howdahs %3 zusammenführen</translation>
     </message>
     <message>
-        <source>move their settings into %1, whose original Howdah keeps, and rename the directory</source>
+        <source>move their settings into %1 (Howdah keeps the original of that file), and rename the directory</source>
         <translation>übertragen Sie deren Einstellungen nach %1, dessen Original Howdah aufbewahrt, und benennen Sie das Verzeichnis um</translation>
     </message>
     <message>
@@ -8076,7 +8076,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 schreiben</translation>
     </message>
     <message>
-        <source>Store the primary&apos;s settings and pg_ident.conf, which replace those of %1</source>
+        <source>Store the primary&apos;s settings and pg_ident.conf, which replace those on %1</source>
         <translation>Einstellungen und pg_ident.conf des Primary speichern; sie ersetzen die von %1</translation>
     </message>
     <message>
@@ -8148,7 +8148,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>HAProxy-Sitzungen, die 1 Stunde nach dem Neuladen noch offen sind</translation>
     </message>
     <message>
-        <source>Wait until HAProxy listens</source>
+        <source>Wait until HAProxy is listening</source>
         <translation>Warten, bis HAProxy Verbindungen annimmt</translation>
     </message>
     <message>
@@ -8188,7 +8188,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>damit sie dem Leader folgen, tragen Sie sie in postgres.slots ein und rollen Sie zuerst aus</translation>
     </message>
     <message>
-        <source>Wait until it runs as a replica</source>
+        <source>Wait for the member to rejoin as a replica</source>
         <translation>Warten, bis es als Replika läuft</translation>
     </message>
 </context>
@@ -8430,28 +8430,28 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
 <context>
     <name>howdah::Platform</name>
     <message>
-        <source>%1 does not have the key of the PostgreSQL project&apos;s packages</source>
+        <source>%1 does not ship the signing key of the PGDG repository</source>
         <translation>%1 hat den Schlüssel für die Pakete des PostgreSQL-Projekts nicht</translation>
     </message>
     <message>
-        <source>set packages.source to custom, with that repository and its key; or take a newer release</source>
+        <source>set packages.source to custom and configure that repository and its key, or use a newer operating system release</source>
         <translation>setzen Sie packages.source auf custom, mit diesem Repository und seinem Schlüssel; oder nehmen Sie ein neueres Release</translation>
     </message>
     <message>
-        <source>%1 has no PostgreSQL %2 in its own packages; it has %3</source>
+        <source>%1 ships PostgreSQL %3, not PostgreSQL %2</source>
         <translation>%1 hat in seinen eigenen Paketen kein PostgreSQL %2, sondern %3</translation>
     </message>
     <message>
-        <source>leave postgres.version out, or set packages.source to pgdg</source>
+        <source>remove postgres.version, or set packages.source to pgdg</source>
         <translation>lassen Sie postgres.version weg, oder setzen Sie packages.source auf pgdg</translation>
     </message>
     <message>
-        <source>%1 has no TimescaleDB in its own packages</source>
+        <source>%1 does not ship TimescaleDB</source>
         <translation>%1 hat in seinen eigenen Paketen kein TimescaleDB</translation>
     </message>
     <message>
-        <source>use Debian 13, or packages.source: custom with a repository that carries it, or take timescaledb out of postgres.extensions</source>
-        <translation>nehmen Sie Debian 13, oder packages.source: custom mit einem Repository, das es führt, oder entfernen Sie timescaledb aus postgres.extensions</translation>
+        <source>use Debian 13 or Ubuntu 26.04, set packages.source to pgdg (or to custom, with a repository that provides TimescaleDB), or remove timescaledb from postgres.extensions</source>
+        <translation>verwenden Sie Debian 13 oder Ubuntu 26.04, setzen Sie packages.source auf pgdg (oder auf custom, mit einem Repository, das TimescaleDB enthält), oder entfernen Sie timescaledb aus postgres.extensions</translation>
     </message>
     <message>
         <source>this operating system is not supported</source>
@@ -8462,54 +8462,54 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 wird nicht unterstützt</translation>
     </message>
     <message>
-        <source>supported are %1</source>
+        <source>supported systems: %1</source>
         <translation>unterstützt werden %1</translation>
     </message>
 </context>
 <context>
     <name>howdah::Preflight</name>
     <message>
-        <source>the host does not tell on which filesystem %1 lies</source>
+        <source>could not determine which file system contains %1</source>
         <translation>der Host sagt nicht, auf welchem Dateisystem %1 liegt</translation>
     </message>
     <message>
-        <source>%1 lies on %2, which is mounted read-only</source>
+        <source>%1 is on %2, which is mounted read-only</source>
         <translation>%1 liegt auf %2, das schreibgeschützt eingehängt ist</translation>
     </message>
     <message>
-        <source>mount it read-write for every PostgreSQL host</source>
+        <source>mount it read-write on every PostgreSQL host</source>
         <translation>hängen Sie es für jeden PostgreSQL-Host beschreibbar ein</translation>
     </message>
     <message>
-        <source>%1 lies on the host&apos;s own %2 (%3): a backup made here is not seen by the other members, and dies with the host</source>
+        <source>%1 is on the local file system %2 (%3): other members cannot read backups taken here, and losing the host loses its backups</source>
         <translation>%1 liegt auf der eigenen Platte %2 des Hosts (%3): die anderen Mitglieder sehen ein Backup von hier nicht, und es geht mit dem Host verloren</translation>
     </message>
     <message>
-        <source>mount the same network filesystem there on every PostgreSQL host, or use S3</source>
+        <source>mount the same network file system at that path on every PostgreSQL host, or use S3</source>
         <translation>hängen Sie dort auf jedem PostgreSQL-Host dasselbe Netzwerk-Dateisystem ein, oder nehmen Sie S3</translation>
     </message>
     <message>
-        <source>%1 will be made on %2 (%3)</source>
+        <source>%1 will be created on %2 (%3)</source>
         <translation>%1 wird auf %2 angelegt (%3)</translation>
     </message>
     <message>
-        <source>%1 is there, on %2 (%3)</source>
+        <source>%1 exists on %2 (%3)</source>
         <translation>%1 ist vorhanden, auf %2 (%3)</translation>
     </message>
     <message>
-        <source>bucket %1 is not served at %2%3</source>
+        <source>bucket %1 is not available at %2%3</source>
         <translation>der Bucket %1 liegt nicht unter %2%3</translation>
     </message>
     <message>
-        <source>, but at %1</source>
+        <source>; its endpoint is %1</source>
         <translation>, sondern unter %1</translation>
     </message>
     <message>
-        <source>set backup.s3.endpoint and backup.s3.region to those of the bucket</source>
+        <source>set backup.s3.endpoint and backup.s3.region to the bucket&apos;s endpoint and region</source>
         <translation>setzen Sie backup.s3.endpoint und backup.s3.region auf die Werte des Buckets</translation>
     </message>
     <message>
-        <source>bucket %1 is in region %2, not in %3</source>
+        <source>bucket %1 is in region %2, not %3</source>
         <translation>der Bucket %1 liegt in der Region %2, nicht in %3</translation>
     </message>
     <message>
@@ -8517,7 +8517,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>setzen Sie backup.s3.region auf %1%2</translation>
     </message>
     <message>
-        <source>, and the endpoint to that of this region</source>
+        <source>, and use that region&apos;s endpoint</source>
         <translation> und den Endpunkt auf den dieser Region</translation>
     </message>
     <message>
@@ -8533,87 +8533,87 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>vor</translation>
     </message>
     <message>
-        <source>the clock of %1 is too far from the S3 server&apos;s%2</source>
+        <source>the clock on %1 differs too much from the S3 server&apos;s clock%2</source>
         <translation>die Uhr von %1 weicht zu weit von der des S3-Servers ab%2</translation>
     </message>
     <message>
-        <source>set the clock, and let a time service keep it (os.time_sync)</source>
+        <source>correct the clock and enable time synchronization (os.time_sync)</source>
         <translation>stellen Sie die Uhr, und lassen Sie sie von einem Zeitdienst abgleichen (os.time_sync)</translation>
     </message>
     <message>
-        <source>the S3 server does not know the access key</source>
+        <source>the S3 server does not recognize the access key</source>
         <translation>der S3-Server kennt den Access Key nicht</translation>
     </message>
     <message>
-        <source>correct backup/s3-key in the secret store; was the key deleted, or is it of another provider?</source>
+        <source>correct the secret backup/s3-key; the key may have been deleted or may belong to another provider</source>
         <translation>berichtigen Sie backup/s3-key bei den Geheimnissen; wurde der Schlüssel gelöscht, oder gehört er zu einem anderen Anbieter?</translation>
     </message>
     <message>
-        <source>the secret key is not the one of the access key</source>
+        <source>the secret key does not match the access key</source>
         <translation>der Secret Key passt nicht zum Access Key</translation>
     </message>
     <message>
-        <source>correct backup/s3-key-secret in the secret store</source>
+        <source>correct the secret backup/s3-key-secret</source>
         <translation>berichtigen Sie backup/s3-key-secret bei den Geheimnissen</translation>
     </message>
     <message>
-        <source>the keys are temporary ones (%1)</source>
+        <source>the S3 credentials are temporary (%1)</source>
         <translation>die Schlüssel gelten nur vorübergehend (%1)</translation>
     </message>
     <message>
-        <source>backups need keys that last, or backup.s3.credentials: instance-role</source>
+        <source>use long-term access keys, or set backup.s3.credentials to instance-role</source>
         <translation>Backups brauchen dauerhafte Schlüssel, oder backup.s3.credentials: instance-role</translation>
     </message>
     <message>
-        <source>there is no bucket %1 at %2</source>
+        <source>bucket %1 does not exist at %2</source>
         <translation>unter %2 gibt es keinen Bucket %1</translation>
     </message>
     <message>
-        <source>create it (Howdah does not), or correct backup.s3.bucket; with an own S3 server, is uri_style: path meant?</source>
+        <source>create the bucket (Howdah does not create buckets) or correct backup.s3.bucket; a self-hosted S3 server may need uri_style: path</source>
         <translation>legen Sie ihn an (Howdah tut es nicht), oder berichtigen Sie backup.s3.bucket; ist bei einem eigenen S3-Server uri_style: path gemeint?</translation>
     </message>
     <message>
-        <source>the keys are valid, and may not do this in bucket %1</source>
+        <source>the credentials are valid, but access to bucket %1 was denied</source>
         <translation>die Schlüssel sind gültig, dürfen das im Bucket %1 aber nicht</translation>
     </message>
     <message>
-        <source>its policy must allow s3:PutObject, s3:GetObject and s3:DeleteObject below the path, and s3:ListBucket on the bucket</source>
+        <source>the access policy must allow s3:PutObject, s3:GetObject and s3:DeleteObject under the backup path, and s3:ListBucket on the bucket</source>
         <translation>seine Richtlinie muss s3:PutObject, s3:GetObject und s3:DeleteObject unterhalb des Pfads erlauben, und s3:ListBucket für den Bucket</translation>
     </message>
     <message>
-        <source>the S3 server has no room left (%1)</source>
+        <source>the S3 server is out of space (%1)</source>
         <translation>der S3-Server hat keinen Platz mehr (%1)</translation>
     </message>
     <message>
-        <source>make room there, or raise the bucket&apos;s quota</source>
+        <source>free up space on the server, or raise the bucket&apos;s quota</source>
         <translation>schaffen Sie dort Platz, oder erhöhen Sie die Quota des Buckets</translation>
     </message>
     <message>
-        <source>%1 answers with HTTP %2 and does not speak S3</source>
+        <source>%1 returned HTTP %2, which is not an S3 response</source>
         <translation>%1 antwortet mit HTTP %2 und spricht nicht S3</translation>
     </message>
     <message>
-        <source>is it the endpoint of the S3 API (not of a console or a proxy), and is its port %1?</source>
+        <source>check that the endpoint is the S3 API (not a console or a proxy) and that its port is %1</source>
         <translation>ist es der Endpunkt der S3-API (nicht der einer Konsole oder eines Proxys), und ist sein Port %1?</translation>
     </message>
     <message>
-        <source>the S3 server refuses with %1: %2</source>
+        <source>the S3 server returned error %1: %2</source>
         <translation>der S3-Server lehnt mit %1 ab: %2</translation>
     </message>
     <message>
-        <source>the server itself has a fault; check again later</source>
+        <source>this is a server-side error; try again later</source>
         <translation>der Server selbst ist gestört; prüfen Sie später noch einmal</translation>
     </message>
     <message>
-        <source>the certificate of %1 has expired, or the clock of %2 is wrong</source>
+        <source>the certificate of %1 has expired, or the clock on %2 is wrong</source>
         <translation>das Zertifikat von %1 ist abgelaufen, oder die Uhr von %2 geht falsch</translation>
     </message>
     <message>
-        <source>renew the certificate; compare the clocks</source>
+        <source>renew the certificate, or correct the clock</source>
         <translation>erneuern Sie das Zertifikat; vergleichen Sie die Uhren</translation>
     </message>
     <message>
-        <source>the certificate of %1 is for another name</source>
+        <source>the certificate of %1 does not match the host name</source>
         <translation>das Zertifikat von %1 gilt für einen anderen Namen</translation>
     </message>
     <message>
@@ -8621,7 +8621,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>setzen Sie backup.s3.uri_style auf path, oder nehmen Sie ein Zertifikat für *.%1</translation>
     </message>
     <message>
-        <source>set backup.s3.endpoint to the name that stands in the certificate</source>
+        <source>set backup.s3.endpoint to the host name in the certificate</source>
         <translation>setzen Sie backup.s3.endpoint auf den Namen, der im Zertifikat steht</translation>
     </message>
     <message>
@@ -8629,47 +8629,47 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 vertraut dem Zertifikat von %2 nicht</translation>
     </message>
     <message>
-        <source>set backup.s3.ca_file to the certificate of its authority; is ca-certificates installed on the host?</source>
+        <source>set backup.s3.ca_file to the issuing CA&apos;s certificate, or check that ca-certificates is installed on the host</source>
         <translation>setzen Sie backup.s3.ca_file auf das Zertifikat seiner Zertifizierungsstelle; ist ca-certificates auf dem Host installiert?</translation>
     </message>
     <message>
-        <source>%1 is not the authority that issued it</source>
+        <source>the certificate was not issued by the CA in %1</source>
         <translation>%1 ist nicht die Zertifizierungsstelle, die es ausgestellt hat</translation>
     </message>
     <message>
-        <source>the authority&apos;s certificate in %1 cannot be used</source>
+        <source>could not load the CA certificate in %1</source>
         <translation>das Zertifikat der Zertifizierungsstelle in %1 ist nicht verwendbar</translation>
     </message>
     <message>
-        <source>it must be a PEM file: -----BEGIN CERTIFICATE-----</source>
+        <source>use a PEM file (-----BEGIN CERTIFICATE-----)</source>
         <translation>es muss eine PEM-Datei sein: -----BEGIN CERTIFICATE-----</translation>
     </message>
     <message>
-        <source>%1 does not know the name %2</source>
+        <source>%1 could not resolve the host name %2</source>
         <translation>%1 kennt den Namen %2 nicht</translation>
     </message>
     <message>
-        <source>correct backup.s3.endpoint, or set backup.s3.uri_style to path if the server has no names for buckets; else mend the host&apos;s DNS</source>
+        <source>correct backup.s3.endpoint or the host&apos;s DNS configuration; if the server has no per-bucket host names, set backup.s3.uri_style to path</source>
         <translation>berichtigen Sie backup.s3.endpoint, oder setzen Sie backup.s3.uri_style auf path, wenn der Server keine Namen für Buckets hat; sonst liegt es am DNS des Hosts</translation>
     </message>
     <message>
-        <source>correct backup.s3.endpoint, or the host&apos;s DNS</source>
+        <source>correct backup.s3.endpoint or the host&apos;s DNS configuration</source>
         <translation>berichtigen Sie backup.s3.endpoint oder das DNS des Hosts</translation>
     </message>
     <message>
-        <source>%1 gives no answer to %2</source>
+        <source>the connection from %2 to %1 timed out</source>
         <translation>%1 antwortet %2 nicht</translation>
     </message>
     <message>
-        <source>allow TCP %1 from the PostgreSQL hosts to it; backups do not use a proxy</source>
+        <source>allow TCP port %1 from the PostgreSQL hosts to the S3 server; backups do not use a proxy</source>
         <translation>erlauben Sie TCP %1 von den PostgreSQL-Hosts dorthin; Backups benutzen keinen Proxy</translation>
     </message>
     <message>
-        <source>%1 refuses the connection</source>
+        <source>%1 refused the connection</source>
         <translation>%1 lehnt die Verbindung ab</translation>
     </message>
     <message>
-        <source>does the S3 server run, and is its port %1?</source>
+        <source>check that the S3 server is running and listening on port %1</source>
         <translation>läuft der S3-Server, und ist sein Port %1?</translation>
     </message>
     <message>
@@ -8677,11 +8677,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 hat keine Route zu %2</translation>
     </message>
     <message>
-        <source>the PostgreSQL hosts must reach the S3 server</source>
+        <source>make the S3 server reachable from the PostgreSQL hosts</source>
         <translation>die PostgreSQL-Hosts müssen den S3-Server erreichen</translation>
     </message>
     <message>
-        <source>%1 does not speak TLS</source>
+        <source>%1 does not accept TLS connections</source>
         <translation>%1 spricht kein TLS</translation>
     </message>
     <message>
@@ -8689,35 +8689,35 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Backups benutzen immer TLS: setzen Sie backup.s3.port auf den TLS-Port des Servers</translation>
     </message>
     <message>
-        <source>%1 cannot talk to %2: %3</source>
+        <source>%1 could not communicate with %2: %3</source>
         <translation>%1 kann nicht mit %2 sprechen: %3</translation>
     </message>
     <message>
-        <source>no reason was given</source>
+        <source>unknown error</source>
         <translation>ohne Angabe eines Grundes</translation>
     </message>
     <message>
-        <source>%1 has neither curl nor python3 nor openssl to ask the bucket with; making the stanza will prove it</source>
+        <source>%1 has no curl, python3 or openssl to test the bucket with; access is verified when the stanza is created</source>
         <translation>%1 hat weder curl noch python3 noch openssl, um den Bucket zu fragen; das Anlegen der Stanza wird es zeigen</translation>
     </message>
     <message>
-        <source>bucket %1 keeps no versions: whoever takes over a member can remove every backup</source>
+        <source>versioning is disabled on bucket %1: an attacker who compromises a member can delete all backups</source>
         <translation>der Bucket %1 bewahrt keine Versionen auf: wer in ein Mitglied eindringt, kann alle Backups löschen</translation>
     </message>
     <message>
-        <source>switch on its versions; the manual&apos;s page Backups has rights for the key</source>
+        <source>enable versioning on the bucket; see the manual for the permissions that the access key needs</source>
         <translation>schalten Sie seine Versionierung ein; die Rechte für den Schlüssel stehen im Handbuch auf der Seite „Backups“</translation>
     </message>
     <message>
-        <source>the key may end versions of bucket %1: whoever takes over a member can remove every backup</source>
+        <source>the access key can delete object versions in bucket %1: an attacker who compromises a member can delete all backups</source>
         <translation>der Schlüssel darf Versionen im Bucket %1 löschen: wer in ein Mitglied eindringt, kann alle Backups löschen</translation>
     </message>
     <message>
-        <source>take s3:DeleteObjectVersion from the key; pgBackRest does not need it</source>
+        <source>revoke s3:DeleteObjectVersion from the access key; pgBackRest does not need it</source>
         <translation>entziehen Sie dem Schlüssel s3:DeleteObjectVersion; pgBackRest braucht es nicht</translation>
     </message>
     <message>
-        <source>what is removed from bucket %1 stays there as a version that the key cannot end</source>
+        <source>bucket %1 keeps deleted objects as versions, which the access key cannot delete</source>
         <translation>was im Bucket %1 gelöscht wird, bleibt dort als Version, die der Schlüssel nicht löschen kann</translation>
     </message>
     <message>
@@ -8729,11 +8729,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Lesen aus dem Bucket %1</translation>
     </message>
     <message>
-        <source>what was just written is read back differently</source>
+        <source>the test object differs from the data that was written</source>
         <translation>was eben geschrieben wurde, kommt beim Lesen anders zurück</translation>
     </message>
     <message>
-        <source>is it one store, and does no cache stand before it?</source>
+        <source>check that the endpoint is a single object store with no cache in front of it</source>
         <translation>ist es ein einziger Speicher, und steht kein Cache davor?</translation>
     </message>
     <message>
@@ -8741,23 +8741,23 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Auflisten des Buckets %1</translation>
     </message>
     <message>
-        <source>deleting %1 from bucket %2, where it remains</source>
+        <source>deleting %1 from bucket %2 (the object was left behind)</source>
         <translation>Löschen von %1 aus dem Bucket %2, wo es liegen bleibt</translation>
     </message>
     <message>
-        <source>writes, reads, lists and deletes in bucket %1 at %2</source>
+        <source>can write, read, list and delete objects in bucket %1 at %2</source>
         <translation>schreibt, liest, listet und löscht im Bucket %1 unter %2</translation>
     </message>
     <message>
-        <source>bucket %1 is used with the instance&apos;s own role; making the stanza will prove it</source>
+        <source>bucket %1 is accessed with the instance role; access is verified when the stanza is created</source>
         <translation>der Bucket %1 wird mit der Rolle der Instanz benutzt; das Anlegen der Stanza wird es zeigen</translation>
     </message>
     <message>
-        <source>the keys of bucket %1 are not in the secret store</source>
+        <source>the access keys for bucket %1 are not in the secret store</source>
         <translation>die Schlüssel des Buckets %1 sind nicht bei den Geheimnissen</translation>
     </message>
     <message>
-        <source>put backup/s3-key and backup/s3-key-secret there (--secrets FILE)</source>
+        <source>add backup/s3-key and backup/s3-key-secret to the secret store (--secrets FILE)</source>
         <translation>legen Sie dort backup/s3-key und backup/s3-key-secret ab (--secrets DATEI)</translation>
     </message>
     <message>
@@ -8765,99 +8765,99 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>vor</translation>
     </message>
     <message>
-        <source>see why %1 does not keep it: timedatectl</source>
+        <source>run timedatectl to find out why %1 is not synchronizing the clock</source>
         <translation>sehen Sie nach, warum %1 sie nicht abgleicht: timedatectl</translation>
     </message>
     <message>
-        <source>clock is %1 %2 %3&apos;s</source>
+        <source>clock is %1 %2 the clock on %3</source>
         <translation>die Uhr geht gegenüber der von %3 um %1 %2</translation>
     </message>
     <message>
-        <source>clock agrees with the other hosts (%1 %2 this computer&apos;s)</source>
+        <source>clock is in sync with the other hosts (%1 %2 this computer)</source>
         <translation>die Uhr stimmt mit den anderen Hosts überein (geht gegenüber der dieses Computers um %1 %2)</translation>
     </message>
     <message>
-        <source>clock agrees with the other hosts</source>
+        <source>clock is in sync with the other hosts</source>
         <translation>die Uhr stimmt mit den anderen Hosts überein</translation>
     </message>
     <message>
-        <source>a container: its machine keeps the clock</source>
+        <source>runs in a container, which uses the clock of its host machine</source>
         <translation>ein Container: die Uhr stellt sein Rechner</translation>
     </message>
     <message>
-        <source>no time service yet; the deployment installs one</source>
+        <source>no time synchronization service yet; the deployment will install one</source>
         <translation>noch kein Zeitdienst; der Rollout installiert einen</translation>
     </message>
     <message>
-        <source>nothing keeps the clock right</source>
+        <source>no time synchronization service is running</source>
         <translation>nichts gleicht die Uhr ab</translation>
     </message>
     <message>
-        <source>set os.time_sync, or run a time service of your own</source>
+        <source>enable os.time_sync, or run your own NTP service</source>
         <translation>setzen Sie os.time_sync, oder betreiben Sie einen eigenen Zeitdienst</translation>
     </message>
     <message>
-        <source>%1 runs and has not synchronized the clock</source>
+        <source>%1 is running but has not synchronized the clock</source>
         <translation>%1 läuft, hat die Uhr aber nicht abgeglichen</translation>
     </message>
     <message>
-        <source>can it reach its servers? UDP port 123</source>
+        <source>check that the host can reach its NTP servers (UDP port 123)</source>
         <translation>erreicht er seine Server? UDP-Port 123</translation>
     </message>
     <message>
-        <source>%1 keeps the clock</source>
+        <source>clock is synchronized by %1</source>
         <translation>%1 gleicht die Uhr ab</translation>
     </message>
     <message>
-        <source>the login must be allowed to run every command with sudo</source>
+        <source>allow the SSH user to run all commands with sudo</source>
         <translation>der angemeldete Benutzer muss jeden Befehl mit sudo ausführen dürfen</translation>
     </message>
     <message>
-        <source>howdahctl ping tries the login alone</source>
+        <source>run howdahctl ping to test only the SSH login</source>
         <translation>howdahctl ping prüft nur die Anmeldung</translation>
     </message>
     <message>
-        <source>answers at %1, and commands run as root</source>
+        <source>reachable at %1; commands run as root</source>
         <translation>antwortet unter %1, und Befehle laufen als root</translation>
     </message>
     <message>
-        <source>was not asked</source>
+        <source>not contacted</source>
         <translation>wurde nicht gefragt</translation>
     </message>
     <message>
-        <source>… (%1 in all)</source>
+        <source>… (%1 in total)</source>
         <translation>… (insgesamt %1)</translation>
     </message>
     <message>
-        <source>; and the same into the file that is loaded when the host starts</source>
+        <source>; also add these rules to the file that is loaded at boot</source>
         <translation>; und dasselbe in die Datei, die beim Start des Hosts geladen wird</translation>
     </message>
     <message>
-        <source>security.firewall is leave</source>
+        <source>security.firewall is set to leave</source>
         <translation>security.firewall auf leave steht</translation>
     </message>
     <message>
-        <source>its rules belong to iptables, and Howdah does not write among them</source>
+        <source>its rules are managed by iptables, which Howdah does not modify</source>
         <translation>ihre Regeln zu iptables gehören und Howdah dort nichts einträgt</translation>
     </message>
     <message>
-        <source>nothing known loads its rules when the host starts (nftables.service does not)</source>
+        <source>neither nftables.service nor another known service loads its rules at boot</source>
         <translation>nichts Bekanntes ihre Regeln beim Start des Hosts lädt (nftables.service tut es nicht)</translation>
     </message>
     <message>
-        <source>%1 lets in who must come in</source>
+        <source>%1 allows all required connections</source>
         <translation>%1 lässt alle herein, die hereinmüssen</translation>
     </message>
     <message>
-        <source>%1 is active; the deployment lets in %2</source>
+        <source>%1 is active; the deployment will allow %2</source>
         <translation>%1 ist aktiv; der Rollout lässt herein: %2</translation>
     </message>
     <message>
-        <source>%1 is active and is left as it is, because %2; no rule of this cluster lets in %3</source>
+        <source>%1 is active and will not be changed, because %2; this cluster has no rule that allows %3</source>
         <translation>%1 ist aktiv und bleibt unverändert, weil %2; keine Regel dieses Clusters lässt herein: %3</translation>
     </message>
     <message>
-        <source>unless other rules let them in: %1</source>
+        <source>unless other rules allow these connections, run: %1</source>
         <translation>falls keine anderen Regeln sie hereinlassen: %1</translation>
     </message>
     <message>
@@ -8865,35 +8865,35 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 und %2 sind derselbe Rechner</translation>
     </message>
     <message>
-        <source>correct the address of one of them; a member needs a machine of its own</source>
+        <source>correct the address of one of them; each host must be a separate machine</source>
         <translation>berichtigen Sie die Adresse eines der beiden; ein Mitglied braucht einen eigenen Rechner</translation>
     </message>
     <message>
-        <source>has the same machine-id as %1: cloned images may get the same address by DHCP</source>
+        <source>has the same machine-id as %1: DHCP may assign the same address to cloned machines</source>
         <translation>hat dieselbe machine-id wie %1: geklonte Images können per DHCP dieselbe Adresse bekommen</translation>
     </message>
     <message>
-        <source>rm /etc/machine-id &amp;&amp; systemd-machine-id-setup, then reboot it</source>
+        <source>run rm /etc/machine-id &amp;&amp; systemd-machine-id-setup, then reboot the host</source>
         <translation>rm /etc/machine-id &amp;&amp; systemd-machine-id-setup, dann den Host neu starten</translation>
     </message>
     <message>
-        <source>%1 is its own address</source>
+        <source>address %1 is assigned to this host</source>
         <translation>%1 ist seine eigene Adresse</translation>
     </message>
     <message>
-        <source>%1 is none of its addresses (%2)</source>
+        <source>%1 is not one of this host&apos;s addresses (%2)</source>
         <translation>%1 ist keine seiner Adressen (%2)</translation>
     </message>
     <message>
-        <source>behind a NAT, set cluster_address to the address that the host itself has</source>
+        <source>if the host is behind NAT, set cluster_address to the address of its network interface</source>
         <translation>setzen Sie hinter einem NAT cluster_address auf die Adresse, die der Host selbst hat</translation>
     </message>
     <message>
-        <source>, and etcd cannot listen there</source>
+        <source>, so etcd cannot listen on it</source>
         <translation>, und etcd kann dort nicht lauschen</translation>
     </message>
     <message>
-        <source>%1 is an address of %2</source>
+        <source>address %1 belongs to %2</source>
         <translation>%1 ist eine Adresse von %2</translation>
     </message>
     <message>
@@ -8901,83 +8901,83 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>berichtigen Sie im Projekt die Adresse von %1</translation>
     </message>
     <message>
-        <source>refuses the connection</source>
+        <source>refused the connection</source>
         <translation>lehnt die Verbindung ab</translation>
     </message>
     <message>
-        <source>gives no answer</source>
+        <source>is not responding</source>
         <translation>antwortet nicht</translation>
     </message>
     <message>
-        <source>cannot be routed to</source>
+        <source>is unreachable (no route to host)</source>
         <translation>ist über keine Route erreichbar</translation>
     </message>
     <message>
-        <source>is a name that the host does not know</source>
+        <source>could not be resolved</source>
         <translation>ist ein Name, den der Host nicht kennt</translation>
     </message>
     <message>
-        <source>was not tried: %1</source>
+        <source>was not tested: %1</source>
         <translation>wurde nicht getestet: %1</translation>
     </message>
     <message>
-        <source>apt&apos;s proxy %1</source>
+        <source>the apt proxy %1</source>
         <translation>der Proxy von apt (%1)</translation>
     </message>
     <message>
-        <source>packages cannot be fetched from %1: %2 %3</source>
+        <source>cannot download packages from %1: %2 %3</source>
         <translation>von %1 lassen sich keine Pakete holen: %2 %3</translation>
     </message>
     <message>
-        <source>mend the proxy, or its setting in /etc/apt/apt.conf.d</source>
+        <source>fix the proxy, or correct its setting in /etc/apt/apt.conf.d</source>
         <translation>berichtigen Sie den Proxy oder seine Einstellung in /etc/apt/apt.conf.d</translation>
     </message>
     <message>
-        <source>let the host reach it, take the source out of /etc/apt, or set a proxy (Acquire::http::Proxy in /etc/apt/apt.conf.d)</source>
+        <source>make the source reachable from the host, remove it from /etc/apt, or set a proxy (Acquire::http::Proxy in /etc/apt/apt.conf.d)</source>
         <translation>geben Sie dem Host Zugang dorthin, entfernen Sie die Quelle aus /etc/apt, oder setzen Sie einen Proxy (Acquire::http::Proxy in /etc/apt/apt.conf.d)</translation>
     </message>
     <message>
-        <source>reaches %1%2</source>
+        <source>can reach %1%2</source>
         <translation>erreicht %1%2</translation>
     </message>
     <message>
-        <source> (by apt&apos;s proxy)</source>
+        <source> (through the apt proxy)</source>
         <translation> (über den Proxy von apt)</translation>
     </message>
     <message>
-        <source>apt finds the proxy for %1 itself</source>
+        <source>apt auto-detects the proxy for %1</source>
         <translation>den Proxy für %1 findet apt selbst</translation>
     </message>
     <message>
-        <source>no package source is fetched over the network</source>
+        <source>no package source uses the network</source>
         <translation>keine Paketquelle wird über das Netz geholt</translation>
     </message>
     <message>
-        <source>every package is installed (%1)</source>
+        <source>all packages are installed (%1)</source>
         <translation>alle Pakete sind installiert (%1)</translation>
     </message>
     <message>
-        <source>every package is offered (%1 to install)</source>
+        <source>all packages are available (%1 to install)</source>
         <translation>alle Pakete sind verfügbar (%1 zu installieren)</translation>
     </message>
     <message>
-        <source>the host has no package lists yet; the deployment fetches them first</source>
+        <source>the host has no package lists yet; the deployment will download them first</source>
         <translation>der Host hat noch keine Paketlisten; der Rollout holt sie zuerst</translation>
     </message>
     <message>
-        <source>to know now: apt-get update on %1, and check again</source>
+        <source>to verify the packages now, run apt-get update on %1 and repeat the checks</source>
         <translation>um es jetzt zu wissen: apt-get update auf %1, dann noch einmal prüfen</translation>
     </message>
     <message>
-        <source>not offered until the deployment has added its package source: %1</source>
+        <source>not available until the deployment adds the package source: %1</source>
         <translation>erst verfügbar, wenn der Rollout seine Paketquelle hinzugefügt hat: %1</translation>
     </message>
     <message>
-        <source>no source of the host offers %1</source>
+        <source>no package source on the host provides %1</source>
         <translation>keine Paketquelle des Hosts bietet %1</translation>
     </message>
     <message>
-        <source>apt-get update there if its lists are old; else add the source that has %1 or take it out of the project</source>
+        <source>run apt-get update on the host if its package lists are outdated; otherwise add a source that provides %1, or change the project</source>
         <translation>dort apt-get update, wenn die Paketlisten alt sind; sonst fügen Sie die Quelle hinzu, die %1 hat, oder entfernen Sie aus dem Projekt, was fehlt</translation>
     </message>
     <message>
@@ -8989,43 +8989,43 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>sie</translation>
     </message>
     <message>
-        <source>the role %1 has another password than the one among the secrets</source>
+        <source>the password of role %1 does not match the stored secret</source>
         <translation>die Rolle %1 hat ein anderes Passwort als das bei den Geheimnissen</translation>
     </message>
     <message>
-        <source>write its password there as &quot;%1&quot;; or give it a new one: howdahctl rotate, with that name</source>
+        <source>store the current password as secret &quot;%1&quot;, or set a new one by running howdahctl rotate with that secret name</source>
         <translation>tragen Sie ihr Passwort dort als „%1“ ein; oder geben Sie ihr ein neues: howdahctl rotate mit diesem Namen</translation>
     </message>
     <message>
-        <source>%1 has port %2</source>
+        <source>%1 is using port %2</source>
         <translation>%1 hat Port %2</translation>
     </message>
     <message>
-        <source>%1 starts with the host, and takes port %2</source>
+        <source>%1 starts at boot and uses port %2</source>
         <translation>%1 startet mit dem Host und nimmt Port %2</translation>
     </message>
     <message>
-        <source>a deployment stops it and keeps it from starting again; its data stay</source>
+        <source>the deployment stops and disables that server; its data is kept</source>
         <translation>ein Rollout hält ihn an und lässt ihn nicht wieder starten; seine Daten bleiben</translation>
     </message>
     <message>
-        <source>a deployment keeps it from starting; its data stay</source>
+        <source>the deployment disables that server; its data is kept</source>
         <translation>ein Rollout lässt ihn nicht mehr starten; seine Daten bleiben</translation>
     </message>
     <message>
-        <source>a deployment DESTROYS %1</source>
+        <source>the deployment DESTROYS %1</source>
         <translation>ein Rollout ZERSTÖRT: %1</translation>
     </message>
     <message>
-        <source>disks.allow_wipe permits it; take it out if that is not meant</source>
+        <source>disks.allow_wipe permits this; remove the entry if this is not intended</source>
         <translation>disks.allow_wipe erlaubt es; entfernen Sie die Erlaubnis, wenn das nicht gemeint ist</translation>
     </message>
     <message>
-        <source>no foreign data, server or disk is in the way</source>
+        <source>no existing data, server or disk blocks the deployment</source>
         <translation>keine fremden Daten, Server oder Platten sind im Weg</translation>
     </message>
     <message>
-        <source>port %1 (%2) is taken by %3</source>
+        <source>port %1 (%2) is in use by %3</source>
         <translation>Port %1 (%2) ist von %3 belegt</translation>
     </message>
     <message>
@@ -9033,7 +9033,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>einem anderen Prozess</translation>
     </message>
     <message>
-        <source>stop it (ss -ltnp &apos;sport = :%1&apos; shows it), or set %2 to another port</source>
+        <source>stop the process (find it with ss -ltnp &apos;sport = :%1&apos;), or set %2 to another port</source>
         <translation>beenden Sie ihn (ss -ltnp &apos;sport = :%1&apos; zeigt ihn), oder setzen Sie %2 auf einen anderen Port</translation>
     </message>
     <message>
@@ -9041,39 +9041,39 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 frei</translation>
     </message>
     <message>
-        <source>%1 served by this cluster</source>
+        <source>%1 in use by this cluster</source>
         <translation>%1 von diesem Cluster bedient</translation>
     </message>
     <message>
-        <source>the port could not be opened there (%1)</source>
+        <source>could not open a test listener on the target host (%1)</source>
         <translation>der Port ließ sich dort nicht öffnen (%1)</translation>
     </message>
     <message>
-        <source>there is no connection to the host</source>
+        <source>not connected to the host</source>
         <translation>es gibt keine Verbindung zum Host</translation>
     </message>
     <message>
-        <source>the attempt ended with status %1</source>
+        <source>the connection test exited with code %1</source>
         <translation>der Versuch endete mit Status %1</translation>
     </message>
     <message>
-        <source>the host has no bash</source>
+        <source>bash is not installed on the host</source>
         <translation>der Host hat keine bash</translation>
     </message>
     <message>
-        <source>no outcome was told (%1)</source>
+        <source>the connection test returned no result (%1)</source>
         <translation>es kam kein Ergebnis (%1)</translation>
     </message>
     <message>
-        <source>no PostgreSQL host answered that could ask the bucket</source>
+        <source>no PostgreSQL host is reachable to test the bucket from</source>
         <translation>kein PostgreSQL-Host hat geantwortet, der den Bucket fragen könnte</translation>
     </message>
     <message>
-        <source>its connections were not tried, because it did not answer</source>
+        <source>connections were not tested because the host is unreachable</source>
         <translation>seine Verbindungen wurden nicht getestet, weil er nicht geantwortet hat</translation>
     </message>
     <message>
-        <source>stopped; nothing was changed</source>
+        <source>canceled; nothing was changed</source>
         <translation>abgebrochen; nichts wurde geändert</translation>
     </message>
     <message>
@@ -9085,27 +9085,27 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Ports %1</translation>
     </message>
     <message>
-        <source>allow TCP %1 from %2 to %3</source>
+        <source>allow TCP port %1 from %2 to %3</source>
         <translation>erlauben Sie TCP %1 von %2 zu %3</translation>
     </message>
     <message>
-        <source>allow TCP %1 from %2 on %3</source>
+        <source>allow TCP port %1 from %2 on %3</source>
         <translation>erlauben Sie TCP %1 von %2 auf %3</translation>
     </message>
     <message>
-        <source>%1 is closed on %2 by its %3 now; the deployment opens it</source>
+        <source>%1 currently blocks %2 with %3; the deployment will allow the connection</source>
         <translation>%1 ist auf %2 jetzt durch die eigene Firewall gesperrt (%3); der Rollout öffnet sie</translation>
     </message>
     <message>
-        <source>reaches %1 on %2</source>
+        <source>can reach %1 on %2</source>
         <translation>erreicht %1 auf %2</translation>
     </message>
     <message>
-        <source>%1 gives no answer on %2: packets are dropped on the way</source>
+        <source>%1 is not responding on %2: packets are being dropped</source>
         <translation>%1 antwortet nicht auf %2: Pakete werden unterwegs verworfen</translation>
     </message>
     <message>
-        <source>, in its own firewall (nft, ufw, firewalld) and in any between (security groups)</source>
+        <source>, both in the host firewall (nft, ufw, firewalld) and in any network firewall (security groups)</source>
         <translation>, in dessen eigener Firewall (nft, ufw, firewalld) und in jeder dazwischen (Security Groups)</translation>
     </message>
     <message>
@@ -9113,47 +9113,47 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 lehnt Verbindungen auf %2 ab</translation>
     </message>
     <message>
-        <source>is the endpoint&apos;s name and port right, and does the service run?</source>
+        <source>check the endpoint&apos;s host name and port, and that the service is running</source>
         <translation>stimmen Name und Port des Endpunkts, und läuft der Dienst?</translation>
     </message>
     <message>
-        <source>the service runs and does not listen at %1, or a firewall rejects: %2</source>
+        <source>the service is running but not listening on %1, or a firewall is rejecting the connection: %2</source>
         <translation>der Dienst läuft und lauscht nicht unter %1, oder eine Firewall lehnt ab: %2</translation>
     </message>
     <message>
-        <source>something listened there, so a firewall rejects: %1</source>
+        <source>the port has a listener, so a firewall is rejecting the connection: %1</source>
         <translation>dort hat etwas gelauscht, also lehnt eine Firewall ab: %1</translation>
     </message>
     <message>
-        <source>no route to %1 for %2</source>
+        <source>no route to %1 on %2</source>
         <translation>keine Route zu %1 für %2</translation>
     </message>
     <message>
-        <source>is that address in a network that %1 can reach? A firewall may answer so too: %2</source>
+        <source>check that %1 can reach the network of that address; if a firewall is the cause, %2</source>
         <translation>liegt diese Adresse in einem Netz, das %1 erreicht? Auch eine Firewall kann so antworten: %2</translation>
     </message>
     <message>
-        <source>%1 is not known here</source>
+        <source>could not resolve the host name %1</source>
         <translation>%1 ist hier nicht bekannt</translation>
     </message>
     <message>
-        <source>correct the name, or this host&apos;s DNS (/etc/resolv.conf); with an own S3 server, is uri_style: path meant?</source>
+        <source>correct the name or this host&apos;s DNS configuration (/etc/resolv.conf); a self-hosted S3 server may need uri_style: path</source>
         <translation>berichtigen Sie den Namen oder das DNS dieses Hosts (/etc/resolv.conf); ist bei einem eigenen S3-Server uri_style: path gemeint?</translation>
     </message>
     <message>
-        <source>set cluster_address of %1 to its address, or make the name known on %2</source>
+        <source>set cluster_address of %1 to its IP address, or make the name resolvable on %2</source>
         <translation>setzen Sie cluster_address von %1 auf seine Adresse, oder machen Sie den Namen auf %2 bekannt</translation>
     </message>
     <message>
-        <source>what answers at %1 on %2 is not that host</source>
+        <source>connections to %1 on %2 are answered by a different machine</source>
         <translation>was unter %1 auf %2 antwortet, ist nicht dieser Host</translation>
     </message>
     <message>
-        <source>does another machine have the address %1, or does a proxy stand in between?</source>
+        <source>check whether another machine has the address %1 or a proxy intercepts the connection</source>
         <translation>hat ein anderer Rechner die Adresse %1, oder steht ein Proxy dazwischen?</translation>
     </message>
     <message>
-        <source>%1 not tried on %2: %3</source>
+        <source>the connection to %1 on %2 was not tested: %3</source>
         <translation>%1 auf %2 nicht getestet: %3</translation>
     </message>
     <message>
@@ -9161,7 +9161,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 frei auf %2</translation>
     </message>
     <message>
-        <source>the host does not say how much room %1 has</source>
+        <source>could not determine the free space on %1</source>
         <translation>der Host sagt nicht, wie viel Platz %1 hat</translation>
     </message>
     <message>
@@ -9169,7 +9169,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 ist schreibgeschützt eingehängt</translation>
     </message>
     <message>
-        <source>see dmesg for its reason; mount -o remount,rw %1</source>
+        <source>check dmesg for the cause, then run mount -o remount,rw %1</source>
         <translation>der Grund steht in dmesg; mount -o remount,rw %1</translation>
     </message>
     <message>
@@ -9177,7 +9177,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>nur %1; %2 %3</translation>
     </message>
     <message>
-        <source>make room there, or give it a larger disk</source>
+        <source>free up space, or use a larger disk</source>
         <translation>schaffen Sie dort Platz, oder geben Sie ihm eine größere Platte</translation>
     </message>
     <message>
@@ -9185,27 +9185,27 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>die Pakete brauchen</translation>
     </message>
     <message>
-        <source>leave it at least</source>
+        <source>the required minimum is</source>
         <translation>frei bleiben sollten mindestens</translation>
     </message>
     <message>
-        <source>the host does not tell its filesystems</source>
+        <source>could not list the host&apos;s file systems</source>
         <translation>der Host nennt seine Dateisysteme nicht</translation>
     </message>
     <message>
-        <source>%1 for %2 has only %3</source>
+        <source>device %1 for %2 has a size of only %3</source>
         <translation>%1 für %2 hat nur %3</translation>
     </message>
     <message>
-        <source>take a device of %1 at least</source>
+        <source>use a device of at least %1</source>
         <translation>nehmen Sie ein Gerät mit mindestens %1</translation>
     </message>
     <message>
-        <source>%1 of %2 for %3</source>
+        <source>%1 (%2) for %3</source>
         <translation>%1 mit %2 für %3</translation>
     </message>
     <message>
-        <source>leave the data at least</source>
+        <source>the data directory needs at least</source>
         <translation>die Daten brauchen mindestens</translation>
     </message>
     <message>
@@ -9213,35 +9213,35 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 Speicher, %2 CPU</translation>
     </message>
     <message>
-        <source>the host does not say how much memory it has</source>
+        <source>could not determine the host&apos;s memory size</source>
         <translation>der Host sagt nicht, wie viel Speicher er hat</translation>
     </message>
     <message>
-        <source>%1 are too little for PostgreSQL with Patroni</source>
+        <source>not enough memory for PostgreSQL and Patroni (%1)</source>
         <translation>%1: zu wenig für PostgreSQL mit Patroni</translation>
     </message>
     <message>
-        <source>give it 512 MiB at least; 2 GiB and more for anything real</source>
+        <source>provide at least 512 MiB, and 2 GiB or more for production</source>
         <translation>geben Sie ihm mindestens 512 MiB; 2 GiB und mehr für den echten Betrieb</translation>
     </message>
     <message>
-        <source>%1 are little</source>
+        <source>low memory (%1)</source>
         <translation>%1: das ist wenig</translation>
     </message>
     <message>
-        <source>give it 512 MiB at least</source>
+        <source>provide at least 512 MiB</source>
         <translation>geben Sie ihm mindestens 512 MiB</translation>
     </message>
     <message>
-        <source>waits for a reboot, which the deployment makes</source>
+        <source>a reboot is pending; the deployment will reboot the host</source>
         <translation>wartet auf einen Neustart, den der Rollout ausführt</translation>
     </message>
     <message>
-        <source>waits for a reboot since its last upgrade</source>
+        <source>a reboot has been pending since the last upgrade</source>
         <translation>wartet seit der letzten Aktualisierung auf einen Neustart</translation>
     </message>
     <message>
-        <source>reboot it before it serves, or set os.upgrade and os.allow_reboot</source>
+        <source>reboot the host before putting it into service, or enable os.upgrade and os.allow_reboot</source>
         <translation>starten Sie ihn neu, bevor er in Betrieb geht, oder setzen Sie os.upgrade und os.allow_reboot</translation>
     </message>
     <message>
@@ -9249,7 +9249,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 wird von %2 benutzt</translation>
     </message>
     <message>
-        <source>the deployment waits for it up to ten minutes</source>
+        <source>the deployment waits up to 10 minutes for it to finish</source>
         <translation>der Rollout wartet darauf bis zu zehn Minuten</translation>
     </message>
     <message>
@@ -9257,19 +9257,19 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 ist frei</translation>
     </message>
     <message>
-        <source>the listener on %1 was not ready in time</source>
+        <source>timed out waiting for the test listener on %1</source>
         <translation>der Listener auf %1 war nicht rechtzeitig bereit</translation>
     </message>
     <message>
-        <source>%1 has neither python3 nor perl to open a port with</source>
+        <source>%1 needs python3 or perl to open a test listener</source>
         <translation>%1 hat weder python3 noch perl, um einen Port zu öffnen</translation>
     </message>
     <message>
-        <source>the listener on %1 ended with status %2</source>
+        <source>the test listener on %1 exited with code %2</source>
         <translation>der Listener auf %1 endete mit Status %2</translation>
     </message>
     <message>
-        <source>%1 cannot be run</source>
+        <source>could not run %1</source>
         <translation>%1 lässt sich nicht ausführen</translation>
     </message>
     <message>
@@ -9281,11 +9281,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>berichtigen Sie postgres.parameters.%1</translation>
     </message>
     <message>
-        <source>the installed server reads every parameter of the project (%1)</source>
+        <source>the installed server accepts all parameters in the project (%1)</source>
         <translation>der installierte Server liest jeden Parameter des Projekts (%1)</translation>
     </message>
     <message>
-        <source>PostgreSQL has no parameter %1: Patroni leaves it out</source>
+        <source>%1 is not a PostgreSQL parameter; Patroni ignores it</source>
         <translation>PostgreSQL hat keinen Parameter %1: Patroni lässt ihn weg</translation>
     </message>
     <message>
@@ -9293,35 +9293,35 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>entfernen Sie postgres.parameters.%1, oder berichtigen Sie den Namen</translation>
     </message>
     <message>
-        <source>dnf cannot install them: %1</source>
+        <source>dnf cannot install the packages: %1</source>
         <translation>dnf kann sie nicht installieren: %1</translation>
     </message>
     <message>
-        <source>mend the host&apos;s package sources (/etc/yum.repos.d), or name another one by packages.source: custom</source>
+        <source>fix the host&apos;s package sources (/etc/yum.repos.d), or configure another one with packages.source: custom</source>
         <translation>die Paketquellen des Hosts berichtigen (/etc/yum.repos.d), oder mit packages.source: custom eine andere nennen</translation>
     </message>
     <message>
-        <source>has %1 and %2 has %3, which sort texts of %4 differently: where the other one leads, indexes can miss rows that are there</source>
+        <source>has %1 but %2 has %3, and they sort text differently in locale %4: after a switchover or failover, index scans can miss existing rows</source>
         <translation>hat %1 und %2 hat %3; beide sortieren Texte in %4 verschieden: Führt das andere Mitglied, können Indizes vorhandene Zeilen übersehen</translation>
     </message>
     <message>
-        <source>bring all members to one release, then REINDEX DATABASE on the leader</source>
+        <source>use the same operating system release on all members, then run REINDEX DATABASE on the leader</source>
         <translation>alle Mitglieder auf ein Release bringen, danach REINDEX DATABASE auf dem Leader</translation>
     </message>
     <message>
-        <source>the folder has packages to install (%1)</source>
+        <source>the package directory contains all required packages (%1 to install)</source>
         <translation>der Ordner hat Pakete zum Installieren (%1)</translation>
     </message>
     <message>
-        <source>the folder has no package %1</source>
+        <source>missing from the package directory: %1</source>
         <translation>dem Ordner fehlt das Paket %1</translation>
     </message>
     <message>
-        <source>put it into %1, with what it needs</source>
+        <source>add the missing packages and their dependencies to %1</source>
         <translation>es nach %1 legen, mit allem, was es braucht</translation>
     </message>
     <message>
-        <source>a deployment %1</source>
+        <source>the deployment %1</source>
         <translation>ein Rollout %1</translation>
     </message>
     <message>
@@ -9329,7 +9329,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>höchstens 20 Sekunden auf %1 lauschen</translation>
     </message>
     <message>
-        <source>end the listener, process %1</source>
+        <source>stop the test listener (process %1)</source>
         <translation>das Lauschen beenden, Prozess %1</translation>
     </message>
     <message>
@@ -9337,7 +9337,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>mit %1 verbinden</translation>
     </message>
     <message>
-        <source>postgres -C: read the project&apos;s parameters</source>
+        <source>validate the project&apos;s parameters with postgres -C</source>
         <translation>postgres -C: die Parameter des Projekts lesen</translation>
     </message>
     <message>
@@ -9353,7 +9353,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>nehmen Sie %1 von der Regel aus, oder beschränken Sie sie auf nicht aktuelle Versionen: pgBackRest entfernt abgelaufene Backups selbst und braucht manche Dateien unbegrenzt</translation>
     </message>
     <message>
-        <source>the lifecycle rules of bucket %1 cannot be read</source>
+        <source>could not read the lifecycle rules of bucket %1</source>
         <translation>die Lifecycle-Regeln des Buckets %1 lassen sich nicht lesen</translation>
     </message>
     <message>
@@ -9365,7 +9365,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>die Bibliotheken des Leaders werden geprüft, nachdem die Pakete installiert sind</translation>
     </message>
     <message>
-        <source>no difference from the leader %1</source>
+        <source>no differences from the leader %1</source>
         <translation>kein Unterschied zum Leader %1</translation>
     </message>
     <message>
@@ -9373,7 +9373,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>pgBackRest kann das Repository nicht lesen: %1</translation>
     </message>
     <message>
-        <source>deploy to restore its configuration; if the error remains, check this host&apos;s instance role and route to the bucket</source>
+        <source>deploy to restore the pgBackRest configuration; if the error persists, check this host&apos;s instance role and its route to the bucket</source>
         <translation>rollen Sie aus, um seine Konfiguration wiederherzustellen; bleibt der Fehler, prüfen Sie die Instanzrolle dieses Hosts und seine Route zum Bucket</translation>
     </message>
     <message>
@@ -9381,15 +9381,15 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 für %2 ist Instanzspeicher (%3), der beim Stoppen der Instanz gelöscht wird</translation>
     </message>
     <message>
-        <source>Use a persistent volume, unless every member may lose its data at a stop.</source>
+        <source>Use a persistent volume, unless it is acceptable for every member to lose its data when it stops.</source>
         <translation>Verwenden Sie ein dauerhaftes Volume, außer jedes Mitglied darf beim Stoppen seine Daten verlieren.</translation>
     </message>
     <message>
-        <source>the device for %1 is named %2, and NVMe numbers can change at a reboot</source>
+        <source>the device for %1 is specified as %2, but NVMe device numbers can change after a reboot</source>
         <translation>das Gerät für %1 ist als %2 angegeben, und NVMe-Nummern können sich bei einem Neustart ändern</translation>
     </message>
     <message>
-        <source>Use its name in /dev/disk/by-id in the project.</source>
+        <source>Use the device&apos;s /dev/disk/by-id path in the project.</source>
         <translation>Verwenden Sie im Projekt seinen Namen in /dev/disk/by-id.</translation>
     </message>
     <message>
@@ -9412,11 +9412,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>eine Gruppe von Schlüsseln</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is a secret, and secrets do not belong in the project file</source>
+        <source>&quot;%1&quot; is a secret and must not be stored in the project file</source>
         <translation>„%1“ ist ein Geheimnis, und Geheimnisse gehören nicht in die Projektdatei</translation>
     </message>
     <message>
-        <source>Remove the line: secrets are kept in the keychain, or in the file that --secrets names. If others have seen this file, change the secret.</source>
+        <source>Remove the line. Secrets are stored in the keychain or in the file specified with --secrets. If others have seen this file, change the secret.</source>
         <translation>Entfernen Sie die Zeile: Geheimnisse liegen im Schlüsselbund oder in der Datei, die --secrets nennt. Haben andere diese Datei gesehen, ändern Sie das Geheimnis.</translation>
     </message>
     <message>
@@ -9424,7 +9424,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Zeile %1: %2</translation>
     </message>
     <message>
-        <source>text</source>
+        <source>a string</source>
         <translation>Text</translation>
     </message>
     <message>
@@ -9436,7 +9436,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>„%1“ liegt außerhalb des Bereichs: %2</translation>
     </message>
     <message>
-        <source>a whole number</source>
+        <source>an integer</source>
         <translation>eine ganze Zahl</translation>
     </message>
     <message>
@@ -9452,7 +9452,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>unbekannter Schlüssel „%1“</translation>
     </message>
     <message>
-        <source>Known here: %1.</source>
+        <source>Valid keys here: %1.</source>
         <translation>Bekannt sind hier: %1.</translation>
     </message>
     <message>
@@ -9460,31 +9460,31 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Meinten Sie „%1“?</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; has the tag %2</source>
+        <source>&quot;%1&quot; has the YAML tag %2</source>
         <translation>„%1“ hat das Tag %2</translation>
     </message>
     <message>
-        <source>Tags are not supported; remove it.</source>
+        <source>YAML tags are not supported; remove the tag.</source>
         <translation>Tags werden nicht unterstützt; entfernen Sie es.</translation>
     </message>
     <message>
-        <source>Remove the line for the default, or write &quot;&quot; for none.</source>
+        <source>Remove the line to use the default, or write &quot;&quot; for an empty value.</source>
         <translation>Entfernen Sie die Zeile für die Vorgabe, oder schreiben Sie &quot;&quot; für keinen.</translation>
     </message>
     <message>
-        <source>Write a value, or remove the line for the default.</source>
+        <source>Specify a value, or remove the line to use the default.</source>
         <translation>Schreiben Sie einen Wert, oder entfernen Sie die Zeile: Dann gilt die Vorgabe.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; must be %2, and %3 was found</source>
+        <source>&quot;%1&quot; must be %2; found %3</source>
         <translation>„%1“ verlangt %2; gefunden wurde: %3</translation>
     </message>
     <message>
-        <source>Name the file of the private key instead.</source>
+        <source>Specify the path of the private key file instead.</source>
         <translation>Nennen Sie stattdessen die Datei des privaten Schlüssels.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; must be one of %2, and %3 was found</source>
+        <source>&quot;%1&quot; must be one of %2; found %3</source>
         <translation>„%1“ verlangt eines von %2; gefunden wurde: %3</translation>
     </message>
     <message>
@@ -9492,11 +9492,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>unbekannte Rolle „%1“</translation>
     </message>
     <message>
-        <source>Roles are postgres, etcd and haproxy.</source>
+        <source>Valid roles are postgres, etcd and haproxy.</source>
         <translation>Rollen sind postgres, etcd und haproxy.</translation>
     </message>
     <message>
-        <source>retain_days has taken the place of &quot;backup.retain_full&quot;</source>
+        <source>&quot;backup.retain_full&quot; has been replaced by retain_days</source>
         <translation>retain_days ist an die Stelle von „backup.retain_full“ getreten</translation>
     </message>
     <message>
@@ -9504,11 +9504,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Entfernen Sie die Zeile: Sie bewirkt nichts.</translation>
     </message>
     <message>
-        <source>Write retain_days: %1 for the same: full backups are kept by days now.</source>
+        <source>Full backups are now retained by age. For equivalent retention, write retain_days: %1.</source>
         <translation>Schreiben Sie retain_days: %1 für dasselbe: Volle Backups werden jetzt nach Tagen aufbewahrt.</translation>
     </message>
     <message>
-        <source>A project file begins with &quot;howdah: %1&quot;; `howdahctl new` writes one.</source>
+        <source>A project file begins with &quot;howdah: %1&quot;. Create one with `howdahctl new`.</source>
         <translation>Eine Projektdatei beginnt mit „howdah: %1“; `howdahctl new` schreibt eine.</translation>
     </message>
     <message>
@@ -9516,7 +9516,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>die Datei ist leer</translation>
     </message>
     <message>
-        <source>the file is not a map of settings</source>
+        <source>the file is not a YAML map of settings</source>
         <translation>die Datei besteht nicht aus Schlüsseln mit ihren Werten</translation>
     </message>
     <message>
@@ -9524,43 +9524,43 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>der Schlüssel „howdah“ fehlt</translation>
     </message>
     <message>
-        <source>&quot;howdah&quot; must be the number of the format</source>
+        <source>&quot;howdah&quot; must be the file format version number</source>
         <translation>„howdah“ muss die Nummer des Formats sein</translation>
     </message>
     <message>
-        <source>the file has format %1, and this Howdah reads formats up to %2</source>
+        <source>the file has format version %1, but this version of Howdah supports only up to %2</source>
         <translation>die Datei hat Format %1, und dieses Howdah liest Formate bis %2</translation>
     </message>
     <message>
-        <source>Open it with a newer Howdah.</source>
+        <source>Open it with a newer version of Howdah.</source>
         <translation>Öffnen Sie sie mit einem neueren Howdah.</translation>
     </message>
     <message>
-        <source>%1: cannot be read: %2</source>
+        <source>%1: could not read the file: %2</source>
         <translation>%1: nicht lesbar: %2</translation>
     </message>
     <message>
-        <source>%1: cannot be written: %2</source>
+        <source>%1: could not write the file: %2</source>
         <translation>%1: nicht beschreibbar: %2</translation>
     </message>
     <message>
-        <source>The file is as it was before.</source>
+        <source>The file was not changed.</source>
         <translation>Die Datei ist, wie sie vorher war.</translation>
     </message>
     <message>
-        <source>a key must be a word, not a list or a map</source>
+        <source>a key must be a string, not a list or a map</source>
         <translation>ein Schlüssel muss ein Wort sein, keine Liste und keine Gruppe</translation>
     </message>
     <message>
-        <source>a value holds itself</source>
+        <source>an alias refers to the value that contains it</source>
         <translation>ein Wert enthält sich selbst</translation>
     </message>
     <message>
-        <source>the text holds a code point that is no character</source>
+        <source>the value contains a Unicode noncharacter</source>
         <translation>der Text enthält einen Codepunkt, der kein Zeichen ist</translation>
     </message>
     <message>
-        <source>Is this a text file? Write the value anew.</source>
+        <source>Check that this is a text file, and retype the value.</source>
         <translation>Ist das eine Textdatei? Schreiben Sie den Wert neu.</translation>
     </message>
     <message>
@@ -9568,23 +9568,23 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Anker und Aliasse (&amp;name, *name) werden nicht unterstützt</translation>
     </message>
     <message>
-        <source>Write the value out in both places.</source>
+        <source>Repeat the value in both places.</source>
         <translation>Schreiben Sie den Wert an beiden Stellen aus.</translation>
     </message>
     <message>
-        <source>more than %1 values</source>
+        <source>the file contains more than %1 values</source>
         <translation>mehr als %1 Werte</translation>
     </message>
     <message>
-        <source>nested more than %1 levels deep</source>
+        <source>values are nested more than %1 levels deep</source>
         <translation>mehr als %1 Ebenen tief verschachtelt</translation>
     </message>
     <message>
-        <source>the key &quot;%1&quot; stands twice in the same map</source>
+        <source>duplicate key &quot;%1&quot;</source>
         <translation>der Schlüssel „%1“ steht zweimal in derselben Gruppe</translation>
     </message>
     <message>
-        <source>Keep one of the two.</source>
+        <source>Remove one of the two keys.</source>
         <translation>Behalten Sie einen der beiden.</translation>
     </message>
     <message>
@@ -9592,7 +9592,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>die Zeile ist mit einem Tabulator eingerückt</translation>
     </message>
     <message>
-        <source>YAML allows only spaces there; replace the tab by spaces.</source>
+        <source>YAML allows only spaces for indentation. Replace the tab with spaces.</source>
         <translation>YAML erlaubt dort nur Leerzeichen; ersetzen Sie den Tabulator durch Leerzeichen.</translation>
     </message>
     <message>
@@ -9604,23 +9604,23 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Speichern Sie die Datei als UTF-8-Text.</translation>
     </message>
     <message>
-        <source>a control character (0x%1) stands in the file</source>
+        <source>the file contains a control character (0x%1)</source>
         <translation>in der Datei steht ein Steuerzeichen (0x%1)</translation>
     </message>
     <message>
-        <source>Is this a text file? Remove the character.</source>
+        <source>Check that this is a text file, and remove the character.</source>
         <translation>Ist das eine Textdatei? Entfernen Sie das Zeichen.</translation>
     </message>
     <message>
-        <source>a quote was opened and not closed</source>
+        <source>unterminated quoted string</source>
         <translation>ein Anführungszeichen wurde geöffnet und nicht geschlossen</translation>
     </message>
     <message>
-        <source>Look for it in the lines above.</source>
+        <source>Check the preceding lines for a missing closing quote.</source>
         <translation>Suchen Sie es in den Zeilen darüber.</translation>
     </message>
     <message>
-        <source>not well-formed YAML: %1</source>
+        <source>invalid YAML: %1</source>
         <translation>kein wohlgeformtes YAML: %1</translation>
     </message>
     <message>
@@ -9628,19 +9628,19 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Prüfen Sie Einrückung, Doppelpunkte und Anführungszeichen hier und in den Zeilen darüber.</translation>
     </message>
     <message>
-        <source>the file is larger than the limit of %1 bytes</source>
+        <source>the file exceeds the size limit of %1 bytes</source>
         <translation>die Datei ist größer als die erlaubten %1 Bytes</translation>
     </message>
     <message>
-        <source>Is this the right file?</source>
+        <source>Check that this is the right file.</source>
         <translation>Ist das die richtige Datei?</translation>
     </message>
     <message>
-        <source>a second document begins here</source>
+        <source>a second YAML document begins here</source>
         <translation>hier beginnt ein zweites Dokument</translation>
     </message>
     <message>
-        <source>One file holds one document; remove the line &quot;---&quot;.</source>
+        <source>The file must contain a single document. Remove the &quot;---&quot; line.</source>
         <translation>Eine Datei enthält ein Dokument; entfernen Sie die Zeile „---“.</translation>
     </message>
     <message>
@@ -9648,27 +9648,27 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>ein geschütztes Leerzeichen</translation>
     </message>
     <message>
-        <source>a special blank (U+%1)</source>
+        <source>a Unicode space character (U+%1)</source>
         <translation>ein besonderes Leerzeichen (U+%1)</translation>
     </message>
     <message>
-        <source> stands here, which only looks like a blank</source>
+        <source> is used here instead of a regular space</source>
         <translation> steht hier, das nur wie ein gewöhnliches aussieht</translation>
     </message>
     <message>
-        <source>Such characters come along from web pages and chats: type the blanks of the line anew.</source>
+        <source>Such characters often come from text copied from web pages or chats. Retype the spaces in this line.</source>
         <translation>Solche Zeichen kommen aus Webseiten und Chats mit: Tippen Sie die Leerzeichen der Zeile neu.</translation>
     </message>
     <message>
-        <source>the line is a fence of Markdown (```)</source>
+        <source>the line is a Markdown code fence (```)</source>
         <translation>die Zeile ist eine Codeblock-Markierung von Markdown (```)</translation>
     </message>
     <message>
-        <source>Remove it, and the one at the end of the text.</source>
+        <source>Remove this line and the closing fence at the end of the file.</source>
         <translation>Entfernen Sie sie, und auch die am Ende des Textes.</translation>
     </message>
     <message>
-        <source>a value that begins with %1 needs quotes</source>
+        <source>a value that begins with %1 must be quoted</source>
         <translation>ein Wert, der mit %1 beginnt, braucht Anführungszeichen</translation>
     </message>
     <message>
@@ -9676,15 +9676,15 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Setzen Sie den ganzen Wert in Anführungszeichen: &quot;%1…&quot;.</translation>
     </message>
     <message>
-        <source>the line is indented, and line %1 is not</source>
+        <source>this line is indented, but line %1 is not</source>
         <translation>die Zeile ist eingerückt, und Zeile %1 ist es nicht</translation>
     </message>
     <message>
-        <source>Keys that belong together begin in the same column.</source>
+        <source>Keys at the same level must start in the same column.</source>
         <translation>Schlüssel, die zusammengehören, beginnen in derselben Spalte.</translation>
     </message>
     <message>
-        <source>the file is no YAML: the lines before this one are not of the form &quot;key: value&quot;</source>
+        <source>invalid YAML: the preceding lines are not of the form &quot;key: value&quot;</source>
         <translation>die Datei ist kein YAML: Die Zeilen vor dieser haben nicht die Form „Schlüssel: Wert“</translation>
     </message>
     <message>
@@ -9707,31 +9707,31 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
 <context>
     <name>howdah::Recovery</name>
     <message>
-        <source>nothing is known of it</source>
+        <source>no information is available</source>
         <translation>darüber ist nichts bekannt</translation>
     </message>
     <message>
-        <source>start etcd once with ETCD_FORCE_NEW_CLUSTER=true, and again without it</source>
+        <source>start etcd once with ETCD_FORCE_NEW_CLUSTER=true, then restart it normally</source>
         <translation>etcd einmal mit ETCD_FORCE_NEW_CLUSTER=true starten, danach wieder ohne</translation>
     </message>
     <message>
-        <source>rename what data etcd has, and start it once with ETCD_INITIAL_CLUSTER_STATE=existing</source>
+        <source>rename any existing etcd data directory, then start etcd once with ETCD_INITIAL_CLUSTER_STATE=existing</source>
         <translation>die Daten von etcd umbenennen und es einmal mit ETCD_INITIAL_CLUSTER_STATE=existing starten</translation>
     </message>
     <message>
-        <source>etcdctl compact --physical (the newest revision)</source>
+        <source>etcdctl compact --physical (to the latest revision)</source>
         <translation>etcdctl compact --physical (die neueste Revision)</translation>
     </message>
     <message>
-        <source>remove the keys status, sync and failover below /service/%1</source>
+        <source>delete the status, sync and failover keys under /service/%1</source>
         <translation>die Schlüssel status, sync und failover unter /service/%1 entfernen</translation>
     </message>
     <message>
-        <source>SELECT pg_switch_wal(), and wait until the repository has it</source>
+        <source>SELECT pg_switch_wal(), then wait until the WAL file is archived</source>
         <translation>SELECT pg_switch_wal(), und warten, bis das Repository es hat</translation>
     </message>
     <message>
-        <source>pgbackrest --pg1-path=%1 --type=time --target=&apos;%2&apos; restore, and replay the log</source>
+        <source>pgbackrest --pg1-path=%1 --type=time --target=&apos;%2&apos; restore, then replay WAL</source>
         <translation>pgbackrest --pg1-path=%1 --type=time --target=&apos;%2&apos; restore, und das Log einspielen</translation>
     </message>
     <message>
@@ -9746,7 +9746,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
 <context>
     <name>howdah::Remote</name>
     <message>
-        <source>key %1 (cannot be read)</source>
+        <source>key %1 (unreadable)</source>
         <translation>Schlüssel %1 (nicht lesbar)</translation>
     </message>
     <message>
@@ -9754,15 +9754,15 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Schlüssel %1 (Datei fehlt)</translation>
     </message>
     <message>
-        <source>the agent&apos;s keys</source>
+        <source>SSH agent keys</source>
         <translation>die Schlüssel des Agents</translation>
     </message>
     <message>
-        <source>passphrase of %1</source>
+        <source>passphrase for %1</source>
         <translation>Passphrase von %1</translation>
     </message>
     <message>
-        <source>key %1 (its passphrase was not given)</source>
+        <source>key %1 (no passphrase entered)</source>
         <translation>Schlüssel %1 (Passphrase nicht angegeben)</translation>
     </message>
     <message>
@@ -9770,35 +9770,35 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Schlüssel %1 (falsche Passphrase)</translation>
     </message>
     <message>
-        <source> (no answer given)</source>
+        <source> (no response entered)</source>
         <translation> (keine Antwort gegeben)</translation>
     </message>
     <message>
-        <source>password of %1</source>
+        <source>password for %1</source>
         <translation>Passwort von %1</translation>
     </message>
     <message>
-        <source> (not given)</source>
+        <source> (not entered)</source>
         <translation> (nicht angegeben)</translation>
     </message>
     <message>
-        <source>nothing, there is no key</source>
+        <source>nothing (no key found)</source>
         <translation>nichts, es gibt keinen Schlüssel</translation>
     </message>
     <message>
-        <source>%1 does not let %2 in; tried: %3; the server offers: %4.</source>
+        <source>SSH authentication failed for user %2 on %1. Tried: %3. The server accepts: %4.</source>
         <translation>%1 lässt %2 nicht ein; versucht: %3; der Server bietet an: %4.</translation>
     </message>
     <message>
-        <source>Is %1 the right user, and is your public key in its ~/.ssh/authorized_keys (`ssh-copy-id -p %2 %1@%3`)? A key can be named in the project, in ~/.ssh/config, or loaded with ssh-add.</source>
+        <source>Check that %1 is the correct user and that your public key is in that user&apos;s ~/.ssh/authorized_keys (`ssh-copy-id -p %2 %1@%3`). Set the key in the project or in ~/.ssh/config, or load it with ssh-add.</source>
         <translation>Ist %1 der richtige Benutzer, und steht Ihr öffentlicher Schlüssel in dessen ~/.ssh/authorized_keys (`ssh-copy-id -p %2 %1@%3`)? Ein Schlüssel lässt sich im Projekt oder in ~/.ssh/config nennen oder mit ssh-add laden.</translation>
     </message>
     <message>
-        <source>%1 ended the login of %2; tried: %3.</source>
+        <source>%1 closed the connection while authenticating user %2. Tried: %3.</source>
         <translation>%1 hat die Anmeldung von %2 abgebrochen; versucht: %3.</translation>
     </message>
     <message>
-        <source>Often too many keys were offered (MaxAuthTries): name the right one in the project. A host that is still starting, or PAM, refuses so as well: `journalctl -u ssh` on it says why.</source>
+        <source>This often means that too many keys were offered (MaxAuthTries): set the correct key in the project. PAM, or a host that is still booting, can also cause it: check `journalctl -u ssh` on the host.</source>
         <translation>Oft wurden zu viele Schlüssel angeboten (MaxAuthTries): Nennen Sie den richtigen im Projekt. Auch ein Host, der noch startet, oder PAM lehnt so ab: `journalctl -u ssh` dort sagt, warum.</translation>
     </message>
     <message>
@@ -9806,11 +9806,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Sprung-Host %1</translation>
     </message>
     <message>
-        <source>%1 cannot be reached through %2.</source>
+        <source>%1 is unreachable through %2.</source>
         <translation>%1 ist über %2 nicht zu erreichen.</translation>
     </message>
     <message>
-        <source>From the jump host&apos;s side: is the host on, and does its port %1 answer?</source>
+        <source>Check that the host is up and that port %1 is reachable from the jump host.</source>
         <translation>Vom Sprung-Host aus gesehen: Ist der Host an, und antwortet sein Port %1?</translation>
     </message>
     <message>
@@ -9818,11 +9818,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Auf %1 angehalten.</translation>
     </message>
     <message>
-        <source>%1 gave no answer within %2 s.</source>
+        <source>%1 did not respond within %2 s.</source>
         <translation>%1 hat nicht innerhalb von %2 s geantwortet.</translation>
     </message>
     <message>
-        <source>Is the host on, and does every firewall on the way let port %1 through?</source>
+        <source>Check that the host is up and that no firewall blocks port %1.</source>
         <translation>Ist der Host an, und lässt jede Firewall auf dem Weg Port %1 durch?</translation>
     </message>
     <message>
@@ -9830,7 +9830,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Die Verbindung zu %1 ging verloren, während `%2` lief.</translation>
     </message>
     <message>
-        <source>The command may still be running on the host. Is the host up (`ping %1`)? Then run again: what is already done stays done.</source>
+        <source>The command may still be running on the host. Check that the host is up (`ping %1`), then try again. Completed steps are kept.</source>
         <translation>Der Befehl läuft womöglich noch auf dem Host. Ist der Host an (`ping %1`)? Starten Sie den Lauf dann erneut: Was schon getan ist, bleibt getan.</translation>
     </message>
     <message>
@@ -9838,55 +9838,55 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Die Verbindung zu %1 ging verloren, bevor `%2` gestartet wurde.</translation>
     </message>
     <message>
-        <source>Is the host up (`ping %1`)? Then run again: what is already done stays done.</source>
+        <source>Check that the host is up (`ping %1`), then try again. Completed steps are kept.</source>
         <translation>Ist der Host an (`ping %1`)? Starten Sie den Lauf dann erneut: Was schon getan ist, bleibt getan.</translation>
     </message>
     <message>
-        <source>%1 closed the connection before it was set up.</source>
+        <source>%1 closed the connection before the SSH handshake completed.</source>
         <translation>%1 hat die Verbindung geschlossen, bevor sie aufgebaut war.</translation>
     </message>
     <message>
-        <source>Either something else than sshd listens on port %1, or sshd takes no more connections (MaxStartups, PerSourcePenalties, fail2ban). Its log says which: `journalctl -u ssh`.</source>
+        <source>Either a service other than sshd listens on port %1, or sshd is rejecting new connections (MaxStartups, PerSourcePenalties, fail2ban). Check `journalctl -u ssh` on the host.</source>
         <translation>Entweder lauscht auf Port %1 etwas anderes als sshd, oder sshd nimmt keine weiteren Verbindungen an (MaxStartups, PerSourcePenalties, fail2ban). Was zutrifft, steht in seinem Log: `journalctl -u ssh`.</translation>
     </message>
     <message>
-        <source>%1 refuses to start another command.</source>
+        <source>%1 refused to open another SSH session.</source>
         <translation>%1 lehnt es ab, einen weiteren Befehl zu starten.</translation>
     </message>
     <message>
-        <source>Does its sshd_config set a low MaxSessions, or allow no sessions for this user?</source>
+        <source>Check sshd_config on the host for a low MaxSessions value or a rule that denies sessions to this user.</source>
         <translation>Ist MaxSessions in der sshd_config dort niedrig gesetzt, oder erlaubt sie diesem Benutzer keine Sitzungen?</translation>
     </message>
     <message>
-        <source>%1 does not run commands for this login.</source>
+        <source>%1 refused to run a command for this user.</source>
         <translation>%1 führt für diese Anmeldung keine Befehle aus.</translation>
     </message>
     <message>
-        <source>Does the account have a login shell, and does sshd_config leave it without ForceCommand?</source>
+        <source>Check that the account has a login shell and that sshd_config does not set ForceCommand for it.</source>
         <translation>Hat das Konto eine Login-Shell, und gilt für es kein ForceCommand in der sshd_config?</translation>
     </message>
     <message>
-        <source>%1 closed the channel of `%2` without saying how it ended.</source>
+        <source>%1 closed the SSH channel of `%2` without reporting an exit code.</source>
         <translation>%1 hat den Kanal von `%2` geschlossen, ohne zu sagen, wie der Befehl endete.</translation>
     </message>
     <message>
-        <source>`%1` did not end within %2 s on %3.</source>
+        <source>`%1` timed out after %2 s on %3.</source>
         <translation>`%1` endete auf %3 nicht innerhalb von %2 s.</translation>
     </message>
     <message>
-        <source>It may still be running there.</source>
+        <source>The command may still be running on the host.</source>
         <translation>Der Befehl läuft dort womöglich noch.</translation>
     </message>
     <message>
-        <source>The SSH configuration for %1 (%2) was not read in time.</source>
+        <source>Timed out reading the SSH configuration for %1 (%2).</source>
         <translation>Die SSH-Konfiguration für %1 (%2) wurde nicht rechtzeitig gelesen.</translation>
     </message>
     <message>
-        <source>Try `%1 -G %2` in a terminal: does a `Match exec` in it wait for something?</source>
+        <source>Run `%1 -G %2` in a terminal, and check whether a `Match exec` command hangs.</source>
         <translation>Probieren Sie `%1 -G %2` in einem Terminal: Wartet darin ein `Match exec` auf etwas?</translation>
     </message>
     <message>
-        <source>The SSH configuration for %1 (%2) cannot be read.</source>
+        <source>Could not read the SSH configuration for %1 (%2).</source>
         <translation>Die SSH-Konfiguration für %1 (%2) ist nicht lesbar.</translation>
     </message>
     <message>
@@ -9894,87 +9894,87 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Probieren Sie `%1 -G %2` in einem Terminal.</translation>
     </message>
     <message>
-        <source>%1 names jump hosts (ProxyJump), and the program `%2` that understands them was not found.</source>
+        <source>%1 uses jump hosts (ProxyJump), but the required program `%2` was not found.</source>
         <translation>%1 nennt Sprung-Hosts (ProxyJump), und das Programm `%2`, das sie versteht, wurde nicht gefunden.</translation>
     </message>
     <message>
-        <source>Install OpenSSH&apos;s client (Debian: openssh-client).</source>
+        <source>Install the OpenSSH client (Debian: openssh-client).</source>
         <translation>Installieren Sie den Client von OpenSSH (Debian: openssh-client).</translation>
     </message>
     <message>
-        <source>%1 has no usable address (&quot;%2&quot;).</source>
+        <source>%1 has an invalid address (&quot;%2&quot;).</source>
         <translation>%1 hat keine brauchbare Adresse („%2“).</translation>
     </message>
     <message>
-        <source>Give the host a name or an IP address in the project.</source>
+        <source>Set a host name or an IP address for the host in the project.</source>
         <translation>Geben Sie dem Host im Projekt einen Namen oder eine IP-Adresse.</translation>
     </message>
     <message>
-        <source>%1 shows no host key.</source>
+        <source>%1 did not present a host key.</source>
         <translation>%1 zeigt keinen Host-Schlüssel.</translation>
     </message>
     <message>
-        <source>The host key of %1 could not be written to %2: %3.</source>
+        <source>Could not write the host key of %1 to %2: %3.</source>
         <translation>Der Host-Schlüssel von %1 ließ sich nicht in %2 schreiben: %3.</translation>
     </message>
     <message>
-        <source>The file must be writable for you.</source>
+        <source>Make the file writable for your account.</source>
         <translation>Die Datei muss für Sie beschreibbar sein.</translation>
     </message>
     <message>
-        <source>%1 shows another host key than the one in %2: now %3 %4.</source>
+        <source>The host key of %1 does not match the one in %2. The host now presents %3 %4.</source>
         <translation>%1 zeigt einen anderen Host-Schlüssel als den in %2: jetzt %3 %4.</translation>
     </message>
     <message>
-        <source>%1 shows a host key that was revoked in %2: %3 %4.</source>
+        <source>%1 presented a host key that is marked as revoked in %2: %3 %4.</source>
         <translation>%1 zeigt einen Host-Schlüssel, der in %2 gesperrt ist: %3 %4.</translation>
     </message>
     <message>
-        <source>Whoever revoked it had a reason, such as a stolen key. Give the host new keys (`ssh-keygen -A` after removing the old ones), or ask who revoked it.</source>
+        <source>The key may be compromised. Generate new host keys (remove the old ones, then run `ssh-keygen -A`), or find out why the key was revoked.</source>
         <translation>Wer ihn gesperrt hat, hatte einen Grund, etwa einen gestohlenen Schlüssel. Geben Sie dem Host neue Schlüssel (`ssh-keygen -A`, nachdem die alten entfernt sind), oder fragen Sie, wer ihn gesperrt hat.</translation>
     </message>
     <message>
-        <source>The host key of %1 is not known and was not accepted: %2 %3.</source>
+        <source>The host key of %1 is unknown and was not accepted: %2 %3.</source>
         <translation>Der Host-Schlüssel von %1 ist nicht bekannt und wurde nicht akzeptiert: %2 %3.</translation>
     </message>
     <message>
-        <source>Compare it with `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the host&apos;s console, then accept it, or add it to %1 with ssh-keyscan.</source>
+        <source>Compare the fingerprint with the output of `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the host&apos;s console. Then accept the key, or add it to %1 with ssh-keyscan.</source>
         <translation>Vergleichen Sie ihn mit `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` auf der Konsole des Hosts, und akzeptieren Sie ihn dann, oder tragen Sie ihn mit ssh-keyscan in %1 ein.</translation>
     </message>
     <message>
-        <source>The host key of %1 could not be held against %2.</source>
+        <source>Could not verify the host key of %1 against %2.</source>
         <translation>Der Host-Schlüssel von %1 ließ sich nicht mit %2 vergleichen.</translation>
     </message>
     <message>
-        <source>Is the file readable for you?</source>
+        <source>Check that your account can read the file.</source>
         <translation>Ist die Datei für Sie lesbar?</translation>
     </message>
     <message>
-        <source>%1 cannot be reached: its jump host %2 did not let us through.</source>
+        <source>%1 is unreachable: could not connect through jump host %2.</source>
         <translation>%1 ist nicht zu erreichen: Der Sprung-Host %2 hat uns nicht durchgelassen.</translation>
     </message>
     <message>
-        <source>Try `ssh -J %1 %2@%3 -p %4` in a terminal. The jump host&apos;s key must be in ~/.ssh/authorized_keys there, and a key with a passphrase must be loaded (`ssh-add`): no questions are asked for a jump host.</source>
+        <source>Try `ssh -J %1 %2@%3 -p %4` in a terminal. Your public key must be in ~/.ssh/authorized_keys on the jump host. Load a passphrase-protected key with `ssh-add`, because Howdah does not prompt for jump host credentials.</source>
         <translation>Probieren Sie `ssh -J %1 %2@%3 -p %4` in einem Terminal. Der Schlüssel für den Sprung-Host muss dort in ~/.ssh/authorized_keys stehen, und ein Schlüssel mit Passphrase muss geladen sein (`ssh-add`): Für einen Sprung-Host wird nichts abgefragt.</translation>
     </message>
     <message>
-        <source>No descriptor is left for the connection to %1.</source>
+        <source>Could not connect to %1: out of file descriptors.</source>
         <translation>Für die Verbindung zu %1 ist kein Dateideskriptor mehr frei.</translation>
     </message>
     <message>
-        <source>no answer in time</source>
+        <source>connection timed out</source>
         <translation>keine rechtzeitige Antwort</translation>
     </message>
     <message>
-        <source>There is no account %1 on %2.</source>
+        <source>Account %1 does not exist on %2.</source>
         <translation>Auf %2 gibt es kein Konto %1.</translation>
     </message>
     <message>
-        <source>The package that makes it is perhaps not installed yet.</source>
+        <source>The package that creates the account may not be installed yet.</source>
         <translation>Das Paket, das es anlegt, ist vielleicht noch nicht installiert.</translation>
     </message>
     <message>
-        <source>Let the account in as root, or add a rule on the host: `echo &apos;%1 ALL=(ALL) NOPASSWD: ALL&apos; &gt; /etc/sudoers.d/howdah`.</source>
+        <source>Log in as root, or add a sudo rule on the host: `echo &apos;%1 ALL=(ALL) NOPASSWD: ALL&apos; &gt; /etc/sudoers.d/howdah`.</source>
         <translation>Lassen Sie die Anmeldung als root zu, oder ergänzen Sie auf dem Host eine Regel: `echo &apos;%1 ALL=(ALL) NOPASSWD: ALL&apos; &gt; /etc/sudoers.d/howdah`.</translation>
     </message>
     <message>
@@ -9982,7 +9982,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Ergänzen Sie `Defaults:%1 !requiretty` in den sudoers des Hosts.</translation>
     </message>
     <message>
-        <source>There is no sudo on %1, and %2 is not root.</source>
+        <source>sudo is not installed on %1, and user %2 is not root.</source>
         <translation>Auf %1 gibt es kein sudo, und %2 ist nicht root.</translation>
     </message>
     <message>
@@ -9990,19 +9990,19 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Installieren Sie sudo auf dem Host, oder melden Sie sich als root an.</translation>
     </message>
     <message>
-        <source>%1 may not use sudo to become %2 on %3.</source>
+        <source>User %1 is not allowed to use sudo to become %2 on %3.</source>
         <translation>%1 darf auf %3 nicht mit sudo zu %2 werden.</translation>
     </message>
     <message>
-        <source>%1 does not say which account it logs in to (`id -u`).</source>
+        <source>Could not determine the user ID on %1 (`id -u`).</source>
         <translation>%1 sagt nicht, mit welchem Konto die Anmeldung dort läuft (`id -u`).</translation>
     </message>
     <message>
-        <source>Does the account have a POSIX login shell?</source>
+        <source>Check that the account has a POSIX login shell.</source>
         <translation>Hat das Konto eine POSIX-Login-Shell?</translation>
     </message>
     <message>
-        <source>Run again and answer the question, or add a NOPASSWD rule for %1 on the host.</source>
+        <source>Try again and enter the password, or add a NOPASSWD rule for %1 on the host.</source>
         <translation>Starten Sie erneut und beantworten Sie die Frage, oder ergänzen Sie auf dem Host eine NOPASSWD-Regel für %1.</translation>
     </message>
     <message>
@@ -10010,11 +10010,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Probieren Sie das Passwort auf dem Host mit `sudo -k; sudo true`.</translation>
     </message>
     <message>
-        <source>libssh cannot make a session for %1.</source>
+        <source>Could not create a libssh session for %1.</source>
         <translation>libssh kann für %1 keine Sitzung anlegen.</translation>
     </message>
     <message>
-        <source>%1 and this program could not agree on how to talk.</source>
+        <source>The SSH handshake with %1 failed.</source>
         <translation>%1 und dieses Programm konnten sich auf kein gemeinsames Verfahren einigen.</translation>
     </message>
     <message>
@@ -10022,15 +10022,15 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Vergleichen Sie die Algorithmen, die die sshd_config des Hosts und Ihre ~/.ssh/config erlauben.</translation>
     </message>
     <message>
-        <source>The name %1 of %2 could not be looked up within %3 s.</source>
+        <source>Timed out after %3 s resolving %1, the address of %2.</source>
         <translation>Der Name %1 von %2 ließ sich nicht innerhalb von %3 s auflösen.</translation>
     </message>
     <message>
-        <source>Does this computer reach its name server? An IP address in the project avoids it.</source>
+        <source>Check that this computer can reach its DNS server, or use an IP address in the project.</source>
         <translation>Erreicht dieser Rechner seinen Nameserver? Mit einer IP-Adresse im Projekt geht es ohne.</translation>
     </message>
     <message>
-        <source>The address of %1 is not known: %2 (%3).</source>
+        <source>Could not resolve %2, the address of %1: %3.</source>
         <translation>Die Adresse von %1 ist nicht bekannt: %2 (%3).</translation>
     </message>
     <message>
@@ -10038,11 +10038,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Berichtigen Sie die Adresse, tragen Sie den Namen in DNS, /etc/hosts oder ~/.ssh/config ein, oder nehmen Sie die IP-Adresse.</translation>
     </message>
     <message>
-        <source>%1 refuses connections.</source>
+        <source>%1 refused the connection.</source>
         <translation>%1 lehnt Verbindungen ab.</translation>
     </message>
     <message>
-        <source>Is sshd running there (`systemctl status ssh` on its console), and is %1 its port?</source>
+        <source>Check that sshd is running (`systemctl status ssh` on the host&apos;s console) and listens on port %1.</source>
         <translation>Läuft sshd dort (`systemctl status ssh` auf der Konsole), und ist %1 sein Port?</translation>
     </message>
     <message>
@@ -10050,7 +10050,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Es gibt keine Route zu %1: %2.</translation>
     </message>
     <message>
-        <source>Is the host on, is this computer in the right network (VPN?), or is a jump host needed?</source>
+        <source>Check that the host is up, that this computer is on the correct network or VPN, and whether a jump host is required.</source>
         <translation>Ist der Host an, ist dieser Rechner im richtigen Netz (VPN?), oder braucht es einen Sprung-Host?</translation>
     </message>
     <message>
@@ -10062,27 +10062,27 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Prüfen Sie Adresse und Port des Hosts.</translation>
     </message>
     <message>
-        <source>The host seems to be in FIPS mode, which takes no Ed25519 key. Make another one (`ssh-keygen -t ecdsa`), add it to ~/.ssh/authorized_keys of %1 there, and name it in the project.</source>
+        <source>The host appears to be in FIPS mode, which rejects Ed25519 keys. Create an ECDSA key (`ssh-keygen -t ecdsa`), add it to ~/.ssh/authorized_keys of %1 on the host, and set it in the project.</source>
         <translation>Der Host scheint im FIPS-Modus zu laufen, der keinen Ed25519-Schlüssel annimmt. Erzeugen Sie einen anderen (`ssh-keygen -t ecdsa`), tragen Sie ihn dort in ~/.ssh/authorized_keys von %1 ein, und nennen Sie ihn im Projekt.</translation>
     </message>
     <message>
-        <source>sudo on %1 wants a terminal for %2 (requiretty).</source>
+        <source>sudo on %1 requires a terminal for user %2 (requiretty).</source>
         <translation>sudo auf %1 verlangt für %2 ein Terminal (requiretty).</translation>
     </message>
     <message>
-        <source>sudo on %1 wants the password of %2, and it was not given.</source>
+        <source>sudo on %1 requires a password for %2, but none was entered.</source>
         <translation>sudo auf %1 verlangt das Passwort von %2, und es wurde nicht angegeben.</translation>
     </message>
     <message>
-        <source>sudo on %1 does not accept the password of %2.</source>
+        <source>sudo on %1 rejected the password for %2.</source>
         <translation>sudo auf %1 nimmt das Passwort von %2 nicht an.</translation>
     </message>
     <message>
-        <source>sudo password of %1</source>
+        <source>sudo password for %1</source>
         <translation>sudo-Passwort von %1</translation>
     </message>
     <message>
-        <source>Either the host was installed anew or somebody stands in between. Compare on the host&apos;s console: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. If that prints the new fingerprint, the host is genuine; only then remove the old key: `ssh-keygen -f %1 -R &apos;%2&apos;`.</source>
+        <source>Either the host was reinstalled, or this is a man-in-the-middle attack. On the host&apos;s console, run `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Only if it prints the new fingerprint, remove the old key: `ssh-keygen -f %1 -R &apos;%2&apos;`.</source>
         <translation>Entweder wurde der Host neu installiert, oder jemand steht dazwischen. Vergleichen Sie auf der Konsole des Hosts: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Zeigt das den neuen Fingerabdruck, ist der Host echt; nur dann entfernen Sie den alten Schlüssel: `ssh-keygen -f %1 -R &apos;%2&apos;`.</translation>
     </message>
     <message>
@@ -10117,7 +10117,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Passwort der Rolle für pg_rewind</translation>
     </message>
     <message>
-        <source>password of Patroni&apos;s REST API</source>
+        <source>password of the Patroni REST API</source>
         <translation>Passwort von Patronis REST-API</translation>
     </message>
     <message>
@@ -10125,11 +10125,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Passwort des Datenbankbesitzers %1</translation>
     </message>
     <message>
-        <source>S3 access key of bucket %1</source>
+        <source>S3 access key for bucket %1</source>
         <translation>Zugriffsschlüssel für das S3-Bucket %1</translation>
     </message>
     <message>
-        <source>S3 secret key of bucket %1</source>
+        <source>S3 secret key for bucket %1</source>
         <translation>geheimer Schlüssel für das S3-Bucket %1</translation>
     </message>
     <message>
@@ -10137,18 +10137,18 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Passphrase des Backup-Repositorys</translation>
     </message>
     <message>
-        <source>password of %1 on HAProxy&apos;s statistics page</source>
+        <source>password of HAProxy statistics user %1</source>
         <translation>Passwort von %1 auf HAProxys Statistikseite</translation>
     </message>
     <message>
-        <source>password of %1 at the package repository</source>
+        <source>password of package repository user %1</source>
         <translation>Passwort von %1 an der Paketquelle</translation>
     </message>
 </context>
 <context>
     <name>howdah::Resource</name>
     <message>
-        <source>Copy %1 files with packages (%2) from this computer</source>
+        <source>Upload %1 package files (%2) from this computer</source>
         <translation>%1 Dateien mit Paketen (%2) von diesem Rechner kopieren</translation>
     </message>
     <message>
@@ -10156,15 +10156,15 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 auf %2 ist ein symbolischer Link auf %3</translation>
     </message>
     <message>
-        <source>name that directory itself in the project, or make %1 a directory</source>
+        <source>specify the link&apos;s target in the project, or replace %1 with a directory</source>
         <translation>nennen Sie im Projekt dieses Verzeichnis selbst, oder machen Sie %1 zu einem Verzeichnis</translation>
     </message>
     <message>
-        <source>%1 on %2 cannot be looked at: %3</source>
+        <source>could not access %1 on %2: %3</source>
         <translation>%1 auf %2 lässt sich nicht einsehen: %3</translation>
     </message>
     <message>
-        <source>make it accessible to root and plan again</source>
+        <source>make the path accessible to root and plan again</source>
         <translation>machen Sie es für root zugänglich, und planen Sie erneut</translation>
     </message>
     <message>
@@ -10172,7 +10172,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 auf %2 ist eine Datei, kein Verzeichnis</translation>
     </message>
     <message>
-        <source>move it away and plan again</source>
+        <source>move it aside and plan again</source>
         <translation>legen Sie es beiseite, und planen Sie erneut</translation>
     </message>
     <message>
@@ -10180,17 +10180,17 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 anlegen (%2, %3)</translation>
     </message>
     <message>
-        <source>Give %1 to %2:%3, mode %4</source>
+        <source>Set the owner of %1 to %2:%3 and its mode to %4</source>
         <translation>%1 an %2:%3 übergeben, Modus %4</translation>
     </message>
     <message>
-        <source>(%1 bytes that are no text)
+        <source>(%1 bytes of binary data)
 </source>
         <translation>(%1 Bytes, die kein Text sind)
 </translation>
     </message>
     <message>
-        <source>%1 on %2 is no regular file, so it cannot be written</source>
+        <source>cannot write %1 on %2: not a regular file</source>
         <translation>%1 auf %2 ist keine reguläre Datei und lässt sich daher nicht schreiben</translation>
     </message>
     <message>
@@ -10206,23 +10206,23 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 an %2</translation>
     </message>
     <message>
-        <source>let in %1</source>
+        <source>allow connections from %1</source>
         <translation>%1 hereinlassen</translation>
     </message>
     <message>
-        <source>remove the rules of %1</source>
+        <source>remove the rules for %1</source>
         <translation>die Regeln für %1 entfernen</translation>
     </message>
     <message>
-        <source>firewalld on %1 holds rules that are not permanent, and the reload that its new policy needs would lose them</source>
+        <source>firewalld on %1 has runtime-only rules, which would be lost in the reload that the new policy requires</source>
         <translation>firewalld auf %1 hat Regeln, die nicht permanent sind; beim Neuladen, das die neue Policy braucht, gingen sie verloren</translation>
     </message>
     <message>
-        <source>keep them with firewall-cmd --runtime-to-permanent or drop them with firewall-cmd --reload; or set security.firewall to leave and let in %1</source>
+        <source>keep them with firewall-cmd --runtime-to-permanent, or discard them with firewall-cmd --reload; or set security.firewall to leave and allow connections from %1</source>
         <translation>behalten Sie sie mit firewall-cmd --runtime-to-permanent, oder verwerfen Sie sie mit firewall-cmd --reload; oder setzen Sie security.firewall auf leave und lassen Sie selbst herein: %1</translation>
     </message>
     <message>
-        <source>firewalld: let in %1</source>
+        <source>firewalld: allow connections from %1</source>
         <translation>firewalld: %1 hereinlassen</translation>
     </message>
     <message>
@@ -10230,7 +10230,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>„%1“</translation>
     </message>
     <message>
-        <source>%1 on it</source>
+        <source>contains %1</source>
         <translation>darauf %1</translation>
     </message>
     <message>
@@ -10238,15 +10238,15 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>eingehängt unter %1</translation>
     </message>
     <message>
-        <source>there is no blank device on this host</source>
+        <source>this host has no blank device</source>
         <translation>auf diesem Host gibt es kein leeres Gerät</translation>
     </message>
     <message>
-        <source>blank devices there: %1</source>
+        <source>blank devices on this host: %1</source>
         <translation>leere Geräte dort: %1</translation>
     </message>
     <message>
-        <source>%1 on %2 is in use: %3 is mounted there, not %4</source>
+        <source>mount point %1 on %2 is in use: %3 is mounted there instead of %4</source>
         <translation>%1 auf %2 ist belegt: Dort ist %3 eingehängt, nicht %4</translation>
     </message>
     <message>
@@ -10254,27 +10254,27 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>wählen Sie einen anderen Einhängepunkt, oder setzen Sie disks.mode auf ownership</translation>
     </message>
     <message>
-        <source>%1 on %2 is already mounted at %3 with a filesystem that Howdah did not make (%4)</source>
+        <source>%1 on %2 is already mounted at %3 with a file system that Howdah did not create (%4)</source>
         <translation>%1 auf %2 ist schon unter %3 eingehängt, mit einem Dateisystem, das Howdah nicht angelegt hat (%4)</translation>
     </message>
     <message>
-        <source>to use it as it is, set disks.mode to ownership</source>
+        <source>to use the existing file system, set disks.mode to ownership</source>
         <translation>um es so zu nutzen, wie es ist, setzen Sie disks.mode auf ownership</translation>
     </message>
     <message>
-        <source>%1 on %2 is not empty: mounting there would hide what is in it</source>
+        <source>%1 on %2 is not empty: mounting a file system there would hide its contents</source>
         <translation>%1 auf %2 ist nicht leer: Dort etwas einzuhängen würde den Inhalt verdecken</translation>
     </message>
     <message>
-        <source>move its content away, or choose another mount point</source>
+        <source>move the contents elsewhere, or choose another mount point</source>
         <translation>schaffen Sie den Inhalt weg, oder wählen Sie einen anderen Einhängepunkt</translation>
     </message>
     <message>
-        <source>%1 on %2 is no directory, so nothing can be mounted there</source>
+        <source>cannot mount at %1 on %2: not a directory</source>
         <translation>%1 auf %2 ist kein Verzeichnis, daher lässt sich dort nichts einhängen</translation>
     </message>
     <message>
-        <source>move it away, or choose another mount point</source>
+        <source>move the file aside, or choose another mount point</source>
         <translation>legen Sie es beiseite, oder wählen Sie einen anderen Einhängepunkt</translation>
     </message>
     <message>
@@ -10286,15 +10286,15 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>wählen Sie ein anderes Gerät</translation>
     </message>
     <message>
-        <source>%1 on %2 could not be read, so nobody knows what it carries</source>
+        <source>could not read %1 on %2, so its contents are unknown</source>
         <translation>%1 auf %2 ließ sich nicht lesen, daher weiß niemand, was darauf liegt</translation>
     </message>
     <message>
-        <source>look at the kernel&apos;s log of that host (dmesg), or choose another device</source>
+        <source>check the host&apos;s kernel log (dmesg), or choose another device</source>
         <translation>sehen Sie in das Kernel-Log dieses Hosts (dmesg), oder wählen Sie ein anderes Gerät</translation>
     </message>
     <message>
-        <source>%1 on %2 is in use (mounted at %3), so it is not formatted</source>
+        <source>cannot format %1 on %2: the device is in use (mounted at %3)</source>
         <translation>%1 auf %2 ist in Gebrauch (eingehängt unter %3) und wird daher nicht formatiert</translation>
     </message>
     <message>
@@ -10302,15 +10302,15 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>wählen Sie ein anderes Gerät, oder hängen Sie dieses zuerst aus</translation>
     </message>
     <message>
-        <source>%1 on %2 is not blank (%3, %4), so it is not formatted</source>
+        <source>cannot format %1 on %2: the device is not blank (%3, %4)</source>
         <translation>%1 auf %2 ist nicht leer (%3, %4) und wird daher nicht formatiert</translation>
     </message>
     <message>
-        <source>choose another device; if its data may be lost, permit it in the project: disks: {allow_wipe: [{host: %1, device: %2}]}</source>
+        <source>choose another device, or, if its data can be destroyed, allow wiping it in the project: disks: {allow_wipe: [{host: %1, device: %2}]}</source>
         <translation>wählen Sie ein anderes Gerät; dürfen seine Daten verloren gehen, erlauben Sie es im Projekt: disks: {allow_wipe: [{host: %1, device: %2}]}</translation>
     </message>
     <message>
-        <source>everything on %1 of %2 (%3, %4%5)</source>
+        <source>all data on device %1 of %2 (%3, %4%5)</source>
         <translation>alles auf %1 von %2 (%3, %4%5)</translation>
     </message>
     <message>
@@ -10322,7 +10322,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Seriennummer</translation>
     </message>
     <message>
-        <source>permitted as</source>
+        <source>listed in allow_wipe as</source>
         <translation>erlaubt als</translation>
     </message>
     <message>
@@ -10330,15 +10330,15 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 hat kein Blockgerät %2 für %3</translation>
     </message>
     <message>
-        <source>/etc/fstab on %1 is no regular file that can be read, so no line can be added to it</source>
+        <source>cannot add an entry to /etc/fstab on %1: not a readable regular file</source>
         <translation>/etc/fstab auf %1 ist keine lesbare reguläre Datei, daher lässt sich keine Zeile hinzufügen</translation>
     </message>
     <message>
-        <source>make it a regular file, or mount %1 yourself and set disks.mode to ownership</source>
+        <source>make it a regular file, or mount %1 manually and set disks.mode to ownership</source>
         <translation>machen Sie eine reguläre Datei daraus, oder hängen Sie %1 selbst ein und setzen Sie disks.mode auf ownership</translation>
     </message>
     <message>
-        <source>Mount %1 at %2 at every boot</source>
+        <source>Mount %1 at %2 on boot</source>
         <translation>%1 bei jedem Start unter %2 einhängen</translation>
     </message>
     <message>
@@ -10350,15 +10350,15 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 (%2) als %3 formatieren und unter %4 einhängen</translation>
     </message>
     <message>
-        <source>nftables: let in %1</source>
+        <source>nftables: allow connections from %1</source>
         <translation>nftables: %1 hereinlassen</translation>
     </message>
     <message>
-        <source>%1 has no package manager that Howdah knows</source>
+        <source>%1 has no supported package manager</source>
         <translation>%1 hat keine Paketverwaltung, die Howdah kennt</translation>
     </message>
     <message>
-        <source>known are apt-get and dnf</source>
+        <source>Howdah supports apt-get and dnf</source>
         <translation>bekannt sind apt-get und dnf</translation>
     </message>
     <message>
@@ -10370,11 +10370,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Betriebssystem aktualisieren (Pakete: %1)</translation>
     </message>
     <message>
-        <source>%1 on %2 is masked: somebody decided that it must not run</source>
+        <source>%1 on %2 is masked and cannot be started</source>
         <translation>%1 auf %2 ist maskiert: Jemand hat entschieden, dass es nicht laufen darf</translation>
     </message>
     <message>
-        <source>systemctl unmask %1, if that is no longer so</source>
+        <source>find out why the unit was masked; if it may run again, run: systemctl unmask %1</source>
         <translation>systemctl unmask %1, wenn das nicht mehr gilt</translation>
     </message>
     <message>
@@ -10394,7 +10394,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>neu laden</translation>
     </message>
     <message>
-        <source>read again</source>
+        <source>reload the unit file</source>
         <translation>neu einlesen</translation>
     </message>
     <message>
@@ -10403,14 +10403,14 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     </message>
     <message>
         <source>apt-get install --no-install-recommends -- %1
-(from %2 alone; services are held back by policy-rc.d while this runs)</source>
+(only from %2; policy-rc.d prevents services from starting during the installation)</source>
         <translation>apt-get install --no-install-recommends -- %1
 (allein aus %2; policy-rc.d hält währenddessen die Dienste zurück)</translation>
     </message>
     <message>
         <source>apt-get update
 apt-get install --no-install-recommends -- %1
-(services are held back by policy-rc.d while this runs)</source>
+(policy-rc.d prevents services from starting during the installation)</source>
         <translation>apt-get update
 apt-get install --no-install-recommends -- %1
 (policy-rc.d hält währenddessen die Dienste zurück)</translation>
@@ -10424,22 +10424,22 @@ apt-get install --no-install-recommends -- %1
         <translation>%1 schreiben (%2:%3, %4, %5 Bytes)%6</translation>
     </message>
     <message>
-        <source> if %1 accepts it</source>
+        <source> after validation with %1</source>
         <translation>, falls %1 die Datei annimmt</translation>
     </message>
     <message>
         <source>firewall-cmd --reload
-(only if all that it holds is permanent)</source>
+(only if there are no runtime-only rules)</source>
         <translation>firewall-cmd --reload
 (nur wenn alles, was sie enthält, dauerhaft ist)</translation>
     </message>
     <message>
-        <source>mkfs.%1 (UUID %2) %3, after one more look that it is blank</source>
+        <source>mkfs.%1 (UUID %2) %3, after rechecking that the device is blank</source>
         <translation>mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät leer ist</translation>
     </message>
     <message>
         <source>wipefs -a %3
-mkfs.%1 (UUID %2) %3, after one more look that it is not in use</source>
+mkfs.%1 (UUID %2) %3, after rechecking that the device is not in use</source>
         <translation>wipefs -a %3
 mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird</translation>
     </message>
@@ -10461,11 +10461,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::Run</name>
     <message>
-        <source>The connection to %1 was lost and could not be made anew within %2 s: %3</source>
+        <source>The connection to %1 was lost and could not be reestablished within %2 s: %3</source>
         <translation>Die Verbindung zu %1 ging verloren und ließ sich innerhalb von %2 s nicht neu aufbauen: %3</translation>
     </message>
     <message>
-        <source>Bring the host or the network back, then run again: what is done stays done.</source>
+        <source>When the host is reachable, try again. Completed steps are kept.</source>
         <translation>Bringen Sie den Host oder das Netz zurück, und starten Sie den Lauf dann erneut: Was getan ist, bleibt getan.</translation>
     </message>
     <message>
@@ -10473,15 +10473,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Verbindung zu %1 ging während desselben Befehls %2-mal verloren: %3</translation>
     </message>
     <message>
-        <source>Look for what cuts the connection (firewall, sshd, memory), then run again.</source>
+        <source>Find out what interrupts the connection (firewall, sshd, low memory), then try again.</source>
         <translation>Suchen Sie, was die Verbindung trennt (Firewall, sshd, Speicher), und starten Sie dann erneut.</translation>
     </message>
     <message>
-        <source>%1 runs the same command since %2; attached to it</source>
+        <source>attached to %1, which has been running the same command since %2</source>
         <translation>%1 führt seit %2 denselben Befehl aus; daran angehängt</translation>
     </message>
     <message>
-        <source>%1 vanished from %2 %3 times while nobody could look</source>
+        <source>%1 disappeared from %2 %3 times while the connection was down</source>
         <translation>%1 ist %3-mal von %2 verschwunden, während niemand nachsehen konnte</translation>
     </message>
     <message>
@@ -10489,111 +10489,111 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Finden Sie heraus, was den Host neu startet oder die Unit anhält: journalctl -u %1</translation>
     </message>
     <message>
-        <source>%1 could not be started on %2: the script that starts it ended with status %3</source>
+        <source>Could not start %1 on %2: the launcher script exited with code %3</source>
         <translation>%1 ließ sich auf %2 nicht starten: Das Skript dafür endete mit Status %3</translation>
     </message>
     <message>
-        <source>The host needs systemd 252 or later, flock, and room below %1.</source>
-        <translation>Der Host braucht systemd 252 oder neuer, flock und Platz unter %1.</translation>
+        <source>The host needs systemd-run, flock, and free disk space in %1.</source>
+        <translation>Der Host braucht systemd-run, flock und freien Speicherplatz in %1.</translation>
     </message>
     <message>
-        <source>%1 on %2 has been running another command since %3; it was left alone</source>
+        <source>%1 on %2 has been running a different command since %3 and was not interrupted</source>
         <translation>%1 auf %2 führt seit %3 einen anderen Befehl aus und blieb unangetastet</translation>
     </message>
     <message>
-        <source>Wait for its end and run again, or end it on the host: systemctl stop %1</source>
+        <source>Wait for that command to finish and try again, or stop it on the host: systemctl stop %1</source>
         <translation>Warten Sie das Ende ab und starten Sie erneut, oder beenden Sie es auf dem Host: systemctl stop %1</translation>
     </message>
     <message>
-        <source>systemd on %1 would not start %2</source>
+        <source>systemd on %1 could not start %2</source>
         <translation>systemd auf %1 wollte %2 nicht starten</translation>
     </message>
     <message>
-        <source>The script that follows %1 on %2 ended early, with status %3</source>
+        <source>The script that monitors %1 on %2 exited unexpectedly with code %3</source>
         <translation>Das Skript, das %1 auf %2 verfolgt, endete vorzeitig, mit Status %3</translation>
     </message>
     <message>
-        <source>%1 on %2 was stopped by somebody else</source>
+        <source>%1 on %2 was stopped by another user or process</source>
         <translation>%1 auf %2 wurde von jemand anderem angehalten</translation>
     </message>
     <message>
-        <source>Ask who else works on this host, then run again.</source>
+        <source>Check who else is working on this host, then try again.</source>
         <translation>Fragen Sie, wer sonst an diesem Host arbeitet, und starten Sie den Lauf dann erneut.</translation>
     </message>
     <message>
-        <source>It was ended after its limit of %1 s</source>
+        <source>The command timed out after %1 s and was terminated</source>
         <translation>Der Befehl wurde nach seiner Frist von %1 s beendet</translation>
     </message>
     <message>
-        <source>The kernel of %1 killed it because memory ran out</source>
+        <source>The command was killed because %1 ran out of memory</source>
         <translation>Der Kernel von %1 hat den Befehl beendet, weil der Speicher ausging</translation>
     </message>
     <message>
-        <source>Give the host more memory, or stop what uses it.</source>
+        <source>Add memory to the host, or stop other processes that use it.</source>
         <translation>Geben Sie dem Host mehr Speicher, oder halten Sie an, was ihn verbraucht.</translation>
     </message>
     <message>
-        <source>%1 could not be ended and may still run; on the host: systemctl stop %1</source>
+        <source>could not stop %1, which may still be running; on the host, run: systemctl stop %1</source>
         <translation>%1 ließ sich nicht beenden und läuft womöglich noch; auf dem Host: systemctl stop %1</translation>
     </message>
     <message>
-        <source>The command goes on there as %1. When the host answers again, run again: it is attached to.</source>
+        <source>The command continues on the host as %1. When the host is reachable, try again to reattach to it.</source>
         <translation>Der Befehl läuft dort als %1 weiter. Sobald der Host wieder antwortet, starten Sie den Lauf erneut: Er hängt sich daran an.</translation>
     </message>
     <message>
-        <source>“%1” cannot name a systemd unit</source>
+        <source>“%1” is not a valid systemd unit name</source>
         <translation>„%1“ taugt nicht als Name einer systemd-Unit</translation>
     </message>
     <message>
-        <source>A detached command takes no input (%1)</source>
+        <source>A detached command cannot read input (%1)</source>
         <translation>Ein abgekoppelter Befehl nimmt keine Eingabe an (%1)</translation>
     </message>
     <message>
-        <source>The plan is blocked, nothing was run: %1</source>
+        <source>The plan has blockers, so nothing was run: %1</source>
         <translation>Der Plan ist blockiert, nichts wurde ausgeführt: %1</translation>
     </message>
     <message>
-        <source>There is no connection to %1, which the plan needs.</source>
+        <source>The plan requires a connection to %1, but there is none.</source>
         <translation>Es gibt keine Verbindung zu %1, und der Plan braucht sie.</translation>
     </message>
     <message>
-        <source>it answered with the old boot id</source>
+        <source>the host responded with its old boot ID</source>
         <translation>er antwortete mit der alten Boot-ID</translation>
     </message>
     <message>
-        <source>it has not gone down</source>
+        <source>the host has not shut down</source>
         <translation>er ist nicht heruntergefahren</translation>
     </message>
     <message>
-        <source>%1 was told to restart and was not back within %2 s; seen last: %3</source>
+        <source>%1 did not come back within %2 s after the reboot request; last status: %3</source>
         <translation>%1 sollte neu starten und war nach %2 s nicht zurück; zuletzt gesehen: %3</translation>
     </message>
     <message>
-        <source>Look at the host&apos;s console. When it is up, run again.</source>
+        <source>Check the host&apos;s console. When the host is up, try again.</source>
         <translation>Sehen Sie auf die Konsole des Hosts. Ist er wieder da, starten Sie den Lauf erneut.</translation>
     </message>
     <message>
-        <source>The boot id of %1 could not be read</source>
+        <source>Could not read the boot ID of %1</source>
         <translation>Die Boot-ID von %1 war nicht lesbar</translation>
     </message>
     <message>
-        <source>%1 is being changed by another Howdah that does not say who it is</source>
+        <source>%1 is locked by another, unidentified Howdah run</source>
         <translation>%1 wird gerade von einem anderen Howdah geändert, das nicht sagt, wer es ist</translation>
     </message>
     <message>
-        <source>Run again in a moment; on the host, `fuser -v /run/howdah/run.lock` names the process that holds it.</source>
+        <source>Try again shortly. On the host, `fuser -v /run/howdah/run.lock` shows the process that holds the lock.</source>
         <translation>Starten Sie den Lauf gleich noch einmal; auf dem Host nennt `fuser -v /run/howdah/run.lock` den Prozess, der die Sperre hält.</translation>
     </message>
     <message>
-        <source>%1 is taken: %2@%3 %4 there since %5 (process %6 of that computer)</source>
+        <source>%1 has been locked by another run since %5: %2@%3 %4 (process %6 on that computer)</source>
         <translation>%1 ist belegt: %2@%3 %4 dort seit %5 (Prozess %6 auf jenem Rechner)</translation>
     </message>
     <message>
-        <source>Nothing was changed. Wait for its end, or ask %1. If that computer is gone for good, free the host: `sudo kill %2` on %3, then run again.</source>
+        <source>Nothing was changed. Wait for that run to finish, or contact %1. If that computer is permanently gone, release the lock with `sudo kill %2` on %3, then try again.</source>
         <translation>Nichts wurde geändert. Warten Sie das Ende ab, oder fragen Sie %1. Ist jener Rechner für immer weg, geben Sie den Host frei: `sudo kill %2` auf %3, und starten Sie den Lauf dann erneut.</translation>
     </message>
     <message>
-        <source>%1 cannot be kept from being changed by two at once</source>
+        <source>Could not lock %1 against concurrent changes</source>
         <translation>%1 lässt sich nicht davor schützen, von zweien zugleich geändert zu werden</translation>
     </message>
     <message>
@@ -10601,35 +10601,35 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Der Host braucht flock, tail und ein beschreibbares %1.</translation>
     </message>
     <message>
-        <source>taken over from a run that ended early: %1@%2, since %3</source>
+        <source>acquired the stale lock of an interrupted run: %1@%2, started %3</source>
         <translation>übernommen von einem Lauf, der vorzeitig endete: %1@%2, seit %3</translation>
     </message>
     <message>
-        <source>%1 of an earlier run still runs here</source>
+        <source>%1 from an earlier run is still running on this host</source>
         <translation>%1 aus einem früheren Lauf läuft hier noch</translation>
     </message>
     <message>
-        <source>%1 could not be written</source>
+        <source>Could not write %1</source>
         <translation>%1 ließ sich nicht schreiben</translation>
     </message>
     <message>
-        <source>This computer marks there which runs live; make the folder writable.</source>
+        <source>Howdah tracks this computer&apos;s active runs in that directory. Make the directory writable.</source>
         <translation>Dort vermerkt dieser Rechner, welche Läufe aktiv sind; machen Sie das Verzeichnis beschreibbar.</translation>
     </message>
     <message>
-        <source>the cluster to choose its leader</source>
+        <source>the cluster to elect a leader</source>
         <translation>die Wahl des Leaders im Cluster</translation>
     </message>
     <message>
-        <source>%1 on %2 to answer</source>
+        <source>%1 on %2 to respond</source>
         <translation>eine Antwort von %1 auf %2</translation>
     </message>
     <message>
-        <source>was ended by signal %1</source>
+        <source>was terminated by signal %1</source>
         <translation>wurde durch Signal %1 beendet</translation>
     </message>
     <message>
-        <source>ended with status %1</source>
+        <source>exited with code %1</source>
         <translation>endete mit Status %1</translation>
     </message>
     <message>
@@ -10637,7 +10637,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 auf %2 wurde angehalten</translation>
     </message>
     <message>
-        <source>The cause could not be looked up: %1</source>
+        <source>Could not collect diagnostics: %1</source>
         <translation>Die Ursache ließ sich nicht ermitteln: %1</translation>
     </message>
     <message>
@@ -10649,27 +10649,27 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 auf %2: %3</translation>
     </message>
     <message>
-        <source>Write 02:00 for the next night, or 2026-05-01 02:00.</source>
+        <source>Enter a time such as 02:00 (its next occurrence) or 2026-05-01 02:00.</source>
         <translation>Schreiben Sie 02:00 für die nächste Nacht, oder 2026-05-01 02:00.</translation>
     </message>
     <message>
-        <source>“%1” is no time</source>
+        <source>“%1” is not a valid time</source>
         <translation>„%1“ ist keine Zeit</translation>
     </message>
     <message>
-        <source>%1 is not after %2</source>
+        <source>%1 must be later than %2</source>
         <translation>%1 liegt nicht nach %2</translation>
     </message>
     <message>
-        <source>stopped before the update began; nothing was changed</source>
+        <source>stopped before the update started; nothing was changed</source>
         <translation>angehalten, bevor das Update begann; nichts wurde geändert</translation>
     </message>
     <message>
-        <source>The update was to begin at %1, and that is too long ago; nothing was changed</source>
+        <source>The update missed its scheduled start at %1; nothing was changed</source>
         <translation>Das Update sollte %1 beginnen, und das ist zu lange her; nichts wurde geändert</translation>
     </message>
     <message>
-        <source>Has this computer slept? Choose another time, on one that stays awake.</source>
+        <source>This computer may have been suspended. Schedule the update again on a computer that stays awake.</source>
         <translation>Hat dieser Rechner geschlafen? Wählen Sie eine andere Zeit, auf einem, der wach bleibt.</translation>
     </message>
     <message>
@@ -10701,43 +10701,43 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>startet neu</translation>
     </message>
     <message>
-        <source>The run&apos;s journal %1 cannot be written: %2</source>
+        <source>Could not write run log %1: %2</source>
         <translation>Das Journal %1 des Laufs lässt sich nicht schreiben: %2</translation>
     </message>
     <message>
-        <source>The run&apos;s journal %1 ends early: %2</source>
+        <source>Run log %1 is incomplete: %2</source>
         <translation>Das Journal %1 des Laufs endet vorzeitig: %2</translation>
     </message>
     <message>
-        <source>The run&apos;s journal %1 cannot be read: %2</source>
+        <source>Could not read run log %1: %2</source>
         <translation>Das Journal %1 des Laufs lässt sich nicht lesen: %2</translation>
     </message>
     <message>
-        <source>status %1 on %2</source>
+        <source>exit code %1 on %2</source>
         <translation>Status %1 auf %2</translation>
     </message>
     <message>
-        <source>take the host for this run</source>
+        <source>lock the host for this run</source>
         <translation>den Host für diesen Lauf belegen</translation>
     </message>
     <message>
-        <source>give the host back</source>
+        <source>unlock the host</source>
         <translation>den Host freigeben</translation>
     </message>
     <message>
-        <source>it said nothing</source>
+        <source>the lock script produced no output</source>
         <translation>keine Antwort</translation>
     </message>
     <message>
-        <source>Patroni has yet to answer</source>
+        <source>Patroni is not responding yet</source>
         <translation>Patroni antwortet noch nicht</translation>
     </message>
     <message>
-        <source>The cluster&apos;s data are being copied</source>
+        <source>Copying the cluster&apos;s data</source>
         <translation>Die Daten des Clusters werden kopiert</translation>
     </message>
     <message>
-        <source>%1 MiB of the cluster&apos;s data are copied</source>
+        <source>Copied %1 MiB of the cluster&apos;s data</source>
         <translation>%1 MiB der Daten des Clusters sind kopiert</translation>
     </message>
     <message>
@@ -10745,19 +10745,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>PostgreSQL wird initialisiert</translation>
     </message>
     <message>
-        <source>PostgreSQL starts, and lets no clients in yet</source>
+        <source>PostgreSQL is starting up and not yet accepting connections</source>
         <translation>PostgreSQL startet und lässt noch keine Clients ein</translation>
     </message>
     <message>
-        <source>PostgreSQL runs, and has yet to take its role</source>
+        <source>PostgreSQL is running, but is not yet the leader or a replica</source>
         <translation>PostgreSQL läuft und hat seine Rolle noch nicht übernommen</translation>
     </message>
     <message>
-        <source>No member has taken the lead yet</source>
+        <source>The cluster has no leader yet</source>
         <translation>Noch führt kein Mitglied</translation>
     </message>
     <message>
-        <source>PostgreSQL&apos;s state is “%1”</source>
+        <source>PostgreSQL is in state “%1”</source>
         <translation>PostgreSQL hat den Zustand „%1“</translation>
     </message>
     <message>
@@ -10773,11 +10773,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backup %1 wurde entlang Timeline %2 wiederhergestellt. Letzter nachgespielter Commit: %3.</translation>
     </message>
     <message>
-        <source>Every database opens.</source>
+        <source>All databases accept connections.</source>
         <translation>Jede Datenbank lässt sich öffnen.</translation>
     </message>
     <message>
-        <source>These databases do not open: %1.</source>
+        <source>These databases do not accept connections: %1.</source>
         <translation>Diese Datenbanken lassen sich nicht öffnen: %1.</translation>
     </message>
     <message>
@@ -10789,7 +10789,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Rücknahme: %1</translation>
     </message>
     <message>
-        <source>The next steps cannot be cancelled.</source>
+        <source>The next steps cannot be canceled.</source>
         <translation>Die nächsten Schritte lassen sich nicht abbrechen.</translation>
     </message>
     <message>
@@ -10808,31 +10808,31 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::Secrets</name>
     <message>
-        <source>The secrets of this project are in the keychain, and none answers on this desktop.</source>
+        <source>This project&apos;s secrets are stored in the keychain, but no keychain service is responding.</source>
         <translation>Die Geheimnisse dieses Projekts liegen im Schlüsselbund, und auf diesem Desktop antwortet keiner.</translation>
     </message>
     <message>
-        <source>Log in to the desktop or start the keychain, then try again.</source>
+        <source>Log in to a desktop session or start the keychain service, then try again.</source>
         <translation>Melden Sie sich am Desktop an, oder starten Sie den Schlüsselbund, und versuchen Sie es dann noch einmal.</translation>
     </message>
     <message>
-        <source>The secrets file %1 cannot be read: %2.</source>
+        <source>Could not read the secrets file %1: %2.</source>
         <translation>Die Datei %1 mit den Geheimnissen ist nicht lesbar: %2.</translation>
     </message>
     <message>
-        <source>The secrets file %1 is open to other accounts of this computer, so it is not used.</source>
+        <source>The secrets file %1 was not used because other users on this computer can access it.</source>
         <translation>Die Datei %1 mit den Geheimnissen steht anderen Konten dieses Rechners offen und wird deshalb nicht verwendet.</translation>
     </message>
     <message>
-        <source>`chmod 600 %1`; and change the secrets if somebody may have read them.</source>
+        <source>Run `chmod 600 %1`, and change the secrets if anyone else may have read them.</source>
         <translation>`chmod 600 %1`; und ändern Sie die Geheimnisse, falls jemand sie gelesen haben könnte.</translation>
     </message>
     <message>
-        <source>it gave no answer</source>
+        <source>it is not responding</source>
         <translation>er hat nicht geantwortet</translation>
     </message>
     <message>
-        <source>The keychain cannot be used: %1.</source>
+        <source>Could not access the keychain: %1.</source>
         <translation>Der Schlüsselbund ist nicht verwendbar: %1.</translation>
     </message>
     <message>
@@ -10840,23 +10840,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>er ist gesperrt</translation>
     </message>
     <message>
-        <source>Unlock it (log in to the desktop, or gnome-keyring-daemon/KWallet), or keep the secrets in a file of mode 0600: `--secrets FILE`.</source>
+        <source>Unlock the keychain (log in to the desktop, or use gnome-keyring-daemon or KWallet), or store the secrets in a file with mode 0600: `--secrets FILE`.</source>
         <translation>Entsperren Sie ihn (am Desktop anmelden, oder gnome-keyring-daemon/KWallet), oder legen Sie die Geheimnisse in eine Datei mit Modus 0600: `--secrets FILE`.</translation>
     </message>
     <message>
-        <source>The keychain&apos;s entry Howdah/%1</source>
+        <source>Keychain entry Howdah/%1</source>
         <translation>Der Eintrag Howdah/%1 im Schlüsselbund</translation>
     </message>
     <message>
-        <source>The secrets file %1 cannot be written: %2.</source>
+        <source>Could not write the secrets file %1: %2.</source>
         <translation>Die Datei %1 mit den Geheimnissen lässt sich nicht schreiben: %2.</translation>
     </message>
     <message>
-        <source>Its folder must exist and be writable for you.</source>
+        <source>Check that its directory exists and is writable.</source>
         <translation>Ihr Verzeichnis muss vorhanden und für Sie beschreibbar sein.</translation>
     </message>
     <message>
-        <source>The key of the secrets cannot be made: %1 MiB of memory are needed for a moment.</source>
+        <source>Could not derive the encryption key for the secrets: this briefly requires %1 MiB of memory.</source>
         <translation>Der Schlüssel der Geheimnisse lässt sich nicht erzeugen: Dafür sind kurz %1 MiB Speicher nötig.</translation>
     </message>
     <message>
@@ -10864,78 +10864,78 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schließen Sie andere Programme, und versuchen Sie es noch einmal.</translation>
     </message>
     <message>
-        <source>The sealed secrets in %1 are damaged or were changed.</source>
+        <source>The encrypted secrets file %1 is corrupt or has been modified.</source>
         <translation>Die versiegelten Geheimnisse in %1 sind beschädigt oder wurden verändert.</translation>
     </message>
     <message>
-        <source>Restore the file from a backup; nothing was written to it.</source>
+        <source>Restore the file from a backup. Howdah did not change it.</source>
         <translation>Stellen Sie die Datei aus einem Backup wieder her; es wurde nichts in sie geschrieben.</translation>
     </message>
     <message>
-        <source>The encryption library does not start.</source>
+        <source>Could not initialize the encryption library.</source>
         <translation>Die Bibliothek für die Verschlüsselung startet nicht.</translation>
     </message>
     <message>
-        <source>The sealed secrets in %1 are of a newer Howdah.</source>
+        <source>The encrypted secrets file %1 was written by a newer version of Howdah.</source>
         <translation>Die versiegelten Geheimnisse in %1 stammen von einem neueren Howdah.</translation>
     </message>
     <message>
-        <source>Update Howdah to open them; nothing was changed.</source>
+        <source>Update Howdah to open the file. Nothing was changed.</source>
         <translation>Aktualisieren Sie Howdah, um sie zu öffnen; nichts wurde geändert.</translation>
     </message>
     <message>
-        <source>The passphrase does not open the secrets.</source>
+        <source>Incorrect passphrase for the encrypted secrets file.</source>
         <translation>Die Passphrase öffnet die Geheimnisse nicht.</translation>
     </message>
     <message>
-        <source>Try again, or go on without secrets.</source>
+        <source>Try again, or continue without secrets.</source>
         <translation>Versuchen Sie es noch einmal, oder fahren Sie ohne Geheimnisse fort.</translation>
     </message>
     <message>
-        <source>The secrets are not stored yet: no passphrase was chosen.</source>
+        <source>The secrets have not been saved because no passphrase is set.</source>
         <translation>Die Geheimnisse sind noch nicht gespeichert: Es wurde keine Passphrase gewählt.</translation>
     </message>
     <message>
-        <source>Choose the passphrase that they are sealed with.</source>
+        <source>Choose a passphrase to encrypt them with.</source>
         <translation>Wählen Sie die Passphrase, mit der sie versiegelt werden.</translation>
     </message>
     <message>
-        <source>The secrets are sealed with a passphrase.</source>
+        <source>The secrets are encrypted with a passphrase.</source>
         <translation>Die Geheimnisse sind mit einer Passphrase versiegelt.</translation>
     </message>
     <message>
-        <source>Enter it, or go on without secrets.</source>
+        <source>Enter the passphrase, or continue without secrets.</source>
         <translation>Geben Sie sie ein, oder fahren Sie ohne Geheimnisse fort.</translation>
     </message>
     <message>
-        <source>The secrets in %1 belong to another project (id %2 instead of %3).</source>
+        <source>The secrets in %1 belong to another project (ID %2 instead of %3).</source>
         <translation>Die Geheimnisse in %1 gehören zu einem anderen Projekt (Kennung %2 statt %3).</translation>
     </message>
     <message>
-        <source>Put this project&apos;s own file back, from a backup if need be. Where the project was given a new id by hand, give it the old one again.</source>
+        <source>Restore this project&apos;s secrets file, from a backup if necessary. If the project ID was changed manually, change it back.</source>
         <translation>Legen Sie die eigene Datei dieses Projekts zurück, notfalls aus einem Backup. Hat das Projekt von Hand eine neue Kennung bekommen, geben Sie ihm wieder die alte.</translation>
     </message>
     <message>
-        <source>Expected is one JSON object of names and texts: {&quot;backup/s3-key&quot;: &quot;…&quot;}.</source>
+        <source>Expected a JSON object that maps secret names to strings: {&quot;backup/s3-key&quot;: &quot;…&quot;}.</source>
         <translation>Erwartet wird ein JSON-Objekt aus Namen und Texten: {&quot;backup/s3-key&quot;: &quot;…&quot;}.</translation>
     </message>
     <message>
-        <source>%1 is no valid JSON: line %2, %3.</source>
+        <source>%1 is not valid JSON: line %2, %3.</source>
         <translation>%1 ist kein gültiges JSON: Zeile %2, %3.</translation>
     </message>
     <message>
-        <source>%1 holds no JSON object.</source>
+        <source>%1 does not contain a JSON object.</source>
         <translation>%1 enthält kein JSON-Objekt.</translation>
     </message>
     <message>
-        <source>%1: the value of &quot;%2&quot; is no text.</source>
+        <source>%1: the value of &quot;%2&quot; is not a string.</source>
         <translation>%1: Der Wert von „%2“ ist kein Text.</translation>
     </message>
 </context>
 <context>
     <name>howdah::Settings</name>
     <message>
-        <source>%1 is not known to the server</source>
+        <source>%1 is not recognized by the server</source>
         <translation>%1 ist dem Server nicht bekannt</translation>
     </message>
     <message>
@@ -10947,82 +10947,82 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 ist %2 statt %3</translation>
     </message>
     <message>
-        <source>ALTER SYSTEM has set it there, in %1</source>
+        <source>overridden with ALTER SYSTEM on this member, in %1</source>
         <translation>ALTER SYSTEM hat es dort gesetzt, in %1</translation>
     </message>
     <message>
-        <source>it takes effect with a restart</source>
+        <source>the setting requires a restart to take effect</source>
         <translation>es wirkt erst nach einem Neustart</translation>
     </message>
     <message>
-        <source>Patroni did not hand it to the server as it is written</source>
+        <source>Patroni did not pass the value to PostgreSQL as written</source>
         <translation>Patroni hat es dem Server nicht so übergeben, wie es geschrieben steht</translation>
     </message>
     <message>
-        <source>%1 is %2 there alone</source>
+        <source>%1 is %2 on this member only</source>
         <translation>%1 ist nur dort %2</translation>
     </message>
     <message>
-        <source>ALTER SYSTEM has set it there; nobody can write with it</source>
+        <source>set with ALTER SYSTEM on this member; this value prevents writes</source>
         <translation>ALTER SYSTEM hat es dort gesetzt; damit kann niemand schreiben</translation>
     </message>
     <message>
-        <source>ALTER SYSTEM has set it there; another leader goes without it</source>
+        <source>set with ALTER SYSTEM on this member; the value will not apply after a leader change</source>
         <translation>ALTER SYSTEM hat es dort gesetzt; ein anderer Leader hat es nicht</translation>
     </message>
 </context>
 <context>
     <name>howdah::Tls</name>
     <message>
-        <source>this computer does not know the CA of cluster %1</source>
+        <source>the CA certificate of cluster %1 is not stored on this computer</source>
         <translation>dieser Rechner kennt die CA des Clusters %1 nicht</translation>
     </message>
     <message>
-        <source>copy %1 from any of its hosts</source>
+        <source>copy %1 from any host in the cluster</source>
         <translation>kopieren Sie %1 von einem seiner Hosts</translation>
     </message>
     <message>
-        <source>%1 is there already and is not overwritten</source>
+        <source>%1 already exists and was not overwritten</source>
         <translation>%1 ist schon vorhanden und wird nicht überschrieben</translation>
     </message>
     <message>
-        <source>choose another name, or move it away</source>
+        <source>choose another name, or move the existing file</source>
         <translation>wählen Sie einen anderen Namen, oder verschieben Sie die vorhandene Datei</translation>
     </message>
     <message>
-        <source>%1 cannot be written: %2</source>
+        <source>could not write %1: %2</source>
         <translation>%1 lässt sich nicht schreiben: %2</translation>
     </message>
     <message>
-        <source>the certificate &quot;%1&quot; could not be made</source>
+        <source>could not create the certificate &quot;%1&quot;</source>
         <translation>das Zertifikat „%1“ ließ sich nicht erzeugen</translation>
     </message>
     <message>
-        <source>this is a fault of the cryptographic library on this computer</source>
+        <source>the cryptographic library on this computer reported an error</source>
         <translation>das ist ein Fehler der Kryptobibliothek auf diesem Rechner</translation>
     </message>
     <message>
-        <source>what should be a CA&apos;s certificate is none</source>
+        <source>the specified certificate is not a valid CA certificate</source>
         <translation>was ein CA-Zertifikat sein soll, ist keines</translation>
     </message>
     <message>
-        <source>give the certificate of a CA, as PEM text</source>
+        <source>provide a CA certificate in PEM format</source>
         <translation>geben Sie das Zertifikat einer CA an, als PEM-Text</translation>
     </message>
     <message>
-        <source>the CA&apos;s key cannot be read</source>
+        <source>could not read the CA key</source>
         <translation>der Schlüssel der CA ist nicht lesbar</translation>
     </message>
     <message>
-        <source>give it as PEM text without a passphrase</source>
+        <source>provide the key in PEM format, without a passphrase</source>
         <translation>geben Sie ihn als PEM-Text ohne Passphrase an</translation>
     </message>
     <message>
-        <source>the CA&apos;s key does not belong to its certificate</source>
+        <source>the CA key does not match the CA certificate</source>
         <translation>der Schlüssel der CA gehört nicht zu ihrem Zertifikat</translation>
     </message>
     <message>
-        <source>give the key that the CA&apos;s certificate was made for</source>
+        <source>provide the private key for this CA certificate</source>
         <translation>geben Sie den Schlüssel an, für den das Zertifikat der CA ausgestellt wurde</translation>
     </message>
     <message>
@@ -11030,54 +11030,54 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zertifikaten, die diese CA signiert, würde nicht vertraut: %1</translation>
     </message>
     <message>
-        <source>give a CA that is valid, in one file with those that vouch for it</source>
+        <source>provide a valid CA certificate and its issuer chain in one file</source>
         <translation>geben Sie eine gültige CA an, in einer Datei mit denen, die für sie bürgen</translation>
     </message>
     <message>
-        <source>this is no certificate</source>
+        <source>not a valid certificate</source>
         <translation>das ist kein Zertifikat</translation>
     </message>
     <message>
-        <source>list of revoked certificates</source>
+        <source>certificate revocation list</source>
         <translation>Liste der gesperrten Zertifikate</translation>
     </message>
     <message>
-        <source>%1, named by %2, cannot be read: %3</source>
+        <source>could not read file %1 (%2): %3</source>
         <translation>%1, in %2 genannt, ist nicht lesbar: %3</translation>
     </message>
     <message>
-        <source>correct %1, or put the file there</source>
+        <source>correct %1, or put the file at that path</source>
         <translation>berichtigen Sie %1, oder legen Sie die Datei dorthin</translation>
     </message>
     <message>
-        <source>%1, and the key of the cluster&apos;s CA is not among the secrets</source>
-        <translation>%1, und der Schlüssel der Cluster-CA ist nicht unter den Geheimnissen</translation>
+        <source>%1: the CA key of the cluster is not in the secret store</source>
+        <translation>%1: der Schlüssel der Cluster-CA ist nicht unter den Geheimnissen</translation>
     </message>
     <message>
-        <source>put the key back as &quot;%1&quot; for this command; it may go again afterwards</source>
+        <source>add the key as secret &quot;%1&quot; and run this command again; you can remove the key afterward</source>
         <translation>legen Sie den Schlüssel für diesen Befehl wieder als „%1“ ab; danach darf er wieder weg</translation>
     </message>
     <message>
-        <source>%1 needs a certificate</source>
-        <translation>%1 braucht ein Zertifikat</translation>
+        <source>cannot issue a certificate for %1</source>
+        <translation>für %1 kann kein Zertifikat ausgestellt werden</translation>
     </message>
     <message>
-        <source>the CA of cluster %1 is your own</source>
-        <translation>die CA des Clusters %1 ist Ihre eigene</translation>
+        <source>cannot replace the CA automatically: cluster %1 uses a custom CA</source>
+        <translation>die CA kann nicht automatisch ersetzt werden: Cluster %1 verwendet eine eigene CA</translation>
     </message>
     <message>
-        <source>write the new CA&apos;s certificate behind the old one in %1 and deploy; then put it first, with its key in security.ca_key_file, and deploy; then take the old one out</source>
+        <source>append the new CA certificate to %1 and deploy; then move it to the top, set security.ca_key_file to its key and deploy; then remove the old certificate</source>
         <translation>schreiben Sie das Zertifikat der neuen CA in %1 hinter das alte, und rollen Sie aus; setzen Sie es dann an die erste Stelle, mit seinem Schlüssel in security.ca_key_file, und rollen Sie aus; nehmen Sie danach das alte heraus</translation>
     </message>
     <message>
-        <source>the CA of cluster %1 cannot be changed</source>
+        <source>cannot replace the CA of cluster %1</source>
         <translation>die CA des Clusters %1 lässt sich nicht ändern</translation>
     </message>
 </context>
 <context>
     <name>howdah::WhatIf</name>
     <message>
-        <source>not reached</source>
+        <source>unreachable</source>
         <translation>nicht erreicht</translation>
     </message>
     <message>
@@ -11085,27 +11085,27 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>der Status ist „%1“</translation>
     </message>
     <message>
-        <source>tag nofailover</source>
+        <source>tagged nofailover</source>
         <translation>Tag nofailover</translation>
     </message>
     <message>
-        <source>it is not synchronous</source>
+        <source>it is not a synchronous standby</source>
         <translation>es ist nicht synchron</translation>
     </message>
     <message>
-        <source>more than maximum_lag_on_failover behind (%1)</source>
+        <source>its replication lag (%1) exceeds maximum_lag_on_failover</source>
         <translation>weiter zurück als maximum_lag_on_failover (%1)</translation>
     </message>
     <message>
-        <source>nothing is lost</source>
+        <source>no data is lost</source>
         <translation>nichts geht verloren</translation>
     </message>
     <message>
-        <source>what is lost is not known</source>
+        <source>the potential data loss is unknown</source>
         <translation>was verloren geht, ist nicht bekannt</translation>
     </message>
     <message>
-        <source>the last writes</source>
+        <source>the most recent commits</source>
         <translation>die letzten Schreibzugriffe</translation>
     </message>
     <message>
@@ -11113,55 +11113,55 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 können verloren gehen</translation>
     </message>
     <message>
-        <source>etcd keeps %1 of the %2 votes that it needs</source>
+        <source>etcd is left with %1 healthy member(s) and needs %2 for quorum</source>
         <translation>etcd behält %1 der nötigen %2 Stimmen</translation>
     </message>
     <message>
-        <source>If %1 dies now: </source>
+        <source>If %1 fails now: </source>
         <translation>Wenn %1 jetzt stirbt: </translation>
     </message>
     <message>
-        <source>nobody leads. %1, so Patroni gives up leadership and writes stop until enough are back.</source>
+        <source>the cluster has no leader. %1, so Patroni demotes the leader and writes stop until quorum is restored.</source>
         <translation>niemand führt. %1; Patroni gibt deshalb die Führung ab, und Schreibzugriffe ruhen, bis genug Stimmen zurück sind.</translation>
     </message>
     <message>
-        <source>nobody takes over, because automatic failover is paused.</source>
+        <source>no replica is promoted, because automatic failover is paused.</source>
         <translation>niemand übernimmt, denn der automatische Failover ist pausiert.</translation>
     </message>
     <message>
-        <source>nobody takes over: no replica can.</source>
+        <source>no replica is eligible for promotion.</source>
         <translation>niemand übernimmt: keine Replika kann es.</translation>
     </message>
     <message>
-        <source>%1 takes over in about %2 to %3 s, %4.</source>
+        <source>%1 is promoted in about %2 to %3 s; %4.</source>
         <translation>%1 übernimmt in etwa %2 bis %3 s, %4.</translation>
     </message>
     <message>
-        <source>clients go on through the other load balancers.</source>
+        <source>clients connect through the other load balancers.</source>
         <translation>Clients arbeiten über die anderen Load-Balancer weiter.</translation>
     </message>
     <message>
-        <source>clients cannot connect: there is no other load balancer. The cluster itself goes on.</source>
+        <source>clients cannot connect, because there is no other load balancer. The cluster itself keeps running.</source>
         <translation>Clients können sich nicht verbinden: es gibt keinen anderen Load-Balancer. Der Cluster selbst läuft weiter.</translation>
     </message>
     <message>
-        <source>writes stop: strict synchronous mode wants a replica, and there is no other.</source>
+        <source>writes stop, because strict synchronous mode requires a replica and no other is available.</source>
         <translation>Schreibzugriffe ruhen: der strikt synchrone Modus verlangt eine Replika, und es gibt keine andere.</translation>
     </message>
     <message>
-        <source>%1 goes on leading; its readers move to the other replicas.</source>
+        <source>%1 remains the leader; read-only clients move to the other replicas.</source>
         <translation>%1 führt weiter; Lesende gehen zu den anderen Replikas.</translation>
     </message>
     <message>
-        <source>%1 goes on leading, alone: the next loss has nobody to take over.</source>
+        <source>%1 remains the leader, with no replica left to fail over to.</source>
         <translation>%1 führt weiter, allein: beim nächsten Ausfall kann niemand übernehmen.</translation>
     </message>
     <message>
-        <source>the cluster goes on; %1.</source>
+        <source>the cluster keeps running; %1.</source>
         <translation>der Cluster läuft weiter; %1.</translation>
     </message>
     <message>
-        <source>it is on timeline %1, and lacks what was written on %2</source>
+        <source>it is on timeline %1 and lacks the commits on timeline %2</source>
         <translation>er ist auf Timeline %1, und ihm fehlt, was auf %2 geschrieben wurde</translation>
     </message>
     <message>
@@ -11169,26 +11169,26 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Clients können sich nicht verbinden: Es gibt keinen anderen Load-Balancer.</translation>
     </message>
     <message>
-        <source>it has WAL of its own, and lacks what the leader wrote since</source>
+        <source>it has diverged and lacks the leader’s later commits</source>
         <translation>er hat eigenes WAL, und ihm fehlt, was der Leader seither schrieb</translation>
     </message>
     <message>
-        <source>%1 takes over, because its WAL ends last, and rows that it never had are lost. Copy it anew before that.</source>
+        <source>%1 is promoted because it has the highest WAL position, and the commits that it never received are lost. Reinitialize it to prevent this.</source>
         <translation>%1 übernimmt, weil sein WAL am weitesten reicht, und Zeilen, die er nie hatte, sind verloren. Kopieren Sie ihn vorher neu.</translation>
     </message>
     <message>
-        <source>%1 goes on leading while every member confirms it. %2, so nobody could take over.</source>
+        <source>%1 remains the leader as long as it can reach every member. %2, so failover is not possible.</source>
         <translation>%1 führt weiter, solange jedes Mitglied es bestätigt. %2, also könnte niemand übernehmen.</translation>
     </message>
     <message>
-        <source>its lag of %1 and the last writes</source>
+        <source>%1 of unreplicated WAL and the most recent commits</source>
         <translation>%1 Rückstand und die letzten Schreibzugriffe</translation>
     </message>
 </context>
 <context>
     <name>howdah::WholeFile</name>
     <message>
-        <source>%1 cannot be read: it is larger than the limit of %2</source>
+        <source>could not read %1: the file exceeds the size limit of %2</source>
         <translation>%1 kann nicht gelesen werden: Die Datei überschreitet die Grenze von %2</translation>
     </message>
     <message>
@@ -11196,7 +11196,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>prüfen Sie, ob dies die richtige Datei ist</translation>
     </message>
     <message>
-        <source>%1 cannot be read: %2</source>
+        <source>could not read %1: %2</source>
         <translation>%1 kann nicht gelesen werden: %2</translation>
     </message>
 </context>
@@ -11267,7 +11267,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>gesichert: %1</translation>
     </message>
     <message>
-        <source>cancelled while gathering facts from the hosts</source>
+        <source>canceled while gathering facts from the hosts</source>
         <translation>beim Abfragen der Hosts abgebrochen</translation>
     </message>
     <message>
@@ -11275,15 +11275,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>wartet auf %1</translation>
     </message>
     <message>
-        <source>%1 of %2 hosts did not answer</source>
+        <source>%1 of %2 hosts did not respond</source>
         <translation>%1 von %2 Hosts haben nicht geantwortet</translation>
     </message>
     <message>
-        <source>no host of cluster %1 answers, so its state is unknown</source>
+        <source>no host of cluster %1 is responding, so its state is unknown</source>
         <translation>kein Host des Clusters %1 antwortet, daher ist sein Zustand unbekannt</translation>
     </message>
     <message>
-        <source>cancelled while verifying the result</source>
+        <source>canceled while verifying the result</source>
         <translation>beim Prüfen des Ergebnisses abgebrochen</translation>
     </message>
     <message>
@@ -11291,7 +11291,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Cluster %1 hat keinen Leader</translation>
     </message>
     <message>
-        <source>Run howdahctl status for the cause, then deploy again.</source>
+        <source>Find the cause with howdahctl status, then deploy again.</source>
         <translation>Ermitteln Sie die Ursache mit howdahctl status, und rollen Sie dann erneut aus.</translation>
     </message>
     <message>
@@ -11299,11 +11299,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>alle Hosts entsprechen dem Projekt, aber %1 ist nicht gesund: %2</translation>
     </message>
     <message>
-        <source>every step ran, but the hosts are not as planned</source>
+        <source>all steps ran, but the hosts are not in the planned state</source>
         <translation>alle Schritte sind gelaufen, aber die Hosts sind nicht im geplanten Zustand</translation>
     </message>
     <message>
-        <source>Run it again. If the same steps remain, something on the hosts reverts them.</source>
+        <source>Run the command again. If the same steps remain, something on the hosts is reverting them.</source>
         <translation>Führen Sie es erneut aus. Bleiben dieselben Schritte übrig, macht etwas auf den Hosts sie rückgängig.</translation>
     </message>
     <message>
@@ -11327,11 +11327,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Cluster %1 hat keine Zertifikate</translation>
     </message>
     <message>
-        <source>Its project has security.tls: false.</source>
+        <source>TLS is disabled in the project (security.tls: false).</source>
         <translation>In seinem Projekt steht security.tls: false.</translation>
     </message>
     <message>
-        <source>no host &quot;%1&quot; has a certificate</source>
+        <source>&quot;%1&quot; is not a host that has a certificate</source>
         <translation>kein Host „%1“ hat ein Zertifikat</translation>
     </message>
     <message>
@@ -11359,7 +11359,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schritt 3 von 3: Der alten CA wird nicht mehr vertraut.</translation>
     </message>
     <message>
-        <source>completing the interrupted rotation of %1 with the values that it stored; to change them again, rotate once more</source>
+        <source>completing the interrupted rotation of %1 with the values already stored; to generate new values, rotate again afterward</source>
         <translation>der unterbrochene Wechsel von %1 wird mit den gespeicherten Werten abgeschlossen; um sie erneut zu ändern, wechseln Sie sie noch einmal</translation>
     </message>
     <message>
@@ -11371,15 +11371,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Rollen Sie zuerst das Projekt aus. Das schließt auch einen unterbrochenen Wechsel ab.</translation>
     </message>
     <message>
-        <source>Give back</source>
+        <source>Undo adoption</source>
         <translation>Rückgabe</translation>
     </message>
     <message>
-        <source>No server is adopted. Nothing was changed.</source>
+        <source>There are no adopted servers. Nothing was changed.</source>
         <translation>Kein Server ist übernommen. Nichts wurde geändert.</translation>
     </message>
     <message>
-        <source>every step ran, but the adoption is not completely undone</source>
+        <source>all steps ran, but the adoption is not completely undone</source>
         <translation>alle Schritte sind gelaufen, aber die Übernahme ist nicht vollständig rückgängig gemacht</translation>
     </message>
     <message>
@@ -11387,7 +11387,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die ursprünglichen Server laufen wieder.</translation>
     </message>
     <message>
-        <source>etcd and HAProxy are still installed, and unused. A deployment would adopt the servers again.</source>
+        <source>etcd and HAProxy remain installed but are unused. Another deployment would adopt the servers again.</source>
         <translation>etcd und HAProxy sind noch installiert, werden aber nicht verwendet. Ein Rollout würde die Server erneut übernehmen.</translation>
     </message>
     <message>
@@ -11407,11 +11407,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 ist der Leader</translation>
     </message>
     <message>
-        <source>The host refused: %1</source>
+        <source>The command failed on the host: %1</source>
         <translation>Der Host lehnte ab: %1</translation>
     </message>
     <message>
-        <source>Patroni refused: %1</source>
+        <source>Patroni rejected the request: %1</source>
         <translation>Patroni lehnt ab: %1</translation>
     </message>
     <message>
@@ -11419,15 +11419,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1: nach %2 s nicht bestätigt</translation>
     </message>
     <message>
-        <source>It may still complete. Check in Monitor or with howdahctl status.</source>
+        <source>The operation may still complete. Check in Monitor or with howdahctl status.</source>
         <translation>Der Vorgang kann noch abgeschlossen werden. Prüfen Sie das im Monitor oder mit howdahctl status.</translation>
     </message>
     <message>
-        <source>the cluster shows the result</source>
+        <source>the cluster status confirms the change</source>
         <translation>der Cluster das Ergebnis zeigt</translation>
     </message>
     <message>
-        <source>Patroni did not answer</source>
+        <source>Patroni did not respond</source>
         <translation>Patroni hat nicht geantwortet</translation>
     </message>
     <message>
@@ -11435,7 +11435,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Führung von %1 abgeben</translation>
     </message>
     <message>
-        <source>the leader is known; skip this unless it is %1</source>
+        <source>the leader is known; skip the switchover unless the leader is %1</source>
         <translation>der Leader bekannt ist; überspringen, wenn es nicht %1 ist</translation>
     </message>
     <message>
@@ -11451,7 +11451,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Prüfen Sie den Rückstand und die nofailover-Tags der Replikas mit howdahctl status.</translation>
     </message>
     <message>
-        <source>%1 has become the leader, and this would interrupt it</source>
+        <source>%1 has become the leader, and this operation would interrupt it</source>
         <translation>%1 ist inzwischen der Leader und würde dadurch unterbrochen</translation>
     </message>
     <message>
@@ -11459,7 +11459,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Prüfen Sie den Cluster, und versuchen Sie es erneut.</translation>
     </message>
     <message>
-        <source>the cluster has a leader, and no new leader is restarted</source>
+        <source>the cluster has a leader, and the next member to restart has not been promoted</source>
         <translation>der Cluster einen Leader hat und kein neuer Leader neu gestartet wird</translation>
     </message>
     <message>
@@ -11475,7 +11475,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Den ungültigen Replikationsslot von %1 neu anlegen</translation>
     </message>
     <message>
-        <source>no member of %1 answers</source>
+        <source>no member of %1 is responding</source>
         <translation>kein Mitglied von %1 antwortet</translation>
     </message>
     <message>
@@ -11515,15 +11515,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Siehe howdahctl logs PROJECT HOST --of etcd.</translation>
     </message>
     <message>
-        <source>The cluster is paused. Resume it (howdahctl resume PROJECT), or name the leader (howdahctl failover PROJECT %1).</source>
+        <source>The cluster is paused. Resume it (howdahctl resume PROJECT), or fail over manually (howdahctl failover PROJECT %1).</source>
         <translation>Der Cluster ist pausiert. Setzen Sie ihn fort (howdahctl resume PROJECT), oder bestimmen Sie den Leader (howdahctl failover PROJECT %1).</translation>
     </message>
     <message>
-        <source>%1 may lack commits that only %2 has. Bring %2 back, and run howdahctl recover again. To give up those commits instead: howdahctl failover PROJECT %1</source>
+        <source>%1 may lack commits that exist only on %2. Bring %2 back online, and run howdahctl recover again. To discard those commits instead: howdahctl failover PROJECT %1</source>
         <translation>Auf %1 fehlen womöglich Commits, die nur %2 hat. Holen Sie %2 zurück, und führen Sie howdahctl recover erneut aus. Um diese Commits stattdessen aufzugeben: howdahctl failover PROJECT %1</translation>
     </message>
     <message>
-        <source>See howdahctl logs PROJECT %1. If Patroni rejects it for its lag, or because it was not the synchronous standby, run howdahctl failover PROJECT %1.</source>
+        <source>See howdahctl logs PROJECT %1. If Patroni does not promote the member because it lags too much or was not the synchronous standby, run howdahctl failover PROJECT %1.</source>
         <translation>Siehe howdahctl logs PROJECT %1. Lehnt Patroni das Mitglied wegen seines Rückstands ab oder weil es nicht der synchrone Standby war, führen Sie howdahctl failover PROJECT %1 aus.</translation>
     </message>
     <message>
@@ -11543,11 +11543,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>der Cluster hat auf eine neue Timeline gewechselt</translation>
     </message>
     <message>
-        <source>etcd has a quorum</source>
+        <source>etcd has quorum</source>
         <translation>etcd ein Quorum hat</translation>
     </message>
     <message>
-        <source>does not answer</source>
+        <source>not responding</source>
         <translation>antwortet nicht</translation>
     </message>
     <message>
@@ -11555,15 +11555,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>etcd hat nach 90 s kein Quorum</translation>
     </message>
     <message>
-        <source>See howdahctl logs PROJECT HOST --of etcd. If a member&apos;s data is damaged, rename it (mv %1 %1.damaged) and run howdahctl recover again.</source>
+        <source>See howdahctl logs PROJECT HOST --of etcd. If a member&apos;s data directory is corrupt, rename it (mv %1 %1.damaged) and run howdahctl recover again.</source>
         <translation>Siehe howdahctl logs PROJECT HOST --of etcd. Sind die Daten eines Mitglieds beschädigt, benennen Sie sie um (mv %1 %1.damaged), und führen Sie howdahctl recover erneut aus.</translation>
     </message>
     <message>
-        <source>an etcd member is healthy, and continue on its host</source>
+        <source>an etcd member is healthy; the next command runs on its host</source>
         <translation>ein etcd-Mitglied gesund ist, und auf dessen Host fortfahren</translation>
     </message>
     <message>
-        <source>an etcd member is healthy; skip this step if %1 is one</source>
+        <source>an etcd member is healthy; skip this step if etcd on %1 is healthy</source>
         <translation>ein etcd-Mitglied gesund ist; diesen Schritt überspringen, wenn %1 eines ist</translation>
     </message>
     <message>
@@ -11575,19 +11575,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>PostgreSQL auf %1 startet; sein Log zeigt den Fortschritt</translation>
     </message>
     <message>
-        <source>%1 is not the leader after %2 s</source>
+        <source>%1 did not become the leader within %2 s</source>
         <translation>%1 ist nach %2 s nicht der Leader</translation>
     </message>
     <message>
-        <source>%1 follows the leader</source>
+        <source>%1 is running as a replica</source>
         <translation>%1 dem Leader folgt</translation>
     </message>
     <message>
-        <source>%1 is still being built; that continues by itself</source>
+        <source>%1 is still being initialized; this continues in the background</source>
         <translation>%1 wird noch aufgebaut; das läuft von selbst weiter</translation>
     </message>
     <message>
-        <source>%1 does not follow the leader yet: &quot;%2&quot;</source>
+        <source>%1 is not replicating from the leader yet (state: &quot;%2&quot;)</source>
         <translation>%1 folgt dem Leader noch nicht: „%2“</translation>
     </message>
     <message>
@@ -11595,11 +11595,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Patroni versucht es weiter. Prüfen Sie das mit howdahctl status.</translation>
     </message>
     <message>
-        <source>all members answer, with the same leader and timeline</source>
+        <source>all members respond, and the leader and timeline are unchanged</source>
         <translation>alle Mitglieder antworten, mit demselben Leader und derselben Timeline</translation>
     </message>
     <message>
-        <source>not all members answer</source>
+        <source>some members are not responding</source>
         <translation>nicht alle Mitglieder antworten</translation>
     </message>
     <message>
@@ -11623,7 +11623,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die bisherigen Daten liegen in %1.</translation>
     </message>
     <message>
-        <source>The finished steps stay in effect; howdahctl recover shows what is left.</source>
+        <source>Completed steps remain in effect; howdahctl recover shows the remaining steps.</source>
         <translation>Die abgeschlossenen Schritte bleiben wirksam; howdahctl recover zeigt, was noch fehlt.</translation>
     </message>
     <message>
@@ -11631,7 +11631,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>fertig: %1 ist der Leader auf Timeline %2</translation>
     </message>
     <message>
-        <source>done: the copy is ready next to the cluster&apos;s data</source>
+        <source>done: the restored data directory is ready next to the current one</source>
         <translation>fertig: Die Kopie liegt neben den Daten des Clusters bereit</translation>
     </message>
     <message>
@@ -11639,19 +11639,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>aufgehoben: %1</translation>
     </message>
     <message>
-        <source>every step ran, but the cluster has no leader</source>
+        <source>all steps ran, but the cluster has no leader</source>
         <translation>alle Schritte sind gelaufen, aber der Cluster hat keinen Leader</translation>
     </message>
     <message>
-        <source>%1 is the leader, but not every step succeeded</source>
+        <source>%1 is the leader, but some steps failed</source>
         <translation>%1 ist der Leader, aber nicht alle Schritte waren erfolgreich</translation>
     </message>
     <message>
-        <source>Check with howdahctl status; howdahctl recover shows what is left.</source>
+        <source>Check with howdahctl status; howdahctl recover shows the remaining steps.</source>
         <translation>Prüfen Sie das mit howdahctl status; howdahctl recover zeigt, was noch fehlt.</translation>
     </message>
     <message>
-        <source>%1 has no replicas yet; howdahctl recover takes the backup and starts them</source>
+        <source>%1 has no replicas yet; run howdahctl recover to take the backup and start them</source>
         <translation>%1 hat noch keine Replikas; howdahctl recover erstellt das Backup und startet sie</translation>
     </message>
     <message>
@@ -11671,7 +11671,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Update</translation>
     </message>
     <message>
-        <source>An update needs package repositories, but this project&apos;s packages come from a folder</source>
+        <source>An update requires package repositories, but this project installs packages from a folder</source>
         <translation>Ein Update braucht Paketquellen, aber die Pakete dieses Projekts kommen aus einem Ordner</translation>
     </message>
     <message>
@@ -11679,7 +11679,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Installieren Sie die neueren Pakete auf den Hosts, und führen Sie dann howdahctl restart --role any aus.</translation>
     </message>
     <message>
-        <source>%1 %2 has come out since the update was reviewed; nothing was changed</source>
+        <source>%1 %2 has become available since the update was reviewed; nothing was changed</source>
         <translation>%1 %2 ist seit der Prüfung des Updates erschienen; nichts wurde geändert</translation>
     </message>
     <message>
@@ -11687,7 +11687,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Prüfen Sie den neuen Plan, und versuchen Sie es erneut.</translation>
     </message>
     <message>
-        <source>cancelled; whatever was already requested continues in the cluster</source>
+        <source>canceled; operations that were already requested continue in the cluster</source>
         <translation>abgebrochen; was schon angefordert wurde, läuft im Cluster weiter</translation>
     </message>
     <message>
@@ -11698,23 +11698,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::rules::Text</name>
     <message>
-        <source>Use a host name, an IPv4 or an IPv6 address.</source>
+        <source>Use a host name, an IPv4 address or an IPv6 address.</source>
         <translation>Einen Hostnamen, eine IPv4- oder eine IPv6-Adresse angeben.</translation>
     </message>
     <message>
-        <source>The user belongs in ssh.user.</source>
+        <source>Specify the user in ssh.user.</source>
         <translation>Der Benutzer gehört in ssh.user.</translation>
     </message>
     <message>
-        <source>Leave out the scheme.</source>
+        <source>Remove the URL scheme.</source>
         <translation>Das Schema weglassen.</translation>
     </message>
     <message>
-        <source>Write an IPv6 address without brackets; the port belongs in ssh.port.</source>
+        <source>Write an IPv6 address without brackets, and specify the port in ssh.port.</source>
         <translation>Eine IPv6-Adresse ohne Klammern schreiben; der Port gehört in ssh.port.</translation>
     </message>
     <message>
-        <source>The port belongs in ssh.port.</source>
+        <source>Specify the port in ssh.port.</source>
         <translation>Der Port gehört in ssh.port.</translation>
     </message>
     <message>
@@ -11722,19 +11722,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Link-lokale Adressen mit Zone gehen zwischen Hosts nicht; eine geroutete nehmen.</translation>
     </message>
     <message>
-        <source>Name one address, not a network.</source>
+        <source>Specify a single address, not a network.</source>
         <translation>Eine Adresse angeben, kein Netz.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not an address (%2)</source>
+        <source>invalid address &quot;%1&quot; for host %2</source>
         <translation>„%1“ ist keine Adresse (%2)</translation>
     </message>
     <message>
-        <source>%1 stands for every address, not for %2</source>
+        <source>the wildcard address %1 cannot be the address of %2</source>
         <translation>%1 steht für jede Adresse, nicht für %2</translation>
     </message>
     <message>
-        <source>Use the address of the host itself.</source>
+        <source>Use the host&apos;s own address.</source>
         <translation>Die Adresse des Hosts selbst nehmen.</translation>
     </message>
     <message>
@@ -11742,7 +11742,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 hat keine Adresse</translation>
     </message>
     <message>
-        <source>Name where SSH connects to.</source>
+        <source>Specify the host name or IP address for SSH.</source>
         <translation>Angeben, wohin SSH verbindet.</translation>
     </message>
     <message>
@@ -11750,15 +11750,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 und %2 haben dieselbe Adresse %3</translation>
     </message>
     <message>
-        <source>A host stands in the file once, with all of its roles.</source>
+        <source>List each host once, with all of its roles.</source>
         <translation>Ein Host steht einmal in der Datei, mit allen seinen Rollen.</translation>
     </message>
     <message>
-        <source>%1 and %2 would reach each other at the same address %3</source>
+        <source>%1 and %2 have the same cluster address %3</source>
         <translation>%1 und %2 würden einander unter derselben Adresse %3 erreichen</translation>
     </message>
     <message>
-        <source>Set cluster_address to the address that the other hosts see.</source>
+        <source>Set cluster_address to the address at which the other hosts reach this host.</source>
         <translation>cluster_address auf die Adresse setzen, die die anderen Hosts sehen.</translation>
     </message>
     <message>
@@ -11770,7 +11770,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>das S3-Repository hat keinen Endpunkt</translation>
     </message>
     <message>
-        <source>Name the host, such as s3.eu-central-1.amazonaws.com.</source>
+        <source>Specify a host name, such as s3.eu-central-1.amazonaws.com.</source>
         <translation>Den Host angeben, etwa s3.eu-central-1.amazonaws.com.</translation>
     </message>
     <message>
@@ -11778,35 +11778,35 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>„%1“ ist eine URL, kein Hostname</translation>
     </message>
     <message>
-        <source>Leave out the scheme; pgBackRest always speaks TLS.</source>
+        <source>Remove the URL scheme; pgBackRest always uses TLS.</source>
         <translation>Das Schema weglassen; pgBackRest spricht immer TLS.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; holds a path</source>
+        <source>the endpoint &quot;%1&quot; contains a path</source>
         <translation>„%1“ enthält einen Pfad</translation>
     </message>
     <message>
-        <source>The bucket belongs in backup.s3.bucket, the path in backup.path.</source>
+        <source>Specify the bucket in backup.s3.bucket and the path in backup.path.</source>
         <translation>Der Bucket gehört in backup.s3.bucket, der Pfad in backup.path.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; holds a port</source>
+        <source>the endpoint &quot;%1&quot; contains a port</source>
         <translation>„%1“ enthält einen Port</translation>
     </message>
     <message>
-        <source>The port belongs in backup.s3.port.</source>
+        <source>Specify the port in backup.s3.port.</source>
         <translation>Der Port gehört in backup.s3.port.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a host name</source>
+        <source>&quot;%1&quot; is not a valid host name</source>
         <translation>„%1“ ist kein Hostname</translation>
     </message>
     <message>
-        <source>%1 is an address, and certificates are checked against names</source>
+        <source>%1 is an IP address, but certificates are verified against host names</source>
         <translation>%1 ist eine Adresse, und Zertifikate werden mit Namen verglichen</translation>
     </message>
     <message>
-        <source>Use the name that stands in the certificate.</source>
+        <source>Use the host name in the server&apos;s certificate.</source>
         <translation>Den Namen nehmen, der im Zertifikat steht.</translation>
     </message>
     <message>
@@ -11814,19 +11814,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>das S3-Repository hat keinen Bucket</translation>
     </message>
     <message>
-        <source>Name it; Howdah does not create buckets.</source>
+        <source>Specify an existing bucket; Howdah does not create buckets.</source>
         <translation>Ihn angeben; Howdah legt keine Buckets an.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a bucket name</source>
+        <source>&quot;%1&quot; is not a valid bucket name</source>
         <translation>„%1“ ist kein Bucket-Name</translation>
     </message>
     <message>
-        <source>3 to 63 lower-case letters, digits, dots and dashes, without s3:// and path.</source>
+        <source>Use 3 to 63 lowercase letters, digits, dots and dashes, without s3:// or a path.</source>
         <translation>3 bis 63 Kleinbuchstaben, Ziffern, Punkte und Striche, ohne s3:// und Pfad.</translation>
     </message>
     <message>
-        <source>a dot in the bucket&apos;s name: certificates for *.%1 do not cover it</source>
+        <source>the bucket name contains a dot, so certificates for *.%1 do not match it</source>
         <translation>ein Punkt im Namen des Buckets: Zertifikate für *.%1 decken ihn nicht ab</translation>
     </message>
     <message>
@@ -11834,55 +11834,55 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>das S3-Repository hat keine Region</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a region</source>
+        <source>&quot;%1&quot; is not a valid region</source>
         <translation>„%1“ ist keine Region</translation>
     </message>
     <message>
-        <source>Name it as the provider does; own servers usually take us-east-1.</source>
+        <source>Use the provider&apos;s region name; self-hosted servers usually accept us-east-1.</source>
         <translation>Sie wie der Anbieter nennen; eigene Server nehmen meist us-east-1.</translation>
     </message>
     <message>
-        <source>%1 is not a port</source>
+        <source>%1 is not a valid port number</source>
         <translation>%1 ist kein Port</translation>
     </message>
     <message>
-        <source>Use 1 to 65535.</source>
+        <source>Use a port from 1 to 65535.</source>
         <translation>1 bis 65535 nehmen.</translation>
     </message>
     <message>
-        <source>%1 belongs to the operating system</source>
+        <source>%1 is a system directory</source>
         <translation>%1 gehört dem Betriebssystem</translation>
     </message>
     <message>
-        <source>Name the shared mount, such as /pgbackrest.</source>
+        <source>Specify a shared mount, such as /pgbackrest.</source>
         <translation>Das gemeinsame Verzeichnis angeben, etwa /pgbackrest.</translation>
     </message>
     <message>
-        <source>%1 is on the hosts&apos; own disk %2: a backup dies with its host, and the others do not see it</source>
+        <source>%1 is on the local disk %2: other hosts cannot read the backups, and losing a host loses its backups</source>
         <translation>%1 liegt auf der eigenen Platte %2 der Hosts: ein Backup geht mit seinem Host verloren, und die anderen sehen es nicht</translation>
     </message>
     <message>
-        <source>Name a mount that all PostgreSQL hosts share.</source>
+        <source>Specify a mount shared by all PostgreSQL hosts.</source>
         <translation>Ein Verzeichnis angeben, das alle PostgreSQL-Hosts teilen.</translation>
     </message>
     <message>
-        <source>%1 lies beside the data it is to save</source>
+        <source>the backup repository %1 is in the same location as the data it protects</source>
         <translation>%1 liegt neben den Daten, die es sichern soll</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is a line for cron</source>
+        <source>&quot;%1&quot; is a cron expression, not a systemd calendar event</source>
         <translation>„%1“ ist eine Zeile für cron</translation>
     </message>
     <message>
-        <source>Write it for systemd: &quot;Sun *-*-* 01:00:00&quot;; test it with systemd-analyze calendar.</source>
+        <source>Use systemd calendar syntax, such as &quot;Sun *-*-* 01:00:00&quot;, and test it with systemd-analyze calendar.</source>
         <translation>Für systemd schreiben: „Sun *-*-* 01:00:00“; mit systemd-analyze calendar zu prüfen.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a calendar event</source>
+        <source>&quot;%1&quot; is not a valid systemd calendar event</source>
         <translation>„%1“ ist kein Kalenderausdruck</translation>
     </message>
     <message>
-        <source>%1 backups cannot be kept</source>
+        <source>invalid number of differential backups to retain: %1</source>
         <translation>%1 Backups lassen sich nicht aufbewahren</translation>
     </message>
     <message>
@@ -11890,35 +11890,35 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>1 oder mehr nehmen.</translation>
     </message>
     <message>
-        <source>no backups are scheduled; WAL piles up in the repository</source>
+        <source>no backups are scheduled, so WAL accumulates in the repository</source>
         <translation>keine Backups geplant; WAL sammelt sich im Repository</translation>
     </message>
     <message>
-        <source>no full backups are scheduled; the first one is never expired</source>
+        <source>no full backups are scheduled, so the first full backup never expires</source>
         <translation>keine vollen Backups geplant; das erste wird nie entfernt</translation>
     </message>
     <message>
-        <source>Set it, such as &quot;Sun *-*-* 01:00:00&quot;.</source>
+        <source>Set a schedule, such as &quot;Sun *-*-* 01:00:00&quot;.</source>
         <translation>Angeben, etwa „Sun *-*-* 01:00:00“.</translation>
     </message>
     <message>
-        <source>no backups: replicas copy every mistake at once</source>
+        <source>backups are disabled: replicas do not protect against accidental data changes</source>
         <translation>keine Backups: Replikas übernehmen jeden Fehler sofort</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a plain absolute path</source>
+        <source>&quot;%1&quot; is not a valid absolute path</source>
         <translation>„%1“ ist kein einfacher absoluter Pfad</translation>
     </message>
     <message>
-        <source>Begin with / and use letters, digits, dots, dashes and underscores.</source>
+        <source>Start the path with / and use only letters, digits, dots, dashes and underscores.</source>
         <translation>Mit / beginnen; Buchstaben, Ziffern, Punkte, Striche und Unterstriche.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a role name</source>
+        <source>&quot;%1&quot; is not a valid role name</source>
         <translation>„%1“ ist kein Rollenname</translation>
     </message>
     <message>
-        <source>Begin with a letter and use letters, digits, _, $ and -, at most 63.</source>
+        <source>Use up to 63 letters, digits, _, $ and -, starting with a letter.</source>
         <translation>Mit einem Buchstaben beginnen; Buchstaben, Ziffern, _, $ und -, höchstens 63.</translation>
     </message>
     <message>
@@ -11930,15 +11930,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Für %1 einen anderen Eigentümer wählen.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not an extension</source>
+        <source>&quot;%1&quot; is not a valid extension name</source>
         <translation>„%1“ ist keine Erweiterung</translation>
     </message>
     <message>
-        <source>Write it as CREATE EXTENSION takes it, such as postgis.</source>
+        <source>Use the same name as in CREATE EXTENSION, such as postgis.</source>
         <translation>So schreiben, wie CREATE EXTENSION sie nimmt, etwa postgis.</translation>
     </message>
     <message>
-        <source>the extension %1 of %2 is not installed on the hosts</source>
+        <source>extension %1 of database %2 is not installed on the hosts</source>
         <translation>die Erweiterung %1 von %2 wird auf den Hosts nicht installiert</translation>
     </message>
     <message>
@@ -11946,7 +11946,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>„%1“ zu postgres.extensions hinzufügen.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a database name</source>
+        <source>&quot;%1&quot; is not a valid database name</source>
         <translation>„%1“ ist kein Datenbankname</translation>
     </message>
     <message>
@@ -11958,23 +11958,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Einen anderen wählen.</translation>
     </message>
     <message>
-        <source>the database &quot;%1&quot; stands twice in the list</source>
+        <source>database &quot;%1&quot; is listed twice</source>
         <translation>die Datenbank „%1“ steht zweimal in der Liste</translation>
     </message>
     <message>
-        <source>Put its extensions into one entry.</source>
+        <source>Merge the two entries.</source>
         <translation>Ihre Erweiterungen in einen Eintrag schreiben.</translation>
     </message>
     <message>
-        <source>Use a directory of its own, such as /data1.</source>
+        <source>Use a dedicated directory, such as /data1.</source>
         <translation>Ein eigenes Verzeichnis nehmen, etwa /data1.</translation>
     </message>
     <message>
-        <source>Begin with / and use letters, digits, dots, dashes and underscores, without a / at the end.</source>
+        <source>Start the path with / and use only letters, digits, dots, dashes and underscores, with no trailing /.</source>
         <translation>Mit / beginnen; Buchstaben, Ziffern, Punkte, Striche und Unterstriche, ohne / am Ende.</translation>
     </message>
     <message>
-        <source>%1 stands twice in the list</source>
+        <source>%1 is listed twice</source>
         <translation>%1 steht zweimal in der Liste</translation>
     </message>
     <message>
@@ -11982,27 +11982,27 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Eines von beiden entfernen.</translation>
     </message>
     <message>
-        <source>%1 has a device for %2, which is no mount point of the project</source>
+        <source>%1 has a device for %2, which is not a mount point in the project</source>
         <translation>%1 hat ein Gerät für %2, das kein Einhängepunkt des Projekts ist</translation>
     </message>
     <message>
-        <source>Add it to disks.mount_points, or remove the device.</source>
+        <source>Add the mount point to disks.mount_points, or remove the device.</source>
         <translation>Ihn zu disks.mount_points hinzufügen oder das Gerät entfernen.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a device (%2)</source>
+        <source>invalid device name &quot;%1&quot; for host %2</source>
         <translation>„%1“ ist kein Gerät (%2)</translation>
     </message>
     <message>
-        <source>Use a name below /dev, best one of /dev/disk/by-id.</source>
+        <source>Use a path under /dev, preferably in /dev/disk/by-id.</source>
         <translation>Einen Namen unter /dev nehmen, am besten aus /dev/disk/by-id.</translation>
     </message>
     <message>
-        <source>%1 is named twice on %2: for %3 and for %4</source>
+        <source>device %1 on %2 is assigned to both %3 and %4</source>
         <translation>%1 ist auf %2 zweimal genannt: für %3 und für %4</translation>
     </message>
     <message>
-        <source>Every mount point needs a device of its own.</source>
+        <source>Use a separate device for each mount point.</source>
         <translation>Jeder Einhängepunkt braucht ein eigenes Gerät.</translation>
     </message>
     <message>
@@ -12010,63 +12010,63 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 hat kein Gerät für %2</translation>
     </message>
     <message>
-        <source>Name the block device that is to be formatted there.</source>
+        <source>Specify the block device to format for this mount point.</source>
         <translation>Das Blockgerät angeben, das dort formatiert werden soll.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a PostgreSQL host of the project</source>
+        <source>&quot;%1&quot; is not a PostgreSQL host in the project</source>
         <translation>„%1“ ist kein PostgreSQL-Host des Projekts</translation>
     </message>
     <message>
-        <source>Name one of the hosts, or remove the permission.</source>
+        <source>Specify a PostgreSQL host, or remove the entry.</source>
         <translation>Einen der Hosts angeben oder die Erlaubnis entfernen.</translation>
     </message>
     <message>
-        <source>the permission to wipe on %1 names no device</source>
+        <source>the wipe permission for %1 does not specify a device</source>
         <translation>die Erlaubnis zum Löschen auf %1 nennt kein Gerät</translation>
     </message>
     <message>
-        <source>the data stay on the system disk, although the project has disks</source>
+        <source>the data directory is on the system disk, although the project has data disks</source>
         <translation>die Daten bleiben auf der Systemplatte, obwohl das Projekt Platten hat</translation>
     </message>
     <message>
-        <source>Set it to one of the mount points.</source>
+        <source>Set postgres.data_parent to one of the mount points.</source>
         <translation>Auf einen der Einhängepunkte setzen.</translation>
     </message>
     <message>
-        <source>%1 is on none of the project&apos;s disks (%2)</source>
+        <source>%1 is not on any of the project&apos;s disks (%2)</source>
         <translation>%1 liegt auf keiner der Platten des Projekts (%2)</translation>
     </message>
     <message>
-        <source>Set it to a mount point or a directory below one.</source>
+        <source>Set postgres.data_parent to a mount point or a directory under one.</source>
         <translation>Auf einen Einhängepunkt oder ein Verzeichnis darunter setzen.</translation>
     </message>
     <message>
-        <source>disks are to be prepared, and no mount point is named</source>
+        <source>disk preparation is enabled, but no mount point is defined</source>
         <translation>Platten sollen vorbereitet werden, und kein Einhängepunkt ist genannt</translation>
     </message>
     <message>
-        <source>Name at least one, or set disks.mode to none.</source>
+        <source>Add a mount point, or set disks.mode to none.</source>
         <translation>Mindestens einen nennen oder disks.mode auf none setzen.</translation>
     </message>
     <message>
-        <source>mount points are named, and disks.mode none leaves them alone</source>
+        <source>the mount points are ignored because disks.mode is none</source>
         <translation>Einhängepunkte sind genannt, und disks.mode none rührt sie nicht an</translation>
     </message>
     <message>
-        <source>Set it to format or ownership, or remove the mount points.</source>
+        <source>Set disks.mode to format or ownership, or remove the mount points.</source>
         <translation>Auf format oder ownership setzen oder die Einhängepunkte entfernen.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not an address</source>
+        <source>&quot;%1&quot; is not a valid address</source>
         <translation>„%1“ ist keine Adresse</translation>
     </message>
     <message>
-        <source>Use 127.0.0.1, one address of the hosts, or *.</source>
+        <source>Use 127.0.0.1, an address of the load balancer, or *.</source>
         <translation>127.0.0.1, eine Adresse der Hosts oder * nehmen.</translation>
     </message>
     <message>
-        <source>the statistics page would be open to everybody at %1</source>
+        <source>the statistics page would be accessible without authentication at %1</source>
         <translation>die Statistikseite wäre unter %1 für alle offen</translation>
     </message>
     <message>
@@ -12074,7 +12074,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>haproxy.stats_user setzen oder 127.0.0.1 behalten.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a user name</source>
+        <source>&quot;%1&quot; is not a valid user name</source>
         <translation>„%1“ ist kein Benutzername</translation>
     </message>
     <message>
@@ -12082,27 +12082,27 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Buchstaben, Ziffern, Punkte, Striche und Unterstriche nehmen.</translation>
     </message>
     <message>
-        <source>Name the user alone, without blanks.</source>
+        <source>Specify only the user name, without spaces.</source>
         <translation>Nur den Benutzer nennen, ohne Leerzeichen.</translation>
     </message>
     <message>
-        <source>Use 1 to 65535, or leave it out for what ~/.ssh/config says.</source>
+        <source>Use a port from 1 to 65535, or omit it to use the port from ~/.ssh/config.</source>
         <translation>1 bis 65535 nehmen, oder weglassen für das, was ~/.ssh/config sagt.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a file name</source>
+        <source>&quot;%1&quot; is not a valid file name</source>
         <translation>„%1“ ist kein Dateiname</translation>
     </message>
     <message>
-        <source>Name the file of the private key, not its content.</source>
+        <source>Specify the path of the private key file, not its contents.</source>
         <translation>Die Datei des privaten Schlüssels nennen, nicht ihren Inhalt.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not of the form [user@]host[:port]</source>
+        <source>jump host &quot;%1&quot; is not of the form [user@]host[:port]</source>
         <translation>„%1“ hat nicht die Form [user@]host[:port]</translation>
     </message>
     <message>
-        <source>Name one jump host; chains of them belong in ~/.ssh/config.</source>
+        <source>Specify a single jump host. Configure chains of jump hosts in ~/.ssh/config.</source>
         <translation>Einen Sprunghost nennen; Ketten gehören in ~/.ssh/config.</translation>
     </message>
     <message>
@@ -12110,11 +12110,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Host %1 hat keinen Namen</translation>
     </message>
     <message>
-        <source>Give it a short unique one, such as pg1.</source>
+        <source>Enter a short, unique name, such as pg1.</source>
         <translation>Ihm einen kurzen eindeutigen geben, etwa pg1.</translation>
     </message>
     <message>
-        <source>Use letters, digits, dashes and dots, at most 63 of them, beginning and ending with a letter or digit.</source>
+        <source>Use up to 63 letters, digits, dashes and dots, starting and ending with a letter or digit.</source>
         <translation>Buchstaben, Ziffern, Striche und Punkte, höchstens 63, am Anfang und am Ende Buchstabe oder Ziffer.</translation>
     </message>
     <message>
@@ -12122,7 +12122,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>zwei Hosts heißen „%1“</translation>
     </message>
     <message>
-        <source>Rename one of them; upper and lower case count as the same.</source>
+        <source>Rename one of them; host names are case-insensitive.</source>
         <translation>Einen umbenennen; Groß- und Kleinschreibung gelten als gleich.</translation>
     </message>
     <message>
@@ -12130,19 +12130,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>„%1“ und „%2“ teilten sich den Replikations-Slot „%3“</translation>
     </message>
     <message>
-        <source>Rename one of them: dashes, dots and underscores count as the same.</source>
+        <source>Rename one of them; dashes, dots and underscores are equivalent in slot names.</source>
         <translation>Einen umbenennen: Striche, Punkte und Unterstriche gelten als gleich.</translation>
     </message>
     <message>
-        <source>the project has no id</source>
+        <source>the project has no ID</source>
         <translation>das Projekt hat keine Kennung</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a UUID</source>
+        <source>&quot;%1&quot; is not a valid UUID</source>
         <translation>„%1“ ist keine UUID</translation>
     </message>
     <message>
-        <source>The secrets are kept under it: `howdahctl new` writes one, and so does uuidgen.</source>
+        <source>The project&apos;s secrets are stored under this ID. Generate one with `howdahctl new` or uuidgen.</source>
         <translation>Unter ihr liegen die Geheimnisse: `howdahctl new` schreibt eine, uuidgen auch.</translation>
     </message>
     <message>
@@ -12150,15 +12150,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>der Cluster hat keinen Namen</translation>
     </message>
     <message>
-        <source>Give it a short one, such as prod.</source>
+        <source>Enter a short name, such as prod.</source>
         <translation>Ihm einen kurzen geben, etwa prod.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a cluster name</source>
+        <source>&quot;%1&quot; is not a valid cluster name</source>
         <translation>„%1“ ist kein Cluster-Name</translation>
     </message>
     <message>
-        <source>Use lower-case letters, digits, _ and -, beginning with a letter, at most 40; it becomes part of file and service names.</source>
+        <source>Use up to 40 lowercase letters, digits, _ and -, starting with a letter. The name becomes part of file and service names.</source>
         <translation>Kleinbuchstaben, Ziffern, _ und -, am Anfang ein Buchstabe, höchstens 40; er wird Teil von Datei- und Dienstnamen.</translation>
     </message>
     <message>
@@ -12166,7 +12166,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 hat keine Rolle</translation>
     </message>
     <message>
-        <source>Give it postgres, etcd or haproxy, or remove the host.</source>
+        <source>Assign the postgres, etcd or haproxy role, or remove the host.</source>
         <translation>Ihm postgres, etcd oder haproxy geben oder den Host entfernen.</translation>
     </message>
     <message>
@@ -12174,47 +12174,47 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>das eigene Paket-Repository hat keine Definition</translation>
     </message>
     <message>
-        <source>Paste the text of its .sources (deb822) or .repo file.</source>
+        <source>Paste the contents of the repository&apos;s .sources (deb822) or .repo file.</source>
         <translation>Den Text seiner .sources- (deb822) oder .repo-Datei einfügen.</translation>
     </message>
     <message>
-        <source>the definition holds a user name or password of the repository</source>
+        <source>the repository definition contains a user name or password</source>
         <translation>die Definition enthält Benutzername oder Passwort des Paket-Repositorys</translation>
     </message>
     <message>
-        <source>the definition is of the old one-line form</source>
+        <source>the repository definition uses the old one-line format</source>
         <translation>die Definition hat die alte einzeilige Form</translation>
     </message>
     <message>
-        <source>Write it as deb822: Types, URIs, Suites, Components, each on its line.</source>
+        <source>Use the deb822 format, with Types, URIs, Suites and Components on separate lines.</source>
         <translation>Als deb822 schreiben: Types, URIs, Suites, Components, je auf eigener Zeile.</translation>
     </message>
     <message>
-        <source>the definition names no address of a repository</source>
+        <source>the repository definition contains no URL</source>
         <translation>die Definition nennt keine Adresse eines Paket-Repositorys</translation>
     </message>
     <message>
-        <source>deb822 has a line &quot;URIs:&quot;, a .repo file &quot;baseurl=&quot;.</source>
+        <source>Add a &quot;URIs:&quot; line (deb822) or a &quot;baseurl=&quot; line (.repo file).</source>
         <translation>deb822 hat eine Zeile „URIs:“, eine .repo-Datei „baseurl=“.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a name of packages</source>
+        <source>&quot;%1&quot; is not a valid list of package names</source>
         <translation>„%1“ ist kein Name von Paketen</translation>
     </message>
     <message>
-        <source>Name them as apt or dnf know them, with blanks between.</source>
+        <source>Use apt or dnf package names, separated by spaces.</source>
         <translation>So nennen, wie apt oder dnf sie kennen, mit Leerzeichen dazwischen.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is neither a component nor one of the project&apos;s extensions</source>
+        <source>&quot;%1&quot; is not a known component or one of the project&apos;s extensions</source>
         <translation>„%1“ ist weder eine Komponente noch eine der Erweiterungen des Projekts</translation>
     </message>
     <message>
-        <source>Known are %1.</source>
+        <source>Valid names: %1.</source>
         <translation>Bekannt sind %1.</translation>
     </message>
     <message>
-        <source>the repository is described, and packages.source is not custom</source>
+        <source>the repository is ignored because packages.source is not custom</source>
         <translation>das Paket-Repository ist beschrieben, und packages.source ist nicht custom</translation>
     </message>
     <message>
@@ -12222,15 +12222,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>packages.source auf custom setzen oder das Paket-Repository entfernen.</translation>
     </message>
     <message>
-        <source>Name the directory that holds the program postgres.</source>
+        <source>Specify the directory that contains the postgres executable.</source>
         <translation>Das Verzeichnis nennen, in dem das Programm postgres liegt.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a package name</source>
+        <source>&quot;%1&quot; is not a valid package name</source>
         <translation>„%1“ ist kein Paketname</translation>
     </message>
     <message>
-        <source>Name one package an entry, as apt or dnf know it.</source>
+        <source>Use one apt or dnf package name per entry.</source>
         <translation>Ein Paket je Eintrag, wie apt oder dnf es kennen.</translation>
     </message>
     <message>
@@ -12242,19 +12242,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Patroni setzt ihn nach der Rolle des Mitglieds</translation>
     </message>
     <message>
-        <source>the backup settings decide it</source>
+        <source>it is controlled by the backup settings</source>
         <translation>die Backup-Einstellungen bestimmen ihn</translation>
     </message>
     <message>
-        <source>Howdah sets it during a restore alone</source>
+        <source>Howdah sets it only during a restore</source>
         <translation>Howdah setzt ihn nur bei einer Wiederherstellung</translation>
     </message>
     <message>
-        <source>Howdah knows the file by its usual place</source>
+        <source>Howdah expects the file in its default location</source>
         <translation>Howdah kennt die Datei an ihrem üblichen Ort</translation>
     </message>
     <message>
-        <source>postgres.port decides it</source>
+        <source>it is controlled by postgres.port</source>
         <translation>postgres.port bestimmt ihn</translation>
     </message>
     <message>
@@ -12266,23 +12266,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>pg_rewind braucht ihn, darum lässt Patroni ihn an</translation>
     </message>
     <message>
-        <source>patroni.synchronous_mode decides it</source>
+        <source>it is controlled by patroni.synchronous_mode</source>
         <translation>patroni.synchronous_mode bestimmt ihn</translation>
     </message>
     <message>
-        <source>postgres.data_parent decides it</source>
+        <source>it is controlled by postgres.data_parent</source>
         <translation>postgres.data_parent bestimmt ihn</translation>
     </message>
     <message>
-        <source>Patroni and pgBackRest use the usual one</source>
+        <source>Patroni and pgBackRest use the default socket directory</source>
         <translation>Patroni und pgBackRest benutzen den üblichen</translation>
     </message>
     <message>
-        <source>postgres.data_checksums decides it</source>
+        <source>it is controlled by postgres.data_checksums</source>
         <translation>postgres.data_checksums bestimmt ihn</translation>
     </message>
     <message>
-        <source>wal_level %1 leaves no replicas</source>
+        <source>wal_level %1 does not support replication</source>
         <translation>mit wal_level %1 gibt es keine Replikas</translation>
     </message>
     <message>
@@ -12290,7 +12290,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>replica oder logical nehmen.</translation>
     </message>
     <message>
-        <source>password_encryption %1: the hosts accept scram-sha-256 alone</source>
+        <source>password_encryption is %1, but the hosts accept only scram-sha-256</source>
         <translation>password_encryption %1: die Hosts nehmen nur scram-sha-256 an</translation>
     </message>
     <message>
@@ -12298,11 +12298,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Zeile entfernen.</translation>
     </message>
     <message>
-        <source>%1 off: a crash of the host can destroy the data</source>
+        <source>%1 is off: a host crash can corrupt the data</source>
         <translation>%1 aus: ein Absturz des Hosts kann die Daten zerstören</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; must be written in lower case</source>
+        <source>&quot;%1&quot; must be lowercase</source>
         <translation>„%1“ muss klein geschrieben werden</translation>
     </message>
     <message>
@@ -12310,11 +12310,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Als %1 schreiben.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a parameter</source>
+        <source>&quot;%1&quot; is not a valid parameter name</source>
         <translation>„%1“ ist kein Parameter</translation>
     </message>
     <message>
-        <source>Write it as postgresql.conf has it, such as work_mem.</source>
+        <source>Use the same name as in postgresql.conf, such as work_mem.</source>
         <translation>So schreiben wie in postgresql.conf, etwa work_mem.</translation>
     </message>
     <message>
@@ -12322,7 +12322,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>der Parameter %1 lässt sich nicht überschreiben: %2</translation>
     </message>
     <message>
-        <source>the value of %1 holds a line break or another control character</source>
+        <source>the value of %1 contains a line break or another control character</source>
         <translation>der Wert von %1 enthält einen Zeilenumbruch oder ein anderes Steuerzeichen</translation>
     </message>
     <message>
@@ -12338,59 +12338,59 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 oder mehr nehmen.</translation>
     </message>
     <message>
-        <source>loop_wait + 2 · retry_timeout is %1 s, more than the ttl of %2 s: a leader that waits for etcd would lose its lock</source>
+        <source>loop_wait + 2 × retry_timeout (%1 s) exceeds ttl (%2 s): the leader could lose the leader lock while waiting for etcd</source>
         <translation>loop_wait + 2 · retry_timeout sind %1 s, mehr als die ttl von %2 s: ein Leader, der auf etcd wartet, verlöre seine Sperre</translation>
     </message>
     <message>
-        <source>Raise ttl to %1, or lower the other two.</source>
+        <source>Raise ttl to %1, or lower loop_wait or retry_timeout.</source>
         <translation>ttl auf %1 erhöhen oder die anderen beiden senken.</translation>
     </message>
     <message>
-        <source>strict with one PostgreSQL host: no write would ever be confirmed</source>
+        <source>strict synchronous mode with one PostgreSQL host: no write could ever commit</source>
         <translation>strict mit einem PostgreSQL-Host: kein Schreiben würde je bestätigt</translation>
     </message>
     <message>
-        <source>Use off, or add hosts.</source>
+        <source>Set the mode to off, or add hosts.</source>
         <translation>off nehmen oder Hosts hinzufügen.</translation>
     </message>
     <message>
-        <source>strict with two PostgreSQL hosts: writes stop when either of them is down</source>
+        <source>strict synchronous mode with two PostgreSQL hosts: writes stop when either host is down</source>
         <translation>strict mit zwei PostgreSQL-Hosts: fällt einer aus, steht das Schreiben still</translation>
     </message>
     <message>
-        <source>Use on, or add a third host.</source>
+        <source>Set the mode to on, or add a third host.</source>
         <translation>on nehmen oder einen dritten Host hinzufügen.</translation>
     </message>
     <message>
-        <source>on with one PostgreSQL host: there is no replica to wait for</source>
+        <source>synchronous mode with one PostgreSQL host: there is no replica to act as synchronous standby</source>
         <translation>on mit einem PostgreSQL-Host: es gibt keine Replika, auf die zu warten wäre</translation>
     </message>
     <message>
-        <source>Add hosts, or use off.</source>
+        <source>Add hosts, or set the mode to off.</source>
         <translation>Hosts hinzufügen oder off nehmen.</translation>
     </message>
     <message>
-        <source>%1 bytes of lag cannot be</source>
+        <source>invalid maximum replication lag: %1 bytes</source>
         <translation>%1 Bytes Rückstand gibt es nicht</translation>
     </message>
     <message>
-        <source>Use 0 or more; 1048576 is usual.</source>
+        <source>Use 0 or more; a typical value is 1048576.</source>
         <translation>0 oder mehr nehmen; üblich ist 1048576.</translation>
     </message>
     <message>
-        <source>port %1 is open to root alone, and the service does not run as root</source>
+        <source>port %1 is a privileged port, and the service does not run as root</source>
         <translation>Port %1 darf nur root öffnen, und der Dienst läuft nicht als root</translation>
     </message>
     <message>
-        <source>Use 1024 to 65535.</source>
+        <source>Use a port from 1024 to 65535.</source>
         <translation>1024 bis 65535 nehmen.</translation>
     </message>
     <message>
-        <source>port %1 is already taken by %2 on %3</source>
+        <source>port %1 is already used by %2 on %3</source>
         <translation>Port %1 ist auf %3 schon von %2 belegt</translation>
     </message>
     <message>
-        <source>PostgreSQL %1 no longer gets fixes</source>
+        <source>PostgreSQL %1 has reached end of life</source>
         <translation>PostgreSQL %1 bekommt keine Korrekturen mehr</translation>
     </message>
     <message>
@@ -12398,47 +12398,47 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 oder neuer nehmen.</translation>
     </message>
     <message>
-        <source>%1 is not a major version</source>
+        <source>%1 is not a valid PostgreSQL major version</source>
         <translation>%1 ist keine Hauptversion</translation>
     </message>
     <message>
-        <source>Use a number such as 17, or leave it out for what the packages offer.</source>
+        <source>Use a number such as 17, or omit it to use the package source&apos;s default version.</source>
         <translation>Eine Zahl wie 17 nehmen, oder weglassen für das, was die Pakete bieten.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a network</source>
+        <source>&quot;%1&quot; is not a valid network</source>
         <translation>„%1“ ist kein Netz</translation>
     </message>
     <message>
-        <source>For this one address write %1/%2.</source>
+        <source>For a single address, write %1/%2.</source>
         <translation>Für diese eine Adresse %1/%2 schreiben.</translation>
     </message>
     <message>
-        <source>Write it as 10.1.0.0/16 or fd00:1::/32.</source>
+        <source>Use CIDR notation, such as 10.1.0.0/16 or fd00:1::/32.</source>
         <translation>Als 10.1.0.0/16 oder fd00:1::/32 schreiben.</translation>
     </message>
     <message>
-        <source>%1 lets the whole world try passwords</source>
+        <source>%1 allows login attempts from any address</source>
         <translation>%1 lässt die ganze Welt Passwörter probieren</translation>
     </message>
     <message>
-        <source>Name the networks of the clients.</source>
+        <source>List only the networks of your clients.</source>
         <translation>Die Netze der Clients nennen.</translation>
     </message>
     <message>
-        <source>%1 means the whole network of /%2, not one address</source>
+        <source>%1 matches the entire /%2 network, not a single address</source>
         <translation>%1 meint das ganze Netz von /%2, nicht eine Adresse</translation>
     </message>
     <message>
-        <source>For one address use /%1.</source>
+        <source>For a single address, use /%1.</source>
         <translation>Für eine Adresse /%1 nehmen.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a locale</source>
+        <source>&quot;%1&quot; is not a valid locale name</source>
         <translation>„%1“ ist keine Locale</translation>
     </message>
     <message>
-        <source>Use one that `locale -a` lists on the hosts; C.UTF-8 is everywhere.</source>
+        <source>Use a locale that `locale -a` lists on the hosts; C.UTF-8 is always available.</source>
         <translation>Eine nehmen, die `locale -a` auf den Hosts nennt; C.UTF-8 gibt es überall.</translation>
     </message>
     <message>
@@ -12446,67 +12446,67 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>das Projekt hat keinen Host „%1“</translation>
     </message>
     <message>
-        <source>Name a PostgreSQL host, or leave it out for the first one.</source>
+        <source>Specify a PostgreSQL host, or omit the setting to use the first one.</source>
         <translation>Einen PostgreSQL-Host nennen, oder weglassen für den ersten.</translation>
     </message>
     <message>
-        <source>%1 does not have the role postgres</source>
+        <source>%1 does not have the postgres role</source>
         <translation>%1 hat nicht die Rolle postgres</translation>
     </message>
     <message>
-        <source>no host has the role etcd</source>
+        <source>no host has the etcd role</source>
         <translation>kein Host hat die Rolle etcd</translation>
     </message>
     <message>
-        <source>Give it to three hosts; the PostgreSQL hosts will do.</source>
+        <source>Assign the role to three hosts, such as the PostgreSQL hosts.</source>
         <translation>Sie drei Hosts geben; die PostgreSQL-Hosts genügen.</translation>
     </message>
     <message>
-        <source>one etcd member: when its host fails, the cluster turns read-only</source>
+        <source>only one etcd member: if its host fails, the cluster becomes read-only</source>
         <translation>ein etcd-Mitglied: fällt sein Host aus, ist der Cluster nur noch lesbar</translation>
     </message>
     <message>
-        <source>Give the role etcd to three hosts.</source>
+        <source>Assign the etcd role to three hosts.</source>
         <translation>Die Rolle etcd drei Hosts geben.</translation>
     </message>
     <message>
-        <source>%1 etcd members: every write waits for a majority of them</source>
+        <source>too many etcd members (%1): every etcd write waits for a majority of them</source>
         <translation>%1 etcd-Mitglieder: jedes Schreiben wartet auf ihre Mehrheit</translation>
     </message>
     <message>
-        <source>Keep 3 or 5, at most 7.</source>
+        <source>Use 3 or 5 members, and no more than 7.</source>
         <translation>3 oder 5 behalten, höchstens 7.</translation>
     </message>
     <message>
-        <source>Give the role to a third host, such as the HAProxy host.</source>
+        <source>Assign the etcd role to a third host, such as the HAProxy host.</source>
         <translation>Die Rolle einem dritten Host geben, etwa dem HAProxy-Host.</translation>
     </message>
     <message>
-        <source>Use %1 or %2.</source>
+        <source>Use %1 or %2 members.</source>
         <translation>%1 oder %2 nehmen.</translation>
     </message>
     <message>
-        <source>no host has the role postgres</source>
+        <source>no host has the postgres role</source>
         <translation>kein Host hat die Rolle postgres</translation>
     </message>
     <message>
-        <source>Give it to three hosts.</source>
+        <source>Assign the role to three hosts.</source>
         <translation>Sie drei Hosts geben.</translation>
     </message>
     <message>
-        <source>one PostgreSQL host: there is no replica to fail over to</source>
+        <source>only one PostgreSQL host: there is no replica to fail over to</source>
         <translation>ein PostgreSQL-Host: es gibt keine Replika für einen Failover</translation>
     </message>
     <message>
-        <source>Add two more hosts with the role postgres.</source>
+        <source>Add two more hosts with the postgres role.</source>
         <translation>Zwei weitere Hosts mit der Rolle postgres hinzufügen.</translation>
     </message>
     <message>
-        <source>two PostgreSQL hosts: after one failure there is no replica left</source>
+        <source>only two PostgreSQL hosts: one failure leaves no replica</source>
         <translation>zwei PostgreSQL-Hosts: nach einem Ausfall bleibt keine Replika</translation>
     </message>
     <message>
-        <source>Add a third host with the role postgres.</source>
+        <source>Add a third host with the postgres role.</source>
         <translation>Einen dritten Host mit der Rolle postgres hinzufügen.</translation>
     </message>
     <message>
@@ -12514,19 +12514,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>das Projekt hat keine Hosts</translation>
     </message>
     <message>
-        <source>Add three, each with the roles postgres and etcd.</source>
+        <source>Add three hosts, each with the postgres and etcd roles.</source>
         <translation>Drei hinzufügen, jeden mit den Rollen postgres und etcd.</translation>
     </message>
     <message>
-        <source>no host has the role haproxy: clients must find the leader by themselves</source>
+        <source>no host has the haproxy role: clients must find the leader themselves</source>
         <translation>kein Host hat die Rolle haproxy: Clients müssen den Leader selbst finden</translation>
     </message>
     <message>
-        <source>Give the role to a host, or name all hosts in the clients&apos; connection string with target_session_attrs=read-write.</source>
+        <source>Assign the role to a host, or list all hosts in the client connection string with target_session_attrs=read-write.</source>
         <translation>Die Rolle einem Host geben, oder im Verbindungstext der Clients alle Hosts nennen mit target_session_attrs=read-write.</translation>
     </message>
     <message>
-        <source>whether &quot;%1&quot; is a calendar event, only systemd can tell</source>
+        <source>could not verify that &quot;%1&quot; is a valid systemd calendar event</source>
         <translation>ob „%1“ ein Kalenderereignis ist, kann nur systemd sagen</translation>
     </message>
     <message>
@@ -12534,7 +12534,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Auf einem Host prüfen: systemd-analyze calendar &quot;%1&quot;.</translation>
     </message>
     <message>
-        <source>no backups: backup.s3 describes a repository, and backup.type does not use it</source>
+        <source>backups are disabled: backup.s3 is configured, but backup.type is not s3</source>
         <translation>keine Backups: backup.s3 beschreibt ein Repository, und backup.type benutzt es nicht</translation>
     </message>
     <message>
@@ -12542,15 +12542,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>backup.type auf s3 setzen.</translation>
     </message>
     <message>
-        <source>Name the device by its stable id, as the refusal of `howdahctl plan` does.</source>
+        <source>Specify the device by its stable ID, as shown in the error from `howdahctl plan`.</source>
         <translation>Das Gerät mit seiner festen Kennung nennen, wie die Ablehnung von `howdahctl plan` es tut.</translation>
     </message>
     <message>
-        <source>the section security decides it</source>
+        <source>it is controlled by the security settings</source>
         <translation>der Abschnitt security bestimmt ihn</translation>
     </message>
     <message>
-        <source>backups cannot be kept for %1 days</source>
+        <source>invalid backup retention period: %1 days</source>
         <translation>Backups können nicht %1 Tage aufbewahrt werden</translation>
     </message>
     <message>
@@ -12558,63 +12558,63 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>nur einer der Load-Balancer hat die Adresse %1</translation>
     </message>
     <message>
-        <source>Use 127.0.0.1 or *: every load balancer gets the same setting.</source>
+        <source>Use 127.0.0.1 or *, because the setting applies to all load balancers.</source>
         <translation>127.0.0.1 oder * verwenden: Jeder Load-Balancer bekommt dieselbe Einstellung.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is what a secret of the cluster is called</source>
+        <source>the host name &quot;%1&quot; is reserved because it conflicts with the name of a cluster secret</source>
         <translation>„%1“ heißt schon ein Geheimnis des Clusters</translation>
     </message>
     <message>
-        <source>Certificates are kept under the hosts&apos; names: use another one, such as pg1.</source>
+        <source>Certificates are stored under the host name. Use another name, such as pg1.</source>
         <translation>Zertifikate werden unter den Namen der Hosts aufbewahrt: einen anderen verwenden, etwa pg1.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a name for a replication slot</source>
+        <source>&quot;%1&quot; is not a valid replication slot name</source>
         <translation>„%1“ ist kein Name für einen Replikationsslot</translation>
     </message>
     <message>
-        <source>Use small letters, digits and _, at most 63.</source>
+        <source>Use up to 63 lowercase letters, digits and underscores.</source>
         <translation>Kleinbuchstaben, Ziffern und _ verwenden, höchstens 63.</translation>
     </message>
     <message>
-        <source>the replication slot &quot;%1&quot; is there already</source>
+        <source>the replication slot name &quot;%1&quot; is already in use</source>
         <translation>den Replikationsslot „%1“ gibt es schon</translation>
     </message>
     <message>
-        <source>Choose another name; that of a member is its own slot’s.</source>
+        <source>Choose another name. Each member&apos;s name is reserved for its own slot.</source>
         <translation>Einen anderen Namen wählen; der eines Mitglieds gehört dessen eigenem Slot.</translation>
     </message>
     <message>
-        <source>the replication slot %1 needs a database</source>
+        <source>replication slot %1 has no database</source>
         <translation>der Replikationsslot %1 braucht eine Datenbank</translation>
     </message>
     <message>
-        <source>Name the one whose changes are read through it.</source>
+        <source>Set the database for this logical slot.</source>
         <translation>Die nennen, deren Änderungen über ihn gelesen werden.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not an output plugin</source>
+        <source>&quot;%1&quot; is not a valid output plugin name</source>
         <translation>„%1“ ist kein Ausgabe-Plugin</translation>
     </message>
     <message>
-        <source>Use pgoutput for subscriptions of PostgreSQL.</source>
+        <source>Use pgoutput for PostgreSQL subscriptions.</source>
         <translation>Für Subscriptions von PostgreSQL pgoutput verwenden.</translation>
     </message>
     <message>
-        <source>with wal_level %1 there are no logical replication slots</source>
+        <source>wal_level %1 does not support logical replication slots</source>
         <translation>mit wal_level %1 gibt es keine logischen Replikationsslots</translation>
     </message>
     <message>
-        <source>%1 %2 is out of PostgreSQL’s range</source>
+        <source>%2 is outside the valid range for parameter %1</source>
         <translation>%1 %2 liegt außerhalb dessen, was PostgreSQL annimmt</translation>
     </message>
     <message>
-        <source>It takes %1 to %2%3.</source>
+        <source>The valid range is %1 to %2%3.</source>
         <translation>Möglich sind %1 bis %2%3.</translation>
     </message>
     <message>
-        <source>PostgreSQL cannot read %1 as a value of %2</source>
+        <source>invalid value for parameter %2: %1</source>
         <translation>PostgreSQL kann %1 nicht als Wert von %2 lesen</translation>
     </message>
     <message>
@@ -12626,7 +12626,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Eine Zahl ohne Einheit schreiben.</translation>
     </message>
     <message>
-        <source>It takes %1.</source>
+        <source>Valid values: %1.</source>
         <translation>Möglich sind %1.</translation>
     </message>
     <message>
@@ -12642,31 +12642,31 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Zeile entfernen: sie hat keine Wirkung.</translation>
     </message>
     <message>
-        <source>Without effect. %1 was meant, perhaps.</source>
+        <source>The setting has no effect. Did you mean %1?</source>
         <translation>Ohne Wirkung. Vielleicht war %1 gemeint.</translation>
     </message>
     <message>
-        <source>Write a network as 10.1.0.0/16 or fd00:1::/32, or the word all.</source>
+        <source>Use a network in CIDR notation, such as 10.1.0.0/16 or fd00:1::/32, or the keyword all.</source>
         <translation>Ein Netz als 10.1.0.0/16 oder fd00:1::/32 schreiben, oder das Wort all.</translation>
     </message>
     <message>
-        <source>peer asks the host who is logged in, and goes with the type local alone.</source>
+        <source>peer authentication is only supported for connection type local.</source>
         <translation>peer fragt den Host, wer angemeldet ist, und geht nur mit der Art local.</translation>
     </message>
     <message>
-        <source>gss goes over the network alone, with another type than local.</source>
+        <source>gss authentication is not supported for connection type local.</source>
         <translation>gss geht nur über das Netz, mit einer anderen Art als local.</translation>
     </message>
     <message>
-        <source>cert needs TLS: use the type hostssl.</source>
+        <source>cert authentication requires TLS. Use connection type hostssl.</source>
         <translation>cert braucht TLS: die Art hostssl verwenden.</translation>
     </message>
     <message>
-        <source>ldap takes either ldapprefix and ldapsuffix, or ldapbasedn or ldapurl for a search.</source>
+        <source>ldap authentication requires either ldapprefix and ldapsuffix (simple bind), or ldapbasedn or ldapurl (search+bind).</source>
         <translation>ldap nimmt entweder ldapprefix und ldapsuffix oder für eine Suche ldapbasedn oder ldapurl.</translation>
     </message>
     <message>
-        <source>Of ldapsearchattribute and ldapsearchfilter leave one out.</source>
+        <source>Use either ldapsearchattribute or ldapsearchfilter, not both.</source>
         <translation>Eines von ldapsearchattribute und ldapsearchfilter weglassen.</translation>
     </message>
     <message>
@@ -12674,47 +12674,47 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>ART DATENBANK ROLLE ADRESSE METHODE schreiben, etwa „hostssl app reports 10.1.0.0/16 scram-sha-256“.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a line of pg_hba.conf</source>
+        <source>&quot;%1&quot; is not a valid pg_hba.conf line</source>
         <translation>„%1“ ist keine Zeile für pg_hba.conf</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a type of connection</source>
+        <source>invalid connection type &quot;%1&quot;</source>
         <translation>„%1“ ist keine Art von Verbindung</translation>
     </message>
     <message>
-        <source>Use %1.</source>
+        <source>Valid values: %1.</source>
         <translation>Möglich sind %1.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not an address of clients</source>
+        <source>invalid client address &quot;%1&quot;</source>
         <translation>„%1“ ist keine Adresse von Clients</translation>
     </message>
     <message>
-        <source>the rule needs a secret, and secrets do not belong in the project file</source>
+        <source>the rule requires a secret, which must not be stored in the project file</source>
         <translation>die Regel braucht ein Geheimnis, und Geheimnisse gehören nicht in die Projektdatei</translation>
     </message>
     <message>
-        <source>Use a method without one; ldap has ldapprefix and ldapsuffix for that.</source>
+        <source>Use a method that needs no secret, such as ldap with ldapprefix and ldapsuffix.</source>
         <translation>Eine Methode verwenden, die ohne auskommt; ldap hat dafür ldapprefix und ldapsuffix.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a method of authentication</source>
+        <source>invalid authentication method &quot;%1&quot;</source>
         <translation>„%1“ ist keine Methode der Anmeldung</translation>
     </message>
     <message>
-        <source>PostgreSQL does not take %1 in &quot;%2&quot;</source>
+        <source>invalid use of authentication method %1 in &quot;%2&quot;</source>
         <translation>PostgreSQL nimmt %1 in „%2“ nicht an</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not an option of %2 here</source>
+        <source>option &quot;%1&quot; is not valid for authentication method %2 in this rule</source>
         <translation>„%1“ ist hier keine Option von %2</translation>
     </message>
     <message>
-        <source>Write options as NAME=VALUE, as PostgreSQL&apos;s manual has them for this method.</source>
+        <source>Write options as NAME=VALUE. The PostgreSQL manual lists the options of each method.</source>
         <translation>Optionen als NAME=WERT schreiben, wie PostgreSQLs Handbuch sie für diese Methode nennt.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; lets in whoever comes, without a password</source>
+        <source>&quot;%1&quot; allows connections without a password</source>
         <translation>„%1“ lässt jeden ohne Passwort herein</translation>
     </message>
     <message>
@@ -12722,107 +12722,107 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>scram-sha-256 verwenden.</translation>
     </message>
     <message>
-        <source>%1 is a name: PostgreSQL looks up the name of each client&apos;s address, and lets in nobody whose entry is missing</source>
+        <source>%1 is a host name: PostgreSQL does a reverse DNS lookup of each client address and rejects clients that have no DNS entry</source>
         <translation>%1 ist ein Name: PostgreSQL schlägt zur Adresse jedes Clients den Namen nach und lässt niemanden herein, dessen Eintrag fehlt</translation>
     </message>
     <message>
-        <source>Write the address or the network.</source>
+        <source>Use an IP address or a network.</source>
         <translation>Die Adresse oder das Netz schreiben.</translation>
     </message>
     <message>
-        <source>%1 has tags, and is no member of the cluster</source>
+        <source>%1 has Patroni tags but is not a PostgreSQL host</source>
         <translation>%1 hat Tags und ist kein Mitglied des Clusters</translation>
     </message>
     <message>
-        <source>Remove them, or give it the role postgres.</source>
+        <source>Remove the tags, or assign the postgres role to the host.</source>
         <translation>Sie entfernen, oder ihm die Rolle postgres geben.</translation>
     </message>
     <message>
-        <source>%1 is no priority</source>
+        <source>%1 is not a valid failover priority</source>
         <translation>%1 ist keine Priorität</translation>
     </message>
     <message>
-        <source>Use 1 or more. A member that never leads has nofailover: true.</source>
+        <source>Use 1 or more. To exclude a member from promotion, set nofailover: true.</source>
         <translation>1 oder mehr verwenden. Ein Mitglied, das nie führt, hat nofailover: true.</translation>
     </message>
     <message>
-        <source>no member may lead: all have nofailover</source>
+        <source>no member can become the leader: all are tagged nofailover</source>
         <translation>kein Mitglied darf führen: Alle haben nofailover</translation>
     </message>
     <message>
-        <source>Take it away from one of them, better from two.</source>
+        <source>Remove the tag from at least one member, preferably two.</source>
         <translation>Es einem von ihnen nehmen, besser zweien.</translation>
     </message>
     <message>
-        <source>%1 has nofailover, and never leads</source>
+        <source>%1 is tagged nofailover and cannot be the leader</source>
         <translation>%1 hat nofailover und führt nie</translation>
     </message>
     <message>
-        <source>Name one of the hosts, or remove the entry.</source>
+        <source>Specify a PostgreSQL host, or remove the entry.</source>
         <translation>Nennen Sie einen der Hosts, oder entfernen Sie den Eintrag.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; names no server</source>
+        <source>&quot;%1&quot; is not a valid server name</source>
         <translation>„%1“ benennt keinen Server</translation>
     </message>
     <message>
-        <source>Write version and name, as `pg_lsclusters` shows them on the host: 17/main.</source>
+        <source>Use the version and name that `pg_lsclusters` shows on the host, such as 17/main.</source>
         <translation>Schreiben Sie Version und Name, wie `pg_lsclusters` sie auf dem Host zeigt: 17/main.</translation>
     </message>
     <message>
-        <source>Patroni does not take %1 %2, and sets %3 instead</source>
+        <source>%1 = %2 is below Patroni&apos;s minimum, so Patroni uses %3 instead</source>
         <translation>Patroni nimmt %1 %2 nicht und setzt stattdessen %3</translation>
     </message>
     <message>
-        <source>Name another PostgreSQL host, or leave it out for the first one that may.</source>
+        <source>Specify another PostgreSQL host, or omit the setting to use the first eligible one.</source>
         <translation>Einen anderen PostgreSQL-Host nennen, oder weglassen: dann gilt der erste, der darf.</translation>
     </message>
     <message>
-        <source>Leave it out: with postgres.slots it is logical.</source>
+        <source>Remove the parameter; wal_level is set to logical when postgres.slots is used.</source>
         <translation>Weglassen: Mit postgres.slots ist es logical.</translation>
     </message>
     <message>
-        <source>PostgreSQL %1 has had no fixes since November 2026</source>
+        <source>PostgreSQL %1 reached end of life in November 2026</source>
         <translation>Für PostgreSQL %1 gibt es seit November 2026 keine Korrekturen mehr</translation>
     </message>
     <message>
-        <source>Move to a newer version. Until then, run in each database: REVOKE CREATE ON SCHEMA public FROM PUBLIC; before PostgreSQL 15, every role may put functions there.</source>
+        <source>Upgrade to a newer version. Until then, run REVOKE CREATE ON SCHEMA public FROM PUBLIC in each database: before PostgreSQL 15, every role can create functions in that schema.</source>
         <translation>Wechseln Sie zu einer neueren Version. Führen Sie bis dahin in jeder Datenbank aus: REVOKE CREATE ON SCHEMA public FROM PUBLIC; vor PostgreSQL 15 darf jede Rolle dort Funktionen anlegen.</translation>
     </message>
     <message>
-        <source>no database: applications have none of their own, and no role to log in with</source>
+        <source>no database is defined, so applications have no database or login role</source>
         <translation>keine Datenbank: Anwendungen haben keine eigene und keine Rolle zum Anmelden</translation>
     </message>
     <message>
-        <source>Add one with its owner to postgres.databases.</source>
+        <source>Add a database and its owner to postgres.databases.</source>
         <translation>Tragen Sie eine mit ihrem Besitzer in postgres.databases ein.</translation>
     </message>
     <message>
-        <source>%1 is installed, and no database has it</source>
+        <source>extension %1 is installed but not enabled in any database</source>
         <translation>%1 ist installiert, und keine Datenbank hat es</translation>
     </message>
     <message>
-        <source>Add it to the extensions of a database, or create it there yourself.</source>
+        <source>Add it to a database&apos;s extensions, or run CREATE EXTENSION yourself.</source>
         <translation>Nehmen Sie es in die Extensions einer Datenbank auf, oder legen Sie es dort selbst an.</translation>
     </message>
     <message>
-        <source>the data get on the system&apos;s disk: a full one stops host and database alike, and no later deployment moves them</source>
+        <source>the data directory will be on the system disk: a full disk stops both the host and the database, and later deployments do not move the data</source>
         <translation>die Daten kommen auf die Platte des Systems: Ist sie voll, stehen Host und Datenbank, und kein späteres Ausrollen verschiebt sie</translation>
     </message>
     <message>
-        <source>Give them a disk (disks.mode), or a directory on one (postgres.data_parent).</source>
+        <source>Configure a data disk (disks.mode) or a directory on one (postgres.data_parent).</source>
         <translation>Geben Sie ihnen eine Platte (disks.mode) oder ein Verzeichnis auf einer (postgres.data_parent).</translation>
     </message>
     <message>
-        <source>no client network: nobody but the members gets in</source>
+        <source>no client network: only cluster members can connect</source>
         <translation>kein Netz von Clients: Außer den Mitgliedern kommt niemand hinein</translation>
     </message>
     <message>
-        <source>Name the networks of the applications in postgres.client_networks, such as 10.1.0.0/16.</source>
+        <source>List your applications&apos; networks in postgres.client_networks, such as 10.1.0.0/16.</source>
         <translation>Nennen Sie die Netze der Anwendungen in postgres.client_networks, etwa 10.1.0.0/16.</translation>
     </message>
     <message>
-        <source>no extension is called &quot;%1&quot;</source>
+        <source>unknown extension &quot;%1&quot;</source>
         <translation>keine Erweiterung heißt „%1“</translation>
     </message>
     <message>
@@ -12830,7 +12830,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ist „%1“ gemeint?</translation>
     </message>
     <message>
-        <source>PostgreSQL does not take %1 %2</source>
+        <source>invalid value for parameter %1: %2</source>
         <translation>PostgreSQL nimmt %1 %2 nicht an</translation>
     </message>
     <message>
@@ -12838,107 +12838,107 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nehmen Sie ein Vielfaches von %1.</translation>
     </message>
     <message>
-        <source>Use 0, or 128kB and more.</source>
+        <source>Use 0, or at least 128kB.</source>
         <translation>Nehmen Sie 0 oder mindestens 128kB.</translation>
     </message>
     <message>
-        <source>%1 is no parameter of %2 that is known</source>
+        <source>%1 is not a known parameter of %2</source>
         <translation>%1 ist kein bekannter Parameter von %2</translation>
     </message>
     <message>
-        <source>%1 was meant, perhaps.</source>
+        <source>Did you mean %1?</source>
         <translation>Vielleicht war %1 gemeint.</translation>
     </message>
     <message>
-        <source>passwords of clients, replication and the cluster&apos;s own state would cross the network in the clear</source>
+        <source>TLS is disabled: client passwords, replication traffic and cluster state would be sent unencrypted</source>
         <translation>Passwörter der Clients, die Replikation und der Zustand des Clusters gingen im Klartext über das Netz</translation>
     </message>
     <message>
-        <source>Leave security.tls out for a new cluster. A cluster that was deployed without TLS stays without.</source>
+        <source>For a new cluster, remove security.tls to use TLS. TLS cannot be enabled on a cluster that was deployed without it.</source>
         <translation>Lassen Sie security.tls bei einem neuen Cluster weg. Ein Cluster, der ohne TLS ausgerollt wurde, bleibt ohne.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is neither a host name nor an address</source>
+        <source>&quot;%1&quot; is not a valid host name or IP address</source>
         <translation>„%1“ ist weder ein Hostname noch eine Adresse</translation>
     </message>
     <message>
-        <source>Name what clients connect to, such as db.example.net.</source>
+        <source>Specify a name that clients connect to, such as db.example.net.</source>
         <translation>Nennen Sie, womit sich Clients verbinden, etwa db.example.net.</translation>
     </message>
     <message>
-        <source>a CA of your own is its certificate and its key, and only one of them is named</source>
+        <source>a custom CA requires both a certificate and a key, but only one is set</source>
         <translation>eine eigene CA besteht aus Zertifikat und Schlüssel, und nur eines davon ist angegeben</translation>
     </message>
     <message>
-        <source>Set both security.ca_file and security.ca_key_file, or neither: then Howdah makes a CA for this cluster.</source>
+        <source>Set both security.ca_file and security.ca_key_file, or omit both to let Howdah create a CA for this cluster.</source>
         <translation>Setzen Sie security.ca_file und security.ca_key_file, oder keines von beiden: Dann legt Howdah eine CA für diesen Cluster an.</translation>
     </message>
     <message>
-        <source>Secrets do not belong in the project file: name the user in packages.repository.user, and Howdah asks for the password.</source>
+        <source>Secrets must not be stored in the project file. Set the user in packages.repository.user; Howdah prompts for the password.</source>
         <translation>Geheimnisse gehören nicht in die Projektdatei: Nennen Sie den Benutzer in packages.repository.user, und Howdah fragt nach dem Passwort.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not the address of a proxy</source>
+        <source>&quot;%1&quot; is not a valid proxy URL</source>
         <translation>„%1“ ist keine Adresse eines Proxys</translation>
     </message>
     <message>
-        <source>Write it as http://proxy.example.net:3128, without user and password.</source>
+        <source>Use the form http://proxy.example.net:3128, without a user name or password.</source>
         <translation>Schreiben Sie sie als http://proxy.example.net:3128, ohne Benutzer und Passwort.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not the name of a user</source>
+        <source>&quot;%1&quot; is not a valid user name</source>
         <translation>„%1“ ist kein Benutzername</translation>
     </message>
     <message>
-        <source>Package managers take names without blanks and quotes.</source>
+        <source>Use a name without spaces or quotes.</source>
         <translation>Paketmanager nehmen Namen ohne Leerzeichen und Anführungszeichen.</translation>
     </message>
     <message>
-        <source>the packages come from a folder, and packages.source names another place</source>
+        <source>packages.folder is set, but packages.source specifies another source</source>
         <translation>die Pakete kommen aus einem Ordner, und packages.source nennt einen anderen Ort</translation>
     </message>
     <message>
-        <source>the repository is asked without TLS, which would show the password to everybody on the way</source>
+        <source>the repository URL does not use TLS, so the password would be sent in clear text</source>
         <translation>die Paketquelle wird ohne TLS gefragt; dabei sähe jeder unterwegs das Passwort</translation>
     </message>
     <message>
-        <source>Give its address with https, or take the user out.</source>
+        <source>Use an https URL, or remove the user.</source>
         <translation>Ihre Adresse mit https angeben oder den Benutzer herausnehmen.</translation>
     </message>
     <message>
-        <source>%1 has a server to take over, and is no member of the cluster</source>
+        <source>%1 has a server to adopt but is not a PostgreSQL host</source>
         <translation>%1 hat einen Server zum Übernehmen und ist kein Mitglied des Clusters</translation>
     </message>
     <message>
-        <source>Give it the role postgres.</source>
+        <source>Assign the postgres role to the host.</source>
         <translation>Geben Sie ihm die Rolle postgres.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is no path of a data directory</source>
+        <source>&quot;%1&quot; is not a valid data directory path</source>
         <translation>„%1“ ist kein Pfad eines Datenverzeichnisses</translation>
     </message>
     <message>
-        <source>Write it whole and without blanks, such as /var/lib/postgresql/17/main.</source>
+        <source>Use an absolute path without spaces, such as /var/lib/postgresql/17/main.</source>
         <translation>Schreiben Sie ihn ganz und ohne Leerzeichen, etwa /var/lib/postgresql/17/main.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is no name of a service</source>
+        <source>&quot;%1&quot; is not a valid systemd service name</source>
         <translation>„%1“ ist kein Name eines Dienstes</translation>
     </message>
     <message>
-        <source>Write it whole, such as patroni.service.</source>
+        <source>Use the full unit name, such as patroni.service.</source>
         <translation>Schreiben Sie ihn ganz, etwa patroni.service.</translation>
     </message>
     <message>
-        <source>Choose a bucket (s3) or a shared directory (posix) as backup.type.</source>
+        <source>Set backup.type to s3 (bucket) or posix (shared directory).</source>
         <translation>Wählen Sie einen Bucket (s3) oder ein gemeinsames Verzeichnis (posix) als backup.type.</translation>
     </message>
     <message>
-        <source>2 etcd members survive no failure, just like a single one, and have one more host that can fail</source>
+        <source>2 etcd members tolerate no failures, the same as 1 member, and add a host that can fail</source>
         <translation>2 etcd-Mitglieder überstehen keinen Ausfall, genau wie ein einzelnes, und haben einen Host mehr, der ausfallen kann</translation>
     </message>
     <message>
-        <source>%1 etcd members survive no more failures than %2 do, namely %3, and have one more host that can fail</source>
+        <source>%1 etcd members tolerate the same number of failures (%3) as %2 members, and add a host that can fail</source>
         <translation>%1 etcd-Mitglieder überstehen nur so viele Ausfälle wie %2, nämlich %3, und haben einen Host mehr, der ausfallen kann</translation>
     </message>
     <message>
@@ -13044,7 +13044,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Teuerste Abfragen</translation>
     </message>
     <message>
-        <source>%1 does not answer</source>
+        <source>%1 is not responding</source>
         <translation>%1 antwortet nicht</translation>
     </message>
     <message numerus="yes">
@@ -13055,70 +13055,70 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n wait(s) for locks</source>
+        <source>%n waiting for lock(s)</source>
         <translation>
             <numerusform>%n wartet auf Sperren</numerusform>
             <numerusform>%n warten auf Sperren</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 more than are shown</source>
+        <source>%1 more not shown</source>
         <translation>%1 mehr, als zu sehen sind</translation>
     </message>
     <message>
-        <source>No session is in a transaction.</source>
+        <source>No open transactions.</source>
         <translation>Keine Sitzung ist in einer Transaktion.</translation>
     </message>
     <message>
-        <source>Oldest transaction: session %1, for %2. Vacuum leaves what was deleted in the last %L3 transactions.</source>
+        <source>Oldest transaction: session %1, open for %2. Vacuum cannot remove rows deleted in the last %L3 transactions.</source>
         <translation>Älteste Transaktion: Sitzung %1, seit %2. Vacuum lässt liegen, was in den letzten %L3 Transaktionen gelöscht wurde.</translation>
     </message>
     <message>
-        <source>%1 of %L2 queries, since the figures of pg_stat_statements were last reset</source>
+        <source>%1 of %L2 queries since pg_stat_statements was last reset</source>
         <translation>%1 von %L2 Abfragen, seit die Zahlen von pg_stat_statements zuletzt zurückgesetzt wurden</translation>
     </message>
     <message>
-        <source>read at %1</source>
+        <source>updated at %1</source>
         <translation>gelesen um %1</translation>
     </message>
     <message>
-        <source>Read-only is on</source>
+        <source>Read-only mode is on</source>
         <translation>Nur-Lesen ist an</translation>
     </message>
     <message>
-        <source>Activity of %1</source>
+        <source>Activity on %1</source>
         <translation>Aktivität von %1</translation>
     </message>
     <message>
-        <source>Cancel what session %1 does?</source>
+        <source>Cancel the current query of session %1?</source>
         <translation>Abbrechen, was die Sitzung %1 tut?</translation>
     </message>
     <message>
-        <source>End session %1?</source>
+        <source>Terminate session %1?</source>
         <translation>Die Sitzung %1 beenden?</translation>
     </message>
     <message>
-        <source>Its query ends with an error; the session stays.</source>
+        <source>The query fails with an error. The session stays connected.</source>
         <translation>Ihre Abfrage endet mit einem Fehler; die Sitzung bleibt.</translation>
     </message>
     <message>
-        <source>Its transaction is rolled back, and its client loses the connection.</source>
+        <source>Any open transaction is rolled back and the client is disconnected.</source>
         <translation>Ihre Transaktion wird zurückgerollt, und ihr Client verliert die Verbindung.</translation>
     </message>
     <message>
-        <source>Cancel the &amp;query</source>
+        <source>Cancel &amp;query</source>
         <translation>&amp;Abfrage abbrechen</translation>
     </message>
     <message>
-        <source>&amp;End the session</source>
+        <source>T&amp;erminate session</source>
         <translation>&amp;Sitzung beenden</translation>
     </message>
     <message>
-        <source>Cancel what session %1 does</source>
+        <source>Cancel the query of session %1</source>
         <translation>Abbrechen, was die Sitzung %1 tut</translation>
     </message>
     <message>
-        <source>End session %1</source>
+        <source>Terminate session %1</source>
         <translation>Die Sitzung %1 beenden</translation>
     </message>
     <message>
@@ -13126,7 +13126,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Erledigt</translation>
     </message>
     <message>
-        <source>It had ended by itself</source>
+        <source>Already ended</source>
         <translation>Sie war von selbst zu Ende</translation>
     </message>
 </context>
@@ -13137,7 +13137,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 oder früher</translation>
     </message>
     <message>
-        <source>What is wrong</source>
+        <source>Alert</source>
         <translation>Was nicht stimmt</translation>
     </message>
     <message>
@@ -13206,15 +13206,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backup: %1</translation>
     </message>
     <message>
-        <source>Full: everything</source>
+        <source>Full: the entire database cluster</source>
         <translation>Voll: alles</translation>
     </message>
     <message>
-        <source>Differential: what changed since the last full one</source>
+        <source>Differential: changes since the last full backup</source>
         <translation>Differenziell: was sich seit dem letzten Vollbackup geändert hat</translation>
     </message>
     <message>
-        <source>Type of the backup</source>
+        <source>Backup type</source>
         <translation>Art des Backups</translation>
     </message>
     <message>
@@ -13226,15 +13226,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Art</translation>
     </message>
     <message>
-        <source>%1 reads its data directory and sends it to the repository; clients go on working.</source>
+        <source>The data directory of %1 is copied to the repository. Clients are not interrupted.</source>
         <translation>%1 liest sein Datenverzeichnis und sendet es an das Repository; Clients arbeiten weiter.</translation>
     </message>
     <message>
-        <source>Backups that are older than the retention allows are removed afterwards.</source>
+        <source>Backups beyond the retention limit are then expired.</source>
         <translation>Backups, die älter sind als die Aufbewahrung erlaubt, werden danach entfernt.</translation>
     </message>
     <message>
-        <source>It runs to its end on the host, also when this dialog or the window is closed.</source>
+        <source>The backup continues on the host if you close this dialog or the app.</source>
         <translation>Es läuft auf dem Host zu Ende, auch wenn dieser Dialog oder das Fenster geschlossen wird.</translation>
     </message>
     <message>
@@ -13249,7 +13249,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::BackupModel</name>
     <message>
-        <source>pgBackRest found page checksums that are wrong</source>
+        <source>pgBackRest found page checksum errors</source>
         <translation>pgBackRest fand falsche Seitenprüfsummen</translation>
     </message>
     <message>
@@ -13265,7 +13265,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Name</translation>
     </message>
     <message>
-        <source>Took</source>
+        <source>Duration</source>
         <translation>Dauer</translation>
     </message>
     <message>
@@ -13277,7 +13277,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Im Repository</translation>
     </message>
     <message>
-        <source>WAL that it needs</source>
+        <source>Required WAL</source>
         <translation>Benötigtes WAL</translation>
     </message>
 </context>
@@ -13288,11 +13288,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backups</translation>
     </message>
     <message>
-        <source>To which moments the cluster can return, as its repository tells.</source>
+        <source>Backups in the repository and the time range available for point-in-time recovery.</source>
         <translation>Zu welchen Zeitpunkten der Cluster zurückkehren kann, wie es sein Repository sagt.</translation>
     </message>
     <message>
-        <source>Backup &amp;now…</source>
+        <source>Back up &amp;now…</source>
         <translation>Jetzt &amp;sichern…</translation>
     </message>
     <message>
@@ -13316,11 +13316,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backups im Repository</translation>
     </message>
     <message>
-        <source>Read-only is on</source>
+        <source>Read-only mode is on</source>
         <translation>Nur-Lesen ist an</translation>
     </message>
     <message>
-        <source>There is no backup repository</source>
+        <source>No backup repository is configured</source>
         <translation>Es gibt kein Backup-Repository</translation>
     </message>
     <message>
@@ -13328,11 +13328,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backups sind nicht eingerichtet.</translation>
     </message>
     <message>
-        <source>Waiting for the hosts’ first answers.</source>
+        <source>Waiting for the hosts to respond.</source>
         <translation>Die ersten Antworten der Hosts stehen aus.</translation>
     </message>
     <message>
-        <source>No backup was found: nothing can be restored yet.</source>
+        <source>The repository has no backups yet, so there is nothing to restore.</source>
         <translation>Kein Backup gefunden: noch lässt sich nichts wiederherstellen.</translation>
     </message>
     <message>
@@ -13352,35 +13352,35 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 volle, %2 differenzielle, %3 inkrementelle</translation>
     </message>
     <message>
-        <source>This backup holds pages whose checksums are wrong: it is not counted among those that can be restored.</source>
+        <source>This backup contains pages with checksum errors and is not counted as restorable.</source>
         <translation>Dieses Backup enthält Seiten mit falschen Prüfsummen: es zählt nicht zu den wiederherstellbaren.</translation>
     </message>
     <message>
-        <source>With this backup the cluster can return to any moment from %1 on for which WAL is in the repository. Whether a WAL file between is missing is not seen in the list: pgbackrest verify looks.</source>
+        <source>This backup can be recovered to any time from %1 onward for which WAL is archived. This list does not detect missing WAL files; run pgbackrest verify to check.</source>
         <translation>Mit diesem Backup kann der Cluster ab %1 zu jedem Zeitpunkt zurückkehren, für den WAL im Repository liegt. Ob dazwischen eine WAL-Datei fehlt, zeigt die Liste nicht: das prüft pgbackrest verify.</translation>
     </message>
     <message>
-        <source>&amp;Restore…</source>
+        <source>Point-in-time &amp;recovery…</source>
         <translation>&amp;Wiederherstellen…</translation>
     </message>
     <message>
-        <source>There is no leader</source>
+        <source>The cluster has no leader</source>
         <translation>Es gibt keinen Leader</translation>
     </message>
     <message>
-        <source>who led, backups, and the moments that a restore can go to</source>
+        <source>leaders, backups and restorable time ranges</source>
         <translation>wer Leader war, Backups, und wohin eine Wiederherstellung führen kann</translation>
     </message>
     <message>
-        <source>No backup is known</source>
+        <source>No backups found</source>
         <translation>Es ist kein Backup bekannt</translation>
     </message>
     <message>
-        <source>The repository cannot be read now: which backups it has is not known.</source>
+        <source>Could not read the repository, so the list of backups is unavailable.</source>
         <translation>Das Repository ist gerade nicht lesbar: Welche Backups es hat, ist nicht bekannt.</translation>
     </message>
     <message>
-        <source>Restorable only up to %1: WAL waits to be archived</source>
+        <source>Restorable only up to %1: WAL archiving is delayed</source>
         <translation>Wiederherstellbar nur bis %1: WAL wartet auf die Archivierung</translation>
     </message>
     <message numerus="yes">
@@ -13814,11 +13814,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::CandidateModel</name>
     <message>
-        <source>Not reached</source>
+        <source>Unreachable</source>
         <translation>Nicht erreicht</translation>
     </message>
     <message>
-        <source>Yes, with loss</source>
+        <source>Yes, may lose data</source>
         <translation>Ja, mit Verlust</translation>
     </message>
     <message>
@@ -13826,7 +13826,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nein: %1</translation>
     </message>
     <message>
-        <source>Yes, nothing is lost</source>
+        <source>Yes, no data loss</source>
         <translation>Ja, nichts geht verloren</translation>
     </message>
     <message>
@@ -13854,7 +13854,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Timeline</translation>
     </message>
     <message>
-        <source>Can it take over?</source>
+        <source>Eligible</source>
         <translation>Kann es übernehmen?</translation>
     </message>
     <message>
@@ -13865,7 +13865,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::CandidateTable</name>
     <message>
-        <source>Which member should become the leader</source>
+        <source>Candidates for the new leader</source>
         <translation>Welches Mitglied Leader werden soll</translation>
     </message>
 </context>
@@ -13910,15 +13910,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 wurde von einem anderen Programm geändert.</translation>
     </message>
     <message>
-        <source>Reloading discards your own changes since the last time it was saved.</source>
+        <source>Reloading discards your unsaved changes.</source>
         <translation>Neu laden verwirft die eigenen Änderungen seit dem letzten Speichern.</translation>
     </message>
     <message>
-        <source>You have changed nothing since it was opened.</source>
+        <source>You have no unsaved changes.</source>
         <translation>Seit dem Öffnen wurde hier nichts geändert.</translation>
     </message>
     <message>
-        <source>What differs: − in this window, + on the disk</source>
+        <source>Differences: − in this window, + on disk</source>
         <translation>Was sich unterscheidet: − in diesem Fenster, + in der Datei</translation>
     </message>
     <message>
@@ -13930,7 +13930,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Neu laden</translation>
     </message>
     <message>
-        <source>Keep mine as a copy…</source>
+        <source>Save my version as…</source>
         <translation>Meine als Kopie behalten…</translation>
     </message>
 </context>
@@ -13965,7 +13965,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Transaktionen</translation>
     </message>
     <message>
-        <source>a second, mean</source>
+        <source>per second, average</source>
         <translation>je Sekunde, Mittel</translation>
     </message>
     <message>
@@ -13981,7 +13981,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Geschriebenes WAL</translation>
     </message>
     <message>
-        <source>mean</source>
+        <source>average</source>
         <translation>Mittel</translation>
     </message>
     <message>
@@ -13993,7 +13993,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Belegung der Platte</translation>
     </message>
     <message>
-        <source>the fullest with data</source>
+        <source>fullest data disk</source>
         <translation>die vollste mit Daten</translation>
     </message>
     <message>
@@ -14005,11 +14005,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>abgeschlossen</translation>
     </message>
     <message>
-        <source>Members that are shown</source>
+        <source>Members to show</source>
         <translation>Gezeigte Mitglieder</translation>
     </message>
     <message>
-        <source>A point every %1 · shaded: not seen · ▾ event</source>
+        <source>One point per %1 · shaded: no data · ▾ event</source>
         <translation>Ein Punkt je %1 · grau: nicht gesehen · ▾ Ereignis</translation>
     </message>
 </context>
@@ -14023,7 +14023,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::ClusterLog</name>
     <message>
-        <source>no leader, %1 led</source>
+        <source>no leader (was %1)</source>
         <translation>kein Leader, zuletzt %1</translation>
     </message>
     <message>
@@ -14031,7 +14031,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 → %2</translation>
     </message>
     <message>
-        <source>%1 leads</source>
+        <source>%1 is the leader</source>
         <translation>%1 ist Leader</translation>
     </message>
     <message>
@@ -14054,7 +14054,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Leader</translation>
     </message>
     <message>
-        <source>leader, last seen</source>
+        <source>last known leader</source>
         <translation>Leader, zuletzt gesehen</translation>
     </message>
     <message>
@@ -14074,11 +14074,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Replika</translation>
     </message>
     <message>
-        <source>not reached</source>
+        <source>unreachable</source>
         <translation>nicht erreicht</translation>
     </message>
     <message>
-        <source>not asked yet</source>
+        <source>not checked yet</source>
         <translation>noch nicht gefragt</translation>
     </message>
     <message>
@@ -14086,15 +14086,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>nicht im Cluster</translation>
     </message>
     <message>
-        <source>Patroni does not list it</source>
+        <source>not listed by Patroni</source>
         <translation>Patroni führt es nicht auf</translation>
     </message>
     <message>
-        <source>more than the limit behind</source>
+        <source>replication lag exceeds the limit</source>
         <translation>mehr Rückstand als erlaubt</translation>
     </message>
     <message>
-        <source>waits for a restart</source>
+        <source>restart required</source>
         <translation>wartet auf Neustart</translation>
     </message>
     <message>
@@ -14102,39 +14102,39 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 ist zu %2 % voll</translation>
     </message>
     <message>
-        <source>haproxy is %1</source>
+        <source>HAProxy is %1</source>
         <translation>haproxy ist %1</translation>
     </message>
     <message>
-        <source>nothing listens on port %1</source>
+        <source>not listening on port %1</source>
         <translation>auf Port %1 lauscht nichts</translation>
     </message>
     <message>
-        <source>votes</source>
+        <source>follower</source>
         <translation>stimmt ab</translation>
     </message>
     <message>
-        <source>no answer</source>
+        <source>no response</source>
         <translation>keine Antwort</translation>
     </message>
     <message>
-        <source>%1 of %2 vote, %3 needed:</source>
+        <source>%1 of %2 healthy, quorum is %3:</source>
         <translation>%1 von %2 stimmen ab, %3 nötig:</translation>
     </message>
     <message>
-        <source>nothing is known</source>
+        <source>status unknown</source>
         <translation>nichts bekannt</translation>
     </message>
     <message>
-        <source>Patroni cannot choose a leader</source>
+        <source>Patroni cannot elect a leader</source>
         <translation>Patroni kann keinen Leader wählen</translation>
     </message>
     <message>
-        <source>survives no more failures</source>
+        <source>one more failure loses quorum</source>
         <translation>übersteht keinen weiteren Ausfall</translation>
     </message>
     <message numerus="yes">
-        <source>survives %n failure(s)</source>
+        <source>tolerates %n failure(s)</source>
         <translation>
             <numerusform>übersteht %n Ausfall</numerusform>
             <numerusform>übersteht %n Ausfälle</numerusform>
@@ -14185,15 +14185,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 s alt</translation>
     </message>
     <message>
-        <source>PostgreSQL does not serve</source>
+        <source>PostgreSQL is not accepting connections</source>
         <translation>PostgreSQL bedient nicht</translation>
     </message>
     <message>
-        <source>%1 members, %2 votes needed:</source>
+        <source>%1 members, quorum is %2:</source>
         <translation>%1 Mitglieder, %2 Stimmen nötig:</translation>
     </message>
     <message>
-        <source>not read now</source>
+        <source>status unavailable</source>
         <translation>gerade nicht gelesen</translation>
     </message>
     <message>
@@ -14201,7 +14201,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>letztes: %1, %2</translation>
     </message>
     <message>
-        <source>gets no readers: %1</source>
+        <source>out of rotation: %1</source>
         <translation>bekommt keine Leser: %1</translation>
     </message>
     <message numerus="yes">
@@ -14216,15 +14216,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>kein Leader</translation>
     </message>
     <message>
-        <source>goes to %1</source>
+        <source>routes to %1</source>
         <translation>führt zu %1</translation>
     </message>
     <message>
-        <source>goes nowhere, %1 leads</source>
+        <source>no route to leader %1</source>
         <translation>führt nirgendhin, %1 ist Leader</translation>
     </message>
     <message>
-        <source>goes to %1, %2</source>
+        <source>routes to %1, %2</source>
         <translation>führt zu %1, %2</translation>
     </message>
     <message>
@@ -14232,11 +14232,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 von %2 Replikas</translation>
     </message>
     <message>
-        <source>%1 serve</source>
+        <source>%1 available</source>
         <translation>%1 bedienen</translation>
     </message>
     <message>
-        <source>by its load balancer</source>
+        <source>marked down by the load balancer</source>
         <translation>von seinem Load-Balancer</translation>
     </message>
     <message>
@@ -14248,39 +14248,39 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>beschädigt</translation>
     </message>
     <message>
-        <source>votes, leads</source>
+        <source>leader</source>
         <translation>stimmt ab, führt</translation>
     </message>
     <message>
-        <source>runs, no quorum</source>
+        <source>running, no quorum</source>
         <translation>läuft, kein Quorum</translation>
     </message>
     <message>
-        <source>The leader goes on in failsafe mode while every member confirms it. Nobody can take over. Start etcd on the hosts that do not vote.</source>
+        <source>In failsafe mode, the leader keeps its role while it can reach every member. Failover is not possible. Start etcd on the hosts where it is down.</source>
         <translation>Der Leader arbeitet im Failsafe-Modus weiter, solange ihn jedes Mitglied bestätigt. Niemand kann übernehmen. etcd auf den Hosts starten, die nicht abstimmen.</translation>
     </message>
     <message>
-        <source>A running leader becomes read-only after ttl (%1 s). Start etcd on the hosts that do not vote; nothing else is needed.</source>
+        <source>The leader becomes read-only when ttl (%1 s) expires. Start etcd on the hosts where it is down; no other action is needed.</source>
         <translation>Ein laufender Leader wird nach ttl (%1 s) schreibgeschützt. etcd auf den Hosts starten, die nicht abstimmen; mehr ist nicht nötig.</translation>
     </message>
     <message>
-        <source>has its quorum; the rest is not seen from here</source>
+        <source>has quorum; other members are unreachable from here</source>
         <translation>hat sein Quorum; der Rest ist von hier aus nicht zu sehen</translation>
     </message>
     <message>
-        <source>%1 ahead of the leader: its data went another way</source>
+        <source>diverged: %1 ahead of the leader</source>
         <translation>dem Leader um %1 voraus: Seine Daten gingen einen anderen Weg</translation>
     </message>
     <message>
-        <source>takes no writes</source>
+        <source>rejects writes</source>
         <translation>nimmt nichts Neues an</translation>
     </message>
     <message>
-        <source>It is out of space, so nobody could take over the cluster. Recover… in the menu Cluster makes room.</source>
+        <source>etcd is out of space, so failover is not possible. Use Cluster &gt; Recover… to free space.</source>
         <translation>Es hat keinen Platz mehr, also könnte niemand den Cluster übernehmen. Wiederanlauf… im Menü Cluster schafft welchen.</translation>
     </message>
     <message>
-        <source>takes writes, although another leads</source>
+        <source>split-brain: accepts writes but is not the leader</source>
         <translation>nimmt Schreibzugriffe an, obwohl ein anderer Leader ist</translation>
     </message>
     <message>
@@ -14292,15 +14292,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 s alt, Platten und Sitzungen %2 s</translation>
     </message>
     <message>
-        <source>does not answer</source>
+        <source>not responding</source>
         <translation>antwortet nicht</translation>
     </message>
     <message>
-        <source>asking the hosts</source>
+        <source>checking hosts</source>
         <translation>die Hosts werden gefragt</translation>
     </message>
     <message>
-        <source>the leader does not answer</source>
+        <source>the leader is not responding</source>
         <translation>der Leader antwortet nicht</translation>
     </message>
     <message>
@@ -14312,18 +14312,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>gesund</translation>
     </message>
     <message numerus="yes">
-        <source>works, %n finding(s)</source>
+        <source>running, %n alert(s)</source>
         <translation>
             <numerusform>läuft, %n Befund</numerusform>
             <numerusform>läuft, %n Befunde</numerusform>
         </translation>
     </message>
     <message>
-        <source>Not deployed yet, as far as this computer knows.</source>
+        <source>This computer has no record of a deployment of this cluster.</source>
         <translation>Noch nicht ausgerollt, soweit dieser Rechner weiß.</translation>
     </message>
     <message>
-        <source>gets no WAL</source>
+        <source>not receiving WAL</source>
         <translation>bekommt kein WAL</translation>
     </message>
     <message>
@@ -14335,7 +14335,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>laut Patroni</translation>
     </message>
     <message>
-        <source>Patroni does not answer</source>
+        <source>Patroni is not responding</source>
         <translation>Patroni antwortet nicht</translation>
     </message>
     <message>
@@ -14358,7 +14358,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Dynamische Konfiguration von %1</translation>
     </message>
     <message>
-        <source>Patroni keeps it in etcd for all members. Nothing is sent before you press “Apply”.</source>
+        <source>Stored in etcd and shared by all members. Changes are sent only when you click “Apply”.</source>
         <translation>Patroni hält sie in etcd für alle Mitglieder. Vor „Anwenden“ wird nichts gesendet.</translation>
     </message>
     <message>
@@ -14366,23 +14366,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Konfiguration</translation>
     </message>
     <message>
-        <source>What would change</source>
+        <source>Pending changes</source>
         <translation>Was sich ändern würde</translation>
     </message>
     <message>
-        <source>Nothing is changed yet.</source>
+        <source>No changes yet.</source>
         <translation>Noch ist nichts geändert.</translation>
     </message>
     <message>
-        <source>Somebody else changed the configuration a moment ago. Your change was not sent. Close and open this to see theirs.</source>
+        <source>Your change was not applied because the configuration was modified elsewhere. Reopen this dialog to load the current version.</source>
         <translation>Jemand anderes hat die Konfiguration gerade geändert. Die eigene Änderung wurde nicht gesendet. Schließen und neu öffnen zeigt die andere.</translation>
     </message>
     <message>
-        <source>Take it into the &amp;project, too, or the next Deploy sets it back</source>
+        <source>Also update the &amp;project, so that the next deployment does not revert this change</source>
         <translation>Auch ins &amp;Projekt übernehmen, sonst setzt das nächste Ausrollen es zurück</translation>
     </message>
     <message>
-        <source>Take over the configuration</source>
+        <source>Copy the configuration into the project</source>
         <translation>Konfiguration übernehmen</translation>
     </message>
 </context>
@@ -14397,11 +14397,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>What was found</source>
+        <source>Findings</source>
         <translation>Was gefunden wurde</translation>
     </message>
     <message>
-        <source>What to know</source>
+        <source>Notes</source>
         <translation>Gut zu wissen</translation>
     </message>
     <message>
@@ -14417,15 +14417,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>as ~/.ssh/config says</source>
+        <source>from ~/.ssh/config</source>
         <translation>wie in ~/.ssh/config</translation>
     </message>
     <message>
-        <source>none, or as ~/.ssh/config says</source>
+        <source>none, or from ~/.ssh/config</source>
         <translation>keiner, oder wie in ~/.ssh/config</translation>
     </message>
     <message>
-        <source>as usual</source>
+        <source>default</source>
         <translation>wie üblich</translation>
     </message>
     <message>
@@ -14433,7 +14433,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Adresse eines Mitglieds</translation>
     </message>
     <message>
-        <source>Any database host of the cluster: it tells the others.</source>
+        <source>Any database host in the cluster. The other members are discovered from it.</source>
         <translation>Irgendein Datenbank-Host des Clusters: er nennt die anderen.</translation>
     </message>
     <message>
@@ -14453,7 +14453,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Sprun&amp;g-Host</translation>
     </message>
     <message>
-        <source>Patroni’s &amp;REST port</source>
+        <source>Patroni &amp;REST API port</source>
         <translation>&amp;REST-Port von Patroni</translation>
     </message>
     <message>
@@ -14465,23 +14465,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nur &amp;lesend öffnen</translation>
     </message>
     <message>
-        <source>Asking %1…</source>
+        <source>Inspecting %1…</source>
         <translation>%1 wird gefragt…</translation>
     </message>
     <message>
-        <source>One host is asked what Patroni knows, as root over SSH. Nothing is changed on it.</source>
+        <source>Howdah queries Patroni on this host as root over SSH. Nothing is changed.</source>
         <translation>Ein Host wird als root über SSH gefragt, was Patroni weiß. Geändert wird auf ihm nichts.</translation>
     </message>
     <message>
-        <source>agent, or as ~/.ssh/config says</source>
+        <source>SSH agent, or from ~/.ssh/config</source>
         <translation>Agent, oder wie in ~/.ssh/config</translation>
     </message>
     <message>
-        <source>It cannot be taken over as it is</source>
+        <source>The server cannot be adopted in its current state</source>
         <translation>So, wie es ist, lässt es sich nicht übernehmen</translation>
     </message>
     <message>
-        <source>Take over PostgreSQL</source>
+        <source>Adopt PostgreSQL</source>
         <translation>PostgreSQL übernehmen</translation>
     </message>
     <message>
@@ -14489,11 +14489,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Adressen</translation>
     </message>
     <message>
-        <source>The primary, its standbys, and hosts that shall get a copy; with blanks between them.</source>
+        <source>The primary, its standbys and any hosts for new replicas, separated by spaces.</source>
         <translation>Der Primary, seine Standbys und Hosts, die eine Kopie bekommen sollen; mit Leerzeichen dazwischen.</translation>
     </message>
     <message>
-        <source>Port of Postg&amp;reSQL</source>
+        <source>Postg&amp;reSQL port</source>
         <translation>Port von Postg&amp;reSQL</translation>
     </message>
     <message>
@@ -14501,34 +14501,34 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Als Projekt ö&amp;ffnen</translation>
     </message>
     <message>
-        <source>The servers are read, as root over SSH. Nothing is changed before you deploy.</source>
+        <source>Howdah inspects the servers as root over SSH. Nothing is changed until you deploy.</source>
         <translation>Die Server werden gelesen, als root über SSH. Nichts wird geändert, bevor Sie ausrollen.</translation>
     </message>
     <message>
-        <source>%1 did not tell whether it is a load balancer; if so, add it on the Hosts page. %2</source>
+        <source>Could not determine whether %1 is a load balancer. If it is, add it on the Hosts page. %2</source>
         <translation>%1 hat nicht gesagt, ob er ein Load-Balancer ist; wenn ja, tragen Sie ihn auf der Seite Hosts ein. %2</translation>
     </message>
     <message>
-        <source>The cluster lets in load balancers and single clients alike. Howdah can look, as root over SSH; nothing is changed.</source>
+        <source>An address that the cluster allows could be a load balancer or a client. Howdah can check as root over SSH without changing anything.</source>
         <translation>Der Cluster lässt Load-Balancer und einzelne Clients gleichermaßen herein. Howdah kann nachsehen, als root über SSH; geändert wird nichts.</translation>
     </message>
     <message>
-        <source>&amp;Look there, too</source>
+        <source>Check for &amp;load balancers</source>
         <translation>Auch &amp;dort nachsehen</translation>
     </message>
     <message>
-        <source>Does a load balancer run on %1?</source>
+        <source>Is a load balancer running on %1?</source>
         <translation>Läuft auf %1 ein Load-Balancer?</translation>
     </message>
     <message>
-        <source>The look was stopped before that was known. Nothing was changed.</source>
+        <source>The check was stopped before it finished. Nothing was changed.</source>
         <translation>Das Nachsehen wurde angehalten, bevor das feststand. Nichts wurde geändert.</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::ConnectionDialog</name>
     <message>
-        <source>libpq, as a URI</source>
+        <source>libpq URI</source>
         <translation>libpq, als URI</translation>
     </message>
     <message>
@@ -14544,11 +14544,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Python (psycopg)</translation>
     </message>
     <message>
-        <source>Copy the &amp;password</source>
+        <source>Copy &amp;password</source>
         <translation>&amp;Passwort kopieren</translation>
     </message>
     <message>
-        <source>&amp;Save the certificate…</source>
+        <source>&amp;Save certificate…</source>
         <translation>Zertifikat &amp;speichern …</translation>
     </message>
     <message>
@@ -14556,15 +14556,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mit %1 verbinden</translation>
     </message>
     <message>
-        <source>Read and write, on the leader</source>
+        <source>Read/write (leader)</source>
         <translation>Lesen und schreiben, auf dem Leader</translation>
     </message>
     <message>
-        <source>Read only, on the replicas</source>
+        <source>Read-only (replicas)</source>
         <translation>Nur lesen, auf den Replikas</translation>
     </message>
     <message>
-        <source>What the program is told</source>
+        <source>Connection string</source>
         <translation>Was das Programm bekommt</translation>
     </message>
     <message>
@@ -14576,7 +14576,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Zugriff</translation>
     </message>
     <message>
-        <source>&amp;For</source>
+        <source>&amp;Format</source>
         <translation>&amp;Für</translation>
     </message>
     <message>
@@ -14588,7 +14588,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schließen</translation>
     </message>
     <message>
-        <source>Save the certificate</source>
+        <source>Save certificate</source>
         <translation>Zertifikat speichern</translation>
     </message>
     <message>
@@ -14600,11 +14600,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Mit Passwort kopieren</translation>
     </message>
     <message>
-        <source>psql asks for it: in a command it would be seen by everybody on that computer</source>
+        <source>psql prompts for the password. On a command line, it would be visible to other users of that computer</source>
         <translation>psql fragt danach: In einem Befehl sähe es jeder auf jenem Rechner</translation>
     </message>
     <message>
-        <source>The password is not shown. %1 is the CA’s certificate: the program needs it to know the servers. Put it where it runs.</source>
+        <source>The password is not shown. Clients need the CA certificate %1 to verify the servers. Copy it to each client host.</source>
         <translation>Das Passwort wird nicht gezeigt. %1 ist das Zertifikat der CA: Das Programm braucht es, um die Server zu erkennen. Legen Sie es dorthin, wo es läuft.</translation>
     </message>
     <message>
@@ -14665,11 +14665,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::DeployFlow</name>
     <message>
-        <source>Read-only is on, so nothing was deployed</source>
+        <source>Cannot deploy in read-only mode</source>
         <translation>„Nur lesend“ ist an, darum wurde nichts ausgerollt</translation>
     </message>
     <message>
-        <source>Switch it off at the top of the window, then deploy.</source>
+        <source>Turn off read-only mode at the top of the window, then deploy.</source>
         <translation>Oben im Fenster ausschalten, dann ausrollen.</translation>
     </message>
 </context>
@@ -14817,7 +14817,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ausrollen</translation>
     </message>
     <message>
-        <source>&amp;Stop here…</source>
+        <source>&amp;Stop…</source>
         <translation>Hier anhal&amp;ten…</translation>
     </message>
     <message>
@@ -14825,7 +14825,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Noch ist nichts ausgerollt</translation>
     </message>
     <message>
-        <source>Review shows every file and every command before anything is changed. Deploy there carries them out; this page shows each host at its work, what failed and why, and at the end the proof that the cluster serves.</source>
+        <source>Review shows the planned files and commands before anything is changed. Click Deploy there to apply them. This page then shows each host’s progress, any failures and the final verification.</source>
         <translation>„Prüfen“ zeigt jede Datei und jeden Befehl, bevor etwas geändert wird. „Ausrollen“ dort führt sie aus; diese Seite zeigt jeden Host bei der Arbeit, was warum fehlschlug, und am Ende den Nachweis, dass der Cluster seinen Dienst tut.</translation>
     </message>
     <message>
@@ -14833,7 +14833,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zu „&amp;Prüfen“</translation>
     </message>
     <message>
-        <source>Every host matches the design</source>
+        <source>All hosts match the project</source>
         <translation>Jeder Host entspricht dem Entwurf</translation>
     </message>
     <message>
@@ -14845,15 +14845,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 fehlgeschlagen</translation>
     </message>
     <message>
-        <source>%1 not reached, Howdah keeps trying</source>
+        <source>%1 unreachable, retrying</source>
         <translation>%1 nicht erreicht, Howdah versucht es weiter</translation>
     </message>
     <message>
-        <source>Stopping: steps under way are ended cleanly</source>
+        <source>Stopping the running steps cleanly</source>
         <translation>Hält an: laufende Schritte werden sauber beendet</translation>
     </message>
     <message>
-        <source>The other hosts go on</source>
+        <source>Continuing on the other hosts</source>
         <translation>Die anderen Hosts machen weiter</translation>
     </message>
     <message>
@@ -14861,7 +14861,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Hosts werden erneut verglichen…</translation>
     </message>
     <message>
-        <source>Carries out what Review showed, and proves that the cluster serves.</source>
+        <source>Applies the changes shown in Review, then verifies the cluster.</source>
         <translation>Führt aus, was „Prüfen“ gezeigt hat, und weist nach, dass der Cluster seinen Dienst tut.</translation>
     </message>
     <message>
@@ -14873,11 +14873,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Fortsetzen</translation>
     </message>
     <message>
-        <source>Compares the hosts again and runs what is left</source>
+        <source>Compares the hosts again and runs the remaining steps</source>
         <translation>Vergleicht die Hosts erneut und führt den Rest aus</translation>
     </message>
     <message>
-        <source>%1 runs, and it was proved</source>
+        <source>%1 is running and verified</source>
         <translation>%1 läuft, und das ist nachgewiesen</translation>
     </message>
     <message>
@@ -14885,35 +14885,35 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mon&amp;itor öffnen</translation>
     </message>
     <message>
-        <source>Save evi&amp;dence…</source>
+        <source>Save &amp;deployment report…</source>
         <translation>&amp;Nachweis speichern…</translation>
     </message>
     <message>
-        <source>Every step ended well, but the proof is not complete</source>
+        <source>All steps succeeded, but verification is incomplete</source>
         <translation>Jeder Schritt ist gelungen, aber der Nachweis ist unvollständig</translation>
     </message>
     <message>
-        <source>&amp;Prove again</source>
+        <source>Re&amp;peat verification</source>
         <translation>E&amp;rneut nachweisen</translation>
     </message>
     <message>
-        <source>%1: all %2 steps are done</source>
+        <source>%1: all %2 steps done</source>
         <translation>%1: alle %2 Schritte sind fertig</translation>
     </message>
     <message>
-        <source>%1: %2 of %3 steps are left</source>
+        <source>%1: %2 of %3 steps remaining</source>
         <translation>%1: %2 von %3 Schritten stehen noch aus</translation>
     </message>
     <message>
-        <source>“%1” is ended, and begins again when you resume</source>
+        <source>“%1” will be interrupted and restarts when you resume</source>
         <translation>„%1“ wird beendet und beginnt beim Fortsetzen von vorn</translation>
     </message>
     <message>
-        <source>“%1” was ended, and begins again when you resume</source>
+        <source>“%1” was interrupted and restarts when you resume</source>
         <translation>„%1“ wurde beendet und beginnt beim Fortsetzen von vorn</translation>
     </message>
     <message>
-        <source>What is done stays; nothing is undone.</source>
+        <source>Completed steps are not rolled back.</source>
         <translation>Was getan ist, bleibt; nichts wird zurückgenommen.</translation>
     </message>
     <message>
@@ -14921,7 +14921,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Anhalten</translation>
     </message>
     <message>
-        <source>Save the evidence</source>
+        <source>Save deployment report</source>
         <translation>Nachweis speichern</translation>
     </message>
     <message>
@@ -14933,7 +14933,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 gespeichert</translation>
     </message>
     <message>
-        <source>%1 could not be written: %2</source>
+        <source>Could not write %1: %2</source>
         <translation>%1 ließ sich nicht schreiben: %2</translation>
     </message>
     <message>
@@ -14941,7 +14941,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>We&amp;iterlaufen</translation>
     </message>
     <message>
-        <source>longer than in earlier runs</source>
+        <source>taking longer than previous runs</source>
         <translation>länger als in früheren Läufen</translation>
     </message>
     <message>
@@ -14953,7 +14953,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Verbinden …</translation>
     </message>
     <message>
-        <source>The time is over, and no host is half done</source>
+        <source>The time limit was reached. No host was left partially changed</source>
         <translation>Die Zeit ist um, und kein Host ist halb fertig</translation>
     </message>
     <message>
@@ -15318,11 +15318,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Änderungen</translation>
     </message>
     <message>
-        <source>As it is on the host</source>
+        <source>Current file on the host</source>
         <translation>Wie es auf dem Host ist</translation>
     </message>
     <message>
-        <source>As it will be</source>
+        <source>File after deployment</source>
         <translation>Wie es sein wird</translation>
     </message>
     <message>
@@ -15423,7 +15423,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>kein Gerät gewählt</translation>
     </message>
     <message>
-        <source>not there</source>
+        <source>missing</source>
         <translation>nicht vorhanden</translation>
     </message>
     <message>
@@ -15588,7 +15588,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::DriftDialog</name>
     <message>
-        <source>&amp;Adopt into the project</source>
+        <source>Upd&amp;ate the project</source>
         <translation>Ins Projekt ü&amp;bernehmen</translation>
     </message>
     <message>
@@ -15596,7 +15596,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Auf den Cluster &amp;anwenden…</translation>
     </message>
     <message>
-        <source>Drift: %1</source>
+        <source>Configuration drift: %1</source>
         <translation>Abweichung: %1</translation>
     </message>
     <message>
@@ -15624,11 +15624,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schließen</translation>
     </message>
     <message>
-        <source>No member tells its configuration now.</source>
+        <source>Could not read the configuration from any member.</source>
         <translation>Kein Mitglied nennt gerade seine Konfiguration.</translation>
     </message>
     <message>
-        <source>The cluster is configured as the project says.</source>
+        <source>The cluster configuration matches the project.</source>
         <translation>Der Cluster ist so eingestellt, wie das Projekt es sagt.</translation>
     </message>
     <message numerus="yes">
@@ -15643,15 +15643,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>nicht gesetzt</translation>
     </message>
     <message>
-        <source>A project cannot say that</source>
+        <source>This value cannot be stored in a project</source>
         <translation>Das kann ein Projekt nicht ausdrücken</translation>
     </message>
     <message>
-        <source>Read-only is on</source>
+        <source>Read-only mode is on</source>
         <translation>Nur-Lesen ist an</translation>
     </message>
     <message>
-        <source>Adopt %1</source>
+        <source>Copy %1 into the project</source>
         <translation>%1 übernehmen</translation>
     </message>
     <message>
@@ -15659,11 +15659,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Anwenden</translation>
     </message>
     <message>
-        <source>Comes from</source>
+        <source>Source</source>
         <translation>Stammt aus</translation>
     </message>
     <message>
-        <source>Nothing differs, as far as it is seen; what PostgreSQL goes by on %1 is not known.</source>
+        <source>No drift found, but the PostgreSQL settings in effect on %1 could not be read.</source>
         <translation>Soweit zu sehen ist, weicht nichts ab; wonach sich PostgreSQL auf %1 richtet, ist nicht bekannt.</translation>
     </message>
     <message>
@@ -15671,19 +15671,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Patronis Konfiguration</translation>
     </message>
     <message>
-        <source>Review shows the step that sets it back</source>
+        <source>Review shows the step that resets this setting</source>
         <translation>„Prüfen“ zeigt den Schritt, der es zurücksetzt</translation>
     </message>
     <message>
-        <source>Of Patroni’s dynamic configuration, what the next Deploy would set; and what each member’s PostgreSQL goes by. “Compare everything” looks at files, packages and services, too.</source>
+        <source>Compares the project with Patroni’s dynamic configuration and the PostgreSQL settings in effect on each member. “Compare everything” also checks files, packages and services.</source>
         <translation>Von Patronis dynamischer Konfiguration das, was das nächste Ausrollen setzen würde, und wonach sich das PostgreSQL jedes Mitglieds richtet. „Alles vergleichen“ sieht auch Dateien, Pakete und Dienste an.</translation>
     </message>
     <message>
-        <source>Reading the hosts’ size, from which Deploy computes settings…</source>
+        <source>Reading host resources to calculate automatic settings…</source>
         <translation>Die Größe der Hosts wird gelesen, aus der das Ausrollen Einstellungen berechnet …</translation>
     </message>
     <message>
-        <source>Nothing differs of what the project names. What Deploy computes from the hosts’ size could not be compared: not every host was read.</source>
+        <source>No drift in the project’s explicit settings. Settings calculated from host resources were not compared, because some hosts could not be read.</source>
         <translation>Was das Projekt nennt, weicht nicht ab. Was aus der Größe der Hosts berechnet wird, ließ sich nicht vergleichen: Nicht jeder Host war zu lesen.</translation>
     </message>
     <message>
@@ -15694,7 +15694,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::EventLanes</name>
     <message>
-        <source>Events on a time line</source>
+        <source>Event chart</source>
         <translation>Ereignisse auf einer Zeitleiste</translation>
     </message>
 </context>
@@ -15713,7 +15713,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backups</translation>
     </message>
     <message>
-        <source>Watched</source>
+        <source>Monitored</source>
         <translation>Beobachtet</translation>
     </message>
     <message>
@@ -15725,11 +15725,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zeit</translation>
     </message>
     <message>
-        <source>Lane</source>
+        <source>Category</source>
         <translation>Spur</translation>
     </message>
     <message>
-        <source>What happened</source>
+        <source>Event</source>
         <translation>Was geschah</translation>
     </message>
     <message>
@@ -15771,7 +15771,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::FailoverDialog</name>
     <message>
-        <source>Type the cluster’s name, %1, to allow the failover:</source>
+        <source>Type the cluster name, %1, to confirm the failover:</source>
         <translation>Zum Erlauben des Failovers den Clusternamen %1 eintippen:</translation>
     </message>
     <message>
@@ -15783,43 +15783,43 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Failover: %1</translation>
     </message>
     <message>
-        <source>This can lose committed data</source>
+        <source>Failover can lose committed transactions</source>
         <translation>Dabei können bestätigte Daten verloren gehen</translation>
     </message>
     <message>
-        <source>There is no leader, and nobody knows what the last one wrote.</source>
+        <source>The cluster has no leader, and the last WAL position of the previous leader is unknown.</source>
         <translation>Es gibt keinen Leader, und niemand weiß, was der letzte geschrieben hat.</translation>
     </message>
     <message>
-        <source>There is no leader, and %1 cannot be asked what it wrote last. Bringing %1 back is the safer way.</source>
+        <source>The cluster has no leader, and the last WAL position of %1 cannot be read. It is safer to bring %1 back online.</source>
         <translation>Es gibt keinen Leader, und %1 kann nicht gefragt werden, was dort zuletzt geschrieben wurde. %1 zurückzuholen ist der sicherere Weg.</translation>
     </message>
     <message>
-        <source>What you lose</source>
+        <source>Expected data loss</source>
         <translation>Was verloren geht</translation>
     </message>
     <message>
-        <source>The old leader is switched off or cut off from all c&amp;lients.</source>
+        <source>The old leader is shut down or isolated from all c&amp;lients.</source>
         <translation>Der alte Leader ist abgeschaltet oder von allen C&amp;lients getrennt.</translation>
     </message>
     <message>
-        <source>%1 is switched off or cut off from all c&amp;lients.</source>
+        <source>%1 is shut down or isolated from all c&amp;lients.</source>
         <translation>%1 ist abgeschaltet oder von allen C&amp;lients getrennt.</translation>
     </message>
     <message>
-        <source>Otherwise two leaders may take writes at the same time.</source>
+        <source>Otherwise two servers may accept writes at the same time (split-brain).</source>
         <translation>Sonst nehmen womöglich zwei Leader zugleich Schreibzugriffe an.</translation>
     </message>
     <message>
-        <source>No member can take over.</source>
+        <source>No member is eligible for promotion.</source>
         <translation>Kein Mitglied kann übernehmen.</translation>
     </message>
     <message>
-        <source>How much is not known: no sample of the last leader is here.</source>
+        <source>Unknown: no WAL position was recorded for the previous leader.</source>
         <translation>Wie viel, ist unbekannt: vom letzten Leader liegt keine Messung vor.</translation>
     </message>
     <message>
-        <source>At least %1 of WAL, measured against the last sample of %2 (%3). What %2 wrote after that is unknown.</source>
+        <source>At least %1 of WAL, based on the last sample of %2 (%3). Any later writes on %2 are unknown.</source>
         <translation>Mindestens %1 WAL, verglichen mit der letzten Messung von %2 (%3). Was %2 danach schrieb, ist unbekannt.</translation>
     </message>
     <message>
@@ -15827,15 +15827,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Failover auf %1</translation>
     </message>
     <message>
-        <source>Choose a member that can take over.</source>
+        <source>Select an eligible member.</source>
         <translation>Ein Mitglied wählen, das übernehmen kann.</translation>
     </message>
     <message>
-        <source>Tick that the old leader is switched off first.</source>
+        <source>First confirm that the old leader is shut down or isolated.</source>
         <translation>Zuerst bestätigen, dass der alte Leader abgeschaltet ist.</translation>
     </message>
     <message>
-        <source>Nothing up to the last sample of %1 (%2). What %1 wrote after that is unknown.</source>
+        <source>None up to the last sample of %1 (%2). Any later writes on %1 are unknown.</source>
         <translation>Nichts bis zur letzten Messung von %1 (%2). Was %1 danach schrieb, ist unbekannt.</translation>
     </message>
     <message>
@@ -15846,7 +15846,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::FailureCard</name>
     <message>
-        <source>Show in the &amp;log</source>
+        <source>Show in &amp;log</source>
         <translation>Im &amp;Log zeigen</translation>
     </message>
     <message>
@@ -15858,31 +15858,31 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nächster Fehler</translation>
     </message>
     <message>
-        <source>The line that says it</source>
+        <source>Error output</source>
         <translation>Die Zeile, die es sagt</translation>
     </message>
     <message>
-        <source>&amp;Other ways out</source>
+        <source>&amp;Other actions</source>
         <translation>Andere Ausw&amp;ege</translation>
     </message>
     <message>
-        <source>Open the log of the step</source>
+        <source>Open step log</source>
         <translation>Log des Schritts öffnen</translation>
     </message>
     <message>
-        <source>Copy for a report</source>
+        <source>Copy error details</source>
         <translation>Für Bericht kopieren</translation>
     </message>
     <message>
-        <source>Save the logs…</source>
+        <source>Save logs…</source>
         <translation>Logs speichern…</translation>
     </message>
     <message>
-        <source>Compares the hosts again and runs what is left</source>
+        <source>Compares the hosts again and runs the remaining steps</source>
         <translation>Vergleicht die Hosts erneut und führt den Rest aus</translation>
     </message>
     <message>
-        <source>The other hosts are still at work; what is left can be run after them</source>
+        <source>Wait for the other hosts to finish before you resume</source>
         <translation>Die anderen Hosts arbeiten noch; der Rest kann danach laufen</translation>
     </message>
     <message>
@@ -15894,15 +15894,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ausrollen angehalten auf %1: %2</translation>
     </message>
     <message>
-        <source>Read on %1 in step %2, %3</source>
+        <source>Output from %1, step %2: %3</source>
         <translation>Gelesen auf %1 in Schritt %2, %3</translation>
     </message>
     <message>
-        <source>Howdah does not know the fix. The log above the failure has everything that the host said.</source>
+        <source>No known fix for this error. See the log for the host’s full output.</source>
         <translation>Howdah kennt keine Abhilfe. Das Log vor dem Fehler hat alles, was der Host gesagt hat.</translation>
     </message>
     <message>
-        <source>The fix: %1</source>
+        <source>Fix: %1</source>
         <translation>Abhilfe: %1</translation>
     </message>
     <message>
@@ -15926,7 +15926,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Host %1, Schritt %2: %3</translation>
     </message>
     <message>
-        <source>The fix:</source>
+        <source>Fix:</source>
         <translation>Abhilfe:</translation>
     </message>
 </context>
@@ -15947,11 +15947,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::FilesWindow</name>
     <message>
-        <source>&amp;Read again</source>
+        <source>&amp;Refresh</source>
         <translation>Neu &amp;lesen</translation>
     </message>
     <message>
-        <source>Configuration files of %1</source>
+        <source>Configuration files on %1</source>
         <translation>Konfigurationsdateien von %1</translation>
     </message>
     <message>
@@ -15959,7 +15959,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Datei</translation>
     </message>
     <message>
-        <source>Content of the file</source>
+        <source>File contents</source>
         <translation>Inhalt der Datei</translation>
     </message>
     <message>
@@ -15967,15 +15967,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Datei</translation>
     </message>
     <message>
-        <source>reading…</source>
+        <source>loading…</source>
         <translation>wird gelesen…</translation>
     </message>
     <message>
-        <source>none of the files is there</source>
+        <source>no configuration files found</source>
         <translation>keine der Dateien ist da</translation>
     </message>
     <message>
-        <source>read at %1</source>
+        <source>updated at %1</source>
         <translation>gelesen um %1</translation>
     </message>
 </context>
@@ -16000,7 +16000,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::FreshSwitch</name>
     <message>
-        <source>&amp;Keep fresh</source>
+        <source>Auto-chec&amp;k</source>
         <translation>A&amp;ktuell halten</translation>
     </message>
 </context>
@@ -16057,7 +16057,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::HelpWindow</name>
     <message>
-        <source>Howdah&apos;s manual</source>
+        <source>Howdah manual</source>
         <translation>Handbuch von Howdah</translation>
     </message>
     <message>
@@ -16081,14 +16081,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Im Handbuch suchen</translation>
     </message>
     <message>
-        <source>No page has this.</source>
+        <source>No matching pages.</source>
         <translation>Das steht auf keiner Seite.</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::HistoryStrip</name>
     <message>
-        <source>Last 7 days: %1 of %2 six-hour spans watched, %3 with a problem, %4 with a warning</source>
+        <source>Last 7 days: %1 of %2 six-hour periods monitored, %3 with a problem, %4 with a warning</source>
         <translation>Letzte 7 Tage: %1 von %2 Sechs-Stunden-Abschnitten beobachtet, %3 mit Problem, %4 mit Warnung</translation>
     </message>
 </context>
@@ -16103,7 +16103,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schlüssel vertrauen</translation>
     </message>
     <message>
-        <source>Leave out for now</source>
+        <source>Skip for now</source>
         <translation>Vorerst auslassen</translation>
     </message>
     <message>
@@ -16111,11 +16111,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Kopieren</translation>
     </message>
     <message>
-        <source>Copy the fingerprint</source>
+        <source>Copy fingerprint</source>
         <translation>Fingerabdruck kopieren</translation>
     </message>
     <message>
-        <source>On its console:</source>
+        <source>Run on the host’s console:</source>
         <translation>Auf der Konsole:</translation>
     </message>
     <message>
@@ -16131,15 +16131,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Vergleichen</translation>
     </message>
     <message>
-        <source>Is this really %1%2?</source>
-        <translation>Ist das wirklich %1%2?</translation>
+        <source>Trust the host key of %1%2?</source>
+        <translation>Dem Host-Schlüssel von %1%2 vertrauen?</translation>
     </message>
     <message>
         <source>%1  ·  question %2</source>
         <translation>%1  ·  Frage %2</translation>
     </message>
     <message>
-        <source>Its host key is not in your known_hosts file. Until you decide, Howdah sends it no password and no key.</source>
+        <source>This host key is not in your known_hosts file. Howdah sends no credentials to the host until you trust the key.</source>
         <translation>Der Host-Schlüssel steht nicht in Ihrer known_hosts. Bis zur Entscheidung sendet Howdah weder Passwort noch Schlüssel.</translation>
     </message>
     <message>
@@ -16147,15 +16147,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Fingerabdruck %1</translation>
     </message>
     <message>
-        <source>The pasted fingerprint is another one. Do not go on: somebody may stand between you and the host.</source>
+        <source>The fingerprints do not match. Do not continue: this could be a man-in-the-middle attack.</source>
         <translation>Der eingefügte Fingerabdruck ist ein anderer. Nicht fortfahren: jemand könnte zwischen Ihnen und dem Host stehen.</translation>
     </message>
     <message>
-        <source>That is no SHA256 fingerprint. Paste the line that the command above prints.</source>
+        <source>This is not a SHA256 fingerprint. Paste the output of the command above.</source>
         <translation>Das ist kein SHA256-Fingerabdruck. Einzufügen ist die Zeile, die der Befehl oben ausgibt.</translation>
     </message>
     <message>
-        <source>%1 is not asked until you decide.</source>
+        <source>Howdah does not connect to %1 until you decide.</source>
         <translation>%1 wird nicht gefragt, bis Sie entscheiden.</translation>
     </message>
 </context>
@@ -16314,15 +16314,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::ImportDialog</name>
     <message>
-        <source>What was taken</source>
+        <source>Imported settings</source>
         <translation>Was übernommen wurde</translation>
     </message>
     <message>
-        <source>What to know</source>
+        <source>Notes</source>
         <translation>Gut zu wissen</translation>
     </message>
     <message>
-        <source>Make the &amp;project</source>
+        <source>Create &amp;project</source>
         <translation>&amp;Projekt anlegen</translation>
     </message>
     <message>
@@ -16342,7 +16342,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>Choose an inventory of Ansible with its variables, pigsty.yml, or a patroni.yml with what patronictl list prints; or drop them here. Nothing is made before you have seen what was taken.</source>
+        <source>Choose or drop an Ansible inventory with its variables, a pigsty.yml, or a patroni.yml with the output of patronictl list. You can review the imported settings before the project is created.</source>
         <translation>Ein Inventory von Ansible mit seinen Variablen, pigsty.yml oder eine patroni.yml mit der Ausgabe von patronictl list wählen oder hierher ziehen. Angelegt wird erst, wenn zu sehen war, was übernommen wird.</translation>
     </message>
     <message>
@@ -16358,7 +16358,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>C&amp;luster</translation>
     </message>
     <message>
-        <source>where the files hold several</source>
+        <source>only if the files define several clusters</source>
         <translation>wenn die Dateien mehrere enthalten</translation>
     </message>
     <message>
@@ -16366,22 +16366,22 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Zusammenfassung</translation>
     </message>
     <message>
-        <source>File &amp;beside project</source>
+        <source>Side &amp;by side</source>
         <translation>Datei &amp;neben Projekt</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::ImportPreview</name>
     <message>
-        <source>Your file</source>
+        <source>Source file</source>
         <translation>Ihre Datei</translation>
     </message>
     <message>
-        <source>The project</source>
+        <source>Project</source>
         <translation>Das Projekt</translation>
     </message>
     <message>
-        <source>Which of the files</source>
+        <source>File to show</source>
         <translation>Welche der Dateien</translation>
     </message>
 </context>
@@ -16538,7 +16538,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1, wie der Leader</translation>
     </message>
     <message>
-        <source>%1, the leader is on %2</source>
+        <source>%1 (leader is on %2)</source>
         <translation>%1, der Leader ist auf %2</translation>
     </message>
     <message>
@@ -16574,7 +16574,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>keine</translation>
     </message>
     <message>
-        <source>HAProxy runs</source>
+        <source>HAProxy is running</source>
         <translation>HAProxy läuft</translation>
     </message>
     <message>
@@ -16594,7 +16594,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Uhr</translation>
     </message>
     <message>
-        <source>%1 s against this computer</source>
+        <source>%1 s relative to this computer</source>
         <translation>%1 s gegenüber diesem Rechner</translation>
     </message>
     <message>
@@ -16617,23 +16617,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mitglied</translation>
     </message>
     <message>
-        <source>writes stop until it is back</source>
+        <source>writes stop during the restart</source>
         <translation>Schreiben ruht, bis es zurück ist</translation>
     </message>
     <message>
-        <source>only this member, no failover</source>
+        <source>this member only, no failover</source>
         <translation>nur dieses Mitglied, kein Failover</translation>
     </message>
     <message>
-        <source>If %1 takes over</source>
+        <source>If %1 is promoted</source>
         <translation>Wenn %1 übernimmt</translation>
     </message>
     <message>
-        <source>At least %1 of WAL are lost, measured against a sample of %2 that is %3. What %2 wrote after that is unknown.</source>
+        <source>At least %1 of WAL is lost, based on the last sample of %2 (%3). Any later writes on %2 are unknown.</source>
         <translation>Mindestens %1 WAL gehen verloren, verglichen mit einer Messung von %2 (%3). Was %2 danach schrieb, ist unbekannt.</translation>
     </message>
     <message>
-        <source>What would be lost is not known: no sample of the last leader is here.</source>
+        <source>Data loss is unknown: no WAL position was recorded for the previous leader.</source>
         <translation>Was verloren ginge, ist unbekannt: vom letzten Leader liegt keine Messung vor.</translation>
     </message>
     <message>
@@ -16641,15 +16641,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Failover auf %1…</translation>
     </message>
     <message>
-        <source>If %1 dies now</source>
+        <source>If %1 fails now</source>
         <translation>Wenn %1 jetzt stirbt</translation>
     </message>
     <message>
-        <source>can take over: %1</source>
+        <source>eligible: %1</source>
         <translation>kann übernehmen: %1</translation>
     </message>
     <message>
-        <source>cannot: %1</source>
+        <source>not eligible: %1</source>
         <translation>kann nicht: %1</translation>
     </message>
     <message>
@@ -16657,7 +16657,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Rückstand</translation>
     </message>
     <message>
-        <source>%1, of it %2 not received</source>
+        <source>%1 (%2 not yet received)</source>
         <translation>%1, davon %2 nicht empfangen</translation>
     </message>
     <message>
@@ -16665,11 +16665,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Sitzungen</translation>
     </message>
     <message>
-        <source>Readers</source>
+        <source>Read pool</source>
         <translation>Leser</translation>
     </message>
     <message>
-        <source>none, out of rotation: %1</source>
+        <source>excluded: %1</source>
         <translation>keine, aus der Verteilung: %1</translation>
     </message>
     <message>
@@ -16681,11 +16681,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>nur lesen, %1</translation>
     </message>
     <message>
-        <source>gets readers</source>
+        <source>in rotation</source>
         <translation>bekommt Leser</translation>
     </message>
     <message>
-        <source>no readers: %1</source>
+        <source>out of rotation: %1</source>
         <translation>keine Leser: %1</translation>
     </message>
     <message>
@@ -16697,11 +16697,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Dateien</translation>
     </message>
     <message>
-        <source>The configuration files on this host</source>
+        <source>Show the configuration files on this host</source>
         <translation>Die Konfigurationsdateien auf diesem Host</translation>
     </message>
     <message>
-        <source>Copy these facts</source>
+        <source>Copy details</source>
         <translation>Diese Angaben kopieren</translation>
     </message>
     <message>
@@ -16709,7 +16709,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;SSH-Terminal</translation>
     </message>
     <message>
-        <source>Old copies, which stay until you remove them: %1</source>
+        <source>Old data directories, kept until you remove them: %1</source>
         <translation>Alte Kopien, die bleiben, bis Sie sie entfernen: %1</translation>
     </message>
 </context>
@@ -16782,11 +16782,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schritt %1 von %2</translation>
     </message>
     <message>
-        <source>Waits for %1</source>
+        <source>Waiting for %1</source>
         <translation>Wartet auf %1</translation>
     </message>
     <message>
-        <source>Waits</source>
+        <source>Waiting</source>
         <translation>Wartet</translation>
     </message>
     <message>
@@ -16798,7 +16798,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Fehlgeschlagen: %1</translation>
     </message>
     <message>
-        <source>Not reached</source>
+        <source>Unreachable</source>
         <translation>Nicht erreicht</translation>
     </message>
     <message>
@@ -16810,11 +16810,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Fertig</translation>
     </message>
     <message>
-        <source>Stopped in: %1</source>
+        <source>Stopped at: %1</source>
         <translation>Angehalten in: %1</translation>
     </message>
     <message>
-        <source>Cannot go on</source>
+        <source>Blocked</source>
         <translation>Kann nicht weiter</translation>
     </message>
     <message numerus="yes">
@@ -16859,15 +16859,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Jetzt</translation>
     </message>
     <message>
-        <source>waits</source>
+        <source>waiting</source>
         <translation>wartet</translation>
     </message>
     <message>
-        <source>waits for %1</source>
+        <source>waiting for %1</source>
         <translation>wartet auf %1</translation>
     </message>
     <message>
-        <source>Progress of the hosts</source>
+        <source>Progress by host</source>
         <translation>Fortschritt der Hosts</translation>
     </message>
     <message>
@@ -16901,11 +16901,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::LeaderNews</name>
     <message>
-        <source>%1 fell silent at %2; %3 took over about %4 later.</source>
+        <source>%1 stopped responding at %2; %3 became the leader about %4 later.</source>
         <translation>%1 verstummte am %2; %3 übernahm etwa %4 später.</translation>
     </message>
     <message>
-        <source>%1 took over from %2 at %3.</source>
+        <source>The leader changed from %2 to %1 at %3.</source>
         <translation>%1 übernahm von %2 am %3.</translation>
     </message>
 </context>
@@ -16916,7 +16916,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Das Deployment läuft noch.</translation>
     </message>
     <message>
-        <source>Steps under way are ended cleanly on the hosts; you can resume later: what is done is found again.</source>
+        <source>If you quit, the running steps are stopped cleanly. You can resume later without repeating completed steps.</source>
         <translation>Begonnene Schritte werden auf den Hosts sauber beendet; Sie können später fortfahren: was getan ist, wird wiedergefunden.</translation>
     </message>
     <message>
@@ -16928,11 +16928,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Anhalten und beenden</translation>
     </message>
     <message>
-        <source>%1 is still under way.</source>
+        <source>%1 is still in progress.</source>
         <translation>%1 ist noch im Gange.</translation>
     </message>
     <message>
-        <source>Keep watching</source>
+        <source>Keep open</source>
         <translation>Weiter zusehen</translation>
     </message>
     <message>
@@ -16940,11 +16940,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schließen</translation>
     </message>
     <message>
-        <source>Still at work</source>
+        <source>Operation in progress</source>
         <translation>Noch bei der Arbeit</translation>
     </message>
     <message>
-        <source>What a host was asked for goes on there. Steps that have not begun are left out: ask for the same again to go on with them. Only a restore goes on without its window until the cluster has a leader.</source>
+        <source>If you close the window, steps already started continue on the hosts and the rest are skipped. Repeat the operation to complete them. A restore is the exception: it continues until the cluster has a leader.</source>
         <translation>Was von einem Host verlangt wurde, läuft dort weiter. Noch nicht begonnene Schritte entfallen: Verlangen Sie dasselbe noch einmal, um damit fortzufahren. Nur eine Wiederherstellung läuft ohne ihr Fenster weiter, bis der Cluster einen Leader hat.</translation>
     </message>
     <message>
@@ -16952,7 +16952,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Der automatische Failover ist bis %1 angehalten.</translation>
     </message>
     <message>
-        <source>This window would resume it. Without it the pause goes on until somebody resumes it: if the leader dies, nobody takes over.</source>
+        <source>Only this window resumes it automatically. Otherwise it stays paused until you resume it, and no replica is promoted if the leader fails.</source>
         <translation>Dieses Fenster würde ihn fortsetzen. Ohne es dauert die Pause, bis jemand sie beendet: Fällt der Leader aus, übernimmt niemand.</translation>
     </message>
     <message>
@@ -16960,7 +16960,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>Leave it paused</source>
+        <source>Leave paused</source>
         <translation>Pausiert lassen</translation>
     </message>
     <message>
@@ -16979,7 +16979,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Aufrufen… (%1)</translation>
     </message>
     <message>
-        <source>Nothing is called so.</source>
+        <source>No matches.</source>
         <translation>Nichts heißt so.</translation>
     </message>
 </context>
@@ -16990,7 +16990,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 ist in einem anderen Fenster geöffnet.</translation>
     </message>
     <message>
-        <source>%1 opened it, last known at %2 (process %3). Whoever saves last wins; the other&apos;s changes are lost.</source>
+        <source>Opened by %1 (process %3), last seen at %2. If both windows save, the last save overwrites the other’s changes.</source>
         <translation>%1 hat es geöffnet, zuletzt bekannt um %2 (Prozess %3). Wer zuletzt speichert, gewinnt; die Änderungen des anderen gehen verloren.</translation>
     </message>
     <message>
@@ -16998,7 +16998,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nur lesend öffnen</translation>
     </message>
     <message>
-        <source>Go on anyway</source>
+        <source>Continue anyway</source>
         <translation>Trotzdem weiter</translation>
     </message>
 </context>
@@ -17025,7 +17025,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>In allen Logs suchen</translation>
     </message>
     <message>
-        <source>Ctrl+F; F3 and Shift+F3 go on</source>
+        <source>Find: Ctrl+F, next: F3, previous: Shift+F3</source>
         <translation>Strg+F; F3 und Umschalt+F3 suchen weiter</translation>
     </message>
     <message>
@@ -17045,7 +17045,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>nicht gefunden</translation>
     </message>
     <message>
-        <source>Save the logs</source>
+        <source>Save logs</source>
         <translation>Logs speichern</translation>
     </message>
     <message>
@@ -17092,18 +17092,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 nach %2 angehalten</translation>
     </message>
     <message>
-        <source>%1 is not run: it needs “%2”</source>
+        <source>%1 skipped: it depends on “%2”</source>
         <translation>%1 läuft nicht: braucht „%2“</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::LogView</name>
     <message>
-        <source>Follow the newest line (End)</source>
+        <source>Follow new output (End)</source>
         <translation>Der neuesten Zeile folgen (Ende)</translation>
     </message>
     <message>
-        <source>Follow the newest line</source>
+        <source>Follow new output</source>
         <translation>Der neuesten Zeile folgen</translation>
     </message>
     <message>
@@ -17126,7 +17126,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>F&amp;rüher</translation>
     </message>
     <message>
-        <source>Journal</source>
+        <source>systemd journal</source>
         <translation>Journal</translation>
     </message>
     <message>
@@ -17154,7 +17154,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>B&amp;is</translation>
     </message>
     <message>
-        <source>Find in the log</source>
+        <source>Find in log</source>
         <translation>Im Protokoll suchen</translation>
     </message>
     <message>
@@ -17166,11 +17166,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>jetzt</translation>
     </message>
     <message>
-        <source>“%1” is no moment: write %2</source>
+        <source>Invalid time “%1”. Examples: %2</source>
         <translation>„%1“ ist kein Zeitpunkt: Schreiben Sie %2</translation>
     </message>
     <message>
-        <source>Lines of %1 are missing. %2</source>
+        <source>Log entries from %1 are missing. %2</source>
         <translation>Zeilen von %1 fehlen. %2</translation>
     </message>
     <message>
@@ -17190,11 +17190,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zeilen: %L1</translation>
     </message>
     <message>
-        <source>not all before %1</source>
+        <source>entries before %1 are incomplete</source>
         <translation>vor %1 nicht alle</translation>
     </message>
     <message>
-        <source>Earlier lines of this host were not read</source>
+        <source>Earlier entries from this host were not loaded</source>
         <translation>Frühere Zeilen dieses Hosts wurden nicht gelesen</translation>
     </message>
 </context>
@@ -17329,11 +17329,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;CA wechseln…</translation>
     </message>
     <message>
-        <source>&amp;Give back adopted servers…</source>
+        <source>Undo adoption of existin&amp;g servers…</source>
         <translation>Übern&amp;ommene Server zurückgeben…</translation>
     </message>
     <message>
-        <source>The cluster runs without TLS</source>
+        <source>TLS is not enabled for this cluster</source>
         <translation>Der Cluster läuft ohne TLS</translation>
     </message>
 </context>
@@ -17367,11 +17367,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Howdah</translation>
     </message>
     <message>
-        <source>not a file yet</source>
+        <source>no file yet</source>
         <translation>noch keine Datei</translation>
     </message>
     <message>
-        <source>changed, not saved</source>
+        <source>unsaved changes</source>
         <translation>geändert, ungespeichert</translation>
     </message>
     <message>
@@ -17387,7 +17387,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Geheimnisse: %1</translation>
     </message>
     <message>
-        <source>not reached</source>
+        <source>unreachable</source>
         <translation>nicht erreicht</translation>
     </message>
     <message>
@@ -17399,7 +17399,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>nie in der Projektdatei</translation>
     </message>
     <message>
-        <source>Secrets: sealed file</source>
+        <source>Secrets: encrypted file</source>
         <translation>Geheimnisse: versiegelte Datei</translation>
     </message>
     <message>
@@ -17419,11 +17419,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Projekt</translation>
     </message>
     <message>
-        <source>waits for its passphrase</source>
+        <source>passphrase required</source>
         <translation>wartet auf die Passphrase</translation>
     </message>
     <message>
-        <source>Under way: %1</source>
+        <source>In progress: %1</source>
         <translation>Läuft: %1</translation>
     </message>
     <message>
@@ -17536,14 +17536,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Sitzungen</translation>
     </message>
     <message>
-        <source>Readers</source>
+        <source>Read pool</source>
         <translation>Leser</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::MembersTable</name>
     <message>
-        <source>Members of the cluster</source>
+        <source>Cluster members</source>
         <translation>Mitglieder des Clusters</translation>
     </message>
 </context>
@@ -17558,7 +17558,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Modi</translation>
     </message>
     <message>
-        <source>With read-only on, nothing is changed on any host: no deployment, no operation.</source>
+        <source>Read-only mode blocks deployments and all operations that change a host.</source>
         <translation>Ist „Nur lesend“ an, wird auf keinem Host etwas geändert: kein Rollout, keine Operation.</translation>
     </message>
     <message>
@@ -17577,7 +17577,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::MomentField</name>
     <message>
-        <source>Write a moment as 2026-05-01 14:05:30, with +02:00 or UTC if it is not this computer’s time.</source>
+        <source>Enter a time such as 2026-05-01 14:05:30. Append +02:00 or UTC if it is not local time.</source>
         <translation>Schreiben Sie einen Zeitpunkt als 2026-05-01 14:05:30, mit +02:00 oder UTC, wenn es nicht die Zeit dieses Rechners ist.</translation>
     </message>
     <message>
@@ -17616,15 +17616,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mitglied %1</translation>
     </message>
     <message>
-        <source>Read-only is on</source>
+        <source>Read-only mode is on</source>
         <translation>„Nur lesend“ ist an</translation>
     </message>
     <message>
-        <source>The hosts have not answered yet</source>
+        <source>The hosts have not responded yet</source>
         <translation>Die Hosts haben noch nicht geantwortet</translation>
     </message>
     <message>
-        <source>No host answers</source>
+        <source>No host is responding</source>
         <translation>Kein Host antwortet</translation>
     </message>
     <message>
@@ -17632,7 +17632,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zuerst einen Datenbank-Host wählen</translation>
     </message>
     <message>
-        <source>%1 is not reached</source>
+        <source>%1 is unreachable</source>
         <translation>%1 wird nicht erreicht</translation>
     </message>
     <message>
@@ -17640,11 +17640,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 jetzt sichern</translation>
     </message>
     <message>
-        <source>There is no backup repository</source>
+        <source>No backup repository is configured</source>
         <translation>Es gibt kein Backup-Repository</translation>
     </message>
     <message>
-        <source>There is no leader to back up</source>
+        <source>Cannot back up: the cluster has no leader</source>
         <translation>Es gibt keinen Leader zum Sichern</translation>
     </message>
     <message>
@@ -17664,11 +17664,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Patronis dynamische Konfiguration ändern</translation>
     </message>
     <message>
-        <source>No member tells the configuration</source>
+        <source>Could not read the configuration from any member</source>
         <translation>Kein Mitglied nennt die Konfiguration</translation>
     </message>
     <message>
-        <source>Cancel the &amp;switchover</source>
+        <source>Cancel &amp;switchover</source>
         <translation>&amp;Switchover absagen</translation>
     </message>
     <message>
@@ -17680,11 +17680,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Pausieren…</translation>
     </message>
     <message>
-        <source>&amp;Cancel the switchover…</source>
+        <source>&amp;Cancel switchover…</source>
         <translation>Switchover &amp;absagen…</translation>
     </message>
     <message>
-        <source>&amp;Edit config…</source>
+        <source>&amp;Edit configuration…</source>
         <translation>&amp;Konfiguration…</translation>
     </message>
     <message>
@@ -17696,7 +17696,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Neu &amp;laden…</translation>
     </message>
     <message>
-        <source>&amp;Backup now…</source>
+        <source>&amp;Back up now…</source>
         <translation>&amp;Backup jetzt…</translation>
     </message>
     <message>
@@ -17704,11 +17704,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Lo&amp;gs</translation>
     </message>
     <message>
-        <source>Copy &amp;facts</source>
+        <source>Copy host in&amp;fo</source>
         <translation>&amp;Fakten kopieren</translation>
     </message>
     <message>
-        <source>Open Monitor first: it asks the hosts how they are</source>
+        <source>Open Monitor first to load the cluster status</source>
         <translation>Zuerst Monitor öffnen: er fragt die Hosts, wie es ihnen geht</translation>
     </message>
     <message>
@@ -17720,7 +17720,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zuerst einen Host wählen</translation>
     </message>
     <message>
-        <source>Cancel the rest&amp;art…</source>
+        <source>Cancel rest&amp;art…</source>
         <translation>Neustart &amp;absagen…</translation>
     </message>
     <message>
@@ -17728,7 +17728,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ab&amp;weichung…</translation>
     </message>
     <message>
-        <source>Where the cluster is not as the project says</source>
+        <source>Show configuration drift between the cluster and the project</source>
         <translation>Wo der Cluster vom Projekt abweicht</translation>
     </message>
     <message>
@@ -17740,7 +17740,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Automatischen Failover fortsetzen: %1</translation>
     </message>
     <message>
-        <source>Cancel the &amp;restart</source>
+        <source>Cancel &amp;restart</source>
         <translation>&amp;Neustart absagen</translation>
     </message>
     <message>
@@ -17748,17 +17748,17 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>SSH-Terminal</translation>
     </message>
     <message>
-        <source>No terminal program was found on this computer.</source>
+        <source>No terminal emulator was found on this computer.</source>
         <translation>Auf diesem Rechner wurde kein Terminalprogramm gefunden.</translation>
     </message>
     <message>
-        <source>This reaches %1:
+        <source>To connect to %1, run:
 %2</source>
         <translation>So ist %1 erreichbar:
 %2</translation>
     </message>
     <message>
-        <source>Cop&amp;y the command</source>
+        <source>Cop&amp;y command</source>
         <translation>Befehl &amp;kopieren</translation>
     </message>
     <message>
@@ -17766,7 +17766,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wieder&amp;anlauf…</translation>
     </message>
     <message>
-        <source>After a loss of power, or of etcd’s quorum: what every host has left, and what brings it back</source>
+        <source>Inspect all hosts and recover the cluster after a power failure or loss of etcd quorum</source>
         <translation>Nach einem Stromausfall oder dem Verlust des etcd-Quorums: was jeder Host noch hat, und was den Cluster zurückbringt</translation>
     </message>
     <message>
@@ -17774,7 +17774,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Dienste starten oder anhalten…</translation>
     </message>
     <message>
-        <source>Start or stop what runs on %1</source>
+        <source>Start or stop services on %1</source>
         <translation>Starten oder anhalten, was auf %1 läuft</translation>
     </message>
     <message>
@@ -17782,15 +17782,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>K&amp;onfigurationsdateien</translation>
     </message>
     <message>
-        <source>Take %1 back to a moment, or make a copy as of then</source>
+        <source>Point-in-time recovery (PITR) of %1, in place or to a separate directory</source>
         <translation>%1 auf einen Zeitpunkt zurücksetzen, oder eine Kopie von diesem Stand anlegen</translation>
     </message>
     <message>
-        <source>There is no leader: recover the cluster first</source>
+        <source>The cluster has no leader. Use Cluster &gt; Recover… first</source>
         <translation>Es gibt keinen Leader: zuerst den Cluster wieder anfahren</translation>
     </message>
     <message>
-        <source>Res&amp;tore…</source>
+        <source>Poin&amp;t-in-time recovery…</source>
         <translation>&amp;Wiederherstellen…</translation>
     </message>
     <message>
@@ -17798,7 +17798,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Verb&amp;inden …</translation>
     </message>
     <message>
-        <source>What an application is told to get in</source>
+        <source>Show connection strings for applications</source>
         <translation>Was eine Anwendung braucht, um hineinzukommen</translation>
     </message>
     <message>
@@ -17806,7 +17806,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Aktivit&amp;ät</translation>
     </message>
     <message>
-        <source>What its sessions do, and who blocks whom</source>
+        <source>Show sessions, running queries and blocking locks</source>
         <translation>Was die Sitzungen tun, und wer wen blockiert</translation>
     </message>
     <message>
@@ -17822,7 +17822,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Logs aller Hosts</translation>
     </message>
     <message>
-        <source>Report for a&amp;udits…</source>
+        <source>A&amp;udit report…</source>
         <translation>&amp;Bericht für Audits…</translation>
     </message>
     <message>
@@ -17853,11 +17853,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Gesund</translation>
     </message>
     <message>
-        <source>Asking…</source>
+        <source>Checking…</source>
         <translation>Fragt…</translation>
     </message>
     <message>
-        <source>Not reached</source>
+        <source>Unreachable</source>
         <translation>Nicht erreicht</translation>
     </message>
     <message>
@@ -17879,19 +17879,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         </translation>
     </message>
     <message>
-        <source>Waiting for the hosts’ first answers.</source>
+        <source>Waiting for the hosts to respond.</source>
         <translation>Wartet auf die ersten Antworten der Hosts.</translation>
     </message>
     <message>
-        <source>Every member runs, and every host answers.</source>
+        <source>All members are running and all hosts are reachable.</source>
         <translation>Jedes Mitglied läuft, und jeder Host antwortet.</translation>
     </message>
     <message>
-        <source>Resumes at %1.</source>
+        <source>Automatic failover resumes at %1.</source>
         <translation>Geht um %1 weiter.</translation>
     </message>
     <message>
-        <source>The pause was to end at %1, and no window watched the cluster then.</source>
+        <source>Automatic failover was due to resume at %1, but Monitor was not open at that time.</source>
         <translation>Die Pause sollte um %1 enden, und kein Fenster hat den Cluster da beobachtet.</translation>
     </message>
     <message>
@@ -17906,11 +17906,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::MonitorFindings</name>
     <message>
-        <source>%1 does not answer: %2.</source>
+        <source>%1 is not responding: %2.</source>
         <translation>%1 antwortet nicht: %2.</translation>
     </message>
     <message>
-        <source>Patroni on %1 does not answer.</source>
+        <source>Patroni on %1 is not responding.</source>
         <translation>Patroni auf %1 antwortet nicht.</translation>
     </message>
 </context>
@@ -17929,7 +17929,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Deta&amp;ils</translation>
     </message>
     <message>
-        <source>%1 of %2 hosts answer</source>
+        <source>%1 of %2 hosts responding</source>
         <translation>%1 von %2 Hosts antworten</translation>
     </message>
     <message>
@@ -18029,11 +18029,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::NetworkPage</name>
     <message>
-        <source>Read and write, on the leader</source>
+        <source>Read/write (leader)</source>
         <translation>Lesen und Schreiben, auf dem Leader</translation>
     </message>
     <message>
-        <source>Read only, on the replicas</source>
+        <source>Read-only (replicas)</source>
         <translation>Nur Lesen, auf den Replikas</translation>
     </message>
     <message>
@@ -18380,7 +18380,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>What happens now</source>
+        <source>What will happen</source>
         <translation>Was jetzt geschieht</translation>
     </message>
     <message>
@@ -18392,11 +18392,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Verloren: %1</translation>
     </message>
     <message>
-        <source>Type %1 to allow this:</source>
+        <source>Type %1 to confirm:</source>
         <translation>Zum Erlauben %1 eintippen:</translation>
     </message>
     <message>
-        <source>It goes on when this is closed; Events tells how it ends.</source>
+        <source>The operation continues if you close this dialog. The result appears under Events.</source>
         <translation>Es läuft weiter, wenn dies geschlossen wird; Ereignisse sagt, wie es endet.</translation>
     </message>
 </context>
@@ -18430,7 +18430,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Operation kann noch abgeschlossen werden. Der Monitor fragt den Cluster weiter ab und meldet es hier.</translation>
     </message>
     <message>
-        <source>Run these commands on that host to start, query and stop the copy. Then you can remove it.</source>
+        <source>Run these commands on that host to start, query and stop the restored instance. Then you can remove its directory.</source>
         <translation>Führen Sie diese Befehle auf dem Host aus, um die Kopie zu starten, abzufragen und zu stoppen. Danach können Sie sie entfernen.</translation>
     </message>
     <message>
@@ -18719,21 +18719,21 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Automatischen Failover an&amp;halten</translation>
     </message>
     <message numerus="yes">
-        <source>&amp;Resume after %n minute(s), if this window still watches the cluster then</source>
+        <source>&amp;Resume after %n minute(s) if this window is still monitoring the cluster</source>
         <translation>
             <numerusform>Nach %n Minute &amp;fortsetzen, wenn dieses Fenster den Cluster dann noch beobachtet</numerusform>
             <numerusform>Nach %n Minuten &amp;fortsetzen, wenn dieses Fenster den Cluster dann noch beobachtet</numerusform>
         </translation>
     </message>
     <message>
-        <source>Howdah reminds you of a pause that lasts longer.</source>
+        <source>Howdah reminds you if failover stays paused for longer.</source>
         <translation>An eine längere Pause wird erinnert.</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::PlanDialog</name>
     <message>
-        <source>cannot be cancelled</source>
+        <source>cannot be canceled</source>
         <translation>nicht abbrechbar</translation>
     </message>
     <message>
@@ -18741,7 +18741,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Befehle</translation>
     </message>
     <message>
-        <source>Steps, in the order in which they run</source>
+        <source>Steps in execution order</source>
         <translation>Schritte in der Reihenfolge ihrer Ausführung</translation>
     </message>
     <message>
@@ -19515,7 +19515,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::ProjectChecker</name>
     <message>
-        <source>Open it to log in</source>
+        <source>Open the project to log in</source>
         <translation>Zum Anmelden öffnen</translation>
     </message>
 </context>
@@ -19541,7 +19541,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Warnung akzeptieren</translation>
     </message>
     <message>
-        <source>Withdraw an acceptance</source>
+        <source>Stop accepting a warning</source>
         <translation>Akzeptanz zurücknehmen</translation>
     </message>
     <message>
@@ -19552,7 +19552,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::ProjectFiles</name>
     <message>
-        <source>Save the project</source>
+        <source>Save project</source>
         <translation>Projekt speichern</translation>
     </message>
     <message>
@@ -19564,19 +19564,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ungespeicherte Änderungen</translation>
     </message>
     <message>
-        <source>%1 has changes that are not saved.</source>
+        <source>%1 has unsaved changes.</source>
         <translation>%1 hat ungespeicherte Änderungen.</translation>
     </message>
     <message>
-        <source>%1 is no longer there.</source>
+        <source>%1 no longer exists.</source>
         <translation>%1 ist nicht mehr da.</translation>
     </message>
     <message>
-        <source>Save writes it again; nothing of it is lost in this window.</source>
+        <source>The project is still open in this window. Save it to recreate the file.</source>
         <translation>Speichern schreibt es neu; in diesem Fenster ist nichts verloren.</translation>
     </message>
     <message>
-        <source>Open a project</source>
+        <source>Open project</source>
         <translation>Projekt öffnen</translation>
     </message>
     <message>
@@ -19584,11 +19584,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Von einem anderen Programm geändert</translation>
     </message>
     <message>
-        <source>%1 was changed on the disk since this window read it.</source>
+        <source>%1 has changed on disk since it was loaded.</source>
         <translation>%1 wurde auf der Platte geändert, seit dieses Fenster die Datei gelesen hat.</translation>
     </message>
     <message>
-        <source>Saving here would lose those changes. Saved under another name, both are kept.</source>
+        <source>Overwriting the file discards those changes. Save under another name to keep both versions.</source>
         <translation>Speichern würde diese Änderungen verwerfen. Unter einem anderen Namen gespeichert, bleibt beides erhalten.</translation>
     </message>
     <message>
@@ -19600,26 +19600,26 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Überschreiben</translation>
     </message>
     <message numerus="yes">
-        <source>%n line(s) of %1 were not understood.</source>
+        <source>%n line(s) in %1 could not be parsed.</source>
         <translation>
             <numerusform>%n Zeile von %1 wurde nicht verstanden.</numerusform>
             <numerusform>%n Zeilen von %1 wurden nicht verstanden.</numerusform>
         </translation>
     </message>
     <message>
-        <source>The cluster can be watched and steered, but not deployed. Correct the file in an editor: this window notices it.</source>
+        <source>You can monitor and manage the cluster, but not deploy. Correct the file in a text editor; Howdah detects the change.</source>
         <translation>Der Cluster lässt sich beobachten und steuern, aber nicht ausrollen. Berichtigen Sie die Datei in einem Editor: Das Fenster bemerkt es.</translation>
     </message>
     <message>
-        <source>Lines that were not understood</source>
+        <source>Unrecognized lines</source>
         <translation>Zeilen, die nicht verstanden wurden</translation>
     </message>
     <message>
-        <source>%1 says more than this window has read.</source>
+        <source>%1 contains lines that could not be parsed.</source>
         <translation>%1 sagt mehr, als dieses Fenster gelesen hat.</translation>
     </message>
     <message>
-        <source>Saving here would lose this. Saved under another name, both are kept.</source>
+        <source>Overwriting the file discards these lines. Save under another name to keep both versions.</source>
         <translation>Wird hier gespeichert, geht das verloren. Unter einem anderen Namen gespeichert, bleibt beides erhalten.</translation>
     </message>
     <message>
@@ -19642,14 +19642,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Produktion</translation>
     </message>
     <message>
-        <source>%1 leads</source>
+        <source>%1 is the leader</source>
         <translation>%1 führt</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::ProjectPreview</name>
     <message>
-        <source>Reached through</source>
+        <source>Connected via</source>
         <translation>Erreicht über</translation>
     </message>
     <message>
@@ -19669,7 +19669,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Letzte 7 Tage</translation>
     </message>
     <message>
-        <source>dashed: nobody was looking</source>
+        <source>dashed: not monitored</source>
         <translation>gestrichelt: niemand hat beobachtet</translation>
     </message>
     <message>
@@ -19681,11 +19681,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mehr</translation>
     </message>
     <message>
-        <source>More for this project</source>
+        <source>More actions for this project</source>
         <translation>Mehr für dieses Projekt</translation>
     </message>
     <message>
-        <source>The chosen project</source>
+        <source>Selected project</source>
         <translation>Das gewählte Projekt</translation>
     </message>
     <message>
@@ -19693,7 +19693,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Datei nicht gefunden</translation>
     </message>
     <message>
-        <source>as seen at %1, %2</source>
+        <source>as of %1, %2</source>
         <translation>gesehen um %1, %2</translation>
     </message>
     <message>
@@ -19705,7 +19705,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Timeline %1</translation>
     </message>
     <message>
-        <source>not there</source>
+        <source>missing</source>
         <translation>nicht da</translation>
     </message>
     <message>
@@ -19732,14 +19732,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>etcd</translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %2, survives %n failure(s)</source>
+        <source>%1 of %2, tolerates %n failure(s)</source>
         <translation>
             <numerusform>%1 von %2, übersteht %n Ausfall</numerusform>
             <numerusform>%1 von %2, übersteht %n Ausfälle</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 of %2, survives no failure</source>
+        <source>%1 of %2, no fault tolerance</source>
         <translation>%1 von %2, übersteht keinen Ausfall</translation>
     </message>
     <message>
@@ -19766,7 +19766,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>auf dieser Seite</translation>
     </message>
     <message>
-        <source>PostgreSQL’s parameters</source>
+        <source>PostgreSQL parameters</source>
         <translation>Parameter von PostgreSQL</translation>
     </message>
     <message>
@@ -19777,7 +19777,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::ProofList</name>
     <message>
-        <source>Written through %1 to the leader %2</source>
+        <source>Test write through %1 reached the leader %2</source>
         <translation>Über %1 auf den Leader %2 geschrieben</translation>
     </message>
     <message>
@@ -19785,27 +19785,27 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>bei %1</translation>
     </message>
     <message>
-        <source>at %1, and read through %2 from %3</source>
+        <source>at %1, read back through %2 from %3</source>
         <translation>bei %1, und über %2 von %3 gelesen</translation>
     </message>
     <message>
-        <source>The way through the load balancer is not proved</source>
+        <source>Could not verify connections through the load balancer</source>
         <translation>Der Weg über den Load-Balancer ist nicht nachgewiesen</translation>
     </message>
     <message>
-        <source>No member leads</source>
+        <source>No leader</source>
         <translation>Kein Mitglied ist Leader</translation>
     </message>
     <message>
-        <source>%1 leads</source>
+        <source>%1 is the leader</source>
         <translation>%1 ist Leader</translation>
     </message>
     <message>
-        <source>%1 of %2 members run</source>
+        <source>%1 of %2 members running</source>
         <translation>%1 von %2 Mitgliedern laufen</translation>
     </message>
     <message>
-        <source>%1 of %2 etcd members vote</source>
+        <source>%1 of %2 etcd members healthy</source>
         <translation>%1 von %2 etcd-Mitgliedern stimmen ab</translation>
     </message>
     <message>
@@ -19813,11 +19813,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backups sind nicht eingerichtet</translation>
     </message>
     <message>
-        <source>No WAL is archived yet</source>
+        <source>No WAL has been archived yet</source>
         <translation>Noch ist kein WAL archiviert</translation>
     </message>
     <message>
-        <source>WAL is archived</source>
+        <source>WAL archiving is working</source>
         <translation>WAL wird archiviert</translation>
     </message>
     <message>
@@ -19825,7 +19825,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 bis %2</translation>
     </message>
     <message>
-        <source>There is no backup yet</source>
+        <source>No backup has been taken yet</source>
         <translation>Es gibt noch kein Backup</translation>
     </message>
     <message>
@@ -19840,19 +19840,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         </translation>
     </message>
     <message>
-        <source>%1, %2 of %3, finished %4</source>
+        <source>%1, %2 stored for %3 of data, finished %4</source>
         <translation>%1, %2 von %3, beendet %4</translation>
     </message>
     <message>
-        <source>The hosts could not be compared again</source>
+        <source>Could not compare the hosts with the project again</source>
         <translation>Die Hosts ließen sich nicht erneut vergleichen</translation>
     </message>
     <message>
-        <source>Planned again: nothing is left to do</source>
+        <source>Final comparison: all hosts match the project</source>
         <translation>Erneut geplant: nichts mehr zu tun</translation>
     </message>
     <message>
-        <source>Planned again: something is still to do</source>
+        <source>Final comparison: changes are still pending</source>
         <translation>Erneut geplant: es ist noch etwas zu tun</translation>
     </message>
     <message>
@@ -19864,31 +19864,31 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Begonnen %1, Dauer %2</translation>
     </message>
     <message>
-        <source>Journal: %1</source>
+        <source>Run log: %1</source>
         <translation>Journal: %1</translation>
     </message>
     <message>
-        <source>The run is not kept whole</source>
+        <source>The run log is incomplete</source>
         <translation>Der Lauf ist nicht vollständig aufgezeichnet</translation>
     </message>
     <message>
-        <source>Not every setting is in force</source>
+        <source>Some settings are not in effect</source>
         <translation>Nicht jede Einstellung ist wirksam</translation>
     </message>
     <message>
-        <source>It was not seen whether every setting is in force</source>
+        <source>Could not verify that all settings are in effect</source>
         <translation>Ob jede Einstellung wirksam ist, war nicht zu sehen</translation>
     </message>
     <message>
-        <source>PostgreSQL goes by the project’s settings</source>
+        <source>The project’s PostgreSQL settings are in effect</source>
         <translation>PostgreSQL richtet sich nach den Einstellungen des Projekts</translation>
     </message>
     <message>
-        <source>Planned again: Deploy has done its part</source>
+        <source>Final comparison: no deployment steps remain</source>
         <translation>Erneut geplant: Das Ausrollen hat seinen Teil getan</translation>
     </message>
     <message>
-        <source>“Restart…” in Monitor restarts one member after another</source>
+        <source>use “Restart…” in Monitor to run a rolling restart</source>
         <translation>„Neu starten…“ in Monitor startet ein Mitglied nach dem anderen neu</translation>
     </message>
     <message>
@@ -19919,7 +19919,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zeilen</translation>
     </message>
     <message>
-        <source>Who</source>
+        <source>User</source>
         <translation>Wer</translation>
     </message>
     <message>
@@ -19927,7 +19927,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Abfrage</translation>
     </message>
     <message>
-        <source>Queries, those that took most time first</source>
+        <source>Queries, sorted by total time</source>
         <translation>Abfragen, die mit der meisten Zeit zuerst</translation>
     </message>
 </context>
@@ -20019,7 +20019,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ein neuer Cluster</translation>
     </message>
     <message>
-        <source>%1 was not saved when Howdah ended.</source>
+        <source>%1 had unsaved changes when Howdah exited.</source>
         <translation>%1 war nicht gespeichert, als Howdah endete.</translation>
     </message>
     <message>
@@ -20027,41 +20027,41 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Er wurde nie in eine Datei gespeichert.</translation>
     </message>
     <message>
-        <source>Its file is %1.</source>
+        <source>The project file is %1.</source>
         <translation>Seine Datei ist %1.</translation>
     </message>
     <message>
-        <source>There is a copy of %1. %2</source>
+        <source>A recovery copy from %1 is available. %2</source>
         <translation>Es gibt eine Kopie von %1. %2</translation>
     </message>
     <message>
-        <source>Open the copy</source>
+        <source>Open recovery copy</source>
         <translation>Kopie öffnen</translation>
     </message>
     <message>
-        <source>Discard it</source>
+        <source>Discard</source>
         <translation>Verwerfen</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::RecoveryCopy</name>
     <message>
-        <source>The recovery copy %1 cannot be written: %2.</source>
+        <source>Could not write the recovery copy %1: %2.</source>
         <translation>Die Wiederherstellungskopie %1 lässt sich nicht schreiben: %2.</translation>
     </message>
     <message>
-        <source>Save the project; what is not saved is lost if the program ends.</source>
+        <source>Save the project now. Unsaved changes will be lost if Howdah exits.</source>
         <translation>Speichern Sie das Projekt; was nicht gespeichert ist, geht verloren, wenn das Programm endet.</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::RecoveryDialog</name>
     <message>
-        <source>What would be done, in this order</source>
+        <source>Planned steps</source>
         <translation>Was getan würde, in dieser Reihenfolge</translation>
     </message>
     <message>
-        <source>Look &amp;again</source>
+        <source>Check &amp;again</source>
         <translation>N&amp;och einmal lesen</translation>
     </message>
     <message>
@@ -20077,7 +20077,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wiederanlauf: %1</translation>
     </message>
     <message>
-        <source>What was found</source>
+        <source>Findings</source>
         <translation>Was gefunden wurde</translation>
     </message>
     <message>
@@ -20085,11 +20085,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schließen</translation>
     </message>
     <message>
-        <source>Reading what every host has left; nothing is changed…</source>
+        <source>Inspecting all hosts without making changes…</source>
         <translation>Es wird gelesen, was jeder Host noch hat; nichts wird geändert…</translation>
     </message>
     <message>
-        <source>No host could be read.</source>
+        <source>Could not inspect any host.</source>
         <translation>Kein Host konnte gelesen werden.</translation>
     </message>
     <message>
@@ -20097,7 +20097,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>This gives up %1. Type %2 to allow it:</source>
+        <source>You will lose %1. Type %2 to confirm:</source>
         <translation>Aufgegeben wird: %1. Zum Erlauben %2 eintippen:</translation>
     </message>
 </context>
@@ -20112,11 +20112,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Neu aufbauen: %1</translation>
     </message>
     <message>
-        <source>The backup repository, else the leader</source>
+        <source>Backup repository, falling back to the leader</source>
         <translation>Backup-Repository, sonst Leader</translation>
     </message>
     <message>
-        <source>The leader</source>
+        <source>Leader</source>
         <translation>Leader</translation>
     </message>
     <message>
@@ -20124,11 +20124,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>K&amp;opieren von</translation>
     </message>
     <message>
-        <source>Keep them, under another name</source>
+        <source>Keep in a renamed directory</source>
         <translation>Behalten, unter anderem Namen</translation>
     </message>
     <message>
-        <source>Overwrite them: quicker, needs no room</source>
+        <source>Overwrite (faster, needs no extra disk space)</source>
         <translation>Überschreiben: schneller, braucht keinen Platz</translation>
     </message>
     <message>
@@ -20147,11 +20147,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Als &amp;PDF speichern…</translation>
     </message>
     <message>
-        <source>Report on %1</source>
+        <source>Audit report: %1</source>
         <translation>Bericht über %1</translation>
     </message>
     <message>
-        <source>The last %1 days</source>
+        <source>Last %1 days</source>
         <translation>Die letzten %1 Tage</translation>
     </message>
     <message>
@@ -20159,11 +20159,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zeitraum</translation>
     </message>
     <message>
-        <source>Asking the hosts…</source>
+        <source>Querying the hosts…</source>
         <translation>Die Hosts werden gefragt…</translation>
     </message>
     <message>
-        <source>Save the report</source>
+        <source>Save report</source>
         <translation>Bericht speichern</translation>
     </message>
     <message>
@@ -20171,7 +20171,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 gespeichert</translation>
     </message>
     <message>
-        <source>%1 could not be written: %2. Choose another place.</source>
+        <source>Could not write %1: %2. Choose another location.</source>
         <translation>%1 ließ sich nicht schreiben: %2. Wählen Sie einen anderen Ort.</translation>
     </message>
 </context>
@@ -20189,7 +20189,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Neu starten</translation>
     </message>
     <message>
-        <source>&amp;Only if it waits for a restart then</source>
+        <source>&amp;Only if a restart is pending at that time</source>
         <translation>Nur, wenn &amp;dann ein Neustart aussteht</translation>
     </message>
     <message>
@@ -20197,27 +20197,27 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Neustart: %1</translation>
     </message>
     <message>
-        <source>&amp;Schedule the restart</source>
+        <source>&amp;Schedule restart</source>
         <translation>Neustart &amp;planen</translation>
     </message>
     <message>
-        <source>%1 alone</source>
+        <source>Only %1</source>
         <translation>%1 allein</translation>
     </message>
     <message>
-        <source>Every replica, one after another</source>
+        <source>All replicas (rolling restart)</source>
         <translation>Alle Replikas, eine nach der anderen</translation>
     </message>
     <message>
-        <source>Every member, one after another</source>
+        <source>All members (rolling restart)</source>
         <translation>Alle Mitglieder, eines nach dem anderen</translation>
     </message>
     <message>
-        <source>&amp;Which</source>
+        <source>&amp;What to restart</source>
         <translation>&amp;Welche</translation>
     </message>
     <message>
-        <source>Time of the restart</source>
+        <source>Restart time</source>
         <translation>Zeit des Neustarts</translation>
     </message>
 </context>
@@ -20228,39 +20228,39 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Wiederherstellen</translation>
     </message>
     <message>
-        <source>Restore: %1</source>
+        <source>Point-in-time recovery: %1</source>
         <translation>Wiederherstellen: %1</translation>
     </message>
     <message>
-        <source>&amp;Only a copy beside the data; the cluster stays as it is</source>
+        <source>Restore to a separate directory &amp;only; do not change the cluster</source>
         <translation>&amp;Nur eine Kopie neben den Daten; der Cluster bleibt, wie er ist</translation>
     </message>
     <message>
-        <source>Whoever has most room</source>
+        <source>Host with the most free space</source>
         <translation>Wer am meisten Platz hat</translation>
     </message>
     <message>
-        <source>&amp;Moment</source>
+        <source>Target ti&amp;me</source>
         <translation>&amp;Zeitpunkt</translation>
     </message>
     <message>
-        <source>Copy o&amp;n</source>
+        <source>Restore o&amp;n</source>
         <translation>Kopie a&amp;uf</translation>
     </message>
     <message>
-        <source>Moment</source>
+        <source>Target time</source>
         <translation>Zeitpunkt</translation>
     </message>
     <message>
-        <source>To which moment?</source>
+        <source>Enter the recovery target time.</source>
         <translation>Zu welchem Zeitpunkt?</translation>
     </message>
     <message>
-        <source>That is %1 ago, %2 before the last backup.</source>
+        <source>The recovery target is %1 ago, %2 before the last backup.</source>
         <translation>Das war vor %1, %2 vor dem letzten Backup.</translation>
     </message>
     <message>
-        <source>That is %1 ago, %2 after the last backup.</source>
+        <source>The recovery target is %1 ago, %2 after the last backup.</source>
         <translation>Das war vor %1, %2 nach dem letzten Backup.</translation>
     </message>
 </context>
@@ -20311,7 +20311,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Erneut ver&amp;gleichen</translation>
     </message>
     <message>
-        <source>&amp;Prove again</source>
+        <source>Re&amp;peat verification</source>
         <translation>E&amp;rneut nachweisen</translation>
     </message>
     <message>
@@ -20359,7 +20359,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 gespeichert</translation>
     </message>
     <message>
-        <source>%1 could not be written: %2</source>
+        <source>Could not write %1: %2</source>
         <translation>%1 ließ sich nicht schreiben: %2</translation>
     </message>
     <message>
@@ -20422,7 +20422,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Es gibt keinen Plan.</translation>
     </message>
     <message>
-        <source>Type %1 to allow this:</source>
+        <source>Type %1 to confirm:</source>
         <translation>Zum Erlauben %1 eintippen:</translation>
     </message>
     <message>
@@ -20728,15 +20728,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::SecretCard</name>
     <message>
-        <source>Use it</source>
+        <source>Continue</source>
         <translation>Verwenden</translation>
     </message>
     <message>
-        <source>Go on without</source>
+        <source>Skip</source>
         <translation>Ohne fortfahren</translation>
     </message>
     <message>
-        <source>%1 asks for the %2.</source>
+        <source>%1 requires the %2.</source>
         <translation>%1 fragt nach: %2.</translation>
     </message>
     <message>
@@ -20744,11 +20744,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1  ·  Frage %2</translation>
     </message>
     <message>
-        <source>It is kept in memory while this window is open, and never written to the project file.</source>
+        <source>Your input is kept in memory while this window is open and is never written to the project file.</source>
         <translation>Es bleibt im Speicher, solange dieses Fenster offen ist, und steht nie in der Projektdatei.</translation>
     </message>
     <message>
-        <source>Another user or key…</source>
+        <source>Use another user or key…</source>
         <translation>Anderer Benutzer oder Schlüssel …</translation>
     </message>
 </context>
@@ -20837,7 +20837,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Dienst</translation>
     </message>
     <message>
-        <source>Order</source>
+        <source>Action</source>
         <translation>Auftrag</translation>
     </message>
     <message>
@@ -20852,7 +20852,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>von %1</translation>
     </message>
     <message>
-        <source>vacuum leaves what was deleted in the last %1 transactions</source>
+        <source>vacuum cannot remove rows deleted in the last %1 transactions</source>
         <translation>Vacuum lässt stehen, was in den letzten %1 Transaktionen gelöscht wurde</translation>
     </message>
     <message>
@@ -20864,11 +20864,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Status</translation>
     </message>
     <message>
-        <source>For</source>
+        <source>Duration</source>
         <translation>Seit</translation>
     </message>
     <message>
-        <source>Waits for</source>
+        <source>Waiting for</source>
         <translation>Wartet auf</translation>
     </message>
     <message>
@@ -20876,14 +20876,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Abfrage</translation>
     </message>
     <message>
-        <source>Sessions, those that others wait for first</source>
+        <source>Sessions, blocking sessions first</source>
         <translation>Sitzungen, zuerst die, auf die andere warten</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::SettingsDialog</name>
     <message>
-        <source>As the desktop</source>
+        <source>System default</source>
         <translation>Wie der Desktop</translation>
     </message>
     <message>
@@ -20891,7 +20891,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 %</translation>
     </message>
     <message>
-        <source>%1 % (as the desktop)</source>
+        <source>%1 % (system default)</source>
         <translation>%1 % (wie der Desktop)</translation>
     </message>
     <message>
@@ -20903,7 +20903,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Dunkel</translation>
     </message>
     <message>
-        <source>This computer’s time</source>
+        <source>Local time</source>
         <translation>Zeit dieses Rechners</translation>
     </message>
     <message>
@@ -20911,7 +20911,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>UTC</translation>
     </message>
     <message>
-        <source>Tell of &amp;problems and ended work while I look elsewhere</source>
+        <source>Notify me of &amp;problems and finished operations while in the background</source>
         <translation>&amp;Probleme und fertige Arbeit melden, während ich woanders bin</translation>
     </message>
     <message>
@@ -20931,7 +20931,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schrift&amp;größe</translation>
     </message>
     <message>
-        <source>T&amp;imes</source>
+        <source>T&amp;ime zone</source>
         <translation>&amp;Zeiten</translation>
     </message>
     <message>
@@ -20939,7 +20939,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Desktop</translation>
     </message>
     <message>
-        <source>Language, text size and times change when Howdah is started again.</source>
+        <source>Changes to the language, text size and time zone take effect after you restart Howdah.</source>
         <translation>Sprache, Schriftgröße und Zeiten ändern sich, wenn Howdah neu gestartet wird.</translation>
     </message>
 </context>
@@ -21035,7 +21035,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Neuer Cluster…</translation>
     </message>
     <message>
-        <source>Design it step by step. Nothing runs on a host before you press Deploy.</source>
+        <source>Configure it step by step. No host is changed until you click Deploy.</source>
         <translation>Schritt für Schritt entwerfen. Vor „Ausrollen“ läuft nichts auf einem Host.</translation>
     </message>
     <message>
@@ -21043,11 +21043,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Auf diesem &amp;Rechner testen…</translation>
     </message>
     <message>
-        <source>Local lab: a small cluster that lives only here and is removed on request</source>
+        <source>Run a small, disposable cluster in a local lab</source>
         <translation>Lokales Lab: ein kleiner Cluster, der nur hier lebt und sich wieder entfernen lässt</translation>
     </message>
     <message>
-        <source>PostgreSQL clusters that stay up</source>
+        <source>Highly available PostgreSQL clusters</source>
         <translation>PostgreSQL-Cluster, die nicht ausfallen</translation>
     </message>
     <message>
@@ -21055,7 +21055,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Projekt ö&amp;ffnen…</translation>
     </message>
     <message>
-        <source>A .howdah file from this computer</source>
+        <source>A .howdah file on this computer</source>
         <translation>Eine .howdah-Datei von diesem Rechner</translation>
     </message>
     <message>
@@ -21063,11 +21063,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mit laufendem Cluster &amp;verbinden…</translation>
     </message>
     <message>
-        <source>One Patroni member is enough. Starts read-only.</source>
+        <source>Needs the address of one Patroni member. Opens read-only.</source>
         <translation>Ein Patroni-Mitglied genügt. Beginnt nur lesend.</translation>
     </message>
     <message>
-        <source>Projects stay in files on this computer, their secrets in the keychain or sealed. Howdah talks only to the hosts and repositories you name. No telemetry.</source>
+        <source>Projects are files on this computer. Secrets are stored in the keychain or an encrypted file. Howdah connects only to the hosts and repositories you specify. No telemetry.</source>
         <translation>Projekte bleiben in Dateien auf diesem Rechner, ihre Geheimnisse im Schlüsselbund oder versiegelt. Howdah spricht nur mit den genannten Hosts und Repositorys. Keine Telemetrie.</translation>
     </message>
     <message>
@@ -21075,22 +21075,22 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Inventory oder patroni.yml &amp;importieren…</translation>
     </message>
     <message>
-        <source>Of Ansible, autobase or pigsty. You see what is taken before a project is made.</source>
+        <source>From Ansible, Autobase or Pigsty. Review the result before a project is created.</source>
         <translation>Von Ansible, autobase oder pigsty. Was übernommen wird, ist zu sehen, bevor ein Projekt entsteht.</translation>
     </message>
     <message>
-        <source>&amp;Take over PostgreSQL…</source>
+        <source>Adop&amp;t a server…</source>
         <translation>Post&amp;greSQL übernehmen…</translation>
     </message>
     <message>
-        <source>With its data, in one restart</source>
+        <source>Existing PostgreSQL, with its data and one restart</source>
         <translation>Mit seinen Daten, in einem Neustart</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::StartFlow</name>
     <message>
-        <source>Where is %1 now?</source>
+        <source>Locate %1</source>
         <translation>Wo ist %1 jetzt?</translation>
     </message>
     <message>
@@ -21101,7 +21101,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::StartPage</name>
     <message>
-        <source>Health is what this computer saw last. Nothing is contacted until you open a project or press “Check all now”.</source>
+        <source>Showing the last known status. No host is contacted until you open a project or click “Check all now”.</source>
         <translation>Gezeigt ist, was dieser Rechner zuletzt sah. Verbunden wird erst beim Öffnen eines Projekts oder mit „Alle jetzt prüfen“.</translation>
     </message>
     <message>
@@ -21117,7 +21117,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Name oder Host suchen</translation>
     </message>
     <message>
-        <source>Filter the recent projects</source>
+        <source>Filter recent projects</source>
         <translation>Letzte Projekte filtern</translation>
     </message>
     <message>
@@ -21125,7 +21125,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Letzte Projekte</translation>
     </message>
     <message>
-        <source>No projects yet. A first cluster takes three hosts, or none at all with the local lab.</source>
+        <source>No projects yet. You need three hosts for a first cluster, or you can use the local lab.</source>
         <translation>Noch keine Projekte. Ein erster Cluster braucht drei Hosts, oder gar keinen mit dem lokalen Lab.</translation>
     </message>
     <message>
@@ -21145,7 +21145,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nur lesend öffnen</translation>
     </message>
     <message>
-        <source>Copy the path</source>
+        <source>Copy path</source>
         <translation>Pfad kopieren</translation>
     </message>
     <message>
@@ -21153,7 +21153,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Aus Liste entfernen</translation>
     </message>
     <message>
-        <source>No project here has a name or host with “%1”.</source>
+        <source>No project name or host contains “%1”.</source>
         <translation>Kein Projekt hier hat einen Namen oder Host mit „%1“.</translation>
     </message>
     <message>
@@ -21165,11 +21165,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>A&amp;lle jetzt prüfen</translation>
     </message>
     <message>
-        <source>%1 was removed from this list. Its file is still there.</source>
+        <source>%1 was removed from the list. The project file was not deleted.</source>
         <translation>%1 wurde aus dieser Liste entfernt. Die Datei ist noch da.</translation>
     </message>
     <message>
-        <source>Clusters that were seen before are looked at every minute while this page is shown, the first %1 of them. That changes nothing on them.</source>
+        <source>While this page is open, up to %1 previously contacted clusters are checked every minute. The checks are read-only.</source>
         <translation>Schon einmal gesehene Cluster werden jede Minute abgefragt, solange diese Seite zu sehen ist, die ersten %1 davon. Das ändert nichts an ihnen.</translation>
     </message>
     <message>
@@ -21229,7 +21229,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Switchover auf %1</translation>
     </message>
     <message>
-        <source>No writes for</source>
+        <source>Write downtime</source>
         <translation>Kein Schreiben</translation>
     </message>
     <message>
@@ -21241,7 +21241,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Datenverlust</translation>
     </message>
     <message>
-        <source>none: %1 stops when %2 has all of its WAL</source>
+        <source>none: %1 stops only after %2 has received all WAL</source>
         <translation>keiner: %1 stoppt, wenn %2 dessen ganzes WAL hat</translation>
     </message>
     <message>
@@ -21253,11 +21253,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backups</translation>
     </message>
     <message>
-        <source>there are none</source>
+        <source>not configured</source>
         <translation>es gibt keine</translation>
     </message>
     <message>
-        <source>go on, on the next timeline</source>
+        <source>continue on the new timeline</source>
         <translation>gehen weiter, auf der nächsten Timeline</translation>
     </message>
     <message>
@@ -21265,11 +21265,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Welches Mitglied soll Leader werden?</translation>
     </message>
     <message>
-        <source>There is no leader now.</source>
+        <source>The cluster has no leader.</source>
         <translation>Es gibt jetzt keinen Leader.</translation>
     </message>
     <message>
-        <source>Leader now: %1</source>
+        <source>Current leader: %1</source>
         <translation>Leader jetzt: %1</translation>
     </message>
     <message>
@@ -21277,19 +21277,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zurückwechseln geht, sobald %1 wieder Replika ist.</translation>
     </message>
     <message>
-        <source>No member can take over.</source>
+        <source>No member is eligible for promotion.</source>
         <translation>Kein Mitglied kann übernehmen.</translation>
     </message>
     <message>
-        <source>Choose a member.</source>
+        <source>Select a member.</source>
         <translation>Ein Mitglied wählen.</translation>
     </message>
     <message>
-        <source>%1 cannot take over any more. %2.</source>
+        <source>%1 is no longer eligible for promotion. %2.</source>
         <translation>%1 kann nicht mehr übernehmen. %2.</translation>
     </message>
     <message>
-        <source>Time of the switchover</source>
+        <source>Switchover time</source>
         <translation>Zeit des Switchovers</translation>
     </message>
     <message>
@@ -21300,7 +21300,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::TimeChart</name>
     <message>
-        <source>not seen</source>
+        <source>no data</source>
         <translation>nicht gesehen</translation>
     </message>
     <message>
@@ -21308,7 +21308,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backup: %1</translation>
     </message>
     <message>
-        <source>not seen in this time</source>
+        <source>no data for this period</source>
         <translation>in dieser Zeit nicht gesehen</translation>
     </message>
 </context>
@@ -21323,7 +21323,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>asynchron</translation>
     </message>
     <message>
-        <source>does not follow</source>
+        <source>not replicating</source>
         <translation>folgt nicht</translation>
     </message>
     <message>
@@ -21343,7 +21343,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>kein Leader zum Vergleich</translation>
     </message>
     <message>
-        <source>archives WAL</source>
+        <source>WAL archiving</source>
         <translation>archiviert WAL</translation>
     </message>
     <message>
@@ -21359,7 +21359,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>außer Dienst; gelb: über einer Grenze</translation>
     </message>
     <message>
-        <source>%1, received −%2</source>
+        <source>%1, receive lag %2</source>
         <translation>%1, empfangen −%2</translation>
     </message>
     <message>
@@ -21367,11 +21367,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>aus: %1</translation>
     </message>
     <message>
-        <source>Leader not known</source>
+        <source>Leader unknown</source>
         <translation>Leader unbekannt</translation>
     </message>
     <message>
-        <source>Patroni does not list it</source>
+        <source>not listed by Patroni</source>
         <translation>Patroni führt es nicht auf</translation>
     </message>
     <message>
@@ -21382,7 +21382,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::TopologyView</name>
     <message>
-        <source>Graph of the cluster</source>
+        <source>Cluster topology</source>
         <translation>Graph des Clusters</translation>
     </message>
 </context>
@@ -21393,11 +21393,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Auf diesem Rechner testen</translation>
     </message>
     <message>
-        <source>What the lab prints</source>
+        <source>Lab output</source>
         <translation>Ausgabe des Labs</translation>
     </message>
     <message>
-        <source>What the lab prints appears here.</source>
+        <source>Lab output appears here.</source>
         <translation>Die Ausgabe des Labs erscheint hier.</translation>
     </message>
     <message>
@@ -21405,7 +21405,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Lab entfernen</translation>
     </message>
     <message>
-        <source>Ends its hosts and everything on them</source>
+        <source>Deletes the lab hosts and all their data</source>
         <translation>Beendet seine Hosts und alles darauf</translation>
     </message>
     <message>
@@ -21417,11 +21417,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schließen</translation>
     </message>
     <message>
-        <source>%1 cannot be started.</source>
+        <source>Could not start %1.</source>
         <translation>%1 lässt sich nicht starten.</translation>
     </message>
     <message>
-        <source>The local lab is not on this computer.</source>
+        <source>The local lab is not installed on this computer.</source>
         <translation>Das lokale Lab ist nicht auf diesem Rechner.</translation>
     </message>
     <message>
@@ -21433,11 +21433,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Lab: %1 · Projekt: %2</translation>
     </message>
     <message>
-        <source>The lab is removed.</source>
+        <source>The lab was removed.</source>
         <translation>Das Lab ist entfernt.</translation>
     </message>
     <message>
-        <source>The lab is up.</source>
+        <source>The lab is running.</source>
         <translation>Das Lab läuft.</translation>
     </message>
     <message>
@@ -21445,7 +21445,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 (%2 von %3)</translation>
     </message>
     <message>
-        <source>Stopped. Starting again goes on from here.</source>
+        <source>Stopped. Start the lab again to resume.</source>
         <translation>Angehalten. Ein neuer Start macht hier weiter.</translation>
     </message>
     <message>
@@ -21453,15 +21453,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Das Lab kann auf diesem Rechner nicht laufen.</translation>
     </message>
     <message>
-        <source>The lines below say why.</source>
+        <source>See the output below for the reason.</source>
         <translation>Die Zeilen unten sagen, warum.</translation>
     </message>
     <message>
-        <source>%1: it did not work.</source>
+        <source>Step failed: %1.</source>
         <translation>%1: das ging schief.</translation>
     </message>
     <message>
-        <source>%1 ended with status %2. The last lines below say why; starting again goes on from here.</source>
+        <source>%1 exited with code %2. See the end of the output below. Start the lab again to resume.</source>
         <translation>%1 endete mit Status %2. Die letzten Zeilen unten sagen, warum; ein neuer Start macht hier weiter.</translation>
     </message>
     <message>
@@ -21469,29 +21469,29 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Anhalten</translation>
     </message>
     <message>
-        <source>The lab needs Debian 12 or 13, root or sudo without a password, 4 GB of free disk and 2 GB of memory.</source>
+        <source>The lab requires Debian 12 or 13, root or passwordless sudo, 4 GB of free disk space and 2 GB of memory.</source>
         <translation>Das Lab braucht Debian 12 oder 13, root oder sudo ohne Passwort, 4 GB freie Platte und 2 GB Speicher.</translation>
     </message>
     <message>
-        <source>It comes with the sources of Howdah. Get them, run tests/lab/install-deps in them once, and start Howdah with the command above.</source>
+        <source>The lab is part of the Howdah source tree. Download the source, run tests/lab/install-deps once, and start Howdah with the command above.</source>
         <translation>Es gehört zu den Quellen von Howdah. Die Quellen holen, darin einmal tests/lab/install-deps ausführen und Howdah mit dem Befehl oben starten.</translation>
     </message>
     <message>
-        <source>Four small Debian systems are started in containers: three for PostgreSQL and one load balancer, with an object store for backups. They reach nothing outside. The first time takes several minutes; removing the lab leaves only the downloaded systems, in /var/tmp/howdah-lab.</source>
+        <source>The lab runs four small Debian containers (three PostgreSQL hosts and a load balancer) and an object store for backups, with no outside network access. The first start takes several minutes. Removing the lab leaves only the downloaded images in /var/tmp/howdah-lab.</source>
         <translation>Vier kleine Debian-Systeme laufen in Containern: drei für PostgreSQL und ein Load-Balancer, dazu ein Objektspeicher für Backups. Sie erreichen nichts außerhalb. Das erste Mal dauert einige Minuten; nach dem Entfernen bleiben nur die heruntergeladenen Systeme in /var/tmp/howdah-lab.</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::TypeToConfirm</name>
     <message numerus="yes">
-        <source>%n character(s) to go</source>
+        <source>%n character(s) remaining</source>
         <translation>
             <numerusform>noch %n Zeichen</numerusform>
             <numerusform>noch %n Zeichen</numerusform>
         </translation>
     </message>
     <message>
-        <source>That is something else.</source>
+        <source>The text does not match.</source>
         <translation>Das ist etwas anderes.</translation>
     </message>
 </context>
@@ -21589,7 +21589,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::VaultCard</name>
     <message>
-        <source>Show what is typed</source>
+        <source>Show typed text</source>
         <translation>Eingabe zeigen</translation>
     </message>
     <message>
@@ -21597,23 +21597,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Passphrase</translation>
     </message>
     <message>
-        <source>The same once more</source>
+        <source>Repeat passphrase</source>
         <translation>Dieselbe noch einmal</translation>
     </message>
     <message>
-        <source>Go on without secrets</source>
+        <source>Continue without secrets</source>
         <translation>Ohne Geheimnisse fortfahren</translation>
     </message>
     <message>
-        <source>The passphrase does not open the secrets.</source>
+        <source>Incorrect passphrase for the encrypted secrets file.</source>
         <translation>Die Passphrase öffnet die Geheimnisse nicht.</translation>
     </message>
     <message>
-        <source>The secrets of this project are sealed.</source>
-        <translation>Die Geheimnisse dieses Projekts sind versiegelt.</translation>
+        <source>Enter the passphrase to unlock this project’s secrets.</source>
+        <translation>Geben Sie die Passphrase ein, um die Geheimnisse dieses Projekts zu entsperren.</translation>
     </message>
     <message>
-        <source>They are in %1. Without them you can look at the project, but not compare or deploy it.</source>
+        <source>The secrets are encrypted in %1. Without them you can view the project, but not compare it with the hosts or deploy it.</source>
         <translation>Sie liegen in %1. Ohne sie lässt sich das Projekt ansehen, aber nicht vergleichen oder ausrollen.</translation>
     </message>
     <message>
@@ -21621,19 +21621,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Erneut versuchen</translation>
     </message>
     <message>
-        <source>Open secrets</source>
+        <source>Unlock</source>
         <translation>Geheimnisse öffnen</translation>
     </message>
     <message>
-        <source>Choose a passphrase for the secrets of this project.</source>
+        <source>Choose a passphrase for this project’s secrets.</source>
         <translation>Eine Passphrase für die Geheimnisse dieses Projekts wählen.</translation>
     </message>
     <message>
-        <source>No keychain answers on this computer, so they are sealed in %1. Nobody can open them without the passphrase, and nobody can find it out for you.</source>
+        <source>No keychain is available on this computer, so the secrets will be encrypted in %1. They cannot be recovered if you lose the passphrase.</source>
         <translation>Auf diesem Rechner antwortet kein Schlüsselbund, daher werden sie in %1 versiegelt. Ohne die Passphrase kann sie niemand öffnen, und niemand kann sie für Sie herausfinden.</translation>
     </message>
     <message>
-        <source>Seal secrets</source>
+        <source>Encrypt secrets</source>
         <translation>Versiegeln</translation>
     </message>
     <message>
@@ -21641,14 +21641,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nicht jetzt</translation>
     </message>
     <message numerus="yes">
-        <source>%n more character(s) are needed.</source>
+        <source>Enter at least %n more character(s).</source>
         <translation>
             <numerusform>Noch %n Zeichen nötig.</numerusform>
             <numerusform>Noch %n Zeichen nötig.</numerusform>
         </translation>
     </message>
     <message>
-        <source>The two are different.</source>
+        <source>The passphrases do not match.</source>
         <translation>Die beiden sind verschieden.</translation>
     </message>
 </context>
@@ -21663,7 +21663,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Automatischen Failover fortsetzen…</translation>
     </message>
     <message>
-        <source>Cancel the switchover…</source>
+        <source>Cancel switchover…</source>
         <translation>Switchover absagen…</translation>
     </message>
     <message>
@@ -21687,11 +21687,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Alarme</translation>
     </message>
     <message>
-        <source>Nothing is wrong with what can be seen.</source>
+        <source>No problems detected.</source>
         <translation>An dem, was zu sehen ist, stimmt alles.</translation>
     </message>
     <message>
-        <source>Show the host</source>
+        <source>Show host</source>
         <translation>Host zeigen</translation>
     </message>
     <message>
@@ -21727,19 +21727,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Letzte 30 Tage</translation>
     </message>
     <message>
-        <source>How far back</source>
+        <source>Time range</source>
         <translation>Wie weit zurück</translation>
     </message>
     <message>
-        <source>No way out from here</source>
+        <source>No action available</source>
         <translation>Von hier kein Ausweg</translation>
     </message>
     <message>
-        <source>leader changes come from Patroni’s history, backups from the repository</source>
+        <source>leader changes are from Patroni’s history, backups from the repository</source>
         <translation>Leader-Wechsel aus Patronis History, Backups aus dem Repository</translation>
     </message>
     <message>
-        <source>Export the events</source>
+        <source>Export events</source>
         <translation>Ereignisse exportieren</translation>
     </message>
     <message>
@@ -21747,7 +21747,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Text (*.txt)</translation>
     </message>
     <message>
-        <source>written to %1</source>
+        <source>saved to %1</source>
         <translation>nach %1 geschrieben</translation>
     </message>
     <message>
@@ -21767,7 +21767,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Letzte Stunde</translation>
     </message>
     <message>
-        <source>Nothing has been seen yet.</source>
+        <source>No data yet.</source>
         <translation>Es wurde noch nichts gesehen.</translation>
     </message>
     <message>
@@ -21798,11 +21798,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wann</translation>
     </message>
     <message>
-        <source>The time cannot be read.</source>
+        <source>The time is not valid.</source>
         <translation>Die Zeit ist nicht zu lesen.</translation>
     </message>
     <message>
-        <source>That time has passed.</source>
+        <source>The time is in the past.</source>
         <translation>Diese Zeit ist vorbei.</translation>
     </message>
 </context>

@@ -52,10 +52,10 @@
 <context>
     <name>RecentProject</name>
     <message numerus="yes">
-        <source>%n host(s) not reached</source>
+        <source>%n host(s) unreachable</source>
         <translation>
-            <numerusform>%n host not reached</numerusform>
-            <numerusform>%n hosts not reached</numerusform>
+            <numerusform>%n host unreachable</numerusform>
+            <numerusform>%n hosts unreachable</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -100,10 +100,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n host(s) not reached</source>
+        <source>%n host(s) unreachable</source>
         <translation>
-            <numerusform>%n host not reached</numerusform>
-            <numerusform>%n hosts not reached</numerusform>
+            <numerusform>%n host unreachable</numerusform>
+            <numerusform>%n hosts unreachable</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -208,10 +208,10 @@
 <context>
     <name>howdah::Alerts</name>
     <message numerus="yes">
-        <source>%1: %n page(s) of the database %2 were damaged when they were read.</source>
+        <source>%1: %n corrupt page(s) detected in database %2.</source>
         <translation>
-            <numerusform>%1: %n page of the database %2 was damaged when it was read.</numerusform>
-            <numerusform>%1: %n pages of the database %2 were damaged when they were read.</numerusform>
+            <numerusform>%1: %n corrupt page detected in database %2.</numerusform>
+            <numerusform>%1: %n corrupt pages detected in database %2.</numerusform>
         </translation>
     </message>
 </context>
@@ -225,10 +225,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n wait(s) for locks</source>
+        <source>%n waiting for lock(s)</source>
         <translation>
-            <numerusform>%n waits for locks</numerusform>
-            <numerusform>%n wait for locks</numerusform>
+            <numerusform>%n waiting for a lock</numerusform>
+            <numerusform>%n waiting for locks</numerusform>
         </translation>
     </message>
 </context>
@@ -255,10 +255,10 @@
 <context>
     <name>howdah::ui::ClusterPicture</name>
     <message numerus="yes">
-        <source>survives %n failure(s)</source>
+        <source>tolerates %n failure(s)</source>
         <translation>
-            <numerusform>survives %n failure</numerusform>
-            <numerusform>survives %n failures</numerusform>
+            <numerusform>tolerates %n failure</numerusform>
+            <numerusform>tolerates %n failures</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -269,10 +269,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>works, %n finding(s)</source>
+        <source>running, %n alert(s)</source>
         <translation>
-            <numerusform>works, %n finding</numerusform>
-            <numerusform>works, %n findings</numerusform>
+            <numerusform>running, %n alert</numerusform>
+            <numerusform>running, %n alerts</numerusform>
         </translation>
     </message>
 </context>
@@ -448,10 +448,10 @@
 <context>
     <name>howdah::ui::PauseDialog</name>
     <message numerus="yes">
-        <source>&amp;Resume after %n minute(s), if this window still watches the cluster then</source>
+        <source>&amp;Resume after %n minute(s) if this window is still monitoring the cluster</source>
         <translation>
-            <numerusform>&amp;Resume after %n minute, if this window still watches the cluster then</numerusform>
-            <numerusform>&amp;Resume after %n minutes, if this window still watches the cluster then</numerusform>
+            <numerusform>&amp;Resume after %n minute if this window is still monitoring the cluster</numerusform>
+            <numerusform>&amp;Resume after %n minutes if this window is still monitoring the cluster</numerusform>
         </translation>
     </message>
 </context>
@@ -489,10 +489,10 @@
 <context>
     <name>howdah::ui::ProjectFiles</name>
     <message numerus="yes">
-        <source>%n line(s) of %1 were not understood.</source>
+        <source>%n line(s) in %1 could not be parsed.</source>
         <translation>
-            <numerusform>%n line of %1 was not understood.</numerusform>
-            <numerusform>%n lines of %1 were not understood.</numerusform>
+            <numerusform>%n line in %1 could not be parsed.</numerusform>
+            <numerusform>%n lines in %1 could not be parsed.</numerusform>
         </translation>
     </message>
 </context>
@@ -506,10 +506,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %2, survives %n failure(s)</source>
+        <source>%1 of %2, tolerates %n failure(s)</source>
         <translation>
-            <numerusform>%1 of %2, survives %n failure</numerusform>
-            <numerusform>%1 of %2, survives %n failures</numerusform>
+            <numerusform>%1 of %2, tolerates %n failure</numerusform>
+            <numerusform>%1 of %2, tolerates %n failures</numerusform>
         </translation>
     </message>
 </context>
@@ -574,20 +574,20 @@
 <context>
     <name>howdah::ui::TypeToConfirm</name>
     <message numerus="yes">
-        <source>%n character(s) to go</source>
+        <source>%n character(s) remaining</source>
         <translation>
-            <numerusform>%n character to go</numerusform>
-            <numerusform>%n characters to go</numerusform>
+            <numerusform>%n character remaining</numerusform>
+            <numerusform>%n characters remaining</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::VaultCard</name>
     <message numerus="yes">
-        <source>%n more character(s) are needed.</source>
+        <source>Enter at least %n more character(s).</source>
         <translation>
-            <numerusform>%n more character is needed.</numerusform>
-            <numerusform>%n more characters are needed.</numerusform>
+            <numerusform>Enter at least %n more character.</numerusform>
+            <numerusform>Enter at least %n more characters.</numerusform>
         </translation>
     </message>
 </context>

@@ -68,11 +68,11 @@ void ClusterLog::compare(const ClusterStatus &before, const ClusterStatus &now, 
     };
     if (before.leader != now.leader) {
         if (now.leader.isEmpty())
-            seen({}, tr("no leader, %1 led").arg(before.leader));
+            seen({}, tr("no leader (was %1)").arg(before.leader));
         else if (!before.leader.isEmpty())
             seen({}, tr("%1 → %2").arg(before.leader, now.leader));
         else
-            seen({}, tr("%1 leads").arg(now.leader));
+            seen({}, tr("%1 is the leader").arg(now.leader));
     }
     for (const MemberStatus &member : now.members) {
         const auto old = std::find_if(before.members.begin(), before.members.end(),

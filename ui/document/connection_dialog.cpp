@@ -22,7 +22,7 @@ namespace {
 QString titleOf(ConnectionForm form)
 {
     switch (form) {
-    case ConnectionForm::Uri: return ConnectionDialog::tr("libpq, as a URI");
+    case ConnectionForm::Uri: return ConnectionDialog::tr("libpq URI");
     case ConnectionForm::Psql: return QStringLiteral("psql");
     case ConnectionForm::Jdbc: return ConnectionDialog::tr("Java (JDBC)");
     case ConnectionForm::Npgsql: return ConnectionDialog::tr(".NET (Npgsql)");
@@ -43,8 +43,8 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, QWidget *parent)
       text_(new QPlainTextEdit),
       note_(mutedLabel()),
       whole_(new QPushButton(icon(QStringLiteral("edit-copy")), tr("Copy &with password"))),
-      password_(new QPushButton(icon(QStringLiteral("edit-copy")), tr("Copy the &password"))),
-      certificate_(new QPushButton(icon(QStringLiteral("document-save")), tr("&Save the certificate…")))
+      password_(new QPushButton(icon(QStringLiteral("edit-copy")), tr("Copy &password"))),
+      certificate_(new QPushButton(icon(QStringLiteral("document-save")), tr("&Save certificate…")))
 {
     setProperty("helpTopic", QStringLiteral("connecting.md"));
     setWindowTitle(tr("Connect to %1").arg(project_.cluster));
@@ -55,22 +55,22 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, QWidget *parent)
         database_->addItem(database.name);
     if (database_->count() == 0)
         database_->addItem(firstDatabase(project_).name);
-    access_->addItem(tr("Read and write, on the leader"), false);
-    access_->addItem(tr("Read only, on the replicas"), true);
+    access_->addItem(tr("Read/write (leader)"), false);
+    access_->addItem(tr("Read-only (replicas)"), true);
     for (const ConnectionForm form : {ConnectionForm::Psql, ConnectionForm::Uri, ConnectionForm::Jdbc,
                                       ConnectionForm::Npgsql, ConnectionForm::Psycopg})
         form_->addItem(titleOf(form), static_cast<int>(form));
     text_->setReadOnly(true);
     text_->setFont(codeFont());
     text_->setFixedHeight(4 * QFontMetrics(codeFont()).lineSpacing() + 16);
-    text_->setAccessibleName(tr("What the program is told"));
+    text_->setAccessibleName(tr("Connection string"));
     text_->setTabChangesFocus(true);
     note_->setWordWrap(true);
 
     auto *form = new QFormLayout;
     form->addRow(tr("&Database"), database_);
     form->addRow(tr("&Access"), access_);
-    form->addRow(tr("&For"), form_);
+    form->addRow(tr("&Format"), form_);
     auto *copy = new QPushButton(icon(QStringLiteral("edit-copy")), tr("&Copy"));
     auto *close = new QPushButton(tr("Close"));
     auto *buttons = new QHBoxLayout;
@@ -135,19 +135,20 @@ void ConnectionDialog::follow()
     password_->setEnabled(workspace_.vault.has(secret_name::databaseOwner(database().owner)));
     const bool isCommand = chosenForm() == ConnectionForm::Psql;
     whole_->setEnabled(password_->isEnabled() && !isCommand);
-    whole_->setToolTip(isCommand ? tr("psql asks for it: in a command it would be seen by everybody on that computer")
-                                 : QString());
+    whole_->setToolTip(
+        isCommand ? tr(
+            "psql prompts for the password. On a command line, it would be visible to other users of that computer")
+                  : QString());
     certificate_->setVisible(project_.security.tls);
-    note_->setText(project_.security.tls
-                       ? tr("The password is not shown. %1 is the CA’s certificate: the program needs it to know "
-                            "the servers. Put it where it runs.")
-                             .arg(authority_)
-                       : tr("The password is not shown."));
+    note_->setText(project_.security.tls ? tr("The password is not shown. Clients need the CA certificate %1 to verify "
+                                              "the servers. Copy it to each client host.")
+                                               .arg(authority_)
+                                         : tr("The password is not shown."));
 }
 
 void ConnectionDialog::saveCertificate()
 {
-    askWhereToSave(this, tr("Save the certificate"), QStringLiteral("%1-ca.pem").arg(project_.cluster),
+    askWhereToSave(this, tr("Save certificate"), QStringLiteral("%1-ca.pem").arg(project_.cluster),
                    tr("Certificates (*.pem *.crt)"), [this](const QString &path) {
                        const Result<> saved = saveAuthority(project_, workspace_.vault.secrets(), path, true);
                        if (saved)

@@ -76,7 +76,7 @@ void ProjectDocument::edit(const QString &text, const QString &key, const std::f
 
 void ProjectDocument::acceptWarning(const QString &rule, bool accepted)
 {
-    edit(accepted ? tr("Accept a warning") : tr("Withdraw an acceptance"), {}, [&](Project &project) {
+    edit(accepted ? tr("Accept a warning") : tr("Stop accepting a warning"), {}, [&](Project &project) {
         project.acceptedWarnings.removeAll(rule);
         if (accepted)
             project.acceptedWarnings << rule;

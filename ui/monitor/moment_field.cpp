@@ -51,7 +51,7 @@ void MomentField::showReading()
     reading_->setPalette(own);
     if (!read) {
         reading_->setText(
-            tr("Write a moment as 2026-05-01 14:05:30, with +02:00 or UTC if it is not this computer’s time."));
+            tr("Enter a time such as 2026-05-01 14:05:30. Append +02:00 or UTC if it is not local time."));
         return;
     }
     const qint64 ago = read->msecsTo(QDateTime::currentDateTimeUtc());

@@ -44,17 +44,17 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
             pauseFailover();
     });
     cancelSwitchover =
-        make(QStringLiteral("window-close"), tr("&Cancel the switchover…"), [this] { ask(CancelSwitchover{}); });
-    configure = make(QStringLiteral("document-edit"), tr("&Edit config…"),
+        make(QStringLiteral("window-close"), tr("&Cancel switchover…"), [this] { ask(CancelSwitchover{}); });
+    configure = make(QStringLiteral("document-edit"), tr("&Edit configuration…"),
                      [this] { open(new ConfigDialog(workspace_, window_)); });
     restart = make(QStringLiteral("system-reboot"), tr("&Restart…"),
                    [this] { open(new RestartDialog(workspace_, member_, window_)); });
     cancelRestart =
-        make(QStringLiteral("window-close"), tr("Cancel the rest&art…"), [this] { ask(CancelRestart{member_}); });
+        make(QStringLiteral("window-close"), tr("Cancel rest&art…"), [this] { ask(CancelRestart{member_}); });
     clients = make(QStringLiteral("network-connect"), tr("Connec&t…"),
                    [this] { open(new ConnectionDialog(workspace_, window_)); });
     clients->setProperty("changesHosts", false);
-    clients->setToolTip(tr("What an application is told to get in"));
+    clients->setToolTip(tr("Show connection strings for applications"));
     drift = make(QStringLiteral("task-complete"), tr("&Drift…"), [this] {
         auto *dialog = new DriftDialog(workspace_, readOnly_, window_);
         connect(dialog, &DriftDialog::reviewRequested, this, &MonitorActions::reviewRequested);
@@ -68,10 +68,9 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     addReplica = make(QStringLiteral("list-add"), tr("Add repl&ica…"), [this] { askForNewHost(false); });
     replaceHost = make(QStringLiteral("server-database"), tr("Replace h&ost…"), [this] { askForNewHost(true); });
     recover->setProperty("changesHosts", false);
-    recover->setToolTip(
-        tr("After a loss of power, or of etcd’s quorum: what every host has left, and what brings it back"));
+    recover->setToolTip(tr("Inspect all hosts and recover the cluster after a power failure or loss of etcd quorum"));
     drift->setProperty("changesHosts", false);
-    drift->setToolTip(tr("Where the cluster is not as the project says"));
+    drift->setToolTip(tr("Show configuration drift between the cluster and the project"));
     terminal = make(QStringLiteral("dialog-scripts"), tr("SSH &terminal"), [this] { openShell(sshCommand); });
     terminal->setProperty("changesHosts", false);
     psql = make(QStringLiteral("dialog-scripts"), tr("Open ps&ql"), [this] { openShell(psqlCommand); });
@@ -84,15 +83,15 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     services = make(QStringLiteral("configure"), tr("Start or stop ser&vices…"),
                     [this] { open(new ServiceDialog(workspace_, member_, window_)); });
     backUp =
-        make(QStringLiteral("backup"), tr("&Backup now…"), [this] { open(new BackupDialog(workspace_, window_)); });
-    restore = make(QStringLiteral("edit-undo"), tr("Res&tore…"), [this] { restoreTo({}); });
+        make(QStringLiteral("backup"), tr("&Back up now…"), [this] { open(new BackupDialog(workspace_, window_)); });
+    restore = make(QStringLiteral("edit-undo"), tr("Poin&t-in-time recovery…"), [this] { restoreTo({}); });
     logs = make(QStringLiteral("view-list-details"), tr("Lo&gs"), [this] { Q_EMIT logsRequested(member_); });
     files =
         make(QStringLiteral("document-open"), tr("C&onfiguration files"), [this] { Q_EMIT filesRequested(member_); });
     activity = make(QStringLiteral("server-database"), tr("Activit&y"), [this] { Q_EMIT activityRequested(); });
-    copyFacts = make(QStringLiteral("edit-copy"), tr("Copy &facts"), [this] { Q_EMIT copyRequested(); });
+    copyFacts = make(QStringLiteral("edit-copy"), tr("Copy host in&fo"), [this] { Q_EMIT copyRequested(); });
     allLogs = make(QStringLiteral("view-list-details"), tr("&Logs of all hosts"), [this] { Q_EMIT logsRequested({}); });
-    report = make(QStringLiteral("document-export"), tr("Report for a&udits…"), [this] {
+    report = make(QStringLiteral("document-export"), tr("A&udit report…"), [this] {
         auto *dialog = new ReportWindow(workspace_, window_);
         open(dialog);
         dialog->look();
@@ -157,10 +156,10 @@ void MonitorActions::setWatching(bool watching)
 
 QString MonitorActions::obstacle(const OperationForecast &seen) const
 {
-    return readOnly_                             ? tr("Read-only is on")
-           : !watching_                          ? tr("Open Monitor first: it asks the hosts how they are")
-           : !workspace_.monitor.hasAnswers()    ? tr("The hosts have not answered yet")
-           : workspace_.monitor.answering() == 0 ? tr("No host answers")
+    return readOnly_                             ? tr("Read-only mode is on")
+           : !watching_                          ? tr("Open Monitor first to load the cluster status")
+           : !workspace_.monitor.hasAnswers()    ? tr("The hosts have not responded yet")
+           : workspace_.monitor.answering() == 0 ? tr("No host is responding")
            : seen.refused                        ? seen.refused->what
                                                  : QString();
 }
@@ -225,7 +224,7 @@ void MonitorActions::updateCluster()
 
     OperationForecast config{tr("Change Patroni’s dynamic configuration"), {}};
     if (!dynamicConfigOf(workspace_.monitor))
-        config.refused = Error{ErrorKind::Blocked, tr("No member tells the configuration"), {}, {}};
+        config.refused = Error{ErrorKind::Blocked, tr("Could not read the configuration from any member"), {}, {}};
     judge(configure, config);
     const std::optional<Error> foreign = refusalOfForeign(workspace_.monitor.project());
     for (const auto &[action, title] : {std::pair{addReplica, tr("Add a PostgreSQL host to the cluster")},
@@ -259,21 +258,21 @@ void MonitorActions::updateMember()
     judge(restart, database ? seen(Restart{member_}) : none);
     OperationForecast reloading = database ? seen(Reload{member_}) : none;
     if (database && workspace_.monitor.host(member_).isLost())
-        reloading.refused = Error{ErrorKind::Blocked, tr("%1 is not reached").arg(member_), {}, {}};
+        reloading.refused = Error{ErrorKind::Blocked, tr("%1 is unreachable").arg(member_), {}, {}};
     judge(reload, reloading);
     judge(reinitialize, database ? copying(member_) : none);
-    OperationForecast order{tr("Start or stop what runs on %1").arg(member_), {}};
+    OperationForecast order{tr("Start or stop services on %1").arg(member_), {}};
     if (host == nullptr || host->roles.empty())
         order.refused = Error{ErrorKind::Blocked, tr("Select a host first"), {}, {}};
     else if (workspace_.monitor.host(member_).isLost())
-        order.refused = Error{ErrorKind::Blocked, tr("%1 is not reached").arg(member_), {}, {}};
+        order.refused = Error{ErrorKind::Blocked, tr("%1 is unreachable").arg(member_), {}, {}};
     judge(services, order);
     for (QAction *action : {logs, files, copyFacts}) {
         action->setEnabled(host != nullptr && watching_);
         action->setToolTip(host == nullptr ? tr("Select a host first") : member_);
     }
     activity->setEnabled(database && watching_);
-    activity->setToolTip(database ? tr("What its sessions do, and who blocks whom") : none.refused->what);
+    activity->setToolTip(database ? tr("Show sessions, running queries and blocking locks") : none.refused->what);
 }
 
 void MonitorActions::updateBackups()
@@ -282,16 +281,17 @@ void MonitorActions::updateBackups()
     const ClusterStatus &status = workspace_.monitor.status();
     OperationForecast backup{tr("Back up %1 now").arg(project.cluster), {}};
     if (project.backup.type == RepositoryType::None)
-        backup.refused = Error{ErrorKind::Blocked, tr("There is no backup repository"), {}, {}};
+        backup.refused = Error{ErrorKind::Blocked, tr("No backup repository is configured"), {}, {}};
     else if (status.leader.isEmpty())
-        backup.refused = Error{ErrorKind::Blocked, tr("There is no leader to back up"), {}, {}};
+        backup.refused = Error{ErrorKind::Blocked, tr("Cannot back up: the cluster has no leader"), {}, {}};
     else if (status.unreachable.contains(status.leader) || project.findHost(status.leader) == nullptr)
         backup.refused = uncheckedLeader(status);
     judge(backUp, backup);
-    OperationForecast back{tr("Take %1 back to a moment, or make a copy as of then").arg(project.cluster), {}};
+    OperationForecast back{
+        tr("Point-in-time recovery (PITR) of %1, in place or to a separate directory").arg(project.cluster), {}};
     back.refused = backup.refused;
     if (back.refused && status.leader.isEmpty() && project.backup.type != RepositoryType::None)
-        back.refused->what = tr("There is no leader: recover the cluster first");
+        back.refused->what = tr("The cluster has no leader. Use Cluster > Recover… first");
     judge(restore, back);
 }
 
@@ -313,8 +313,8 @@ void MonitorActions::ask(const Operation &operation)
 {
     const QString text = std::holds_alternative<Resume>(operation)             ? tr("&Resume failover")
                          : std::holds_alternative<Reload>(operation)           ? tr("&Reload")
-                         : std::holds_alternative<CancelRestart>(operation)    ? tr("Cancel the &restart")
-                         : std::holds_alternative<CancelSwitchover>(operation) ? tr("Cancel the &switchover")
+                         : std::holds_alternative<CancelRestart>(operation)    ? tr("Cancel &restart")
+                         : std::holds_alternative<CancelSwitchover>(operation) ? tr("Cancel &switchover")
                                                                                : tr("&Restart");
     auto *dialog = new OperationDialog(workspace_, operation, text, window_);
     dialog->setWindowTitle(workspace_.monitor.project().cluster);
@@ -352,11 +352,11 @@ void MonitorActions::openShell(QStringList (*commandFor)(const Project &, const 
     if (openTerminal(command))
         return;
     auto *box = new QMessageBox(QMessageBox::Information, tr("SSH terminal"),
-                                tr("No terminal program was found on this computer."), QMessageBox::Close, window_);
-    box->setInformativeText(tr("This reaches %1:\n%2").arg(host->name, typed(command)));
+                                tr("No terminal emulator was found on this computer."), QMessageBox::Close, window_);
+    box->setInformativeText(tr("To connect to %1, run:\n%2").arg(host->name, typed(command)));
     box->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     box->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton *copy = box->addButton(tr("Cop&y the command"), QMessageBox::ActionRole);
+    QPushButton *copy = box->addButton(tr("Cop&y command"), QMessageBox::ActionRole);
     connect(copy, &QPushButton::clicked, this, [command] { QGuiApplication::clipboard()->setText(typed(command)); });
     box->open();
 }

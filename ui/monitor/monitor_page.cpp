@@ -389,7 +389,7 @@ void MonitorPage::refresh()
             showView(Table);
     }
     const auto hosts = static_cast<int>(monitor.project().hosts.size());
-    updated_->setText(tr("%1 of %2 hosts answer").arg(monitor.answering()).arg(hosts));
+    updated_->setText(tr("%1 of %2 hosts responding").arg(monitor.answering()).arg(hosts));
     makeRoom(*bar_, givingWay_, width());
 
     const State state = picture_.state();

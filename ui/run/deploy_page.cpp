@@ -27,7 +27,7 @@ DeployPage::DeployPage(Workspace &workspace, QWidget *parent)
     : Page(tr("Deploy"), {}, parent),
       workspace_(workspace),
       clock_(mutedLabel()),
-      stop_(new QPushButton(tr("&Stop here…"))),
+      stop_(new QPushButton(tr("&Stop…"))),
       nothing_(new Card(tr("Nothing is deployed yet"))),
       bar_(new StepBar),
       lanes_(new LaneView(timeline_)),
@@ -41,9 +41,8 @@ DeployPage::DeployPage(Workspace &workspace, QWidget *parent)
     stop_->setProperty("changesHosts", true);
 
     nothing_->body()->addWidget(textLabel(
-        tr("Review shows every file and every command before anything is changed. Deploy there carries them out; this "
-           "page "
-           "shows each host at its work, what failed and why, and at the end the proof that the cluster serves.")));
+        tr("Review shows the planned files and commands before anything is changed. Click Deploy there to apply them. "
+           "This page then shows each host’s progress, any failures and the final verification.")));
     auto *review = new QPushButton(tr("Go to &Review"));
     auto *row = new QHBoxLayout;
     row->addWidget(review);
@@ -175,22 +174,21 @@ QString DeployPage::countsText() const
         if (lane.lostSince != 0)
             lost << lane.host;
     }
-    QString text =
-        planned == 0 ? tr("Every host matches the design") : tr("%1 of %2 steps done").arg(done).arg(planned);
+    QString text = planned == 0 ? tr("All hosts match the project") : tr("%1 of %2 steps done").arg(done).arg(planned);
     if (failed > 0)
         text += QStringLiteral(", ") + tr("%1 failed").arg(failed);
     if (!lost.isEmpty())
-        text += QStringLiteral(". ") + tr("%1 not reached, Howdah keeps trying").arg(lost.join(QStringLiteral(", ")));
+        text += QStringLiteral(". ") + tr("%1 unreachable, retrying").arg(lost.join(QStringLiteral(", ")));
     if (!running_)
         return text;
     if (stopping_)
-        return text + QStringLiteral(". ") + tr("Stopping: steps under way are ended cleanly");
+        return text + QStringLiteral(". ") + tr("Stopping the running steps cleanly");
     if (const QString &notice = workspace_.deployment.notice(); !notice.isEmpty())
         return text + QStringLiteral(". ") + sentence(workspace_.document.project(), notice);
     if (planned == 0 || timeline_.outcome() == RunOutcome::Succeeded)
         return text + QStringLiteral(". ") + tr("Verifying the result…");
     if (failed > 0)
-        return text + QStringLiteral(". ") + tr("The other hosts go on");
+        return text + QStringLiteral(". ") + tr("Continuing on the other hosts");
     return text;
 }
 
@@ -200,7 +198,7 @@ void DeployPage::refreshHead()
     stop_->setEnabled(!stopping_ && !stopQuestion_->isVisibleTo(this));
     clock_->setVisible(begun_ && timeline_.started() != 0);
     setSubtitle(begun_ ? workspace_.comparison.isRunning() ? tr("Comparing the hosts again…") : countsText()
-                       : tr("Carries out what Review showed, and proves that the cluster serves."));
+                       : tr("Applies the changes shown in Review, then verifies the cluster."));
     if (!begun_)
         return;
     const qint64 now = workspace_.deployment.isRunning() ? QDateTime::currentMSecsSinceEpoch() : timeline_.lastEvent();
@@ -230,7 +228,7 @@ QString DeployPage::clockText(qint64 now) const
     if (!left || timeline_.outcome())
         return text;
     return text + QStringLiteral(" · ")
-           + (left->overdue ? tr("longer than in earlier runs")
+           + (left->overdue ? tr("taking longer than previous runs")
                             : tr("about %1 left").arg(roughDurationText(left->time)));
 }
 
@@ -277,14 +275,15 @@ void DeployPage::refreshResult()
 void DeployPage::showStopped(const QString &detail)
 {
     const std::optional<RunReport> &run = workspace_.deployment.end()->run;
-    const QString headline =
-        run && run->outOfTime ? tr("The time is over, and no host is half done") : tr("You stopped the run");
+    const QString headline = run && run->outOfTime
+                                 ? tr("The time limit was reached. No host was left partially changed")
+                                 : tr("You stopped the run");
     result_->setResult(Tone::Warn, headline, detail, {});
     result_->clearButtons();
     QPushButton *resume = result_->addButton(tr("&Resume"));
     resume->setDefault(true);
     resume->setProperty("changesHosts", true);
-    resume->setToolTip(tr("Compares the hosts again and runs what is left"));
+    resume->setToolTip(tr("Compares the hosts again and runs the remaining steps"));
     resume->setEnabled(!workspace_.comparison.isRunning());
     connect(resume, &QPushButton::clicked, this, &DeployPage::resumeRequested);
     result_->setVisible(true);
@@ -293,7 +292,7 @@ void DeployPage::showStopped(const QString &detail)
 void DeployPage::showDone(const DeploymentEnd &end)
 {
     const Project &project = workspace_.deployment.compared()->project;
-    result_->setResult(Tone::Ok, tr("%1 runs, and it was proved").arg(project.cluster), end.nextStep,
+    result_->setResult(Tone::Ok, tr("%1 is running and verified").arg(project.cluster), end.nextStep,
                        proofLines(project, end));
     result_->clearButtons();
     QPushButton *monitor = result_->addButton(tr("&Open Monitor"));
@@ -301,7 +300,7 @@ void DeployPage::showDone(const DeploymentEnd &end)
     connect(monitor, &QPushButton::clicked, this, &DeployPage::monitorRequested);
     connect(result_->addButton(tr("Connec&t…")), &QPushButton::clicked, this,
             [this] { (new ConnectionDialog(workspace_, this))->open(); });
-    connect(result_->addButton(tr("Save evi&dence…")), &QPushButton::clicked, this, &DeployPage::saveEvidence);
+    connect(result_->addButton(tr("Save &deployment report…")), &QPushButton::clicked, this, &DeployPage::saveEvidence);
     result_->setVisible(true);
 }
 
@@ -323,13 +322,13 @@ void DeployPage::showUnproven(const DeploymentEnd &end)
     QStringList detail{end.error ? sentence(project, end.error->what) : QString(),
                        end.error ? sentence(project, end.error->hint) : QString(), end.nextStep};
     detail.removeAll(QString());
-    result_->setResult(Tone::Warn, tr("Every step ended well, but the proof is not complete"),
+    result_->setResult(Tone::Warn, tr("All steps succeeded, but verification is incomplete"),
                        detail.join(QLatin1Char(' ')), lines);
     result_->clearButtons();
-    QPushButton *resume = result_->addButton(tr("&Prove again"));
+    QPushButton *resume = result_->addButton(tr("Re&peat verification"));
     resume->setDefault(true);
     connect(resume, &QPushButton::clicked, this, &DeployPage::resumeRequested);
-    connect(result_->addButton(tr("Save evi&dence…")), &QPushButton::clicked, this, &DeployPage::saveEvidence);
+    connect(result_->addButton(tr("Save &deployment report…")), &QPushButton::clicked, this, &DeployPage::saveEvidence);
     result_->setVisible(true);
 }
 
@@ -341,16 +340,17 @@ QString DeployPage::whatIsLeft() const
             continue;
         const int left = lane.planned - lane.done;
         if (left == 0) {
-            lines << tr("%1: all %2 steps are done").arg(lane.host).arg(lane.planned);
+            lines << tr("%1: all %2 steps done").arg(lane.host).arg(lane.planned);
             continue;
         }
         const LaneBlock *running = lane.running();
         const LaneBlock *last = lane.blocks.empty() ? nullptr : &lane.blocks.back();
-        QString line = tr("%1: %2 of %3 steps are left").arg(lane.host).arg(left).arg(lane.planned);
+        QString line = tr("%1: %2 of %3 steps remaining").arg(lane.host).arg(left).arg(lane.planned);
         if (running != nullptr)
-            line += QStringLiteral("; ") + tr("“%1” is ended, and begins again when you resume").arg(running->title);
+            line +=
+                QStringLiteral("; ") + tr("“%1” will be interrupted and restarts when you resume").arg(running->title);
         else if (last != nullptr && last->state == StepState::Cancelled)
-            line += QStringLiteral("; ") + tr("“%1” was ended, and begins again when you resume").arg(last->title);
+            line += QStringLiteral("; ") + tr("“%1” was interrupted and restarts when you resume").arg(last->title);
         lines << line;
     }
     return lines.join(QLatin1Char('\n'));
@@ -359,7 +359,7 @@ QString DeployPage::whatIsLeft() const
 void DeployPage::askToStop()
 {
     stopQuestion_->setHeadline(tr("Stop this run?"));
-    stopQuestion_->setDetail(whatIsLeft() + QLatin1Char('\n') + tr("What is done stays; nothing is undone."));
+    stopQuestion_->setDetail(whatIsLeft() + QLatin1Char('\n') + tr("Completed steps are not rolled back."));
     stopQuestion_->clearButtons();
     QPushButton *keep = stopQuestion_->addButton(tr("Keep r&unning"));
     keep->setDefault(true);
@@ -389,11 +389,11 @@ void DeployPage::saveEvidence()
         return;
     const QString text = evidenceText(compared->project, *workspace_.deployment.end(), workspace_.deployment.summary(),
                                       workspace_.deployment.info().title);
-    askWhereToSave(this, tr("Save the evidence"), QStringLiteral("%1-evidence.txt").arg(compared->project.cluster),
+    askWhereToSave(this, tr("Save deployment report"), QStringLiteral("%1-evidence.txt").arg(compared->project.cluster),
                    tr("Text (*.txt)"), [this, text](const QString &path) {
                        const QString problem = writeText(path, text);
                        setSubtitle(problem.isEmpty() ? tr("Saved %1").arg(path)
-                                                     : tr("%1 could not be written: %2").arg(path, problem));
+                                                     : tr("Could not write %1: %2").arg(path, problem));
                    });
 }
 

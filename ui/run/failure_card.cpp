@@ -65,8 +65,8 @@ FailureCard::FailureCard(QWidget *parent)
       headline_(textLabel()),
       evidence_(new EvidenceLabel),
       source_(mutedLabel()),
-      openLog_(new QPushButton(tr("Show in the &log"))),
-      fixWord_(boldLabel(tr("The fix:"))),
+      openLog_(new QPushButton(tr("Show in &log"))),
+      fixWord_(boldLabel(tr("Fix:"))),
       fix_(textLabel()),
       position_(mutedLabel()),
       previous_(turnButton(QStringLiteral("go-previous"), tr("Previous failure"))),
@@ -75,7 +75,7 @@ FailureCard::FailureCard(QWidget *parent)
 {
     headline_->setFont(boldFont());
     openLog_->setProperty("tone", QStringLiteral("flat"));
-    evidence_->setAccessibleName(tr("The line that says it"));
+    evidence_->setAccessibleName(tr("Error output"));
 
     auto *sourceRow = new QHBoxLayout;
     sourceRow->addWidget(source_);
@@ -94,18 +94,18 @@ FailureCard::FailureCard(QWidget *parent)
     texts->addLayout(fixRow);
     texts->addStretch(1);
 
-    auto *others = new QPushButton(tr("&Other ways out"));
+    auto *others = new QPushButton(tr("&Other actions"));
     auto *menu = new QMenu(others);
-    menu->addAction(tr("Open the log of the step"), this, [this] {
+    menu->addAction(tr("Open step log"), this, [this] {
         Q_EMIT logRequested(failures_[static_cast<std::size_t>(current_)].host,
                             failures_[static_cast<std::size_t>(current_)].step);
     });
-    menu->addAction(tr("Copy for a report"), this, [this] { QGuiApplication::clipboard()->setText(report()); });
-    menu->addAction(tr("Save the logs…"), this, &FailureCard::saveLogsRequested);
+    menu->addAction(tr("Copy error details"), this, [this] { QGuiApplication::clipboard()->setText(report()); });
+    menu->addAction(tr("Save logs…"), this, &FailureCard::saveLogsRequested);
     others->setMenu(menu);
 
     resume_->setDefault(true);
-    resume_->setToolTip(tr("Compares the hosts again and runs what is left"));
+    resume_->setToolTip(tr("Compares the hosts again and runs the remaining steps"));
     auto *buttons = new QVBoxLayout;
     buttons->setSpacing(6);
     for (QPushButton *button : {resume_, others}) {
@@ -149,8 +149,8 @@ void FailureCard::setFailures(std::vector<Failure> failures)
 void FailureCard::setCanResume(bool can)
 {
     resume_->setEnabled(can);
-    resume_->setToolTip(can ? tr("Compares the hosts again and runs what is left")
-                            : tr("The other hosts are still at work; what is left can be run after them"));
+    resume_->setToolTip(can ? tr("Compares the hosts again and runs the remaining steps")
+                            : tr("Wait for the other hosts to finish before you resume"));
 }
 
 void FailureCard::hideResume()
@@ -185,11 +185,11 @@ void FailureCard::show(qsizetype number)
 
     source_->setText(failure.step.isEmpty()
                          ? QString()
-                         : tr("Read on %1 in step %2, %3").arg(failure.host).arg(failure.number).arg(failure.title));
+                         : tr("Output from %1, step %2: %3").arg(failure.host).arg(failure.number).arg(failure.title));
     source_->setVisible(!failure.step.isEmpty());
     openLog_->setVisible(!failure.step.isEmpty());
     fix_->setText(failure.error.hint.isEmpty()
-                      ? tr("Howdah does not know the fix. The log above the failure has everything that the host said.")
+                      ? tr("No known fix for this error. See the log for the host’s full output.")
                       : withFieldLabels(failure.error.hint));
     fixWord_->setVisible(!failure.error.hint.isEmpty());
     // One way on: comparing again finds the fix made, or tries the step as it is.
@@ -215,7 +215,7 @@ QString FailureCard::report() const
     if (!failure.error.evidence.isEmpty())
         text += failure.error.evidence + QLatin1Char('\n');
     if (!failure.error.hint.isEmpty())
-        text += tr("The fix: %1").arg(failure.error.hint) + QLatin1Char('\n');
+        text += tr("Fix: %1").arg(failure.error.hint) + QLatin1Char('\n');
     return text;
 }
 

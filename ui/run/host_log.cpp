@@ -22,8 +22,8 @@ QToolButton *followButton(LogView *view)
     button->setAutoRaise(true);
     button->setCheckable(true);
     button->setChecked(view->isFollowing());
-    button->setToolTip(LogView::tr("Follow the newest line (End)"));
-    button->setAccessibleName(LogView::tr("Follow the newest line"));
+    button->setToolTip(LogView::tr("Follow new output (End)"));
+    button->setAccessibleName(LogView::tr("Follow new output"));
     QObject::connect(button, &QToolButton::toggled, view, &LogView::setFollowing);
     QObject::connect(view, &LogView::followingChanged, button, &QToolButton::setChecked);
     return button;

@@ -250,7 +250,8 @@ void LaneView::paintWaits(QPainter &painter, const Lane &lane, const QRect &row,
     const LaneWait wait = timeline_.waitOf(lane.host);
     if (timeline_.ended() == 0 && !wait.next.isEmpty() && lane.failed == 0 && last - from > shortest)
         paintHatch(painter, blockRect({{}, {}, from, last, StepState::Running}, row),
-                   wait.hosts.isEmpty() ? tr("waits") : tr("waits for %1").arg(wait.hosts.join(QStringLiteral(", "))),
+                   wait.hosts.isEmpty() ? tr("waiting")
+                                        : tr("waiting for %1").arg(wait.hosts.join(QStringLiteral(", "))),
                    tokens);
 }
 

@@ -30,9 +30,9 @@ LaneText waiting(const RunTimeline &timeline, const Lane &lane)
     LaneText text;
     text.state = State::Waiting;
     if (!wait.hosts.isEmpty())
-        text.now = Words::tr("Waits for %1").arg(wait.hosts.join(QStringLiteral(", ")));
+        text.now = Words::tr("Waiting for %1").arg(wait.hosts.join(QStringLiteral(", ")));
     else
-        text.now = Words::tr("Waits");
+        text.now = Words::tr("Waiting");
     text.detail = Words::tr("next: %1").arg(wait.next);
     return text;
 }
@@ -44,7 +44,7 @@ LaneText nowOf(const RunTimeline &timeline, const Lane &lane)
         return {
             State::Problem, {}, Words::tr("Failed: %1").arg(failed->title), numberText(timeline, lane, failed->step)};
     if (lane.lostSince != 0)
-        return {State::Unknown, {}, Words::tr("Not reached"), lane.note};
+        return {State::Unknown, {}, Words::tr("Unreachable"), lane.note};
     if (const LaneBlock *running = lane.running())
         return {State::Running,
                 {},
@@ -60,10 +60,10 @@ LaneText nowOf(const RunTimeline &timeline, const Lane &lane)
     if (!lane.blocks.empty() && lane.blocks.back().state == StepState::Cancelled)
         return {State::Off,
                 {},
-                Words::tr("Stopped in: %1").arg(lane.blocks.back().title),
+                Words::tr("Stopped at: %1").arg(lane.blocks.back().title),
                 numberText(timeline, lane, lane.blocks.back().step)};
     if (lane.skipped > 0)
-        return {State::Off, {}, Words::tr("Cannot go on"), notRun(lane.planned - lane.done)};
+        return {State::Off, {}, Words::tr("Blocked"), notRun(lane.planned - lane.done)};
     if (over)
         return {State::Off, {}, Words::tr("Stopped"), notRun(lane.planned - lane.done)};
     return waiting(timeline, lane);

@@ -25,7 +25,7 @@ LaneView::LaneView(const RunTimeline &timeline, QWidget *parent) : QAbstractScro
     setFocusPolicy(Qt::StrongFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
-    setAccessibleName(tr("Progress of the hosts"));
+    setAccessibleName(tr("Progress by host"));
     viewport()->setBackgroundRole(QPalette::Base);
 }
 

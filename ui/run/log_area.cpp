@@ -84,7 +84,7 @@ LogArea::LogArea(QWidget *parent)
     bar->addLayout(segments);
     search_->setPlaceholderText(tr("Find in logs"));
     search_->setAccessibleName(tr("Find in all logs"));
-    search_->setToolTip(tr("Ctrl+F; F3 and Shift+F3 go on"));
+    search_->setToolTip(tr("Find: Ctrl+F, next: F3, previous: Shift+F3"));
     search_->setClearButtonEnabled(true);
     search_->addAction(icon(QStringLiteral("edit-find")), QLineEdit::LeadingPosition);
     search_->setMinimumWidth(120);
@@ -378,7 +378,7 @@ void LogArea::searchEnded(bool found)
 
 void LogArea::saveAs()
 {
-    askWhereToSave(this, tr("Save the logs"), QStringLiteral("howdah-logs.txt"), tr("Text (*.txt)"),
+    askWhereToSave(this, tr("Save logs"), QStringLiteral("howdah-logs.txt"), tr("Text (*.txt)"),
                    [this](const QString &path) { writeTo(path); });
 }
 

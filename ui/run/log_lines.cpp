@@ -96,7 +96,7 @@ struct LineMaker {
     Line operator()(const StepSkipped &event) const
     {
         return line(event.host,
-                    Words::tr("%1 is not run: it needs “%2”").arg(numbered(timeline, event.step), event.because),
+                    Words::tr("%1 skipped: it depends on “%2”").arg(numbered(timeline, event.step), event.because),
                     LineMark::StepStopped);
     }
     Line operator()(const HostNote &event) const

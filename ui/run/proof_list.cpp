@@ -26,13 +26,14 @@ void addService(std::vector<ProofLine> &lines, const Project &project, const Dep
 {
     for (const Proof &proof : end.proofs) {
         lines.push_back(
-            {State::Ok, Words::tr("Written through %1 to the leader %2").arg(proof.writtenThrough, proof.leaderAddress),
+            {State::Ok,
+             Words::tr("Test write through %1 reached the leader %2").arg(proof.writtenThrough, proof.leaderAddress),
              proof.readThrough.isEmpty() ? Words::tr("at %1").arg(proof.position)
-                                         : Words::tr("at %1, and read through %2 from %3")
+                                         : Words::tr("at %1, read back through %2 from %3")
                                                .arg(proof.position, proof.readThrough, proof.replicaAddress)});
     }
     if (end.proofs.empty() && !project.withRole(Role::Haproxy).empty())
-        lines.push_back({State::Problem, Words::tr("The way through the load balancer is not proved"),
+        lines.push_back({State::Problem, Words::tr("Could not verify connections through the load balancer"),
                          end.error ? end.error->what : QString()});
 }
 
@@ -43,14 +44,14 @@ void addMembers(std::vector<ProofLine> &lines, const ClusterStatus &status)
                && (member.state == QLatin1String("running") || member.state == QLatin1String("streaming"));
     });
     const bool all = running == std::ssize(status.members) && !status.leader.isEmpty();
-    QString text = status.leader.isEmpty() ? Words::tr("No member leads") : Words::tr("%1 leads").arg(status.leader);
-    text += QStringLiteral(", ") + Words::tr("%1 of %2 members run").arg(running).arg(status.members.size());
+    QString text = status.leader.isEmpty() ? Words::tr("No leader") : Words::tr("%1 is the leader").arg(status.leader);
+    text += QStringLiteral(", ") + Words::tr("%1 of %2 members running").arg(running).arg(status.members.size());
     const bool votes = status.etcdHealthy == status.etcdVoters;
     lines.push_back({all && votes ? State::Ok : State::Problem, text,
                      !all ? unhealthyText(status)
                      : status.etcdVoters == 0
                          ? QString()
-                         : Words::tr("%1 of %2 etcd members vote").arg(status.etcdHealthy).arg(status.etcdVoters)});
+                         : Words::tr("%1 of %2 etcd members healthy").arg(status.etcdHealthy).arg(status.etcdVoters)});
 }
 
 void addBackups(std::vector<ProofLine> &lines, const Project &project, const ClusterStatus &status)
@@ -60,12 +61,12 @@ void addBackups(std::vector<ProofLine> &lines, const Project &project, const Clu
         return;
     }
     if (status.archivedTo.isEmpty())
-        lines.push_back({State::Warning, Words::tr("No WAL is archived yet"), {}});
+        lines.push_back({State::Warning, Words::tr("No WAL has been archived yet"), {}});
     else
-        lines.push_back({State::Ok, Words::tr("WAL is archived"),
+        lines.push_back({State::Ok, Words::tr("WAL archiving is working"),
                          Words::tr("%1 to %2").arg(status.archivedFrom, status.archivedTo)});
     if (status.backups.empty()) {
-        lines.push_back({State::Warning, Words::tr("There is no backup yet"), {}});
+        lines.push_back({State::Warning, Words::tr("No backup has been taken yet"), {}});
         return;
     }
     const BackupStatus &last = status.backups.back();
@@ -73,7 +74,7 @@ void addBackups(std::vector<ProofLine> &lines, const Project &project, const Clu
                      status.backups.size() == 1 ? Words::tr("The first backup is in the repository")
                                                 : Words::tr("%n backups are in the repository", nullptr,
                                                             static_cast<int>(status.backups.size())),
-                     Words::tr("%1, %2 of %3, finished %4")
+                     Words::tr("%1, %2 stored for %3 of data, finished %4")
                          .arg(last.label, sizeText(last.repositorySize), sizeText(last.databaseSize),
                               timeText(last.stopped * 1000))});
 }
@@ -81,15 +82,15 @@ void addBackups(std::vector<ProofLine> &lines, const Project &project, const Clu
 void addPlan(std::vector<ProofLine> &lines, const Project &project, const DeploymentEnd &end)
 {
     if (!end.left) {
-        lines.push_back({State::Unknown, Words::tr("The hosts could not be compared again"),
+        lines.push_back({State::Unknown, Words::tr("Could not compare the hosts with the project again"),
                          end.error ? end.error->what : QString()});
         return;
     }
     if (end.left->isEmpty()) {
         const bool isUnmet = end.settings && !end.settings->unmet.empty();
         lines.push_back({State::Ok,
-                         isUnmet ? Words::tr("Planned again: Deploy has done its part")
-                                 : Words::tr("Planned again: nothing is left to do"),
+                         isUnmet ? Words::tr("Final comparison: no deployment steps remain")
+                                 : Words::tr("Final comparison: all hosts match the project"),
                          Words::tr("%1 hosts were checked").arg(project.hosts.size())});
         return;
     }
@@ -99,7 +100,7 @@ void addPlan(std::vector<ProofLine> &lines, const Project &project, const Deploy
     for (const Step &step : end.left->steps)
         left << QStringLiteral("%1: %2").arg(step.host, step.title);
     lines.push_back(
-        {State::Problem, Words::tr("Planned again: something is still to do"), left.join(QStringLiteral("; "))});
+        {State::Problem, Words::tr("Final comparison: changes are still pending"), left.join(QStringLiteral("; "))});
 }
 
 void addSettings(std::vector<ProofLine> &lines, const SettingsSeen &settings)
@@ -109,14 +110,15 @@ void addSettings(std::vector<ProofLine> &lines, const SettingsSeen &settings)
         unmet << QStringLiteral("%1: %2, %3").arg(setting.member, settingText(setting), causeOf(setting));
     if (std::ranges::any_of(settings.unmet,
                             [](const UnmetSetting &one) { return one.why == UnmetSetting::Why::AwaitsRestart; }))
-        unmet << Words::tr("“Restart…” in Monitor restarts one member after another");
+        unmet << Words::tr("use “Restart…” in Monitor to run a rolling restart");
     if (!unmet.isEmpty())
-        lines.push_back({State::Warning, Words::tr("Not every setting is in force"), unmet.join(QStringLiteral("; "))});
+        lines.push_back(
+            {State::Warning, Words::tr("Some settings are not in effect"), unmet.join(QStringLiteral("; "))});
     else if (!settings.silent.isEmpty())
-        lines.push_back({State::Unknown, Words::tr("It was not seen whether every setting is in force"),
+        lines.push_back({State::Unknown, Words::tr("Could not verify that all settings are in effect"),
                          settings.silent.join(QStringLiteral(", "))});
     else
-        lines.push_back({State::Ok, Words::tr("PostgreSQL goes by the project’s settings"), {}});
+        lines.push_back({State::Ok, Words::tr("The project’s PostgreSQL settings are in effect"), {}});
 }
 
 } // namespace
@@ -133,7 +135,7 @@ std::vector<ProofLine> proofLines(const Project &project, const DeploymentEnd &e
     if (end.settings)
         addSettings(lines, *end.settings);
     if (!end.runLogError.isEmpty())
-        lines.push_back({State::Warning, Words::tr("The run is not kept whole"), end.runLogError});
+        lines.push_back({State::Warning, Words::tr("The run log is incomplete"), end.runLogError});
     return lines;
 }
 
@@ -145,7 +147,7 @@ QString evidenceText(const Project &project, const DeploymentEnd &end, const Run
     if (summary.started != 0)
         lines << Words::tr("Started %1, took %2").arg(timeText(summary.started), durationText(summary.milliseconds));
     if (!end.runLog.isEmpty())
-        lines << Words::tr("Journal: %1").arg(end.runLog);
+        lines << Words::tr("Run log: %1").arg(end.runLog);
     lines << QString();
     for (const ProofLine &line : proofLines(project, end)) {
         lines << QStringLiteral("[%1] %2").arg(word(line.state), line.text);

@@ -78,9 +78,10 @@ Result<RunningCluster> askPossibleBalancers(RunningCluster running, const Transp
         if (facts)
             takeBalancer(running, address, *facts, facts->file(request.files.first()));
         else
-            running.notes << ConnectDialog::tr(
-                                 "%1 did not tell whether it is a load balancer; if so, add it on the Hosts page. %2")
-                                 .arg(address, facts.error().what);
+            running.notes
+                << ConnectDialog::tr(
+                       "Could not determine whether %1 is a load balancer. If it is, add it on the Hosts page. %2")
+                       .arg(address, facts.error().what);
     }
     return running;
 }
@@ -99,7 +100,7 @@ Result<RunningCluster> askServers(const TransportFactory &connect, const HostAdd
     for (const Error &obstacle : found->obstacles)
         obstacles << obstacle.what + QLatin1Char('\n') + obstacle.hint;
     if (!obstacles.isEmpty())
-        return fail(ErrorKind::Blocked, ConnectDialog::tr("It cannot be taken over as it is"),
+        return fail(ErrorKind::Blocked, ConnectDialog::tr("The server cannot be adopted in its current state"),
                     obstacles.join(QStringLiteral("\n\n")));
     return RunningCluster{found->project, found->notes};
 }
@@ -120,10 +121,10 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
       hint_(textLabel()),
       failure_(new InlineQuestion(Tone::Problem)),
       balancers_(new InlineQuestion(Tone::Accent)),
-      summary_(new SummaryView(tr("What was found"), tr("What to know")))
+      summary_(new SummaryView(tr("Findings"), tr("Notes")))
 {
     setProperty("helpTopic", aim == Aim::Watch ? QStringLiteral("import.md") : QStringLiteral("take-over.md"));
-    setWindowTitle(takesOver_ ? tr("Take over PostgreSQL") : tr("Connect to a running cluster"));
+    setWindowTitle(takesOver_ ? tr("Adopt a server") : tr("Connect to a running cluster"));
     setWindowModality(Qt::WindowModal);
     resizeWithinScreen(*this, 860, 680);
     hint_->setAlignment(Qt::AlignCenter);
@@ -151,7 +152,7 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
     column->addWidget(result_, 1);
     column->addWidget(buttons);
 
-    QPushButton *look = balancers_->addButton(tr("&Look there, too"));
+    QPushButton *look = balancers_->addButton(tr("Check for &load balancers"));
     look->setAutoDefault(false);
 
     connect(look, &QPushButton::clicked, this, &ConnectDialog::lookForBalancers);
@@ -175,21 +176,21 @@ QWidget *ConnectDialog::makeForm()
     auto *form = new Form;
     form->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // a question below it takes the room of the hint
     address_->setPlaceholderText(QStringLiteral("pg1.example.net"));
-    user_->setPlaceholderText(tr("as ~/.ssh/config says"));
-    jump_->setPlaceholderText(tr("none, or as ~/.ssh/config says"));
-    key_->setPlaceholder(tr("agent, or as ~/.ssh/config says"));
-    port_->setSpecialValueText(tr("as usual"));
+    user_->setPlaceholderText(tr("from ~/.ssh/config"));
+    jump_->setPlaceholderText(tr("none, or from ~/.ssh/config"));
+    key_->setPlaceholder(tr("SSH agent, or from ~/.ssh/config"));
+    port_->setSpecialValueText(tr("default"));
     if (takesOver_)
         form->addField(QStringLiteral("address"), tr("&Addresses"), address_,
-                       tr("The primary, its standbys, and hosts that shall get a copy; with blanks between them."));
+                       tr("The primary, its standbys and any hosts for new replicas, separated by spaces."));
     else
         form->addField(QStringLiteral("address"), tr("&Address of a member"), address_,
-                       tr("Any database host of the cluster: it tells the others."));
+                       tr("Any database host in the cluster. The other members are discovered from it."));
     form->addField(QStringLiteral("user"), tr("SSH &user"), user_);
     form->addField(QStringLiteral("key"), tr("Private &key"), key_);
     form->addField(QStringLiteral("port"), tr("SSH &port"), port_);
     form->addField(QStringLiteral("jump"), tr("&Jump host"), jump_);
-    form->addField(QStringLiteral("rest"), takesOver_ ? tr("Port of Postg&reSQL") : tr("Patroni’s &REST port"),
+    form->addField(QStringLiteral("rest"), takesOver_ ? tr("Postg&reSQL port") : tr("Patroni &REST API port"),
                    service_);
     return form;
 }
@@ -235,13 +236,13 @@ void ConnectDialog::start()
 void ConnectDialog::lookForBalancers()
 {
     setPhase(Phase::Running);
-    hint_->setText(tr("Asking %1…").arg(found_.possibleBalancers.join(QStringLiteral(", "))));
+    hint_->setText(tr("Inspecting %1…").arg(found_.possibleBalancers.join(QStringLiteral(", "))));
     work_.start([running = found_, factory = workspace_.access().connect, host = hostAddress()](
                     const std::stop_token &stop) { return askPossibleBalancers(running, factory, host, stop); },
                 [this](const Result<RunningCluster> &result) {
                     showResult(result);
                     if (!found_.possibleBalancers.isEmpty())
-                        balancers_->setDetail(tr("The look was stopped before that was known. Nothing was changed."));
+                        balancers_->setDetail(tr("The check was stopped before it finished. Nothing was changed."));
                 });
 }
 
@@ -257,11 +258,11 @@ void ConnectDialog::setPhase(Phase phase)
     go_->setEnabled(running || !address_->text().trimmed().isEmpty());
     if (phase == Phase::Found)
         return;
-    hint_->setText(running ? tr("Asking %1…").arg(address_->text().trimmed())
+    hint_->setText(running ? tr("Inspecting %1…").arg(address_->text().trimmed())
 
                    : takesOver_
-                       ? tr("The servers are read, as root over SSH. Nothing is changed before you deploy.")
-                       : tr("One host is asked what Patroni knows, as root over SSH. Nothing is changed on it."));
+                       ? tr("Howdah inspects the servers as root over SSH. Nothing is changed until you deploy.")
+                       : tr("Howdah queries Patroni on this host as root over SSH. Nothing is changed."));
     result_->setCurrentIndex(0);
 }
 
@@ -280,9 +281,9 @@ void ConnectDialog::showResult(const Result<RunningCluster> &result)
     }
     found_ = *result;
     balancers_->setHeadline(
-        tr("Does a load balancer run on %1?").arg(found_.possibleBalancers.join(QStringLiteral(", "))));
-    balancers_->setDetail(tr("The cluster lets in load balancers and single clients alike. Howdah can look, as root "
-                             "over SSH; nothing is changed."));
+        tr("Is a load balancer running on %1?").arg(found_.possibleBalancers.join(QStringLiteral(", "))));
+    balancers_->setDetail(tr("An address that the cluster allows could be a load balancer or a client. Howdah can "
+                             "check as root over SSH without changing anything."));
     summary_->setContent(result->project, result->notes);
     result_->setCurrentIndex(2);
     setPhase(Phase::Found);

@@ -15,7 +15,7 @@ bool isKeptFresh()
 
 } // namespace
 
-FreshSwitch::FreshSwitch(QWidget *parent) : QCheckBox(tr("&Keep fresh"), parent)
+FreshSwitch::FreshSwitch(QWidget *parent) : QCheckBox(tr("Auto-chec&k"), parent)
 {
     setChecked(isKeptFresh());
     connect(this, &QCheckBox::toggled, this, [this](bool on) {

@@ -21,7 +21,7 @@ void HistoryStrip::setHistory(const QMap<qint64, State> &history, const QDateTim
         cells_[static_cast<std::size_t>(i)] = cell == history.cend() ? std::nullopt : std::optional(*cell);
     }
     const auto count = [&](State state) { return static_cast<int>(std::count(cells_.begin(), cells_.end(), state)); };
-    setAccessibleName(tr("Last 7 days: %1 of %2 six-hour spans watched, %3 with a problem, %4 with a warning")
+    setAccessibleName(tr("Last 7 days: %1 of %2 six-hour periods monitored, %3 with a problem, %4 with a warning")
                           .arg(historyCells - std::count(cells_.begin(), cells_.end(), std::nullopt))
                           .arg(historyCells)
                           .arg(count(State::Problem))

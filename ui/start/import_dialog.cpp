@@ -66,11 +66,11 @@ ImportDialog::ImportDialog(QWidget *parent)
       files_(new PathField(tr("files to import"), tr("All files (*)"))),
       cluster_(new QLineEdit),
       result_(new QStackedWidget),
-      hint_(textLabel(tr(
-          "Choose an inventory of Ansible with its variables, pigsty.yml, or a patroni.yml with what patronictl list "
-          "prints; or drop them here. Nothing is made before you have seen what was taken."))),
+      hint_(textLabel(
+          tr("Choose or drop an Ansible inventory with its variables, a pigsty.yml, or a patroni.yml with the output "
+             "of patronictl list. You can review the imported settings before the project is created."))),
       failure_(new InlineQuestion(Tone::Problem)),
-      summary_(new SummaryView(tr("What was taken"), tr("What to know"))),
+      summary_(new SummaryView(tr("Imported settings"), tr("Notes"))),
       preview_(new ImportPreview)
 {
     setProperty("helpTopic", QStringLiteral("import.md"));
@@ -83,7 +83,7 @@ ImportDialog::ImportDialog(QWidget *parent)
     form->addField(QStringLiteral("files"), tr("&Files"), files_);
     form->addField(QStringLiteral("cluster"), tr("C&luster"), cluster_);
     files_->setSeveral();
-    cluster_->setPlaceholderText(tr("where the files hold several"));
+    cluster_->setPlaceholderText(tr("only if the files define several clusters"));
     hint_->setAlignment(Qt::AlignCenter);
     hint_->setForegroundRole(QPalette::PlaceholderText);
     auto *failurePage = new QWidget;
@@ -96,11 +96,11 @@ ImportDialog::ImportDialog(QWidget *parent)
     auto *tabs = new QTabWidget;
     tabs->setDocumentMode(true);
     tabs->addTab(summary_, tr("&Summary"));
-    tabs->addTab(preview_, tr("File &beside project"));
+    tabs->addTab(preview_, tr("Side &by side"));
     result_->addWidget(tabs);
 
     auto *buttons = new QDialogButtonBox(this); // a default button must know its dialog
-    make_ = buttons->addButton(tr("Make the &project"), QDialogButtonBox::AcceptRole);
+    make_ = buttons->addButton(tr("Create &project"), QDialogButtonBox::AcceptRole);
     make_->setDefault(true);
     make_->setEnabled(false);
     buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);

@@ -38,13 +38,13 @@ QString colouredAs(const importing::ForeignFile &file)
 } // namespace
 
 ImportPreview::ImportPreview(QWidget *parent)
-    : QWidget(parent), file_(new QComboBox), source_(codeView(tr("Your file"))), result_(codeView(tr("The project")))
+    : QWidget(parent), file_(new QComboBox), source_(codeView(tr("Source file"))), result_(codeView(tr("Project")))
 {
-    file_->setAccessibleName(tr("Which of the files"));
-    auto *source = new Card(tr("Your file"));
+    file_->setAccessibleName(tr("File to show"));
+    auto *source = new Card(tr("Source file"));
     source->addToHead(file_);
     source->fill(source_);
-    auto *result = new Card(tr("The project"));
+    auto *result = new Card(tr("Project"));
     result->fill(result_);
     auto *both = new QSplitter;
     both->setChildrenCollapsible(false);

@@ -35,7 +35,7 @@ QString diskLine(const DiskSettings &disks)
     const QString points = disks.mountPoints.join(QStringLiteral(", "));
     switch (disks.mode) {
     case DiskMode::FormatAndMount: return Words::tr("format and mount %1").arg(points);
-    case DiskMode::OwnershipOnly: return Words::tr("use %1 as mounted, set the owner").arg(points);
+    case DiskMode::OwnershipOnly: return Words::tr("use existing mounts %1, set ownership").arg(points);
     case DiskMode::None: break;
     }
     return Words::tr("no extra disks");
@@ -64,7 +64,7 @@ std::vector<std::pair<QString, QString>> importSummary(const Project &project)
         server << Words::tr("version %1").arg(postgres.version);
     server << Words::tr("port %1").arg(postgres.port);
     if (!postgres.dataParent.isEmpty())
-        server << Words::tr("data below %1").arg(postgres.dataParent);
+        server << Words::tr("data under %1").arg(postgres.dataParent);
     lines.emplace_back(QStringLiteral("PostgreSQL"), server.join(QStringLiteral(", ")));
     if (!postgres.extensions.isEmpty())
         lines.emplace_back(Words::tr("Extensions"), postgres.extensions.join(QStringLiteral(", ")));

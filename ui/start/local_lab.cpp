@@ -50,13 +50,13 @@ QList<LabStep> labSteps(const QString &lab, const QString &folder)
 {
     const QString program = lab + QStringLiteral("/lab");
     return {
-        {Words::tr("Look whether the lab can run here"), program, {QStringLiteral("check")}, {}},
+        {Words::tr("Check the lab requirements"), program, {QStringLiteral("check")}, {}},
         {Words::tr("Start the hosts"),
          program,
          {QStringLiteral("up"), QStringLiteral("--hosts"), labHosts().join(QLatin1Char(','))},
          {}},
         {Words::tr("Write the project"), lab + QStringLiteral("/project"), {folder}, {}},
-        {Words::tr("Note the host keys"),
+        {Words::tr("Record the host keys"),
          program,
          {QStringLiteral("known-hosts")},
          folder + QStringLiteral("/known_hosts")},

@@ -39,7 +39,7 @@ Found lookAt(const QString &path, const TransportFactory &connect, const QString
         observe(entry, status, facts, now, alerts);
         if (facts.isEmpty() && isRefused) {
             entry.state = State::NeedsYou;
-            entry.stateText = ProjectChecker::tr("Open it to log in");
+            entry.stateText = ProjectChecker::tr("Open the project to log in");
         }
     };
     return {change, isRefused};

@@ -38,7 +38,7 @@ QStringList marksInWords(const RecentProject &entry)
     if (entry.isProduction)
         words << ProjectModel::tr("Production");
     if (const QString leader = leaderSeen(entry); !leader.isEmpty())
-        words << ProjectModel::tr("%1 leads").arg(leader);
+        words << ProjectModel::tr("%1 is the leader").arg(leader);
     return words;
 }
 

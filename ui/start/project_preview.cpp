@@ -37,7 +37,7 @@ int labelWidth()
     for (const QString &label :
          {ProjectPreview::tr("Leader"), ProjectPreview::tr("Replicas"), ProjectPreview::tr("etcd"),
           ProjectPreview::tr("Last backup"), ProjectPreview::tr("Restorable since"), ProjectPreview::tr("Versions"),
-          ProjectPreview::tr("File"), ProjectPreview::tr("Reached through"), ProjectPreview::tr("Secrets")})
+          ProjectPreview::tr("File"), ProjectPreview::tr("Connected via"), ProjectPreview::tr("Secrets")})
         width = std::max(width, metrics.horizontalAdvance(label));
     return width + 2;
 }
@@ -64,7 +64,7 @@ ProjectPreview::ProjectPreview(QWidget *parent)
       historyPart_(new QWidget),
       fileRows_(new QWidget),
       file_(new ElidedLabel),
-      throughLabel_(rowLabel(tr("Reached through"))),
+      throughLabel_(rowLabel(tr("Connected via"))),
       through_(new ElidedLabel),
       secretsLabel_(rowLabel(tr("Secrets"))),
       secrets_(new ElidedLabel({}, Qt::ElideRight)),
@@ -90,7 +90,7 @@ ProjectPreview::ProjectPreview(QWidget *parent)
 
     auto *captions = new QHBoxLayout;
     captions->addWidget(rowLabel(tr("Last 7 days")), 1);
-    captions->addWidget(mutedLabel(tr("dashed: nobody was looking")));
+    captions->addWidget(mutedLabel(tr("dashed: not monitored")));
     auto *history = new QVBoxLayout(historyPart_);
     history->setContentsMargins(0, 4, 0, 4);
     history->setSpacing(4);
@@ -122,7 +122,7 @@ ProjectPreview::ProjectPreview(QWidget *parent)
     open_->setMinimumWidth(92);
     more_->setIcon(icon(QStringLiteral("overflow-menu")));
     more_->setToolTip(tr("More"));
-    more_->setAccessibleName(tr("More for this project"));
+    more_->setAccessibleName(tr("More actions for this project"));
     more_->setFixedSize(30, 28);
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(8);
@@ -132,7 +132,7 @@ ProjectPreview::ProjectPreview(QWidget *parent)
     buttons->addWidget(more_);
     body_->insertLayout(1, buttons); // above everything whose height changes when a check finishes
 
-    setAccessibleName(tr("The chosen project"));
+    setAccessibleName(tr("Selected project"));
     connect(open_, &QPushButton::clicked, this, &ProjectPreview::openRequested);
     connect(readOnly_, &QPushButton::clicked, this, &ProjectPreview::openReadOnlyRequested);
     connect(more_, &QToolButton::clicked, this,
@@ -160,7 +160,7 @@ void ProjectPreview::setEntry(const RecentProject &entry, bool missing, const QD
 
     const bool wasSeen = entry.seen && entry.whenWord == WhenWord::Seen;
     if (wasSeen)
-        when_->setText(tr("as seen at %1, %2").arg(clockText(entry.when, now), seenAgoText(entry.when, now)));
+        when_->setText(tr("as of %1, %2").arg(clockText(entry.when, now), seenAgoText(entry.when, now)));
     else
         when_->setText(whenText(entry, now));
     when_->setVisible(!when_->text().isEmpty());
@@ -231,7 +231,7 @@ void ProjectPreview::addMembers(const SeenCluster &seen)
             continue;
         if (++replicas > shownReplicas)
             continue;
-        const QString caption = member.role == MemberRole::Missing ? tr("not there")
+        const QString caption = member.role == MemberRole::Missing ? tr("missing")
                                 : member.lag                       ? tr("lag %1").arg(sizeText(*member.lag))
                                                                    : tr("lag unknown");
         addRow(replicas == 1 ? tr("Replicas") : QString(), withCaption(replicaChipOf(member), caption));
@@ -252,8 +252,8 @@ void ProjectPreview::addSeen(const RecentProject &entry, const QDateTime &now)
         const int spare = seen.etcdHealthy - (seen.etcdVoters / 2 + 1);
         addText(tr("etcd"),
                 spare > 0
-                    ? tr("%1 of %2, survives %n failure(s)", nullptr, spare).arg(seen.etcdHealthy).arg(seen.etcdVoters)
-                : spare == 0 ? tr("%1 of %2, survives no failure").arg(seen.etcdHealthy).arg(seen.etcdVoters)
+                    ? tr("%1 of %2, tolerates %n failure(s)", nullptr, spare).arg(seen.etcdHealthy).arg(seen.etcdVoters)
+                : spare == 0 ? tr("%1 of %2, no fault tolerance").arg(seen.etcdHealthy).arg(seen.etcdVoters)
                              : tr("%1 of %2, no quorum").arg(seen.etcdHealthy).arg(seen.etcdVoters));
     }
     if (seen.backupEnded.isValid())

@@ -31,16 +31,16 @@ QFont largeFont()
 StartActions::StartActions(QWidget *parent)
     : QWidget(parent),
       new_(new CommandLink(QStringLiteral("document-new"), tr("&New cluster…"),
-                           tr("Design it step by step. Nothing runs on a host before you press Deploy."))),
+                           tr("Configure it step by step. No host is changed until you click Deploy."))),
       try_(new CommandLink(QStringLiteral("computer-laptop"), tr("Tr&y on this computer…"),
-                           tr("Local lab: a small cluster that lives only here and is removed on request")))
+                           tr("Run a small, disposable cluster in a local lab")))
 {
     auto *names = new QVBoxLayout;
     names->setSpacing(0);
     QLabel *name = titleLabel(QStringLiteral("Howdah"));
     name->setFont(largeFont());
     names->addWidget(name);
-    names->addWidget(mutedLabel(tr("PostgreSQL clusters that stay up")));
+    names->addWidget(mutedLabel(tr("Highly available PostgreSQL clusters")));
     auto *head = new QHBoxLayout;
     head->setContentsMargins(12, 0, 0, 0);
     head->setSpacing(12);
@@ -48,14 +48,14 @@ StartActions::StartActions(QWidget *parent)
     head->addLayout(names, 1);
 
     auto *open =
-        new CommandLink(QStringLiteral("document-open"), tr("&Open project…"), tr("A .howdah file from this computer"));
+        new CommandLink(QStringLiteral("document-open"), tr("&Open project…"), tr("A .howdah file on this computer"));
     auto *import =
         new CommandLink(QStringLiteral("document-import"), tr("&Import an inventory or patroni.yml…"),
-                        tr("Of Ansible, autobase or pigsty. You see what is taken before a project is made."));
+                        tr("From Ansible, Autobase or Pigsty. Review the result before a project is created."));
     auto *connectTo = new CommandLink(QStringLiteral("network-connect"), tr("Connect to a r&unning cluster…"),
-                                      tr("One Patroni member is enough. Starts read-only."));
-    auto *takeOver = new CommandLink(QStringLiteral("server-database"), tr("&Take over PostgreSQL…"),
-                                     tr("With its data, in one restart"));
+                                      tr("Needs the address of one Patroni member. Opens read-only."));
+    auto *takeOver = new CommandLink(QStringLiteral("server-database"), tr("Adop&t a server…"),
+                                     tr("Existing PostgreSQL, with its data and one restart"));
     new_->setShortcutText(QKeySequence(QKeySequence::New).toString(QKeySequence::NativeText));
     open->setShortcutText(QKeySequence(QKeySequence::Open).toString(QKeySequence::NativeText));
 
@@ -68,8 +68,9 @@ StartActions::StartActions(QWidget *parent)
     for (CommandLink *link : {new_, open, import, takeOver, connectTo, try_})
         column->addWidget(link);
     column->addStretch(1);
-    QLabel *promise = mutedLabel(tr("Projects stay in files on this computer, their secrets in the keychain or sealed. "
-                                    "Howdah talks only to the hosts and repositories you name. No telemetry."));
+    QLabel *promise =
+        mutedLabel(tr("Projects are files on this computer. Secrets are stored in the keychain or an encrypted file. "
+                      "Howdah connects only to the hosts and repositories you specify. No telemetry."));
     promise->setWordWrap(true);
     promise->setContentsMargins(12, 0, 8, 0);
     column->addWidget(promise);

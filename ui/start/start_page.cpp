@@ -35,12 +35,11 @@ constexpr auto undoTime = std::chrono::seconds(10);
 QString standingNote(bool isKeptFresh)
 {
     if (isKeptFresh)
-        return StartPage::tr("Clusters that were seen before are looked at every minute while this page is shown, the "
-                             "first %1 of them. That changes nothing on them.")
+        return StartPage::tr("While this page is open, up to %1 previously contacted clusters are checked every "
+                             "minute. The checks are read-only.")
             .arg(ProjectChecker::keptFresh);
     return StartPage::tr(
-        "Health is what this computer saw last. Nothing is contacted until you open a project or press "
-        "“Check all now”.");
+        "Showing the last known status. No host is contacted until you open a project or click “Check all now”.");
 }
 
 QStringList localFiles(const QMimeData *data)
@@ -120,7 +119,7 @@ StartPage::StartPage(RecentProjects &recent, QWidget *parent)
 QWidget *StartPage::makeList()
 {
     field_->setPlaceholderText(tr("Filter by name or host"));
-    field_->setAccessibleName(tr("Filter the recent projects"));
+    field_->setAccessibleName(tr("Filter recent projects"));
     field_->addAction(icon(QStringLiteral("view-filter")), QLineEdit::LeadingPosition);
     field_->setClearButtonEnabled(true);
     field_->setMinimumWidth(190);
@@ -178,7 +177,7 @@ QWidget *StartPage::makeEmpty() const
     QVBoxLayout *column = whole->body();
     column->setSpacing(12);
     QLabel *text =
-        textLabel(tr("No projects yet. A first cluster takes three hosts, or none at all with the local lab."));
+        textLabel(tr("No projects yet. You need three hosts for a first cluster, or you can use the local lab."));
     text->setAlignment(Qt::AlignCenter);
     auto *button = new QPushButton(tr("Try on this computer…"));
     button->setObjectName(QStringLiteral("emptyTry"));
@@ -313,7 +312,7 @@ void StartPage::showMenu(const QPoint &globalPosition)
     });
     production->setCheckable(true);
     production->setChecked(list_->currentIndex().data(ProductionRole).toBool());
-    menu->addAction(tr("Copy the path"), this, [path] { QApplication::clipboard()->setText(path); });
+    menu->addAction(tr("Copy path"), this, [path] { QApplication::clipboard()->setText(path); });
     menu->addAction(tr("Remove from list"), this, [this, path] { remove(path); });
     menu->popup(globalPosition);
 }
@@ -324,15 +323,16 @@ void StartPage::follow()
     const bool found = filter_->rowCount() > 0;
     list_->setVisible(any && found);
     nothingFound_->setVisible(any && !found);
-    nothingFound_->setText(tr("No project here has a name or host with “%1”.").arg(field_->text()));
+    nothingFound_->setText(tr("No project name or host contains “%1”.").arg(field_->text()));
     empty_->setVisible(!any);
     field_->setEnabled(any);
     check_->setEnabled(any);
     check_->setText(model_->isChecking() ? tr("Stop checking") : tr("Check &all now"));
     check_->setIcon(
         icon(model_->isChecking() ? QStringLiteral("media-playback-stop") : QStringLiteral("view-refresh")));
-    note_->setText(removed_ ? tr("%1 was removed from this list. Its file is still there.").arg(removed_->first.name)
-                            : standingNote(fresh_->isChecked()));
+    note_->setText(removed_
+                       ? tr("%1 was removed from the list. The project file was not deleted.").arg(removed_->first.name)
+                       : standingNote(fresh_->isChecked()));
     undo_->setVisible(removed_.has_value());
     if (found && !list_->currentIndex().isValid())
         choose(chosenPath_);

@@ -25,8 +25,8 @@ constexpr int stopLimit = 3000;  // milliseconds
 /// The disk is what tests/lab/lib/check.sh asks for.
 QString labNeeds()
 {
-    return TryDialog::tr("The lab needs Debian 12 or 13, root or sudo without a password, 4 GB of free disk and 2 GB "
-                         "of memory.");
+    return TryDialog::tr(
+        "The lab requires Debian 12 or 13, root or passwordless sudo, 4 GB of free disk space and 2 GB of memory.");
 }
 
 QString withoutColors(QString text)
@@ -63,15 +63,15 @@ TryDialog::TryDialog(const QString &lab, const QString &folder, QWidget *parent)
     output_->setReadOnly(true);
     output_->setFont(codeFont());
     output_->setMaximumBlockCount(keptLines);
-    output_->setAccessibleName(tr("What the lab prints"));
-    output_->setPlaceholderText(tr("What the lab prints appears here."));
+    output_->setAccessibleName(tr("Lab output"));
+    output_->setPlaceholderText(tr("Lab output appears here."));
     column->addWidget(failure_);
     column->addWidget(output_, 1);
     failure_->hide();
 
     auto *buttons = new QDialogButtonBox(this); // a default button must know its dialog
     remove_ = buttons->addButton(tr("Remove the lab"), QDialogButtonBox::ResetRole);
-    remove_->setToolTip(tr("Ends its hosts and everything on them"));
+    remove_->setToolTip(tr("Deletes the lab hosts and all their data"));
     remove_->setAutoDefault(false);
     go_ = buttons->addButton(tr("&Start the lab"), QDialogButtonBox::ActionRole);
     go_->setDefault(true);
@@ -85,7 +85,7 @@ TryDialog::TryDialog(const QString &lab, const QString &folder, QWidget *parent)
     connect(&process_, &QProcess::finished, this, &TryDialog::ended);
     connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart)
-            fail(tr("%1 cannot be started.").arg(process_.program()), process_.errorString());
+            fail(tr("Could not start %1.").arg(process_.program()), process_.errorString());
     });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(remove_, &QPushButton::clicked, this, [this] {
@@ -114,11 +114,10 @@ void TryDialog::makeIntroduction(QVBoxLayout *column)
 {
     if (lab_.isEmpty()) {
         auto *missing = new InlineQuestion(Tone::Accent);
-        missing->setHeadline(tr("The local lab is not on this computer."));
-        missing->setDetail(
-            tr("It comes with the sources of Howdah. Get them, run tests/lab/install-deps in them once, and start "
-               "Howdah with the command above.")
-            + QLatin1Char(' ') + labNeeds());
+        missing->setHeadline(tr("The local lab is not installed on this computer."));
+        missing->setDetail(tr("The lab is part of the Howdah source tree. Download the source, run "
+                              "tests/lab/install-deps once, and start Howdah with the command above.")
+                           + QLatin1Char(' ') + labNeeds());
         missing->setEvidence(QStringLiteral("HOWDAH_LAB=…/howdah/tests/lab howdah"));
         missing->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
         column->addWidget(missing);
@@ -126,11 +125,11 @@ void TryDialog::makeIntroduction(QVBoxLayout *column)
         return;
     }
     column->addWidget(titleLabel(tr("A cluster on this computer")));
-    column->addWidget(textLabel(
-        tr("Four small Debian systems are started in containers: three for PostgreSQL and one load balancer, with "
-           "an object store for backups. They reach nothing outside. The first time takes several minutes; removing "
-           "the lab leaves only the downloaded systems, in /var/tmp/howdah-lab.")
-        + QLatin1Char(' ') + labNeeds()));
+    column->addWidget(
+        textLabel(tr("The lab runs four small Debian containers (three PostgreSQL hosts and a load balancer) and an "
+                     "object store for backups, with no outside network access. The first start takes several minutes. "
+                     "Removing the lab leaves only the downloaded images in /var/tmp/howdah-lab.")
+                  + QLatin1Char(' ') + labNeeds()));
     QLabel *place = mutedLabel(tr("Lab: %1 · project: %2").arg(lab_, folder_));
     place->setWordWrap(true);
     column->addWidget(place);
@@ -154,7 +153,7 @@ void TryDialog::next()
         step_ = -1;
         isReady_ = !removing_;
         icon_->setState(State::Ok);
-        doing_->setText(removing_ ? tr("The lab is removed.") : tr("The lab is up."));
+        doing_->setText(removing_ ? tr("The lab was removed.") : tr("The lab is running."));
         const bool wasRemoving = std::exchange(removing_, false);
         followButtons();
         if (!wasRemoving) {
@@ -204,7 +203,7 @@ void TryDialog::ended(int code, QProcess::ExitStatus status)
         step_ = -1;
         removing_ = false;
         icon_->setState(State::Off);
-        doing_->setText(tr("Stopped. Starting again goes on from here."));
+        doing_->setText(tr("Stopped. Start the lab again to resume."));
         followButtons();
         return;
     }
@@ -213,10 +212,10 @@ void TryDialog::ended(int code, QProcess::ExitStatus status)
         return;
     }
     if (code == cannotRunHere)
-        fail(tr("The lab cannot run on this computer."), tr("The lines below say why."));
+        fail(tr("The lab cannot run on this computer."), tr("See the output below for the reason."));
     else
-        fail(tr("%1: it did not work.").arg(steps_.at(step_).title),
-             tr("%1 ended with status %2. The last lines below say why; starting again goes on from here.")
+        fail(tr("Step failed: %1.").arg(steps_.at(step_).title),
+             tr("%1 exited with code %2. See the end of the output below. Start the lab again to resume.")
                  .arg(steps_.at(step_).program.section(QLatin1Char('/'), -1))
                  .arg(code));
 }

@@ -13,12 +13,12 @@ QString word(State state)
 {
     switch (state) {
     case State::Problem: return QCoreApplication::translate("State", "problem");
-    case State::NeedsYou: return QCoreApplication::translate("State", "waits for you");
+    case State::NeedsYou: return QCoreApplication::translate("State", "action required");
     case State::Warning: return QCoreApplication::translate("State", "warning");
     case State::Unknown: return QCoreApplication::translate("State", "unknown");
     case State::Running: return QCoreApplication::translate("State", "running");
     case State::Waiting: return QCoreApplication::translate("State", "not started");
-    case State::Ok: return QCoreApplication::translate("State", "good");
+    case State::Ok: return QCoreApplication::translate("State", "OK");
     case State::Off: break;
     }
     return QCoreApplication::translate("State", "off");

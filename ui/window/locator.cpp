@@ -39,7 +39,7 @@ Locator::Locator(std::function<std::vector<Target>()> targets, QWidget *parent)
     setCompleter(completer);
     connect(this, &QLineEdit::textEdited, this, [this](const QString &text) {
         if (!text.isEmpty() && this->completer()->completionCount() == 0)
-            QToolTip::showText(mapToGlobal(rect().bottomLeft()), tr("Nothing is called so."), this);
+            QToolTip::showText(mapToGlobal(rect().bottomLeft()), tr("No matches."), this);
         else
             QToolTip::hideText();
     });

@@ -152,12 +152,12 @@ void MainMenu::fillMaintenance(QMenu &menu, const ProjectDocument &document)
     offer("lock", tr("Rotate pass&words…"), Maintenance::RotatePasswords);
     QAction *renew = offer("view-refresh", tr("Re&new certificates…"), Maintenance::RenewCertificates);
     QAction *authority = offer("fingerprint", tr("Rotate the C&A…"), Maintenance::RotateAuthority);
-    QAction *giveBack = offer("edit-undo", tr("&Give back adopted servers…"), Maintenance::GiveBack);
+    QAction *giveBack = offer("edit-undo", tr("Undo adoption of existin&g servers…"), Maintenance::GiveBack);
     const auto follow = [&document, renew, authority, giveBack] {
         const Project &project = document.project();
         for (QAction *action : {renew, authority}) {
             action->setEnabled(project.security.tls);
-            action->setToolTip(project.security.tls ? QString() : tr("The cluster runs without TLS"));
+            action->setToolTip(project.security.tls ? QString() : tr("TLS is not enabled for this cluster"));
         }
         giveBack->setVisible(
             std::ranges::any_of(project.hosts, [](const Host &host) { return !host.adopt.isEmpty(); }));

@@ -88,8 +88,8 @@ void MainWindow::updateTitles()
     showDeployed();
 
     const bool named = !document.path().isEmpty();
-    setup_->setFileLines(named ? QFileInfo(document.path()).fileName() : tr("not a file yet"),
-                         document.isModified() ? tr("changed, not saved")
+    setup_->setFileLines(named ? QFileInfo(document.path()).fileName() : tr("no file yet"),
+                         document.isModified() ? tr("unsaved changes")
                          : named               ? tr("saved, no changes")
                                                : tr("nothing to save yet"),
                          secretsLine(workspace_->vault.storeName()), secretsNote(workspace_->vault));

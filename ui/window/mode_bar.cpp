@@ -66,7 +66,7 @@ ModeBar::ModeBar(QWidget *locator, QWidget *parent)
     readOnly_->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     readOnly_->setIconSize({16, 16});
     readOnly_->setFocusPolicy(Qt::TabFocus);
-    readOnly_->setToolTip(tr("With read-only on, nothing is changed on any host: no deployment, no operation."));
+    readOnly_->setToolTip(tr("Read-only mode blocks deployments and all operations that change a host."));
     addWidget(readOnly_);
     setReadOnly(false);
     connect(readOnly_, &QToolButton::toggled, this,

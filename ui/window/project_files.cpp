@@ -59,8 +59,8 @@ ProjectFiles::ProjectFiles(Workspace &workspace, RecentProjects &recent, NoticeA
     connect(&watch_, &FileWatch::changedOnDisk, this, &ProjectFiles::askAboutChange);
     connect(&watch_, &FileWatch::removedFromDisk, this, [this](const QString &path) {
         notices_.showError(Error{ErrorKind::Io,
-                                 tr("%1 is no longer there.").arg(path),
-                                 tr("Save writes it again; nothing of it is lost in this window."),
+                                 tr("%1 no longer exists.").arg(path),
+                                 tr("The project is still open in this window. Save it to recreate the file."),
                                  {}});
     });
     connect(recovery_.get(), &RecoveryCopy::failed, &notices_, &NoticeArea::showError);
@@ -68,7 +68,7 @@ ProjectFiles::ProjectFiles(Workspace &workspace, RecentProjects &recent, NoticeA
 
 void ProjectFiles::chooseFile()
 {
-    auto *dialog = new QFileDialog(window_, tr("Open a project"), {}, tr("Howdah projects (*.howdah)"));
+    auto *dialog = new QFileDialog(window_, tr("Open project"), {}, tr("Howdah projects (*.howdah)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, &ProjectFiles::fileChosen);
@@ -117,10 +117,10 @@ void ProjectFiles::takePassedOver(const ProjectReading &reading, const QString &
     if (!lines.isEmpty())
         notUnderstood_ =
             notices_.showError({ErrorKind::Usage,
-                                tr("%n line(s) of %1 were not understood.", nullptr, static_cast<int>(lines.size()))
+                                tr("%n line(s) in %1 could not be parsed.", nullptr, static_cast<int>(lines.size()))
                                     .arg(QFileInfo(path).fileName()),
-                                tr("The cluster can be watched and steered, but not deployed. Correct the file in an "
-                                   "editor: this window notices it."),
+                                tr("You can monitor and manage the cluster, but not deploy. Correct the file in a text "
+                                   "editor; Howdah detects the change."),
                                 lines.join(QLatin1Char('\n'))});
 }
 
@@ -152,11 +152,12 @@ void ProjectFiles::save(const std::function<void()> &then)
     if (workspace_.document.path().isEmpty() || readOnly_)
         saveAs(then);
     else if (watch_.isForeign())
-        askToOverwrite(tr("Changed by another program"), tr("%1 was changed on the disk since this window read it."),
-                       tr("Saving here would lose those changes. Saved under another name, both are kept."), then);
+        askToOverwrite(
+            tr("Changed by another program"), tr("%1 has changed on disk since it was loaded."),
+            tr("Overwriting the file discards those changes. Save under another name to keep both versions."), then);
     else if (const QStringList lines = linesThatWouldGo(workspace_.document); !lines.isEmpty())
-        askToOverwrite(tr("Lines that were not understood"), tr("%1 says more than this window has read."),
-                       tr("Saving here would lose this. Saved under another name, both are kept.")
+        askToOverwrite(tr("Unrecognized lines"), tr("%1 contains lines that could not be parsed."),
+                       tr("Overwriting the file discards these lines. Save under another name to keep both versions.")
                            + QStringLiteral("\n\n") + lines.join(QLatin1Char('\n')),
                        then);
     else
@@ -192,7 +193,7 @@ void ProjectFiles::askToOverwrite(const QString &title, const QString &what, con
 void ProjectFiles::saveAs(const std::function<void()> &then)
 {
     takeTyped(*window_);
-    auto *dialog = new QFileDialog(window_, tr("Save the project"), suggestedPath(workspace_.document),
+    auto *dialog = new QFileDialog(window_, tr("Save project"), suggestedPath(workspace_.document),
                                    tr("Howdah projects (*.howdah)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
@@ -210,7 +211,7 @@ void ProjectFiles::leave(const std::function<void()> &then)
         return;
     }
     auto *question = new QMessageBox(QMessageBox::NoIcon, tr("Unsaved changes"),
-                                     tr("%1 has changes that are not saved.").arg(workspace_.document.title()),
+                                     tr("%1 has unsaved changes.").arg(workspace_.document.title()),
                                      QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, window_);
     question->setAttribute(Qt::WA_DeleteOnClose);
     question->setDefaultButton(QMessageBox::Save);

@@ -50,7 +50,7 @@ void addPostgresCards(SetupView &setup, const std::function<void(Step)> &goTo, s
                      }});
     for (const ParameterRow &row : parameterRows()) {
         if (row.last == newestKnownPostgres())
-            found.push_back({row.name, Words::tr("PostgreSQL’s parameters"), [page, goTo, name = row.name] {
+            found.push_back({row.name, Words::tr("PostgreSQL parameters"), [page, goTo, name = row.name] {
                                  goTo(Step::Postgres);
                                  page->showParameter(name);
                              }});

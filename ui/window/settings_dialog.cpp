@@ -29,22 +29,22 @@ SettingsDialog::SettingsDialog(QWidget *parent)
     : QDialog(parent),
       before_(Preferences::stored()),
       // Languages call themselves by their own names: whoever is in the wrong one finds the way back.
-      language_(comboOf({{tr("As the desktop"), QString()},
+      language_(comboOf({{tr("System default"), QString()},
                          {QStringLiteral("Deutsch"), QStringLiteral("de")},
                          {QStringLiteral("English"), QStringLiteral("en")}},
                         before_.language)),
       textSize_(comboOf({{tr("%1 %").arg(90), 90},
-                         {tr("%1 % (as the desktop)").arg(100), 100},
+                         {tr("%1 % (system default)").arg(100), 100},
                          {tr("%1 %").arg(110), 110},
                          {tr("%1 %").arg(125), 125},
                          {tr("%1 %").arg(150), 150}},
                         before_.textSize)),
-      theme_(comboOf({{tr("As the desktop"), static_cast<int>(ThemeChoice::System)},
+      theme_(comboOf({{tr("System default"), static_cast<int>(ThemeChoice::System)},
                       {tr("Light"), static_cast<int>(ThemeChoice::Light)},
                       {tr("Dark"), static_cast<int>(ThemeChoice::Dark)}},
                      static_cast<int>(before_.theme))),
-      times_(comboOf({{tr("This computer’s time"), false}, {tr("UTC"), true}}, before_.utc)),
-      notifications_(new QCheckBox(tr("Tell of &problems and ended work while I look elsewhere")))
+      times_(comboOf({{tr("Local time"), false}, {tr("UTC"), true}}, before_.utc)),
+      notifications_(new QCheckBox(tr("Notify me of &problems and finished operations while in the background")))
 {
     setProperty("helpTopic", QStringLiteral("index.md"));
     setWindowTitle(tr("Settings"));
@@ -55,12 +55,13 @@ SettingsDialog::SettingsDialog(QWidget *parent)
     form->addRow(tr("&Theme"), theme_);
     form->addRow(tr("&Language"), language_);
     form->addRow(tr("Text &size"), textSize_);
-    form->addRow(tr("T&imes"), times_);
+    form->addRow(tr("T&ime zone"), times_);
     form->addRow(tr("Desktop"), notifications_);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
     connect(buttons, &QDialogButtonBox::accepted, this, &SettingsDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &SettingsDialog::reject);
-    QLabel *note = mutedLabel(tr("Language, text size and times change when Howdah is started again."));
+    QLabel *note =
+        mutedLabel(tr("Changes to the language, text size and time zone take effect after you restart Howdah."));
     note->setWordWrap(true);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(18, 14, 18, 12);

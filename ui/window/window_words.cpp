@@ -27,21 +27,21 @@ QString droppedProject(const QMimeData *data)
 QString secretsLine(const QString &store)
 {
     if (store.endsWith(QLatin1String(".sealed")))
-        return Words::tr("Secrets: sealed file");
+        return Words::tr("Secrets: encrypted file");
     return store.isEmpty() ? Words::tr("Secrets") : Words::tr("Secrets: %1").arg(store);
 }
 
 QString secretsNote(const SecretVault &vault)
 {
     if (vault.status() == SecretVault::Status::Refused)
-        return vault.needs() == StoreNeed::Nothing ? Words::tr("not reached") : Words::tr("waits for its passphrase");
+        return vault.needs() == StoreNeed::Nothing ? Words::tr("unreachable") : Words::tr("passphrase required");
     return vault.status() == SecretVault::Status::Busy ? Words::tr("reading or writing")
                                                        : Words::tr("never in the project file");
 }
 
 QString workLine(const QStringList &titles)
 {
-    return titles.isEmpty() ? QString() : Words::tr("Under way: %1").arg(titles.last());
+    return titles.isEmpty() ? QString() : Words::tr("In progress: %1").arg(titles.last());
 }
 
 } // namespace howdah::ui

@@ -311,8 +311,8 @@ tl::unexpected<Error> Authentication::refused(int methods) const
 {
     const Endpoint &endpoint = session_.endpoint();
     const QString tried =
-        tried_.isEmpty() ? RemoteText::tr("nothing, there is no key") : tried_.join(QStringLiteral(", "));
-    QString what = RemoteText::tr("%1 does not let %2 in; tried: %3; the server offers: %4.")
+        tried_.isEmpty() ? RemoteText::tr("nothing (no key found)") : tried_.join(QStringLiteral(", "));
+    QString what = RemoteText::tr("SSH authentication failed for user %2 on %1. Tried: %3. The server accepts: %4.")
                        .arg(endpoint.text(), endpoint.user, tried, methodNames(methods));
     if (const QString failure = keyFailure(); !failure.isEmpty())
         what.prepend(failure + QLatin1Char(' '));

@@ -13,10 +13,13 @@ import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 import blocking  # noqa: E402
-from person import ITEM, Lost, Person, fail, say  # noqa: E402
+from board import Board  # noqa: E402
+from person import BUTTON, FIELD, ITEM, Lost, Person, fail, plain, say  # noqa: E402
 from program import Program  # noqa: E402
 from witness import Witness  # noqa: E402
 
+DEPLOYED = "Deploy, good, healthy, verified"
+HEALTHY = "Every member runs, and every host answers."
 PASSPHRASE = "an elephant never forgets"
 NEW_PASSWORD = "fakerotatedpassword4711"
 
@@ -32,6 +35,7 @@ class Journey:
         self.ssh = status["ssh"]
         self.s3 = status["s3"]
         self.person = Person("howdah")
+        self.witness = Witness("journey", ["pg1", "pg2", "pg3"])
         self.began = time.monotonic()
 
     def tell(self, text):
@@ -40,15 +44,13 @@ class Journey:
     def name_hosts(self):
         p = self.person
         p.press("New cluster…", exact=False)
-        p.press("Add several…")
-        p.write("List of hosts", "\n".join(f"{name} {self.hosts[name]}" for name in ("pg1", "pg2", "pg3", "lb1")))
-        p.press("Add 4 hosts")
-        p.select("SSH: as in ~/.ssh/config", times=2)
-        p.press("All hosts")
-        p.write("User", self.ssh["user"])
-        p.write("Key file", self.ssh["key"])
-        p.key("Escape")
-        self.tell("four hosts were pasted, with the SSH access of all")
+        p.write("Cluster name", "journey")
+        p.write("SSH user", self.ssh["user"])
+        p.write("SSH key file", self.ssh["key"])
+        p.focus(p.find(FIELD, "Address of pg1"))
+        for name in ("pg1", "pg2", "pg3", "lb1"):
+            p.type(self.hosts[name] + "\n")  # Enter moves to the next address
+        self.tell("the cluster has a name, SSH settings and the four suggested hosts")
 
     def check_hosts(self):
         p = self.person
@@ -69,32 +71,29 @@ class Journey:
         if trusted != 4:
             raise Lost(f"{trusted} host keys were asked about instead of 4")
         p.find(ITEM, "Hosts, good, 4 hosts, all reached")
+        p.picture(self.work / "hosts.png")
         self.tell("every host key was asked about, and every host answered")
 
     def choose_disks(self):
         p = self.person
-        p.select("Disks, ")
-        p.choose("No extra disk", "Format and mount")
-        p.press("Add mount point")
-        p.press("Choose alike on all hosts")
-        p.find(ITEM, "Disks, good, 1 mount point a host")
-        self.tell("one mount point, a blank device on every host")
+        p.press("Next: Disks")
+        p.press("Use for data")
+        p.find(ITEM, "Disks, good, 1 disk per member")
+        self.tell("one click selected a blank disk on every member")
 
     def describe_postgres(self):
         p = self.person
-        p.select("PostgreSQL, ")
-        p.write("Cluster name", "journey")
-        p.write("Data in", "/data1")
-        p.write("Client networks", "10.97.0.0/24")
+        p.press("Next: PostgreSQL")
+        p.press("Add 10.97.0.0/24")
         p.press("Add database")
-        p.key("Return")  # its name is being edited, and good as it is
-        p.find(ITEM, "PostgreSQL, good", exact=False)
-        self.tell("the cluster has a name, a place and its clients")
+        p.key("Return")  # accepts the suggested name
+        p.find(ITEM, "PostgreSQL, good, version 17")
+        self.tell("the version is shown, and the clients and a database are set")
 
     def test_bucket(self):
         p = self.person
-        p.select("Backups, ")
-        p.choose("None: no backups", "S3, or a store that speaks it")
+        p.press("Next: Backups")
+        p.choose("None: no backups", "Other S3-compatible storage")
         p.write("Bucket", self.s3["bucket"])
         p.write("Endpoint", self.s3["endpoint"])
         p.write("Region", self.s3["region"])
@@ -110,9 +109,8 @@ class Journey:
         self.tell("a wrong secret key is told as such")
         p.write("Secret key", pathlib.Path(self.s3["secret_file"]).read_text().strip())
         p.key("Tab")
-        p.press("Test credentials")
         p.await_text("The repository works from pg1.", 30)
-        self.tell("the bucket can be written, read and emptied")
+        self.tell("the corrected secret key was tested again automatically")
 
     def seal(self):
         """No keychain answers at this desk: the secrets go into a file with a passphrase, asked for inside the page."""
@@ -130,14 +128,17 @@ class Journey:
         p.await_text("Saved", 10)
         self.tell("the project is saved")
 
-
     def review(self):
         p = self.person
-        p.select("Review, ")
-        p.await_text("Compared with 4 hosts", 30)
+        p.press("Next: Network")
+        p.press("Next: Review")
+        p.await_text("Create cluster journey", 60)
+        p.await_text("Disks to format: pg1", 5)
         p.find(ITEM, "Review, good", exact=False)
+        p.picture(self.work / "review.png")
+        p.press("Files and commands")
         p.select("patroni_journey.yml", exact=False)
-        self.tell("every file and command can be read before anything changes")
+        self.tell("Review starts with a summary, and has every file and command")
 
     def deploy(self):
         p = self.person
@@ -147,7 +148,7 @@ class Journey:
         self.deploying = [time.time()]
         halfway = time.monotonic() + 25
         limit = time.monotonic() + 400
-        while not p.sees("Deploy, good, healthy, proven"):
+        while not p.sees(DEPLOYED):
             if p.sees("Deploy, problem") or time.monotonic() > limit:
                 raise Lost("the deployment did not end well:\n" + p.screen())
             if halfway and time.monotonic() > halfway:
@@ -156,7 +157,7 @@ class Journey:
             time.sleep(1)
         self.deploying.append(time.time())
         p.picture(self.work / "done.png")
-        self.tell("the cluster is deployed, healthy and proven")
+        self.tell("the cluster is deployed, healthy and verified")
 
     def close(self):
         p = self.person
@@ -179,16 +180,61 @@ class Journey:
         p.press("Open")
         p.write("Passphrase", PASSPHRASE)
         p.press("Open secrets", exact=False)
-        p.await_text("Every member runs, and every host answers.", 60)
+        p.await_text(HEALTHY, 60)
         self.tell("opened again from the list of recent projects: on Monitor, as it runs")
         p.press("Set up")
         p.select("Review, ")
-        p.await_text("Nothing to do", 60)
+        p.await_text("No changes: cluster journey", 60)
         self.tell("compared again: nothing is left to do")
+
+    def sql(self, host, statement):
+        return self.witness.on(host, f"sudo -u postgres env -C / psql -XAtq -c '{statement}'").strip()
+
+    def switch_over(self):
+        p = self.person
+        old = self.witness.leader()
+        self.sql(old, "create table orders as select generate_series(1, 1000) as n")
+        p.press("Monitor")
+        board = Board(p)
+        board.begin("Switchover…")
+        button = plain(p.find(BUTTON, "Switch over to", exact=False).name)
+        new = button.split()[-1]
+        board.carry_out(button)
+        self.witness.await_list(f"{new} is the leader", lambda rows: new != old and rows[new]["Role"] == "Leader")
+        p.await_text(HEALTHY, 60)
+        self.tell(f"switched over from {old} to {new}")
+
+    def add_replica(self):
+        p = self.person
+        p.press("Add replica")
+        p.write("Address", self.hosts["pg4"] + "\n")
+        p.press("Trust this key")
+        p.await_text("pg4 is reachable", 60)
+        p.picture(self.work / "add-replica.png")
+        p.press("Review changes")
+        p.await_text("Changes: Add replica pg4", 90)
+        p.picture(self.work / "review-replica.png")
+        p.press("Deploy…")
+        p.press("Deploy now")
+        p.await_text("Deploy, running", 15)
+        p.await_text(DEPLOYED, 300)
+        self.witness.members.append("pg4")
+        self.witness.await_list("pg4 streams", lambda rows: rows.get("pg4", {}).get("State") == "streaming")
+        counts = {host: self.sql(host, "select count(*) from orders") for host in self.witness.members}
+        if set(counts.values()) != {"1000"}:
+            raise Lost(f"the members have these row counts instead of 1000: {counts}")
+        if "pg4" not in self.project.read_text():
+            raise Lost("the project file does not have pg4")
+        p.press("Monitor")
+        p.await_text(HEALTHY, 60)
+        Board(p).await_card("pg4", "streaming", 30)
+        p.picture(self.work / "monitor.png")
+        p.press("Set up")
+        self.tell("pg4 was added as a replica, and every member has all rows")
 
     def rotate(self):
         p = self.person
-        witness = Witness("journey", ["pg1", "pg2", "pg3"])
+        witness = self.witness
 
         def is_on(host):
             return NEW_PASSWORD in witness.as_root(host, "cat /etc/patroni_journey.yml")
@@ -201,11 +247,11 @@ class Journey:
         if is_on("pg1"):
             raise Lost("the preview changed pg1")
         p.press("Rotate now")
-        p.await_text("Deploy, good, healthy, proven", 180)
+        p.await_text(DEPLOYED, 180)
         if not all(is_on(host) for host in witness.members):
             raise Lost("a member does not have the new password")
         p.select("Review, ")
-        p.await_text("Nothing to do: 4 hosts", 60)
+        p.await_text("No changes: cluster journey", 60)
         self.tell("the passwords were rotated, and the stored ones match the hosts")
 
 
@@ -215,7 +261,7 @@ def main():
     steps = [journey.name_hosts, journey.check_hosts, journey.choose_disks, journey.describe_postgres, journey.test_bucket, journey.save,
              journey.review, journey.deploy]
     if not secrets:
-        steps += [journey.close, journey.reopen, journey.rotate]
+        steps += [journey.close, journey.reopen, journey.switch_over, journey.add_replica, journey.rotate]
     try:
         journey.program.start(*(["--secrets", *secrets] if secrets else []))
         for step in steps:

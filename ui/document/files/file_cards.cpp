@@ -30,12 +30,12 @@ LockedCard::LockedCard(const QString &projectName, const LockHolder &holder, QWi
     InlineQuestion *question = fill(this, Tone::Warn);
     question->setHeadline(tr("%1 is open in another window.").arg(projectName));
     const QString who = holder.user.isEmpty() ? holder.host : QStringLiteral("%1@%2").arg(holder.user, holder.host);
-    question->setDetail(
-        tr("%1 opened it, last known at %2 (process %3). Whoever saves last wins; the other's changes are lost.")
-            .arg(who, momentText(holder.since))
-            .arg(holder.process));
+    question->setDetail(tr("Opened by %1 (process %3), last seen at %2. If both windows save, the last save overwrites "
+                           "the other’s changes.")
+                            .arg(who, momentText(holder.since))
+                            .arg(holder.process));
     connect(question->addButton(tr("Open read-only")), &QPushButton::clicked, this, &LockedCard::readOnlyRequested);
-    connect(question->addButton(tr("Go on anyway")), &QPushButton::clicked, this, &LockedCard::goOnRequested);
+    connect(question->addButton(tr("Continue anyway")), &QPushButton::clicked, this, &LockedCard::goOnRequested);
 }
 
 ChangedOnDiskCard::ChangedOnDiskCard(const QString &path, const QString &difference, bool modified, QWidget *parent)
@@ -46,21 +46,21 @@ ChangedOnDiskCard::ChangedOnDiskCard(const QString &path, const QString &differe
     difference_->setReadOnly(true);
     difference_->setFont(codeFont());
     difference_->setLineWrapMode(QPlainTextEdit::NoWrap);
-    difference_->setAccessibleName(tr("What differs: − in this window, + on the disk"));
+    difference_->setAccessibleName(tr("Differences: − in this window, + on disk"));
     difference_->setFixedHeight(200);
     difference_->hide();
     question_->addContent(difference_);
     connect(question_->addButton(tr("Compare")), &QPushButton::clicked, this,
             [this, difference] { compare(difference); });
     connect(question_->addButton(tr("Reload")), &QPushButton::clicked, this, &ChangedOnDiskCard::reloadRequested);
-    connect(question_->addButton(tr("Keep mine as a copy…")), &QPushButton::clicked, this,
+    connect(question_->addButton(tr("Save my version as…")), &QPushButton::clicked, this,
             &ChangedOnDiskCard::keepAsCopyRequested);
 }
 
 void ChangedOnDiskCard::setModified(bool modified)
 {
-    question_->setDetail(modified ? tr("Reloading discards your own changes since the last time it was saved.")
-                                  : tr("You have changed nothing since it was opened."));
+    question_->setDetail(modified ? tr("Reloading discards your unsaved changes.")
+                                  : tr("You have no unsaved changes."));
 }
 
 void ChangedOnDiskCard::compare(const QString &difference)
@@ -73,12 +73,12 @@ RecoveryCard::RecoveryCard(const RecoveredProject &recovered, QWidget *parent) :
 {
     InlineQuestion *question = fill(this, Tone::Accent);
     const QString name = recovered.project.cluster.isEmpty() ? tr("A new cluster") : recovered.project.cluster;
-    question->setHeadline(tr("%1 was not saved when Howdah ended.").arg(name));
-    const QString where =
-        recovered.path.isEmpty() ? tr("It was never saved to a file.") : tr("Its file is %1.").arg(recovered.path);
-    question->setDetail(tr("There is a copy of %1. %2").arg(momentText(recovered.when), where));
-    connect(question->addButton(tr("Open the copy")), &QPushButton::clicked, this, &RecoveryCard::openRequested);
-    QPushButton *discard = question->addButton(tr("Discard it"));
+    question->setHeadline(tr("%1 had unsaved changes when Howdah exited.").arg(name));
+    const QString where = recovered.path.isEmpty() ? tr("It was never saved to a file.")
+                                                   : tr("The project file is %1.").arg(recovered.path);
+    question->setDetail(tr("A recovery copy from %1 is available. %2").arg(momentText(recovered.when), where));
+    connect(question->addButton(tr("Open recovery copy")), &QPushButton::clicked, this, &RecoveryCard::openRequested);
+    QPushButton *discard = question->addButton(tr("Discard"));
     discard->setProperty("tone", QStringLiteral("danger"));
     connect(discard, &QPushButton::clicked, this, &RecoveryCard::discardRequested);
 }

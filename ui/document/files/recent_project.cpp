@@ -26,7 +26,7 @@ QString wordsFor(State state)
     switch (state) {
     case State::Waiting: return Words::tr("Not deployed");
     case State::Ok: return Words::tr("Healthy");
-    case State::Unknown: return Words::tr("Unknown: not reached");
+    case State::Unknown: return Words::tr("Unknown: unreachable");
     default: return Words::tr("Needs attention");
     }
 }
@@ -51,16 +51,16 @@ Verdict verdictOf(const ClusterStatus &status, const QDateTime &when)
         return {State::Warning, Words::tr("etcd %1 of %2 members").arg(status.etcdHealthy).arg(status.etcdVoters)};
     if (!status.unreachable.isEmpty())
         return {State::Warning,
-                Words::tr("%n host(s) not reached", nullptr, static_cast<int>(status.unreachable.size()))};
+                Words::tr("%n host(s) unreachable", nullptr, static_cast<int>(status.unreachable.size()))};
     const auto silent = std::find_if(status.members.begin(), status.members.end(),
                                      [](const MemberStatus &member) { return member.takesClients() == false; });
     if (silent != status.members.end())
-        return {State::Problem, Words::tr("%1 takes no connections").arg(silent->name)};
+        return {State::Problem, Words::tr("%1 is not accepting connections").arg(silent->name)};
     const auto unlisted = std::ranges::find(status.members, false, &MemberStatus::inProject);
     if (unlisted != status.members.end())
         return {State::Warning, Words::tr("%1 is not in the project").arg(unlisted->name)};
     if (!status.isHealthy())
-        return {State::Warning, Words::tr("A member does not follow")};
+        return {State::Warning, Words::tr("A member is not replicating")};
     if (status.paused)
         return {State::Warning, Words::tr("Failover is paused")};
     if (!status.backups.empty()) {

@@ -36,8 +36,8 @@ Result<> writeCopy(const QString &file, const QString &path, const Project &proj
     const QByteArray text = heading() + path.toUtf8() + '\n' + formatProject(project);
     if (!out.open(QIODevice::WriteOnly) || out.write(text) != text.size() || !out.commit())
         return fail(ErrorKind::Io,
-                    RecoveryCopy::tr("The recovery copy %1 cannot be written: %2.").arg(file, out.errorString()),
-                    RecoveryCopy::tr("Save the project; what is not saved is lost if the program ends."));
+                    RecoveryCopy::tr("Could not write the recovery copy %1: %2.").arg(file, out.errorString()),
+                    RecoveryCopy::tr("Save the project now. Unsaved changes will be lost if Howdah exits."));
     return {};
 }
 

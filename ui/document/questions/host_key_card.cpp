@@ -59,7 +59,7 @@ HostKeyCard::HostKeyCard(QWidget *parent)
     card_->addContent(compareRow_);
     compareButton_ = card_->addButton(tr("Compare with a pasted fingerprint…"));
     QPushButton *trust = card_->addButton(tr("Trust this key"));
-    leaveOut_ = card_->addButton(tr("Leave out for now"));
+    leaveOut_ = card_->addButton(tr("Skip for now"));
     leaveOut_->setProperty("tone", QStringLiteral("flat"));
     for (QPushButton *button : {compareButton_, trust, leaveOut_})
         button->setAutoDefault(true); // Enter presses the one that has the focus
@@ -87,7 +87,7 @@ QWidget *HostKeyCard::fingerprintRow()
     auto *copy = new QPushButton(icon(QStringLiteral("edit-copy")), tr("Copy"));
     copy->setProperty("tone", QStringLiteral("flat"));
     copy->setAutoDefault(false);
-    copy->setAccessibleName(tr("Copy the fingerprint"));
+    copy->setAccessibleName(tr("Copy fingerprint"));
     keyType_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     fingerprint_->setObjectName(QStringLiteral("fingerprint"));
     fingerprint_->setReadOnly(true);
@@ -103,7 +103,7 @@ QWidget *HostKeyCard::fingerprintRow()
     first->addStretch(1);
     auto *second = new QHBoxLayout;
     second->setSpacing(8);
-    second->addWidget(mutedLabel(tr("On its console:")));
+    second->addWidget(mutedLabel(tr("Run on the host’s console:")));
     second->addWidget(command_);
     second->addStretch(1);
     layout->addLayout(first);
@@ -144,10 +144,10 @@ void HostKeyCard::ask(const HostKeyQuestion &question, const QString &place)
     question_ = question;
     const QString address =
         question.address == question.host ? QString() : QStringLiteral(" (%1)").arg(question.address);
-    const QString headline = tr("Is this really %1%2?").arg(question.host, address);
+    const QString headline = tr("Trust the host key of %1%2?").arg(question.host, address);
     card_->setHeadline(place.isEmpty() ? headline : tr("%1  ·  question %2").arg(headline, place));
-    why_->setText(
-        tr("Its host key is not in your known_hosts file. Until you decide, Howdah sends it no password and no key."));
+    why_->setText(tr("This host key is not in your known_hosts file. Howdah sends no credentials to the host until you "
+                     "trust the key."));
     card_->setAccessibleDescription(why_->text());
     keyType_->setChip({shortType(question.keyType), Tone::Neutral});
     fingerprint_->setText(question.fingerprint);
@@ -155,7 +155,7 @@ void HostKeyCard::ask(const HostKeyQuestion &question, const QString &place)
     fingerprint_->setFixedWidth(fingerprint_->fontMetrics().horizontalAdvance(question.fingerprint) + 20);
     fingerprint_->setAccessibleName(tr("Fingerprint %1").arg(question.fingerprint));
     command_->setText(QStringLiteral("ssh-keygen -lf %1").arg(keyFile(question.keyType)));
-    leaveOut_->setToolTip(tr("%1 is not asked until you decide.").arg(question.host));
+    leaveOut_->setToolTip(tr("Howdah does not connect to %1 until you decide.").arg(question.host));
     pasted_->clear();
     verdict_->hide();
     compareRow_->hide();
@@ -166,12 +166,11 @@ void HostKeyCard::compare()
     switch (matchFingerprint(pasted_->text(), question_.fingerprint)) {
     case FingerprintMatch::Same: Q_EMIT answered(true); return;
     case FingerprintMatch::Different:
-        showVerdict(
-            tr("The pasted fingerprint is another one. Do not go on: somebody may stand between you and the host."),
-            true);
+        showVerdict(tr("The fingerprints do not match. Do not continue: this could be a man-in-the-middle attack."),
+                    true);
         return;
     case FingerprintMatch::Unreadable:
-        showVerdict(tr("That is no SHA256 fingerprint. Paste the line that the command above prints."), false);
+        showVerdict(tr("This is not a SHA256 fingerprint. Paste the output of the command above."), false);
         return;
     }
 }

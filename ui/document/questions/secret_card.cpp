@@ -21,10 +21,10 @@ SecretCard::SecretCard(QWidget *parent)
     row->addWidget(field_, 2);
     row->addStretch(1);
     card_->addContent(line);
-    QPushButton *give = card_->addButton(tr("Use it"));
-    QPushButton *refuse = card_->addButton(tr("Go on without"));
+    QPushButton *give = card_->addButton(tr("Continue"));
+    QPushButton *refuse = card_->addButton(tr("Skip"));
     refuse->setProperty("tone", QStringLiteral("flat"));
-    other_ = card_->addButton(tr("Another user or key…"));
+    other_ = card_->addButton(tr("Use another user or key…"));
     other_->setProperty("tone", QStringLiteral("flat"));
     other_->setObjectName(QStringLiteral("otherAccess"));
     other_->hide();
@@ -49,11 +49,12 @@ SecretCard::SecretCard(QWidget *parent)
 
 void SecretCard::ask(const SecretQuestion &question, const QString &place)
 {
-    const QString request = tr("%1 asks for the %2.").arg(question.host, question.what);
+    const QString request = tr("%1 requires the %2.").arg(question.host, question.what);
     const QString headline = question.reason.isEmpty() ? request : question.reason + QLatin1Char(' ') + request;
     card_->setTone(question.reason.isEmpty() ? Tone::Accent : Tone::Warn);
     card_->setHeadline(place.isEmpty() ? headline : tr("%1  ·  question %2").arg(headline, place));
-    card_->setDetail(tr("It is kept in memory while this window is open, and never written to the project file."));
+    card_->setDetail(
+        tr("Your input is kept in memory while this window is open and is never written to the project file."));
     field_->setAccessibleName(question.what);
     field_->clear();
 }

@@ -29,7 +29,7 @@ QLineEdit *passphraseField(const QString &name)
     field->setMaximumWidth(360);
     QAction *reveal = field->addAction(icon(QStringLiteral("view-visible")), QLineEdit::TrailingPosition);
     reveal->setCheckable(true);
-    reveal->setToolTip(VaultCard::tr("Show what is typed"));
+    reveal->setToolTip(VaultCard::tr("Show typed text"));
     QObject::connect(reveal, &QAction::toggled, field,
                      [field](bool shown) { field->setEchoMode(shown ? QLineEdit::Normal : QLineEdit::Password); });
     return field;
@@ -43,7 +43,7 @@ VaultCard::VaultCard(SecretVault &vault, QWidget *parent)
       question_(new InlineQuestion(Tone::Accent)),
       fields_(new QWidget),
       passphrase_(passphraseField(tr("Passphrase"))),
-      again_(passphraseField(tr("The same once more"))),
+      again_(passphraseField(tr("Repeat passphrase"))),
       message_(mutedLabel())
 {
     message_->setWordWrap(true);
@@ -127,22 +127,22 @@ void VaultCard::say(Case which)
 {
     question_->setTone(which == Case::Failed || tried_ ? Tone::Warn : Tone::Accent);
     QString go;
-    QString without = tr("Go on without secrets");
+    QString without = tr("Continue without secrets");
     switch (which) {
     case Case::Passphrase:
-        question_->setHeadline(tried_ ? tr("The passphrase does not open the secrets.")
-                                      : tr("The secrets of this project are sealed."));
-        question_->setDetail(
-            tr("They are in %1. Without them you can look at the project, but not compare or deploy it.")
-                .arg(vault_.storeName()));
-        go = tried_ ? tr("Try again") : tr("Open secrets");
+        question_->setHeadline(tried_ ? tr("Incorrect passphrase for the encrypted secrets file.")
+                                      : tr("Enter the passphrase to unlock this project’s secrets."));
+        question_->setDetail(tr("The secrets are encrypted in %1. Without them you can view the project, but not "
+                                "compare it with the hosts or deploy it.")
+                                 .arg(vault_.storeName()));
+        go = tried_ ? tr("Try again") : tr("Unlock");
         break;
     case Case::NewPassphrase:
-        question_->setHeadline(tr("Choose a passphrase for the secrets of this project."));
-        question_->setDetail(tr("No keychain answers on this computer, so they are sealed in %1. Nobody can open them "
-                                "without the passphrase, and nobody can find it out for you.")
+        question_->setHeadline(tr("Choose a passphrase for this project’s secrets."));
+        question_->setDetail(tr("No keychain is available on this computer, so the secrets will be encrypted in %1. "
+                                "They cannot be recovered if you lose the passphrase.")
                                  .arg(vault_.storeName()));
-        go = tr("Seal secrets");
+        go = tr("Encrypt secrets");
         without = tr("Not now");
         break;
     case Case::Failed:
@@ -175,9 +175,9 @@ void VaultCard::checkTyped()
     if (case_ == Case::NewPassphrase) {
         const auto missing = static_cast<int>(leastLength - typed.size());
         if (missing > 0 && !typed.isEmpty())
-            message = tr("%n more character(s) are needed.", nullptr, missing);
+            message = tr("Enter at least %n more character(s).", nullptr, missing);
         else if (!again_->text().isEmpty() && !typed.startsWith(again_->text()))
-            message = tr("The two are different.");
+            message = tr("The passphrases do not match.");
         complete = missing <= 0 && typed == again_->text();
     }
     if (case_ == Case::Failed)

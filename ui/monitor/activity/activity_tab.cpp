@@ -135,7 +135,7 @@ Result<> ActivityTab::connectTo(const QString &host, const Access &access, const
     transport_.reset();
     const Host *found = project_.findHost(host);
     if (found == nullptr)
-        return fail(ErrorKind::Connect, tr("%1 does not answer").arg(host));
+        return fail(ErrorKind::Connect, tr("%1 is not responding").arg(host));
     Result<std::unique_ptr<Transport>> made = access.connect(addressOf(project_, *found, access.knownHostsFile), stop);
     if (!made)
         return fail(made.error());
@@ -212,17 +212,16 @@ void ActivityTab::showActivity(const Activity &activity)
     for (auto state = activity.states.begin(); state != activity.states.end(); ++state)
         words << QStringLiteral("%1 %2").arg(state.value()).arg(state.key());
     if (activity.blocked > 0)
-        words << tr("%n wait(s) for locks", nullptr, activity.blocked);
+        words << tr("%n waiting for lock(s)", nullptr, activity.blocked);
     if (activity.leftOut > 0)
-        words << tr("%1 more than are shown").arg(activity.leftOut);
+        words << tr("%1 more not shown").arg(activity.leftOut);
     const ServerSession *oldest = oldestTransaction(activity);
-    oldest_->setText(
-        oldest == nullptr
-            ? tr("No session is in a transaction.")
-            : tr("Oldest transaction: session %1, for %2. Vacuum leaves what was deleted in the last %L3 transactions.")
-                  .arg(oldest->pid)
-                  .arg(durationText(1000 * *oldest->transactionSeconds))
-                  .arg(oldest->heldBack));
+    oldest_->setText(oldest == nullptr ? tr("No open transactions.")
+                                       : tr("Oldest transaction: session %1, open for %2. Vacuum cannot remove rows "
+                                            "deleted in the last %L3 transactions.")
+                                             .arg(oldest->pid)
+                                             .arg(durationText(1000 * *oldest->transactionSeconds))
+                                             .arg(oldest->heldBack));
     showRead(words.join(QStringLiteral(" · ")));
     updateButtons();
 }
@@ -230,16 +229,14 @@ void ActivityTab::showActivity(const Activity &activity)
 void ActivityTab::showQueries(const TopQueries &top)
 {
     queries_->setQueries(top.queries);
-    showRead(tr("%1 of %L2 queries, since the figures of pg_stat_statements were last reset")
-                 .arg(top.queries.size())
-                 .arg(top.known));
+    showRead(tr("%1 of %L2 queries since pg_stat_statements was last reset").arg(top.queries.size()).arg(top.known));
 }
 
 void ActivityTab::showRead(const QString &counts)
 {
     const QDateTime now = QDateTime::currentDateTime();
     counts_->setText(counts);
-    status_->setText(tr("read at %1").arg(clockText(now, now)));
+    status_->setText(tr("updated at %1").arg(clockText(now, now)));
     trouble_->setText({});
 }
 
@@ -249,7 +246,7 @@ void ActivityTab::updateButtons()
     cancel_->setEnabled(!readOnly_ && session != nullptr && session->state == QLatin1String("active"));
     end_->setEnabled(!readOnly_ && session != nullptr);
     for (QPushButton *button : {cancel_, end_})
-        button->setToolTip(readOnly_ ? tr("Read-only is on") : QString());
+        button->setToolTip(readOnly_ ? tr("Read-only mode is on") : QString());
 }
 
 void ActivityTab::askToEnd(SessionEnd how)
@@ -259,17 +256,17 @@ void ActivityTab::askToEnd(SessionEnd how)
         return;
     const ServerSession session = *found;
     const bool cancels = how == SessionEnd::CancelQuery;
-    auto *question = new QMessageBox(QMessageBox::Warning, tr("Activity of %1").arg(member()),
-                                     cancels ? tr("Cancel what session %1 does?").arg(whoText(session))
-                                             : tr("End session %1?").arg(whoText(session)),
+    auto *question = new QMessageBox(QMessageBox::Warning, tr("Activity on %1").arg(member()),
+                                     cancels ? tr("Cancel the current query of session %1?").arg(whoText(session))
+                                             : tr("Terminate session %1?").arg(whoText(session)),
                                      QMessageBox::Cancel, this);
     question->setTextFormat(Qt::PlainText);
-    question->setInformativeText((cancels ? tr("Its query ends with an error; the session stays.")
-                                          : tr("Its transaction is rolled back, and its client loses the connection."))
+    question->setInformativeText((cancels ? tr("The query fails with an error. The session stays connected.")
+                                          : tr("Any open transaction is rolled back and the client is disconnected."))
                                  + QStringLiteral("\n\n") + session.query.left(400));
     question->setAttribute(Qt::WA_DeleteOnClose);
     QPushButton *go =
-        question->addButton(cancels ? tr("Cancel the &query") : tr("&End the session"), QMessageBox::DestructiveRole);
+        question->addButton(cancels ? tr("Cancel &query") : tr("T&erminate session"), QMessageBox::DestructiveRole);
     go->setProperty("tone", QStringLiteral("danger"));
     question->setDefaultButton(QMessageBox::Cancel);
     connect(go, &QPushButton::clicked, this, [this, host = member(), session, how] { end(host, session, how); });
@@ -278,13 +275,13 @@ void ActivityTab::askToEnd(SessionEnd how)
 
 void ActivityTab::end(const QString &host, const ServerSession &session, SessionEnd how)
 {
-    const QString what = how == SessionEnd::CancelQuery ? tr("Cancel what session %1 does").arg(whoText(session))
-                                                        : tr("End session %1").arg(whoText(session));
+    const QString what = how == SessionEnd::CancelQuery ? tr("Cancel the query of session %1").arg(whoText(session))
+                                                        : tr("Terminate session %1").arg(whoText(session));
     ++pendingEnds_;
     ask(
         host, endCommand(project_, session, how),
         [](const QByteArray &output) {
-            return Result<QString>(output.trimmed() == "t" ? tr("Done") : tr("It had ended by itself"));
+            return Result<QString>(output.trimmed() == "t" ? tr("Done") : tr("Already ended"));
         },
         [this, host, what, began = QDateTime::currentDateTimeUtc()](const Result<QString> &outcome) {
             --pendingEnds_;

@@ -17,8 +17,8 @@ constexpr int queryColumn = 6;
 
 QueryList::QueryList(QWidget *parent) : QTreeWidget(parent)
 {
-    setHeaderLabels({tr("Share"), tr("Total"), tr("Calls"), tr("Mean"), tr("Rows"), tr("Who"), tr("Query")});
-    setAccessibleName(tr("Queries, those that took most time first"));
+    setHeaderLabels({tr("Share"), tr("Total"), tr("Calls"), tr("Mean"), tr("Rows"), tr("User"), tr("Query")});
+    setAccessibleName(tr("Queries, sorted by total time"));
     setRootIsDecorated(false);
     setUniformRowHeights(true);
     for (int column = 0; column < figureColumns; ++column)

@@ -56,8 +56,8 @@ private:
         if (!session_.application.isEmpty())
             more << session_.application;
         if (session_.heldBack > 0)
-            more
-                << SessionTree::tr("vacuum leaves what was deleted in the last %1 transactions").arg(session_.heldBack);
+            more << SessionTree::tr("vacuum cannot remove rows deleted in the last %1 transactions")
+                        .arg(session_.heldBack);
         return Qt::convertFromPlainText(more.join(QLatin1Char('\n')));
     }
 
@@ -84,8 +84,8 @@ QString whoText(const ServerSession &session)
 
 SessionTree::SessionTree(QWidget *parent) : QTreeWidget(parent)
 {
-    setHeaderLabels({tr("Session"), tr("State"), tr("For"), tr("Waits for"), tr("Query")});
-    setAccessibleName(tr("Sessions, those that others wait for first"));
+    setHeaderLabels({tr("Session"), tr("State"), tr("Duration"), tr("Waiting for"), tr("Query")});
+    setAccessibleName(tr("Sessions, blocking sessions first"));
     setItemDelegate(new LowCells(this));
     setUniformRowHeights(true);
     setColumnWidth(Who, 210);

@@ -106,7 +106,7 @@ QVariant AlertModel::headerData(int section, Qt::Orientation orientation, int ro
     if (role != Qt::DisplayRole)
         return {};
     switch (section) {
-    case What: return tr("What is wrong");
+    case What: return tr("Alert");
     case Since: return tr("Since");
     case Next: return tr("What to do");
     default: return {};

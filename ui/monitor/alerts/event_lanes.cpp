@@ -36,7 +36,7 @@ int stepFor(qint64 minutes, int room)
 EventLanes::EventLanes(std::vector<EventLane> lanes, QWidget *parent) : QWidget(parent), lanes_(std::move(lanes))
 {
     setFocusPolicy(Qt::StrongFocus);
-    setAccessibleName(tr("Events on a time line"));
+    setAccessibleName(tr("Event chart"));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
 }
 

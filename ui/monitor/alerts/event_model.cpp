@@ -15,7 +15,7 @@ QString laneTitle(EventLane lane)
     case EventLane::Restorable: return EventModel::tr("Restorable");
     case EventLane::Watched: break;
     }
-    return EventModel::tr("Watched");
+    return EventModel::tr("Monitored");
 }
 
 QString timeText(const ClusterEvent &event)
@@ -81,8 +81,8 @@ QVariant EventModel::headerData(int section, Qt::Orientation orientation, int ro
         return {};
     switch (section) {
     case Time: return tr("Time");
-    case Lane: return tr("Lane");
-    case What: return tr("What happened");
+    case Lane: return tr("Category");
+    case What: return tr("Event");
     case Detail: return tr("Detail");
     default: return {};
     }

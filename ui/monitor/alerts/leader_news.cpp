@@ -23,9 +23,9 @@ void LeaderNews::follow(const ClusterMonitor &monitor)
         hide();
     } else if (!leader_.isEmpty() && leader != leader_) {
         setText(monitor.host(leader_).isLost()
-                    ? tr("%1 fell silent at %2; %3 took over about %4 later.")
+                    ? tr("%1 stopped responding at %2; %3 became the leader about %4 later.")
                           .arg(leader_, momentText(seen_), leader, durationText(seen_.msecsTo(seen)))
-                    : tr("%1 took over from %2 at %3.").arg(leader, leader_, momentText(seen)));
+                    : tr("The leader changed from %2 to %1 at %3.").arg(leader, leader_, momentText(seen)));
         show();
     }
     leader_ = leader;

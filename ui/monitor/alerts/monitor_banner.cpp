@@ -13,8 +13,9 @@ namespace {
 
 QString endOfPause(const QDateTime &promised, const QDateTime &now)
 {
-    return (promised > now ? MonitorBanner::tr("Resumes at %1.")
-                           : MonitorBanner::tr("The pause was to end at %1, and no window watched the cluster then."))
+    return (promised > now ? MonitorBanner::tr("Automatic failover resumes at %1.")
+                           : MonitorBanner::tr(
+                               "Automatic failover was due to resume at %1, but Monitor was not open at that time."))
         .arg(clockText(promised, now));
 }
 
@@ -81,9 +82,9 @@ void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &r
     }
     QString words = tr("Healthy");
     if (picture.waiting)
-        words = tr("Asking…");
+        words = tr("Checking…");
     else if (picture.nobodyReached)
-        words = tr("Not reached");
+        words = tr("Unreachable");
     else if (picture.undeployed)
         words = tr("Not deployed yet");
     else if (picture.leader.isEmpty())
@@ -103,8 +104,8 @@ void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &r
     for (const MonitorFinding &finding : picture.findings)
         all << finding.text;
     finding_->setText(!all.isEmpty()    ? all.first()
-                      : picture.waiting ? tr("Waiting for the hosts’ first answers.")
-                                        : tr("Every member runs, and every host answers."));
+                      : picture.waiting ? tr("Waiting for the hosts to respond.")
+                                        : tr("All members are running and all hosts are reachable."));
     finding_->setAccessibleDescription(all.join(QLatin1Char('\n')));
     chip_->setToolTip(all.join(QLatin1Char('\n')));
     whatIf_->setText(secondLine(picture, resumesAt));

@@ -56,11 +56,11 @@ std::vector<MonitorFinding> findingsOf(const ClusterPicture &picture, const Clus
     for (const MemberView &member : picture.members) {
         if (member.patroniSilent)
             found.push_back(silenceOf(member.name, AlertKind::MemberState,
-                                      Words::tr("Patroni on %1 does not answer.").arg(member.name)));
+                                      Words::tr("Patroni on %1 is not responding.").arg(member.name)));
         if (member.inProject && !member.reached && monitor.host(member.name).facts
             && !monitor.host(member.name).isLost())
             found.push_back(silenceOf(member.name, AlertKind::HostNotReached,
-                                      Words::tr("%1 does not answer: %2.").arg(member.name, member.age.text)));
+                                      Words::tr("%1 is not responding: %2.").arg(member.name, member.age.text)));
     }
     std::stable_sort(found.begin(), found.end(),
                      [](const MonitorFinding &a, const MonitorFinding &b) { return a.state < b.state; });

@@ -55,7 +55,7 @@ QString wayOutText(const Alert &alert)
     case AlertKind::NotDeployed: return WatchPanel::tr("Go to Review");
     case AlertKind::NoLeader: return WatchPanel::tr("Fail over…");
     case AlertKind::Paused: return WatchPanel::tr("Resume failover…");
-    case AlertKind::ScheduledSwitchover: return WatchPanel::tr("Cancel the switchover…");
+    case AlertKind::ScheduledSwitchover: return WatchPanel::tr("Cancel switchover…");
     case AlertKind::PendingRestart:
     case AlertKind::OutdatedPostgres: return WatchPanel::tr("Restart %1…").arg(alert.host);
     case AlertKind::BackupMissing:
@@ -89,7 +89,7 @@ WatchPanel::WatchPanel(QWidget *parent)
       fine_(textLabel({})),
       news_(new LeaderNews),
       wayOut_(new QPushButton),
-      host_(new QPushButton(tr("Show the host"))),
+      host_(new QPushButton(tr("Show host"))),
       help_(new QPushButton(tr("Help"))),
       copy_(new QPushButton(tr("Cop&y"))),
       range_(new QComboBox),
@@ -116,7 +116,7 @@ WatchPanel::WatchPanel(QWidget *parent)
         button->setAutoDefault(false);
     range_->addItems({tr("Last hour"), tr("Last 6 hours"), tr("Last 24 hours"), tr("Last 7 days"), tr("Last 30 days")});
     range_->setCurrentIndex(2);
-    range_->setAccessibleName(tr("How far back"));
+    range_->setAccessibleName(tr("Time range"));
     head->addWidget(wayOut_);
     head->addWidget(host_);
     help_->setAccessibleName(tr("Help for this alert"));
@@ -196,7 +196,7 @@ void WatchPanel::show(const ClusterPicture &picture, const ClusterMonitor &monit
     now_ = now;
     news_->follow(monitor);
     alerts_->setFindings(picture.findings, now);
-    fine_->setText(picture.waiting ? tr("Nothing has been seen yet.") : tr("Nothing is wrong with what can be seen."));
+    fine_->setText(picture.waiting ? tr("No data yet.") : tr("No problems detected."));
     if (!alertTable_->currentIndex().isValid() && alerts_->rowCount() > 0)
         alertTable_->setCurrentIndex(alerts_->index(0, 0));
     followAlert();
@@ -246,7 +246,7 @@ void WatchPanel::followAlert()
     const QString text = finding == nullptr   ? QString()
                          : finding->resumable ? tr("Resume failover…")
                                               : wayOutText(finding->alert);
-    wayOut_->setText(text.isEmpty() ? tr("No way out from here") : text);
+    wayOut_->setText(text.isEmpty() ? tr("No action available") : text);
     wayOut_->setVisible(view() == Alerts && !text.isEmpty());
     wayOut_->setEnabled(!text.isEmpty() && (!allowed_ || allowed_(finding->alert)));
     host_->setEnabled(finding != nullptr && !finding->alert.host.isEmpty());
@@ -261,7 +261,7 @@ void WatchPanel::followAlert()
         button->setVisible(view() == Alerts && !isEmpty);
     help_->setProperty("helpTopic", topic);
     note_->setText(view() == Alerts ? QString()
-                                    : tr("leader changes come from Patroni’s history, backups from the repository"));
+                                    : tr("leader changes are from Patroni’s history, backups from the repository"));
     note_->setVisible(width() > 760 && !note_->text().isEmpty());
 }
 
@@ -305,10 +305,10 @@ void WatchPanel::exportEvents()
     if (monitor_ == nullptr)
         return;
     const QString text = eventsText(monitor_->events(from, now));
-    askWhereToSave(this, tr("Export the events"), QStringLiteral("%1-events.txt").arg(monitor_->project().cluster),
+    askWhereToSave(this, tr("Export events"), QStringLiteral("%1-events.txt").arg(monitor_->project().cluster),
                    tr("Text (*.txt)"), [this, text](const QString &path) {
                        const QString why = writeText(path, text);
-                       note_->setText(why.isEmpty() ? tr("written to %1").arg(path) : why);
+                       note_->setText(why.isEmpty() ? tr("saved to %1").arg(path) : why);
                        note_->show();
                    });
 }

@@ -33,9 +33,9 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(560);
     setWindowTitle(tr("Backup: %1").arg(workspace.monitor.project().cluster));
-    type_->addItem(tr("Full: everything"), QStringLiteral("full"));
-    type_->addItem(tr("Differential: what changed since the last full one"), QStringLiteral("diff"));
-    type_->setAccessibleName(tr("Type of the backup"));
+    type_->addItem(tr("Full: the entire database cluster"), QStringLiteral("full"));
+    type_->addItem(tr("Differential: changes since the last full backup"), QStringLiteral("diff"));
+    type_->setAccessibleName(tr("Backup type"));
     action_->setProperty("changesHosts", true);
     auto *ask = new QWidget;
     auto *column = new QVBoxLayout(ask);
@@ -51,10 +51,10 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
     row->addWidget(type_, 1);
     column->addLayout(row);
     auto *effects = new EffectList;
-    effects->setEffects({tr("%1 reads its data directory and sends it to the repository; clients go on working.")
+    effects->setEffects({tr("The data directory of %1 is copied to the repository. Clients are not interrupted.")
                              .arg(workspace.monitor.status().leader),
-                         tr("Backups that are older than the retention allows are removed afterwards."),
-                         tr("It runs to its end on the host, also when this dialog or the window is closed.")});
+                         tr("Backups beyond the retention limit are then expired."),
+                         tr("The backup continues on the host if you close this dialog or the app.")});
     column->addWidget(effects);
     column->addStretch(1);
     stack_->addWidget(ask);

@@ -63,7 +63,7 @@ QVariant BackupModel::data(const QModelIndex &index, int role) const
     case ChipsRole:
         return index.column() == Type ? QVariant::fromValue(QList<Chip>{Chip{backup->type, Tone::Neutral}})
                                       : QVariant();
-    case Qt::ToolTipRole: return backup->failed ? tr("pgBackRest found page checksums that are wrong") : backup->label;
+    case Qt::ToolTipRole: return backup->failed ? tr("pgBackRest found page checksum errors") : backup->label;
     case Qt::DisplayRole: break;
     default: return {};
     }
@@ -96,10 +96,10 @@ QVariant BackupModel::headerData(int section, Qt::Orientation orientation, int r
     case Finished: return tr("Finished");
     case Type: return tr("Type");
     case Label: return tr("Label");
-    case Took: return tr("Took");
+    case Took: return tr("Duration");
     case Size: return tr("Database");
     case Stored: return tr("In repository");
-    case Wal: return tr("WAL that it needs");
+    case Wal: return tr("Required WAL");
     default: return {};
     }
 }

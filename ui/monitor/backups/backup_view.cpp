@@ -39,7 +39,7 @@ Chip untilChip(const Restorable &found, const std::vector<Alert> &alerts, qint64
     // Archiving that hangs has no file that failed; a cluster that writes nothing has an old WAL, and is well.
     if (const auto late = std::ranges::find(alerts, AlertKind::Archiving, &Alert::kind); late != alerts.end())
         return stateChip(late->level == AlertLevel::Problem ? State::Problem : State::Warning,
-                         BackupView::tr("Restorable only up to %1: WAL waits to be archived").arg(until));
+                         BackupView::tr("Restorable only up to %1: WAL archiving is delayed").arg(until));
     const qint64 old = std::max<qint64>(0, now - found.until.toMSecsSinceEpoch());
     return stateChip(State::Ok, BackupView::tr("Restorable up to %1, %2 ago").arg(until, durationText(old)));
 }
@@ -47,10 +47,11 @@ Chip untilChip(const Restorable &found, const std::vector<Alert> &alerts, qint64
 } // namespace
 
 BackupView::BackupView(Workspace &workspace, QWidget *parent)
-    : Page(tr("Backups"), tr("To which moments the cluster can return, as its repository tells."), parent),
+    : Page(tr("Backups"), tr("Backups in the repository and the time range available for point-in-time recovery."),
+           parent),
       workspace_(workspace),
-      backUp_(new QPushButton(icon(QStringLiteral("backup")), tr("Backup &now…"))),
-      restore_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("&Restore…"))),
+      backUp_(new QPushButton(icon(QStringLiteral("backup")), tr("Back up &now…"))),
+      restore_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("Point-in-time &recovery…"))),
       settings_(new QPushButton(icon(QStringLiteral("configure")), tr("&Schedule and repository…"))),
       until_(new ChipLabel),
       since_(new ChipLabel),
@@ -78,7 +79,7 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     body()->addLayout(chips);
 
     auto *time = new Card(tr("Last two weeks"));
-    time->setNote(tr("who led, backups, and the moments that a restore can go to"));
+    time->setNote(tr("leaders, backups and restorable time ranges"));
     time->fill(lanes_);
     table_->setModel(model_);
     table_->setItemDelegate(new CellDelegate(table_));
@@ -135,19 +136,19 @@ void BackupView::refresh()
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const bool exists = monitor.project().backup.type != RepositoryType::None;
     const bool any = !monitor.status().backups.empty();
-    const QString why = readOnly_                           ? tr("Read-only is on")
-                        : !exists                           ? tr("There is no backup repository")
-                        : monitor.status().leader.isEmpty() ? tr("There is no leader")
+    const QString why = readOnly_                           ? tr("Read-only mode is on")
+                        : !exists                           ? tr("No backup repository is configured")
+                        : monitor.status().leader.isEmpty() ? tr("The cluster has no leader")
                                                             : QString();
     backUp_->setEnabled(why.isEmpty());
     backUp_->setToolTip(why);
     restore_->setEnabled(why.isEmpty() && any);
-    restore_->setToolTip(why.isEmpty() && !any ? tr("No backup is known") : why);
+    restore_->setToolTip(why.isEmpty() && !any ? tr("No backups found") : why);
     none_->setText(!exists                 ? tr("Backups are not set up.")
-                   : !monitor.hasAnswers() ? tr("Waiting for the hosts’ first answers.")
+                   : !monitor.hasAnswers() ? tr("Waiting for the hosts to respond.")
                    : !monitor.status().repositoryRead
-                       ? tr("The repository cannot be read now: which backups it has is not known.")
-                       : tr("No backup was found: nothing can be restored yet."));
+                       ? tr("Could not read the repository, so the list of backups is unavailable.")
+                       : tr("The repository has no backups yet, so there is nothing to restore."));
     setUp_->setVisible(!exists);
     stack_->setCurrentIndex(exists && any ? 0 : 1);
     showChips(now);
@@ -202,13 +203,11 @@ void BackupView::showChosen()
     if (backup == nullptr)
         return;
     const QString end = momentText(QDateTime::fromSecsSinceEpoch(backup->stopped));
-    chosen_->setText(
-        backup->failed
-            ? tr("This backup holds pages whose checksums are wrong: it is not counted among those that can be "
-                 "restored.")
-            : tr("With this backup the cluster can return to any moment from %1 on for which WAL is in the repository. "
-                 "Whether a WAL file between is missing is not seen in the list: pgbackrest verify looks.")
-                  .arg(end));
+    chosen_->setText(backup->failed
+                         ? tr("This backup contains pages with checksum errors and is not counted as restorable.")
+                         : tr("This backup can be recovered to any time from %1 onward for which WAL is archived. This "
+                              "list does not detect missing WAL files; run pgbackrest verify to check.")
+                               .arg(end));
 }
 
 } // namespace howdah::ui

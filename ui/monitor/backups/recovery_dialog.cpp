@@ -41,13 +41,13 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
       summary_(textLabel()),
       refused_(new InlineQuestion(Tone::Warn)),
       found_(new FoundList),
-      stepsTitle_(boldLabel(tr("What would be done, in this order"))),
+      stepsTitle_(boldLabel(tr("Planned steps"))),
       steps_(new EffectList),
       meaning_(textLabel()),
       confirm_(new TypeToConfirm({}, QString(action).remove(QLatin1Char('&')))),
       progress_(new OperationProgress(run_)),
       commands_(PlanDialog::button([this] { return prepared_; })),
-      again_(new QPushButton(tr("Look &again"))),
+      again_(new QPushButton(tr("Check &again"))),
       cancel_(new QPushButton(tr("Cancel"))),
       action_(new QPushButton(action))
 {
@@ -67,7 +67,7 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
     column->setSpacing(10);
     column->addWidget(refused_);
     column->addWidget(meaning_); // what may be lost is read without scrolling, however many hosts and steps there are
-    column->addWidget(boldLabel(tr("What was found")));
+    column->addWidget(boldLabel(tr("Findings")));
     column->addWidget(found_);
     column->addWidget(stepsTitle_);
     column->addWidget(steps_);
@@ -118,7 +118,7 @@ void RecoveryDialog::look()
         return;
     stack_->setCurrentIndex(0);
     setPicture(RecoveryPicture{});
-    summary_->setText(tr("Reading what every host has left; nothing is changed…"));
+    summary_->setText(tr("Inspecting all hosts without making changes…"));
     again_->setEnabled(false);
     const auto workflow = std::make_shared<RecoveryWorkflow>();
     const ClusterSession::Options access{workspace_.access().connect, workspace_.access().knownHostsFile};
@@ -150,7 +150,7 @@ void RecoveryDialog::setPlan(std::shared_ptr<RecoveryWorkflow> workflow, Prepare
 
 void RecoveryDialog::showFailure(const Error &error)
 {
-    summary_->setText(tr("No host could be read."));
+    summary_->setText(tr("Could not inspect any host."));
     refused_->setHeadline(error.what);
     refused_->setDetail(error.hint);
     refused_->show();
@@ -187,7 +187,7 @@ void RecoveryDialog::setPicture(const RecoveryPicture &picture)
         for (const Loss &loss : forecast.peril.losses)
             lost << loss.what;
         confirm_->setPrompt(
-            tr("This gives up %1. Type %2 to allow it:").arg(lost.join(QStringLiteral("; ")), forecast.peril.name));
+            tr("You will lose %1. Type %2 to confirm:").arg(lost.join(QStringLiteral("; ")), forecast.peril.name));
         confirm_->setExpected(forecast.peril.name);
     }
     (can && !loses ? action_ : cancel_)->setDefault(true);

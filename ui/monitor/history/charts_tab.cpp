@@ -34,11 +34,11 @@ constexpr ChartSpan chartSpans[] = {
 std::pair<QString, QString> chartWords(Figure figure)
 {
     switch (figure) {
-    case Figure::Transactions: return {ChartsTab::tr("Transactions"), ChartsTab::tr("a second, mean")};
+    case Figure::Transactions: return {ChartsTab::tr("Transactions"), ChartsTab::tr("per second, average")};
     case Figure::Sessions: return {ChartsTab::tr("Sessions"), ChartsTab::tr("peak")};
-    case Figure::Wal: return {ChartsTab::tr("WAL written"), ChartsTab::tr("mean")};
+    case Figure::Wal: return {ChartsTab::tr("WAL written"), ChartsTab::tr("average")};
     case Figure::Lag: return {ChartsTab::tr("Replay lag"), ChartsTab::tr("peak")};
-    case Figure::Disk: return {ChartsTab::tr("Disk used"), ChartsTab::tr("the fullest with data")};
+    case Figure::Disk: return {ChartsTab::tr("Disk used"), ChartsTab::tr("fullest data disk")};
     case Figure::Checkpoints: break;
     }
     return {ChartsTab::tr("Checkpoints"), ChartsTab::tr("completed")};
@@ -66,7 +66,7 @@ ChartsTab::ChartsTab(const ClusterMonitor &monitor, const HistoryKeeper &keeper,
     colorMembers();
     members_->setIconSize({16, 4});
     members_->setSpacing(3);
-    members_->setAccessibleName(tr("Members that are shown"));
+    members_->setAccessibleName(tr("Members to show"));
     members_->setFixedWidth(std::clamp(members_->sizeHintForColumn(0) + 24, 110, 280));
 
     auto *head = new QHBoxLayout;
@@ -164,7 +164,7 @@ void ChartsTab::showFound()
             lines, [this](const ChartLine &line) { return members_->item(line.place)->checkState() != Qt::Checked; });
         chart->setLines(std::move(lines), found_.frame);
     }
-    note_->setText(tr("A point every %1 · shaded: not seen · ▾ event").arg(spanText(found_.frame.step)));
+    note_->setText(tr("One point per %1 · shaded: no data · ▾ event").arg(spanText(found_.frame.step)));
     trouble_->setText(found_.trouble.isEmpty() ? keeper_.trouble() : found_.trouble);
 }
 

@@ -43,7 +43,7 @@ LogsTab::LogsTab(Workspace &workspace, const QString &host, QWidget *parent)
       trouble_(new TroubleLine),
       log_(new LogView)
 {
-    log_->setAccessibleName(tr("Journal"));
+    log_->setAccessibleName(tr("systemd journal"));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 2, 12, 8);
     layout->setSpacing(8);
@@ -97,8 +97,8 @@ QLayout *LogsTab::makeChoices(const QString &host)
 QLayout *LogsTab::makeSearch()
 {
     auto *search = new QLineEdit;
-    search->setPlaceholderText(tr("Find in the log"));
-    search->setAccessibleName(tr("Find in the log"));
+    search->setPlaceholderText(tr("Find in log"));
+    search->setAccessibleName(tr("Find in log"));
     search->setClearButtonEnabled(true);
     auto *bad = new QCheckBox(tr("Only &warnings and errors"));
     status_->setWordWrap(true);
@@ -153,7 +153,7 @@ void LogsTab::readTypedMoment()
     }
     stopPolling();
     status_->clear();
-    trouble_->setText(tr("“%1” is no moment: write %2").arg(typed, moment_->placeholderText()));
+    trouble_->setText(tr("Invalid time “%1”. Examples: %2").arg(typed, moment_->placeholderText()));
 }
 
 void LogsTab::read()
@@ -193,7 +193,7 @@ void LogsTab::showNews(LogWatch::News news)
     if (!news.lines.empty())
         showLines(merged_.add(std::move(news.lines)));
     trouble_->setText(news.troubles.isEmpty() ? QString()
-                                              : tr("Lines of %1 are missing. %2")
+                                              : tr("Log entries from %1 are missing. %2")
                                                     .arg(news.troubles.keys().join(QStringLiteral(", ")),
                                                          troubleText(news.troubles.first())));
     const QDateTime now = QDateTime::currentDateTime();
@@ -202,7 +202,8 @@ void LogsTab::showNews(LogWatch::News news)
                                               : tr("following"),
                       tr("lines: %L1").arg(merged_.lines().size())};
     if (merged_.wholeSince())
-        words << tr("not all before %1").arg(clockText(QDateTime::fromMSecsSinceEpoch(*merged_.wholeSince()), now));
+        words << tr("entries before %1 are incomplete")
+                     .arg(clockText(QDateTime::fromMSecsSinceEpoch(*merged_.wholeSince()), now));
     status_->setText(words.join(QStringLiteral(" · ")));
     earlier_->setEnabled(merged_.wholeSince().has_value());
 }
@@ -223,7 +224,7 @@ void LogsTab::showLines(std::size_t first)
         }
         if (line.isCut)
             lines.push_back(
-                {0, tr("Earlier lines of this host were not read"), LineLevel::Warning, LineMark::Note, host});
+                {0, tr("Earlier entries from this host were not loaded"), LineLevel::Warning, LineMark::Note, host});
         lines.push_back({line.when, line.text, severityOf(line.text), LineMark::None, host});
     }
     if (first == 0)

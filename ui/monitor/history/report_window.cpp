@@ -25,10 +25,10 @@ ReportWindow::ReportWindow(Workspace &workspace, QWidget *parent)
 {
     setProperty("helpTopic", QStringLiteral("monitor.md"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Report on %1").arg(project_.cluster));
+    setWindowTitle(tr("Audit report: %1").arg(project_.cluster));
     resizeWithinScreen(*this, 860, 660);
     for (const int days : {30, 90, 365})
-        period_->addItem(tr("The last %1 days").arg(days), days);
+        period_->addItem(tr("Last %1 days").arg(days), days);
     period_->setCurrentIndex(1);
     period_->setAccessibleName(tr("Period"));
     page_->setAccessibleName(windowTitle());
@@ -64,7 +64,7 @@ void ReportWindow::look()
 {
     if (work_.isRunning())
         return;
-    status_->setText(tr("Asking the hosts…"));
+    status_->setText(tr("Querying the hosts…"));
     work_.start(
         [project = project_, days = period_->currentData().toInt(), connect = workspace_.access().connect,
          knownHosts = workspace_.access().knownHostsFile](const std::stop_token &stop) {
@@ -83,7 +83,7 @@ void ReportWindow::showReport(const AuditReport &report)
 void ReportWindow::askToSave(Form form)
 {
     const QLatin1String suffix(form == Form::Pdf ? "pdf" : "html");
-    askWhereToSave(this, tr("Save the report"),
+    askWhereToSave(this, tr("Save report"),
                    QStringLiteral("%1-%2.%3").arg(project_.cluster, QDate::currentDate().toString(Qt::ISODate), suffix),
                    QStringLiteral("*.%1").arg(suffix), [this, form](const QString &path) { save(form, path); });
 }
@@ -97,9 +97,9 @@ void ReportWindow::save(Form form, const QString &path)
             return writeBytes(path, form == Form::Pdf ? reportPdf(report) : reportHtml(report).toUtf8());
         },
         [this, path](const QString &fault) {
-            status_->setText(
-                fault.isEmpty() ? tr("Saved %1").arg(breakable(path))
-                                : tr("%1 could not be written: %2. Choose another place.").arg(breakable(path), fault));
+            status_->setText(fault.isEmpty()
+                                 ? tr("Saved %1").arg(breakable(path))
+                                 : tr("Could not write %1: %2. Choose another location.").arg(breakable(path), fault));
         });
 }
 

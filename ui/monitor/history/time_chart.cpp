@@ -64,7 +64,7 @@ QString TimeChart::textAt(qint64 when) const
     QStringList text{momentText(QDateTime::fromSecsSinceEpoch(when))};
     for (const ChartLine &line : lines_) {
         const std::optional<double> value = valueNear(line, when, std::max(frame_.step, longestBlink / 2));
-        text << QStringLiteral("%1: %2").arg(line.member, value ? figureText(figure_, *value) : tr("not seen"));
+        text << QStringLiteral("%1: %2").arg(line.member, value ? figureText(figure_, *value) : tr("no data"));
     }
     QStringList happened;
     for (const ClusterEvent &mark : frame_.marks) {
@@ -112,7 +112,7 @@ void TimeChart::paintEvent(QPaintEvent *)
         painter.fillRect(gap, tokens.unknown.soft);
     if (lines_.empty()) {
         painter.setPen(tokens.unknown.text);
-        painter.drawText(inner, Qt::AlignCenter, tr("not seen in this time"));
+        painter.drawText(inner, Qt::AlignCenter, tr("no data for this period"));
         return;
     }
     paintAxes(painter, inner);

@@ -25,16 +25,16 @@ FilesWindow::FilesWindow(Workspace &workspace, const QString &host, QWidget *par
       host_(host),
       file_(new QComboBox),
       status_(mutedLabel()),
-      again_(new QPushButton(icon(QStringLiteral("view-refresh")), tr("&Read again"))),
+      again_(new QPushButton(icon(QStringLiteral("view-refresh")), tr("&Refresh"))),
       text_(new CodeView(CodeView::Gutter::After))
 {
     setProperty("helpTopic", QStringLiteral("host-layout.md"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Configuration files of %1").arg(host));
+    setWindowTitle(tr("Configuration files on %1").arg(host));
     resizeWithinScreen(*this, 960, 620);
     file_->setMinimumWidth(340);
     file_->setAccessibleName(tr("File"));
-    text_->setAccessibleName(tr("Content of the file"));
+    text_->setAccessibleName(tr("File contents"));
     again_->setAutoDefault(false);
     auto *row = new QHBoxLayout;
     row->setSpacing(8);
@@ -64,7 +64,7 @@ void FilesWindow::read()
     const Host *found = workspace_.monitor.project().findHost(host_);
     if (work_.isRunning() || found == nullptr)
         return;
-    status_->setText(tr("reading…"));
+    status_->setText(tr("loading…"));
     again_->setEnabled(false);
     work_.start(
         [host = *found, redactor = Redactor(workspace_.vault.secrets()), project = workspace_.monitor.project(),
@@ -98,9 +98,9 @@ void FilesWindow::setFiles(const std::vector<HostFile> &files)
             file_->addItem(file.path);
         file_->setCurrentIndex(std::max(0, file_->findText(before)));
     }
-    status_->setText(tr("read at %1").arg(clockText(QDateTime::currentDateTime(), QDateTime::currentDateTime())));
+    status_->setText(tr("updated at %1").arg(clockText(QDateTime::currentDateTime(), QDateTime::currentDateTime())));
     if (files_.empty())
-        status_->setText(tr("none of the files is there"));
+        status_->setText(tr("no configuration files found"));
     showFile();
 }
 

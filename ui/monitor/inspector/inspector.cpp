@@ -63,7 +63,7 @@ std::vector<FactRow> memberRows(const MemberView &member, const ClusterPicture &
                         leader == nullptr || member.leads ? QString::number(member.timeline)
                         : leader->timeline == member.timeline
                             ? Inspector::tr("%1, same as the leader").arg(member.timeline)
-                            : Inspector::tr("%1, the leader is on %2").arg(member.timeline).arg(leader->timeline)});
+                            : Inspector::tr("%1 (leader is on %2)").arg(member.timeline).arg(leader->timeline)});
     const auto lsn = [](const std::optional<qint64> &at) { return at ? lsnText(*at) : QString(); };
     rows.push_back({Inspector::tr("Written LSN"), lsn(detail.written), true});
     rows.push_back({Inspector::tr("Received LSN"), lsn(detail.received), true});
@@ -72,15 +72,14 @@ std::vector<FactRow> memberRows(const MemberView &member, const ClusterPicture &
         rows.push_back(
             {Inspector::tr("Replay lag"),
              member.receiveLag
-                 ? Inspector::tr("%1, of it %2 not received").arg(sizeText(*member.lag), sizeText(*member.receiveLag))
+                 ? Inspector::tr("%1 (%2 not yet received)").arg(sizeText(*member.lag), sizeText(*member.receiveLag))
                  : sizeText(*member.lag)});
     if (member.lagTime && !member.leads)
         rows.push_back({Inspector::tr("Replay delay"), durationText(*member.lagTime)});
     if (member.sessions)
         rows.push_back({Inspector::tr("Sessions"), QString::number(*member.sessions)});
     if (!member.outOfRotation.isEmpty())
-        rows.push_back(
-            {Inspector::tr("Readers"), Inspector::tr("none, out of rotation: %1").arg(member.outOfRotation)});
+        rows.push_back({Inspector::tr("Read pool"), Inspector::tr("excluded: %1").arg(member.outOfRotation)});
     if (member.restartsAt.isValid())
         rows.push_back({Inspector::tr("Restarts at"), clockText(member.restartsAt, QDateTime::currentDateTime())});
     return rows;
@@ -110,15 +109,15 @@ std::vector<FactRow> balancerRows(const QString &host, const ClusterPicture &pic
         if (balancer.name != host)
             continue;
         rows.push_back({Inspector::tr("State"),
-                        balancer.stateText.isEmpty() ? Inspector::tr("HAProxy runs") : balancer.stateText});
+                        balancer.stateText.isEmpty() ? Inspector::tr("HAProxy is running") : balancer.stateText});
         rows.push_back({Inspector::tr("Port %1").arg(balancer.primary.port),
                         Inspector::tr("read/write, %1").arg(primaryWords(balancer, picture.leader))});
         rows.push_back({Inspector::tr("Port %1").arg(balancer.replica.port),
                         Inspector::tr("read-only, %1").arg(replicaWords(balancer))});
         for (const ServerView &server : balancer.replica.servers) {
             if (server.member != picture.leader)
-                rows.push_back({server.member, server.up ? Inspector::tr("gets readers")
-                                                         : Inspector::tr("no readers: %1").arg(server.check)});
+                rows.push_back({server.member, server.up ? Inspector::tr("in rotation")
+                                                         : Inspector::tr("out of rotation: %1").arg(server.check)});
         }
     }
     return rows;
@@ -234,9 +233,9 @@ Inspector::Inspector(QWidget *parent)
     foot->addStretch(1);
     layout->addLayout(foot);
 
-    files_->setToolTip(tr("The configuration files on this host"));
-    copy_->setToolTip(tr("Copy these facts"));
-    copy_->setAccessibleName(tr("Copy these facts"));
+    files_->setToolTip(tr("Show the configuration files on this host"));
+    copy_->setToolTip(tr("Copy details"));
+    copy_->setAccessibleName(tr("Copy details"));
     restart_->setProperty("changesHosts", true);
     connect(restart_, &QPushButton::clicked, this, [this] { Q_EMIT restartRequested(host_); });
     connect(failover_, &QPushButton::clicked, this, [this] { Q_EMIT failoverRequested(host_); });
@@ -265,8 +264,8 @@ void Inspector::show(const ClusterPicture &picture, const ClusterMonitor &monito
     const std::optional<HostFacts> &facts = monitor.host(host).facts;
     const QStringList copies = facts ? facts->oldCopies : QStringList();
     copies_->setVisible(!copies.isEmpty());
-    copies_->setText(
-        tr("Old copies, which stay until you remove them: %1").arg(QLatin1Char('\n') + copies.join(QLatin1Char('\n'))));
+    copies_->setText(tr("Old data directories, kept until you remove them: %1")
+                         .arg(QLatin1Char('\n') + copies.join(QLatin1Char('\n'))));
     copies_->setAccessibleName(copies_->text());
 }
 
@@ -323,7 +322,7 @@ void Inspector::showFacts(const ClusterPicture &picture, const ClusterMonitor &m
         versions.push_back({tr("System"), seen.facts->os.prettyName});
         versions.push_back(
             {tr("Clock"),
-             tr("%1 s against this computer")
+             tr("%1 s relative to this computer")
                  .arg(QStringLiteral("%1%2")
                           .arg(seen.facts->clockSkew < 0 ? QStringLiteral("−") : QStringLiteral("+"))
                           .arg(fractionText(static_cast<double>(std::abs(seen.facts->clockSkew)) / 1000, 2)))});
@@ -355,8 +354,8 @@ void Inspector::showPending(const MonitoredHost &seen, const MemberView *member)
                                ? tr("Restart pending")
                                : tr("Restart pending for %n setting(s)", nullptr, static_cast<int>(rows.size())));
     pending_->setRows(rows);
-    restart_->setText(tr("&Restart %1…").arg(host_.size() > 18 ? tr("it") : host_));
-    restartNote_->setText(member->leads ? tr("writes stop until it is back") : tr("only this member, no failover"));
+    restart_->setText(tr("&Restart %1…").arg(host_.size() > 18 ? tr("member") : host_));
+    restartNote_->setText(member->leads ? tr("writes stop during the restart") : tr("this member only, no failover"));
 }
 
 void Inspector::showLoss(const ClusterPicture &picture, const ClusterMonitor &monitor)
@@ -367,20 +366,20 @@ void Inspector::showLoss(const ClusterPicture &picture, const ClusterMonitor &mo
     lossSection_->setVisible((known && !picture.leader.isEmpty()) || couldLead);
     failover_->setVisible(couldLead);
     if (couldLead) {
-        lossTitle_->setText(tr("If %1 takes over").arg(host_));
+        lossTitle_->setText(tr("If %1 is promoted").arg(host_));
         const MemberView *old = picture.member(monitor.lastLeader());
         loss_->setText(
             old != nullptr && old->position && member->position && old->name != host_
-                ? tr("At least %1 of WAL are lost, measured against a sample of %2 that is %3. What %2 wrote after "
-                     "that is unknown.")
+                ? tr("At least %1 of WAL is lost, based on the last sample of %2 (%3). Any later writes on %2 are "
+                     "unknown.")
                       .arg(sizeText(std::max<qint64>(0, *old->position - *member->position)), old->name, old->age.text)
-                : tr("What would be lost is not known: no sample of the last leader is here."));
-        failover_->setText(tr("Fail over to %1…").arg(host_.size() > 18 ? tr("it") : host_));
+                : tr("Data loss is unknown: no WAL position was recorded for the previous leader."));
+        failover_->setText(tr("Fail over to %1…").arg(host_.size() > 18 ? tr("member") : host_));
         candidates_->setRows({});
         return;
     }
     const HostLoss loss = ifHostDies(monitor.project(), monitor.status(), host_);
-    lossTitle_->setText(tr("If %1 dies now").arg(host_));
+    lossTitle_->setText(tr("If %1 fails now").arg(host_));
     QString sentence = loss.sentence.section(QStringLiteral(": "), 1);
     const bool beginsWithName = monitor.project().findHost(sentence.section(QLatin1Char(' '), 0, 0)) != nullptr;
     if (!sentence.isEmpty() && !beginsWithName)
@@ -388,8 +387,8 @@ void Inspector::showLoss(const ClusterPicture &picture, const ClusterMonitor &mo
     loss_->setText(sentence);
     std::vector<FactRow> rows;
     for (const CandidateVerdict &candidate : loss.candidates)
-        rows.push_back({candidate.member, candidate.can ? tr("can take over: %1").arg(candidate.reason)
-                                                        : tr("cannot: %1").arg(candidate.reason)});
+        rows.push_back({candidate.member, candidate.can ? tr("eligible: %1").arg(candidate.reason)
+                                                        : tr("not eligible: %1").arg(candidate.reason)});
     candidates_->setRows(rows);
 }
 

@@ -14,21 +14,21 @@ CandidateModel::Row CandidateModel::rowFor(const MemberView &member, const Candi
     if (!member.listed) {
         row.can = false;
         row.state = State::Unknown;
-        row.verdict = tr("Not reached");
+        row.verdict = tr("Unreachable");
         return row;
     }
     if (purpose_ == Purpose::Failover) {
         // A failover by hand takes whoever runs; what that costs is the question.
         row.can = member.runs;
         row.state = row.can ? State::Warning : State::Problem;
-        row.verdict = row.can ? tr("Yes, with loss") : tr("No: %1").arg(member.stateText);
+        row.verdict = row.can ? tr("Yes, may lose data") : tr("No: %1").arg(member.stateText);
         return row;
     }
     if (!member.inProject)
         return {member, false, State::Problem, tr("No: %1").arg(member.reason)};
     row.state = row.can ? State::Ok : State::Problem;
     // The leader stops only after the candidate has all of its WAL.
-    row.verdict = row.can ? tr("Yes, nothing is lost") : tr("No: %1").arg(verdict.reason);
+    row.verdict = row.can ? tr("Yes, no data loss") : tr("No: %1").arg(verdict.reason);
     return row;
 }
 
@@ -178,7 +178,7 @@ QVariant CandidateModel::headerData(int section, Qt::Orientation orientation, in
     case Behind: return purpose_ == Purpose::Failover ? tr("WAL received up to") : tr("Replay lag");
     case Sample: return tr("Sample");
     case Timeline: return tr("Timeline");
-    case Verdict: return tr("Can it take over?");
+    case Verdict: return tr("Eligible");
     default: return {};
     }
 }

@@ -79,7 +79,7 @@ CandidateTable::CandidateTable(CandidateModel &model, QWidget *parent) : QTableV
     horizontalHeader()->setStretchLastSection(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setAccessibleName(tr("Which member should become the leader"));
+    setAccessibleName(tr("Candidates for the new leader"));
     const auto followAges = [this] {
         if (isColumnHidden(CandidateModel::Sample) == hasText(model_, CandidateModel::Sample))
             fit();

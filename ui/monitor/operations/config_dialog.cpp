@@ -82,12 +82,12 @@ ConfigDialog::ConfigDialog(Workspace &workspace, QWidget *parent)
       before_(dynamicConfigOf(workspace.monitor).value_or(QJsonObject())),
       editor_(new QPlainTextEdit),
       changes_(new QPlainTextEdit),
-      take_(new QCheckBox(tr("Take it into the &project, too, or the next Deploy sets it back")))
+      take_(new QCheckBox(tr("Also update the &project, so that the next deployment does not revert this change")))
 {
     setWindowTitle(tr("Configuration: %1").arg(workspace.monitor.project().cluster));
     resizeWithinScreen(*this, 940, 620);
     setHeadline(tr("Dynamic configuration of %1").arg(workspace.monitor.project().cluster),
-                tr("Patroni keeps it in etcd for all members. Nothing is sent before you press “Apply”."));
+                tr("Stored in etcd and shared by all members. Changes are sent only when you click “Apply”."));
     for (QPlainTextEdit *text : {editor_, changes_}) {
         text->setFont(codeFont());
         text->setLineWrapMode(QPlainTextEdit::NoWrap);
@@ -96,8 +96,8 @@ ConfigDialog::ConfigDialog(Workspace &workspace, QWidget *parent)
     editor_->setAccessibleName(tr("Configuration"));
     editor_->setTabChangesFocus(true);
     changes_->setReadOnly(true);
-    changes_->setAccessibleName(tr("What would change"));
-    changes_->setPlaceholderText(tr("Nothing is changed yet."));
+    changes_->setAccessibleName(tr("Pending changes"));
+    changes_->setPlaceholderText(tr("No changes yet."));
     new DiffColors(changes_);
     new YamlColors(editor_);
     editor_->setPlainText(configText(before_));
@@ -114,7 +114,7 @@ ConfigDialog::ConfigDialog(Workspace &workspace, QWidget *parent)
         return side;
     };
     column(tr("Configuration"), editor_)->addWidget(new FindField(*editor_));
-    column(tr("What would change"), changes_);
+    column(tr("Pending changes"), changes_);
     above()->addLayout(row, 1);
     // The texts take what the dialog has to give.
     static_cast<QVBoxLayout *>(above()->parentWidget()->layout())->setStretchFactor(above(), 1000);
@@ -142,7 +142,8 @@ void ConfigDialog::takeIntoDesign()
     Project taken = workspace().document.project();
     takeIntoProject(taken, patch->changes, after.value_or(QJsonObject()));
     if (taken != workspace().document.project())
-        workspace().document.edit(tr("Take over the configuration"), {}, [&](Project &project) { project = taken; });
+        workspace().document.edit(tr("Copy the configuration into the project"), {},
+                                  [&](Project &project) { project = taken; });
 }
 
 void ConfigDialog::follow()
@@ -161,8 +162,8 @@ QString ConfigDialog::obstacle() const
 {
     if (!problem_.isEmpty())
         return problem_;
-    return overtaken_ ? tr("Somebody else changed the configuration a moment ago. Your change was not sent. Close and "
-                           "open this to see theirs.")
+    return overtaken_ ? tr("Your change was not applied because the configuration was modified elsewhere. Reopen this "
+                           "dialog to load the current version.")
                       : QString();
 }
 

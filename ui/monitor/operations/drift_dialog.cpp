@@ -29,16 +29,16 @@ DriftDialog::DriftDialog(Workspace &workspace, bool readOnly, QWidget *parent)
       readOnly_(readOnly),
       headline_(textLabel()),
       table_(new QTableWidget(0, columns)),
-      adopt_(new QPushButton(tr("&Adopt into the project"))),
+      adopt_(new QPushButton(tr("Upd&ate the project"))),
       apply_(new QPushButton(tr("A&pply to the cluster…")))
 {
     setProperty("helpTopic", QStringLiteral("maintenance.md"));
-    setWindowTitle(tr("Drift: %1").arg(workspace.monitor.project().cluster));
+    setWindowTitle(tr("Configuration drift: %1").arg(workspace.monitor.project().cluster));
     setWindowModality(Qt::WindowModal);
     setAttribute(Qt::WA_DeleteOnClose);
     resize(860, 380);
     headline_->setFont(nameFont());
-    table_->setHorizontalHeaderLabels({tr("Setting"), tr("In the project"), tr("In the cluster"), tr("Comes from")});
+    table_->setHorizontalHeaderLabels({tr("Setting"), tr("In the project"), tr("In the cluster"), tr("Source")});
     table_->setAccessibleName(tr("Settings that differ"));
     table_->setSelectionBehavior(QAbstractItemView::SelectRows);
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -55,8 +55,8 @@ DriftDialog::DriftDialog(Workspace &workspace, bool readOnly, QWidget *parent)
     for (QPushButton *button : {adopt_, apply_, review})
         button->setAutoDefault(false);
     QLabel *note =
-        mutedLabel(tr("Of Patroni’s dynamic configuration, what the next Deploy would set; and what each member’s "
-                      "PostgreSQL goes by. “Compare everything” looks at files, packages and services, too."));
+        mutedLabel(tr("Compares the project with Patroni’s dynamic configuration and the PostgreSQL settings in effect "
+                      "on each member. “Compare everything” also checks files, packages and services."));
     note->setWordWrap(true);
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(adopt_);
@@ -113,17 +113,17 @@ void DriftDialog::refresh()
     items_ = config ? configDrift(workspace_.document.project(), *config, deployed) : std::vector<DriftItem>{};
     for (DriftItem &item : serverDrift(workspace_.document.project(), seen))
         items_.push_back(std::move(item));
-    headline_->setText(!config ? tr("No member tells its configuration now.")
+    headline_->setText(!config ? tr("Could not read the configuration from any member.")
                        : items_.empty() && !seen.silent.isEmpty()
-                           ? tr("Nothing differs, as far as it is seen; what PostgreSQL goes by on %1 is not known.")
+                           ? tr("No drift found, but the PostgreSQL settings in effect on %1 could not be read.")
                                  .arg(seen.silent.join(QStringLiteral(", ")))
-                       : items_.empty() ? tr("The cluster is configured as the project says.")
+                       : items_.empty() ? tr("The cluster configuration matches the project.")
                                         : tr("%n setting(s) differ", nullptr, static_cast<int>(items_.size())));
     if (config && items_.empty() && deployed.isEmpty())
         headline_->setText(look_.isRunning()
-                               ? tr("Reading the hosts’ size, from which Deploy computes settings…")
-                               : tr("Nothing differs of what the project names. What Deploy computes from "
-                                    "the hosts’ size could not be compared: not every host was read."));
+                               ? tr("Reading host resources to calculate automatic settings…")
+                               : tr("No drift in the project’s explicit settings. Settings calculated from host "
+                                    "resources were not compared, because some hosts could not be read."));
     const int row = table_->currentRow();
     table_->setRowCount(static_cast<int>(items_.size()));
     for (int i = 0; i < table_->rowCount(); ++i) {
@@ -153,18 +153,19 @@ void DriftDialog::choose()
 {
     const DriftItem *item = chosen();
     adopt_->setEnabled(item != nullptr && item->adopt);
-    adopt_->setToolTip(item != nullptr && !item->adopt ? tr("A project cannot say that") : QString());
+    adopt_->setToolTip(item != nullptr && !item->adopt ? tr("This value cannot be stored in a project") : QString());
     const bool helps = item != nullptr && (item->isResetByDeploy || !item->apply.changes.isEmpty());
     apply_->setEnabled(helps && !readOnly_);
-    apply_->setToolTip(readOnly_                                  ? tr("Read-only is on")
-                       : item != nullptr && item->isResetByDeploy ? tr("Review shows the step that sets it back")
+    apply_->setToolTip(readOnly_                                  ? tr("Read-only mode is on")
+                       : item != nullptr && item->isResetByDeploy ? tr("Review shows the step that resets this setting")
                                                                   : QString());
 }
 
 void DriftDialog::adopt()
 {
     if (const DriftItem *item = chosen(); item != nullptr && item->adopt)
-        workspace_.document.edit(tr("Adopt %1").arg(item->setting), {}, std::function<void(Project &)>(item->adopt));
+        workspace_.document.edit(tr("Copy %1 into the project").arg(item->setting), {},
+                                 std::function<void(Project &)>(item->adopt));
 }
 
 void DriftDialog::apply()

@@ -12,7 +12,7 @@ namespace howdah::ui {
 FailoverDialog::FailoverDialog(Workspace &workspace, const QString &candidate, QWidget *parent)
     : OperationDialog(workspace, Failover{}, {}, parent),
       model_(CandidateModel::Purpose::Failover),
-      head_(new DangerHead(tr("This can lose committed data"))),
+      head_(new DangerHead(tr("Failover can lose committed transactions"))),
       table_(new CandidateTable(model_)),
       loss_(textLabel()),
       fenced_(new QCheckBox)
@@ -21,20 +21,20 @@ FailoverDialog::FailoverDialog(Workspace &workspace, const QString &candidate, Q
     const ClusterMonitor &monitor = workspace.monitor;
     setWindowTitle(tr("Failover: %1").arg(monitor.project().cluster));
     resize(740, 0);
-    setConfirmPrompt(tr("Type the cluster’s name, %1, to allow the failover:").arg(monitor.project().cluster));
+    setConfirmPrompt(tr("Type the cluster name, %1, to confirm the failover:").arg(monitor.project().cluster));
     setHeadline({}, {});
     const QString old = monitor.lastLeader();
     top()->addWidget(head_);
     above()->addWidget(table_);
-    QLabel *lose = boldLabel(tr("What you lose"));
+    QLabel *lose = boldLabel(tr("Expected data loss"));
     lose->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     beside()->addWidget(lose);
     beside()->addWidget(loss_);
     beside()->addStretch(1);
-    fenced_->setText(old.isEmpty() ? tr("The old leader is switched off or cut off from all c&lients.")
-                                   : tr("%1 is switched off or cut off from all c&lients.").arg(old));
+    fenced_->setText(old.isEmpty() ? tr("The old leader is shut down or isolated from all c&lients.")
+                                   : tr("%1 is shut down or isolated from all c&lients.").arg(old));
     below()->addWidget(fenced_);
-    QLabel *why = mutedLabel(tr("Otherwise two leaders may take writes at the same time."));
+    QLabel *why = mutedLabel(tr("Otherwise two servers may accept writes at the same time (split-brain)."));
     why->setContentsMargins(24, 0, 0, 6);
     below()->addWidget(why);
 
@@ -59,10 +59,10 @@ QString FailoverDialog::situationText() const
     if (!monitor.status().leader.isEmpty())
         return tr("%1 holds the leader lock.").arg(monitor.status().leader);
     const QString &old = monitor.lastLeader();
-    return old.isEmpty()
-               ? tr("There is no leader, and nobody knows what the last one wrote.")
-               : tr("There is no leader, and %1 cannot be asked what it wrote last. Bringing %1 back is the safer way.")
-                     .arg(old);
+    return old.isEmpty() ? tr("The cluster has no leader, and the last WAL position of the previous leader is unknown.")
+                         : tr("The cluster has no leader, and the last WAL position of %1 cannot be read. It is safer "
+                              "to bring %1 back online.")
+                               .arg(old);
 }
 
 QString FailoverDialog::lossText() const
@@ -72,13 +72,13 @@ QString FailoverDialog::lossText() const
     const MemberView *old = picture.member(monitor.lastLeader());
     const MemberView *next = picture.member(model_.chosen());
     if (next == nullptr)
-        return tr("No member can take over.");
+        return tr("No member is eligible for promotion.");
     if (old == nullptr || !old->position || !next->position || old == next)
-        return tr("How much is not known: no sample of the last leader is here.");
+        return tr("Unknown: no WAL position was recorded for the previous leader.");
     if (*old->position <= *next->position)
-        return tr("Nothing up to the last sample of %1 (%2). What %1 wrote after that is unknown.")
+        return tr("None up to the last sample of %1 (%2). Any later writes on %1 are unknown.")
             .arg(old->name, old->age.text);
-    return tr("At least %1 of WAL, measured against the last sample of %2 (%3). What %2 wrote after that is unknown.")
+    return tr("At least %1 of WAL, based on the last sample of %2 (%3). Any later writes on %2 are unknown.")
         .arg(sizeText(*old->position - *next->position), old->name, old->age.text);
 }
 
@@ -104,9 +104,9 @@ void FailoverDialog::follow()
 QString FailoverDialog::obstacle() const
 {
     if (!model_.can(model_.chosen()))
-        return tr("Choose a member that can take over.");
+        return tr("Select an eligible member.");
     if (!fenced_->isChecked())
-        return tr("Tick that the old leader is switched off first.");
+        return tr("First confirm that the old leader is shut down or isolated.");
     return {};
 }
 

@@ -80,7 +80,7 @@ OperationDialog::OperationDialog(Workspace &workspace, Operation operation, cons
     middle->setSpacing(20);
     auto *left = new QVBoxLayout;
     left->setSpacing(8);
-    QLabel *happens = boldLabel(tr("What happens now"));
+    QLabel *happens = boldLabel(tr("What will happen"));
     happens->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     left->addWidget(happens);
     left->addWidget(effects_);
@@ -227,7 +227,7 @@ void OperationDialog::showPeril(const Peril &peril, const QString &why)
     if (!loses)
         return;
     if (!ownPrompt_)
-        confirm_->setPrompt(tr("Type %1 to allow this:").arg(peril.name));
+        confirm_->setPrompt(tr("Type %1 to confirm:").arg(peril.name));
     if (std::exchange(expected_, peril.name) != peril.name)
         confirm_->setExpected(peril.name);
     confirm_->setObstacle(why);
@@ -288,7 +288,7 @@ void OperationDialog::carryOut()
     action_->hide();
     show_->hide();
     cancel_->setText(tr("Close"));
-    setNote(tr("It goes on when this is closed; Events tells how it ends."));
+    setNote(tr("The operation continues if you close this dialog. The result appears under Events."));
     scroll_->setMinimumHeight(0); // a hidden page of the stack would still claim its height
     stack_->setCurrentIndex(1);
     run_.start(operation_, *consent);

@@ -110,7 +110,8 @@ void OperationRun::recover(const std::shared_ptr<RecoveryWorkflow> &workflow, Pr
             return;
         end.evidence = commands.join(QLatin1Char('\n'));
         end.hint += QLatin1Char('\n')
-                    + tr("Run these commands on that host to start, query and stop the copy. Then you can remove it.");
+                    + tr("Run these commands on that host to start, query and stop the restored instance. Then you can "
+                         "remove its directory.");
     });
 }
 

@@ -8,12 +8,12 @@ namespace howdah::ui {
 PauseDialog::PauseDialog(Workspace &workspace, QWidget *parent)
     : OperationDialog(workspace, Pause{}, tr("&Pause failover"), parent),
       resume_(new QCheckBox(
-          tr("&Resume after %n minute(s), if this window still watches the cluster then", nullptr, pauseMinutes)))
+          tr("&Resume after %n minute(s) if this window is still monitoring the cluster", nullptr, pauseMinutes)))
 {
     setWindowTitle(workspace.monitor.project().cluster);
     resume_->setChecked(true);
     below()->addWidget(resume_);
-    setNote(tr("Howdah reminds you of a pause that lasts longer."));
+    setNote(tr("Howdah reminds you if failover stays paused for longer."));
     connect(&run(), &OperationRun::endChanged, this, [this] {
         if (run().end() && run().end()->kind == OperationEnd::Kind::Done)
             Q_EMIT paused(resume_->isChecked());

@@ -26,7 +26,7 @@ std::vector<PlanGroup> groupsInRunOrder(const Project &project, const Plan &plan
         // The first step carries the losses of the whole plan, whatever it does. The dialog that asks for consent lists them.
         for (Change &change : step.changes)
             change.losses.clear();
-        step.title = step.uninterruptible ? PlanDialog::tr("cannot be cancelled") : QString(); // shown beside a change
+        step.title = step.uninterruptible ? PlanDialog::tr("cannot be canceled") : QString(); // shown beside a change
         for (const PlanGroup &group : planGroups(project, {{step}, {}})) {
             if (groups.empty() || groups.back().host != group.host)
                 groups.push_back(group);
@@ -54,7 +54,7 @@ PlanDialog::PlanDialog(const Prepared &prepared, QWidget *parent) : QDialog(pare
     steps->setHeaderHidden(true);
     steps->setIndentation(14);
     steps->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    steps->setAccessibleName(tr("Steps, in the order in which they run"));
+    steps->setAccessibleName(tr("Steps in execution order"));
     steps->expandAll();
     auto *commands = new ItemView;
     commands->setNothing(plan.blocked.empty() ? tr("Select a step to see its commands.") : plan.blocked.front().what);

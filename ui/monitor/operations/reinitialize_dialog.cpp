@@ -14,13 +14,13 @@ ReinitializeDialog::ReinitializeDialog(Workspace &workspace, const QString &memb
     const Project &project = workspace.monitor.project();
     setWindowTitle(tr("Reinitialize: %1").arg(project.cluster));
     auto *form = new QFormLayout;
-    old_->addItems({tr("Keep them, under another name"), tr("Overwrite them: quicker, needs no room")});
+    old_->addItems({tr("Keep in a renamed directory"), tr("Overwrite (faster, needs no extra disk space)")});
     form->addRow(tr("&Old data"), old_);
     connect(old_, &QComboBox::currentIndexChanged, this, &ReinitializeDialog::update);
     const bool hasBackups = project.backup.type != RepositoryType::None && project.backup.replicasFromBackup;
     // Without backups there is nothing to choose.
     if (hasBackups) {
-        from_->addItems({tr("The backup repository, else the leader"), tr("The leader")});
+        from_->addItems({tr("Backup repository, falling back to the leader"), tr("Leader")});
         form->addRow(tr("Copy &from"), from_);
         connect(from_, &QComboBox::currentIndexChanged, this, &ReinitializeDialog::update);
     } else {

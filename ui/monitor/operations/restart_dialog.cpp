@@ -13,14 +13,14 @@ RestartDialog::RestartDialog(Workspace &workspace, const QString &member, QWidge
     : OperationDialog(workspace, Restart{member}, tr("&Restart"), parent),
       member_(member),
       which_(new QComboBox),
-      when_(new WhenField(tr("Time of the restart"))),
-      onlyPending_(new QCheckBox(tr("&Only if it waits for a restart then")))
+      when_(new WhenField(tr("Restart time"))),
+      onlyPending_(new QCheckBox(tr("&Only if a restart is pending at that time")))
 {
     setWindowTitle(tr("Restart: %1").arg(workspace.monitor.project().cluster));
     which_->addItems(
-        {tr("%1 alone").arg(member), tr("Every replica, one after another"), tr("Every member, one after another")});
+        {tr("Only %1").arg(member), tr("All replicas (rolling restart)"), tr("All members (rolling restart)")});
     auto *form = new QFormLayout;
-    form->addRow(tr("&Which"), which_);
+    form->addRow(tr("&What to restart"), which_);
     above()->addLayout(form);
     below()->addWidget(when_);
     below()->addWidget(onlyPending_);
@@ -40,7 +40,7 @@ void RestartDialog::update()
         return;
     }
     setOperation(Restart{member_, onlyPending_->isChecked(), when_->time()},
-                 when_->isLater() ? tr("&Schedule the restart") : tr("&Restart"));
+                 when_->isLater() ? tr("&Schedule restart") : tr("&Restart"));
 }
 
 QString RestartDialog::obstacle() const

@@ -40,7 +40,7 @@ ServiceDialog::ServiceDialog(Workspace &workspace, const QString &host, QWidget 
     orders->addWidget(stop_);
     orders->addWidget(start_);
     orders->addStretch(1);
-    form->addRow(tr("Order"), orders);
+    form->addRow(tr("Action"), orders);
     above()->addLayout(form);
     const auto runs = [&](Role service) {
         return forecast(ServiceOrder{host, service, true}, monitor.project(), monitor.status()).refused.has_value();

@@ -16,7 +16,7 @@ SwitchoverDialog::SwitchoverDialog(Workspace &workspace, QWidget *parent)
       model_(CandidateModel::Purpose::Switchover),
       table_(new CandidateTable(model_)),
       facts_(new FactGrid),
-      when_(new WhenField(tr("Time of the switchover")))
+      when_(new WhenField(tr("Switchover time")))
 {
     setProperty("helpTopic", QStringLiteral("high-availability.md"));
     setWindowTitle(tr("Switchover: %1").arg(workspace.monitor.project().cluster));
@@ -60,13 +60,13 @@ void SwitchoverDialog::showFacts()
     const Project &project = workspace().monitor.project();
     const bool isLeaderChecked = !uncheckedLeader(workspace().monitor.status());
     facts_->setRows(
-        {{tr("No writes for"), tr("about %1 to %2 s").arg(2).arg(workspace().monitor.status().patroni.loopWait)},
+        {{tr("Write downtime"), tr("about %1 to %2 s").arg(2).arg(workspace().monitor.status().patroni.loopWait)},
          {tr("Data loss"),
           !isLeaderChecked ? tr("unknown")
-                           : tr("none: %1 stops when %2 has all of its WAL")
+                           : tr("none: %1 stops only after %2 has received all WAL")
                                  .arg(workspace().monitor.status().leader, to.isEmpty() ? tr("the new leader") : to)},
          {tr("Backups"),
-          project.backup.type == RepositoryType::None ? tr("there are none") : tr("go on, on the next timeline")}});
+          project.backup.type == RepositoryType::None ? tr("not configured") : tr("continue on the new timeline")}});
 }
 
 void SwitchoverDialog::follow()
@@ -78,18 +78,18 @@ void SwitchoverDialog::follow()
     showFacts();
     const QString leader = workspace().monitor.status().leader;
     setHeadline(tr("Which member should become the leader?"),
-                leader.isEmpty() ? tr("There is no leader now.") : tr("Leader now: %1").arg(leader));
+                leader.isEmpty() ? tr("The cluster has no leader.") : tr("Current leader: %1").arg(leader));
     setNote(leader.isEmpty() ? QString() : tr("You can switch back once %1 is a replica again.").arg(leader));
 }
 
 QString SwitchoverDialog::obstacle() const
 {
     if (model_.best().isEmpty())
-        return tr("No member can take over.");
+        return tr("No member is eligible for promotion.");
     if (model_.chosen().isEmpty())
-        return tr("Choose a member.");
+        return tr("Select a member.");
     if (!model_.can(model_.chosen()))
-        return tr("%1 cannot take over any more. %2.").arg(model_.chosen(), model_.verdict(model_.chosen()));
+        return tr("%1 is no longer eligible for promotion. %2.").arg(model_.chosen(), model_.verdict(model_.chosen()));
     return when_->obstacle();
 }
 

@@ -49,8 +49,8 @@ QString WhenField::obstacle() const
     if (!isLater())
         return {};
     const std::optional<QDateTime> moment = time_->moment();
-    return !moment                                      ? tr("The time cannot be read.")
-           : *moment <= QDateTime::currentDateTimeUtc() ? tr("That time has passed.")
+    return !moment                                      ? tr("The time is not valid.")
+           : *moment <= QDateTime::currentDateTimeUtc() ? tr("The time is in the past.")
                                                         : QString();
 }
 

@@ -27,7 +27,7 @@ Chip chipOf(const MemberView &member, MemberRole role)
     if (member.leads)
         return leaderChip(Words::tr("Leader"));
     if (member.ledLast)
-        return {Words::tr("leader, last seen"), Tone::Unknown};
+        return {Words::tr("last known leader"), Tone::Unknown};
     if (member.synchronous)
         return {Words::tr("Sync replica"), Tone::Sync, std::nullopt, Glyph::SyncReplica};
     if (role == MemberRole::StandbyLeader)
@@ -75,40 +75,40 @@ void judgeMember(MemberView &member, const MonitoredHost &host, const QString &w
         member.state = State::Unknown;
         member.reason = why;
         if (!member.listed)
-            member.stateText = host.error || host.facts ? Words::tr("not reached") : Words::tr("not asked yet");
+            member.stateText = host.error || host.facts ? Words::tr("unreachable") : Words::tr("not checked yet");
         else if (member.leads) // the others call it running for as long as its lease lasts
-            member.stateText = Words::tr("does not answer");
+            member.stateText = Words::tr("not responding");
         return;
     }
     if (member.takesWrites) {
         member.state = State::Problem;
-        member.reason = Words::tr("takes writes, although another leads");
+        member.reason = Words::tr("split-brain: accepts writes but is not the leader");
         if (!member.listed)
             member.stateText = Words::tr("not in the cluster");
     } else if (!member.listed) {
         member.state = State::Problem;
         member.stateText = Words::tr("not in the cluster");
-        member.reason = Words::tr("Patroni does not list it");
+        member.reason = Words::tr("not listed by Patroni");
     } else if (member.patroniSilent) {
         member.state = State::Unknown;
-        member.stateText = Words::tr("Patroni does not answer");
+        member.stateText = Words::tr("Patroni is not responding");
     } else if (!member.runs) {
         member.state = member.stateText.contains(QLatin1String("fail")) || member.stateText == QLatin1String("crashed")
                            ? State::Problem
                            : State::Warning;
-        member.reason = Words::tr("PostgreSQL does not serve");
+        member.reason = Words::tr("PostgreSQL is not accepting connections");
     } else if (member.ahead) {
         member.state = State::Problem;
-        member.reason = Words::tr("%1 ahead of the leader: its data went another way").arg(sizeText(*member.ahead));
+        member.reason = Words::tr("diverged: %1 ahead of the leader").arg(sizeText(*member.ahead));
     } else if (member.cutOff) {
         member.state = State::Warning;
-        member.reason = Words::tr("gets no WAL");
+        member.reason = Words::tr("not receiving WAL");
     } else if (member.lagOverLimit) {
         member.state = State::Warning;
-        member.reason = Words::tr("more than the limit behind");
+        member.reason = Words::tr("replication lag exceeds the limit");
     } else if (member.pendingRestart) {
         member.state = State::Warning;
-        member.reason = Words::tr("waits for a restart");
+        member.reason = Words::tr("restart required");
     } else {
         member.state = State::Ok;
     }
@@ -208,9 +208,9 @@ State ClusterPicture::state() const
 QString ClusterPicture::verdict() const
 {
     if (waiting)
-        return Words::tr("asking the hosts");
+        return Words::tr("checking hosts");
     if (nobodyReached)
-        return Words::tr("not reached");
+        return Words::tr("unreachable");
     if (undeployed)
         return Words::tr("not deployed yet");
     if (leader.isEmpty())
@@ -219,11 +219,11 @@ QString ClusterPicture::verdict() const
     if (leading != nullptr && !leading->inProject)
         return Words::tr("the leader is not in the project");
     if (leading != nullptr && (!leading->reached || leading->patroniSilent))
-        return Words::tr("the leader does not answer");
+        return Words::tr("the leader is not responding");
     if (state() == State::Problem)
         return Words::tr("needs attention");
     return findings.empty() ? Words::tr("healthy")
-                            : Words::tr("works, %n finding(s)", nullptr, static_cast<int>(findings.size()));
+                            : Words::tr("running, %n alert(s)", nullptr, static_cast<int>(findings.size()));
 }
 
 const MemberView *ClusterPicture::member(const QString &name) const
@@ -273,7 +273,7 @@ void doubtDeployment(ClusterPicture &picture)
         finding.state = State::Unknown;
         finding.alert.kind = AlertKind::NotDeployed;
         finding.alert.cause = finding.text;
-        finding.text = Words::tr("Not deployed yet, as far as this computer knows.");
+        finding.text = Words::tr("This computer has no record of a deployment of this cluster.");
     }
 }
 
@@ -290,7 +290,7 @@ QString sentenceOf(const MemberView &member)
     if (member.listed && !member.leads)
         parts << Words::tr("replay lag %1").arg(lagText(member));
     if (!member.outOfRotation.isEmpty())
-        parts << Words::tr("gets no readers: %1").arg(member.outOfRotation);
+        parts << Words::tr("out of rotation: %1").arg(member.outOfRotation);
     if (member.pendingRestart)
         parts << Words::tr("restart pending");
     if (member.age.isStale)

@@ -215,7 +215,7 @@ QVariant MembersModel::headerData(int section, Qt::Orientation orientation, int 
     case Lag: return tr("Replay lag");
     case Sample: return tr("Sample");
     case Sessions: return tr("Sessions");
-    case Readers: return tr("Readers");
+    case Readers: return tr("Read pool");
     case Pending: return tr("Restart");
     case Address: return tr("Address");
     default: return {};

@@ -32,7 +32,7 @@ MembersTable::MembersTable(MembersModel &model, QWidget *parent) : QTableView(pa
     setTabKeyNavigation(false);
     verticalHeader()->hide();
     setContextMenuPolicy(Qt::CustomContextMenu);
-    setAccessibleName(tr("Members of the cluster"));
+    setAccessibleName(tr("Cluster members"));
     horizontalHeader()->setHighlightSections(false);
 }
 

@@ -45,18 +45,18 @@ QStringList PortView::up() const
 QString primaryWords(const BalancerView &balancer, const QString &leader)
 {
     if (!balancer.primary.known)
-        return leader.isEmpty() ? Words::tr("no leader") : Words::tr("goes to %1").arg(leader);
+        return leader.isEmpty() ? Words::tr("no leader") : Words::tr("routes to %1").arg(leader);
     const QStringList up = balancer.primary.up();
     if (up.isEmpty())
-        return leader.isEmpty() ? Words::tr("no leader") : Words::tr("goes nowhere, %1 leads").arg(leader);
-    return Words::tr("goes to %1, %2").arg(up.join(QStringLiteral(", ")), sessionsText(balancer.primary));
+        return leader.isEmpty() ? Words::tr("no leader") : Words::tr("no route to leader %1").arg(leader);
+    return Words::tr("routes to %1, %2").arg(up.join(QStringLiteral(", ")), sessionsText(balancer.primary));
 }
 
 QString replicaWords(const BalancerView &balancer)
 {
     const QString serving = Words::tr("%1 of %2 replicas").arg(balancer.replicasServing).arg(balancer.replicas);
     return balancer.replica.known ? QStringLiteral("%1, %2").arg(serving, sessionsText(balancer.replica))
-                                  : Words::tr("%1 serve").arg(serving);
+                                  : Words::tr("%1 available").arg(serving);
 }
 
 BalancerView balancerOf(const ClusterMonitor &monitor, const Host &host, const ClusterPicture &picture, qint64 now)
@@ -79,13 +79,13 @@ BalancerView balancerOf(const ClusterMonitor &monitor, const Host &host, const C
         view.replicasServing += member.listed && member.runs ? 1 : 0;
     }
     if (!status.reached || view.age.state == State::Unknown) {
-        view.stateText = seen.error || seen.facts ? Words::tr("not reached") : Words::tr("not asked yet");
+        view.stateText = seen.error || seen.facts ? Words::tr("unreachable") : Words::tr("not checked yet");
         return view;
     }
     view.state = status.runs ? State::Ok : State::Problem;
     if (!status.runs)
-        view.stateText = status.listens ? Words::tr("haproxy is %1").arg(status.unitState)
-                                        : Words::tr("nothing listens on port %1").arg(view.primary.port);
+        view.stateText = status.listens ? Words::tr("HAProxy is %1").arg(status.unitState)
+                                        : Words::tr("not listening on port %1").arg(view.primary.port);
     if (status.runs && status.hasStatistics) {
         view.primary = portOf(status.primary, true);
         view.replica = portOf(status.replicas, true);
@@ -101,7 +101,7 @@ QString whyOutOfRotation(const std::vector<BalancerView> &balancers, const Membe
     for (const BalancerView &balancer : balancers) {
         for (const ServerView &server : balancer.replica.servers) {
             if (server.member == member.name && !server.up)
-                return server.check.isEmpty() ? Words::tr("by its load balancer") : server.check;
+                return server.check.isEmpty() ? Words::tr("marked down by the load balancer") : server.check;
         }
     }
     return {};
@@ -116,15 +116,15 @@ QString wordFor(const EtcdVoterStatus &voter)
     if (voter.corrupt)
         return Words::tr("corrupt");
     if (voter.healthy)
-        return voter.leads ? Words::tr("votes, leads") : Words::tr("votes");
-    return voter.answers ? Words::tr("runs, no quorum") : Words::tr("no answer");
+        return voter.leads ? Words::tr("leader") : Words::tr("follower");
+    return voter.answers ? Words::tr("running, no quorum") : Words::tr("no response");
 }
 
 EtcdVoter voterOf(const EtcdVoterStatus &status, const MonitoredHost &seen, qint64 now)
 {
-    EtcdVoter voter{status.host, State::Unknown, Words::tr("not reached")};
+    EtcdVoter voter{status.host, State::Unknown, Words::tr("unreachable")};
     if (!seen.facts && !seen.error)
-        voter.text = Words::tr("not asked yet");
+        voter.text = Words::tr("not checked yet");
     if (status.reached && ageOf(seen, now).state != State::Unknown) {
         const bool full = status.noSpace || status.corrupt;
         voter.state = status.healthy && !full ? State::Ok : State::Problem;
@@ -152,35 +152,35 @@ EtcdView etcdOf(const ClusterMonitor &monitor, qint64 now)
     if (all == 0)
         return view;
     const int needed = etcd.needed();
-    view.sentence = Words::tr("%1 of %2 vote, %3 needed:").arg(healthy).arg(all).arg(needed);
+    view.sentence = Words::tr("%1 of %2 healthy, quorum is %3:").arg(healthy).arg(all).arg(needed);
     if (known == 0) {
-        view.sentence = Words::tr("%1 members, %2 votes needed:").arg(all).arg(needed);
-        view.verdict = Words::tr("nothing is known");
+        view.sentence = Words::tr("%1 members, quorum is %2:").arg(all).arg(needed);
+        view.verdict = Words::tr("status unknown");
         return view;
     }
     if (healthy > 0 && healthy < needed && known < all) {
         view.state = State::Warning;
-        view.verdict = Words::tr("has its quorum; the rest is not seen from here");
+        view.verdict = Words::tr("has quorum; other members are unreachable from here");
         return view;
     }
     const int spare = healthy - needed;
     view.state = spare < 0 ? State::Problem : healthy < all ? State::Warning : State::Ok;
-    view.verdict = spare < 0    ? Words::tr("Patroni cannot choose a leader")
-                   : spare == 0 ? Words::tr("survives no more failures")
-                                : Words::tr("survives %n failure(s)", nullptr, spare);
+    view.verdict = spare < 0    ? Words::tr("Patroni cannot elect a leader")
+                   : spare == 0 ? Words::tr("one more failure loses quorum")
+                                : Words::tr("tolerates %n failure(s)", nullptr, spare);
     if (spare < 0)
         view.meaning = monitor.status().store.failsafe || monitor.status().failsafeMode
-                           ? Words::tr("The leader goes on in failsafe mode while every member confirms it. Nobody can "
-                                       "take over. Start etcd on the hosts that do not vote.")
-                           : Words::tr("A running leader becomes read-only after ttl (%1 s). Start etcd on the hosts "
-                                       "that do not vote; nothing else is needed.")
+                           ? Words::tr("In failsafe mode, the leader keeps its role while it can reach every member. "
+                                       "Failover is not possible. Start etcd on the hosts where it is down.")
+                           : Words::tr("The leader becomes read-only when ttl (%1 s) expires. Start etcd on the hosts "
+                                       "where it is down; no other action is needed.")
                                  .arg(monitor.status().patroni.ttl);
     if (!etcd.alarms.isEmpty())
         view.state = State::Problem;
     if (etcd.isFull() && spare >= 0) {
-        view.verdict = Words::tr("takes no writes");
-        view.meaning = Words::tr("It is out of space, so nobody could take over the cluster. Recover… in the menu "
-                                 "Cluster makes room.");
+        view.verdict = Words::tr("rejects writes");
+        view.meaning =
+            Words::tr("etcd is out of space, so failover is not possible. Use Cluster > Recover… to free space.");
     }
     if (!etcd.version().isEmpty())
         view.size = QStringLiteral("%1 · %2").arg(etcd.version(), sizeText(etcd.size()));
@@ -203,7 +203,7 @@ RepositoryView repositoryOf(const ClusterMonitor &monitor, qint64 now)
         return seen.facts && !seen.isLost() && seen.facts->backupInfo;
     });
     if (!asked) {
-        view.lastBackup = Words::tr("not read now");
+        view.lastBackup = Words::tr("status unavailable");
         return view;
     }
     view.state = State::Ok;

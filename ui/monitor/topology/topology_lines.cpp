@@ -24,7 +24,7 @@ QString kindWord(EdgeKind kind)
     switch (kind) {
     case EdgeKind::Synchronous: return Words::tr("synchronous");
     case EdgeKind::Asynchronous: return Words::tr("asynchronous");
-    case EdgeKind::OutOfRotation: return Words::tr("does not follow");
+    case EdgeKind::OutOfRotation: return Words::tr("not replicating");
     case EdgeKind::Clients:
     case EdgeKind::Archive:
     case EdgeKind::Unknown: break;
@@ -39,7 +39,7 @@ QString lagWords(const MemberView &member)
     if (member.lagTime && member.lag.value_or(0) > 0)
         replay += QStringLiteral(", ") + durationText(*member.lagTime);
     return member.receiveLag && *member.receiveLag > 0
-               ? Words::tr("%1, received −%2").arg(replay, sizeText(*member.receiveLag))
+               ? Words::tr("%1, receive lag %2").arg(replay, sizeText(*member.receiveLag))
                : replay;
 }
 
@@ -118,7 +118,7 @@ void TopologyLines::paint(const QList<std::pair<int, int>> &rows)
         painter_.setPen(tokens_.unknown.text);
         painter_.setFont(boldFont());
         painter_.drawText(places_.leader, Qt::AlignCenter,
-                          picture_.known ? Words::tr("No leader") : Words::tr("Leader not known"));
+                          picture_.known ? Words::tr("No leader") : Words::tr("Leader unknown"));
     }
     if (rows.isEmpty()) {
         const Look look = lookOf(EdgeKind::Clients);
@@ -290,7 +290,7 @@ void TopologyLines::label(const LinePicture::Replica &member, const QRect &card)
          !known                ? tokens_.unknown.text
          : member.lagOverLimit ? tokens_.warn.text
                                : tokens_.replica.text);
-    const QString why = picture_.led ? Words::tr("Patroni does not list it") : Words::tr("no leader to compare with");
+    const QString why = picture_.led ? Words::tr("not listed by Patroni") : Words::tr("no leader to compare with");
     next(known ? member.lag : why, QFont(), known ? tokens_.text : tokens_.muted);
 }
 
@@ -305,7 +305,7 @@ void TopologyLines::archive()
     along({QPointF(places_.leader.right() - 2, y), QPointF(to - 6, y)}, look);
     if (known)
         arrow(QPointF(to, y), {1, 0}, look.color);
-    const QString text = known ? Words::tr("archives WAL") : Words::tr("state unknown");
+    const QString text = known ? Words::tr("WAL archiving") : Words::tr("state unknown");
     painter_.setFont(captionFont());
     painter_.setPen(tokens_.muted);
     const QRect room(places_.leader.right() + 4, static_cast<int>(y) - 20,

@@ -21,7 +21,7 @@ TopologyView::TopologyView(QWidget *parent)
     canvas_->setAutoFillBackground(true);
     canvas_->installEventFilter(this);
     setWidget(canvas_);
-    setAccessibleName(tr("Graph of the cluster"));
+    setAccessibleName(tr("Cluster topology"));
     clients_ = new ClientsCard(canvas_);
     repository_ = new RepositoryCard(canvas_);
     adopt(clients_, {});

@@ -95,9 +95,9 @@ void TypeToConfirm::update()
     if (matches())
         left_->setText(obstacle_);
     else if (expected_.startsWith(typed))
-        left_->setText(tr("%n character(s) to go", nullptr, static_cast<int>(expected_.size() - typed.size())));
+        left_->setText(tr("%n character(s) remaining", nullptr, static_cast<int>(expected_.size() - typed.size())));
     else
-        left_->setText(tr("That is something else."));
+        left_->setText(tr("The text does not match."));
 }
 
 } // namespace howdah::ui

@@ -28,8 +28,8 @@ DiffView::DiffView(Highlighter highlighter, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(stack_);
     changes_->setAccessibleName(tr("Changes"));
-    left_->setAccessibleName(tr("As it is on the host"));
-    right_->setAccessibleName(tr("As it will be"));
+    left_->setAccessibleName(tr("Current file on the host"));
+    right_->setAccessibleName(tr("File after deployment"));
     whole_->setAccessibleName(tr("Whole file"));
     setFocusProxy(changes_);
     for (const auto &[one, other] : {std::pair{left_, right_}, std::pair{right_, left_}}) {

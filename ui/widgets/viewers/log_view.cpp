@@ -436,7 +436,7 @@ void LogView::contextMenuEvent(QContextMenuEvent *event)
     copying->setEnabled(anchor_ != caret_);
     menu->addAction(tr("Select all"), this, &LogView::selectAll);
     menu->addSeparator();
-    QAction *follow = menu->addAction(tr("Follow the newest line"), this, &LogView::setFollowing);
+    QAction *follow = menu->addAction(tr("Follow new output"), this, &LogView::setFollowing);
     follow->setCheckable(true);
     follow->setChecked(following_);
     menu->popup(event->globalPos());

@@ -51,8 +51,8 @@ bool DeployFlow::isRefused()
 {
     if (readOnly_)
         Q_EMIT refused({ErrorKind::Blocked,
-                        tr("Read-only is on, so nothing was deployed"),
-                        tr("Switch it off at the top of the window, then deploy."),
+                        tr("Cannot deploy in read-only mode"),
+                        tr("Turn off read-only mode at the top of the window, then deploy."),
                         {}});
     return readOnly_;
 }

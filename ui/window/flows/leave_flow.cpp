@@ -64,7 +64,8 @@ bool LeaveFlow::askAboutWork(bool leavesOperations)
 {
     if (workspace_.deployment.isRunning()) {
         ask(tr("The deployment is still running."),
-            tr("Steps under way are ended cleanly on the hosts; you can resume later: what is done is found again."),
+            tr("If you quit, the running steps are stopped cleanly. You can resume later without repeating completed "
+               "steps."),
             tr("Keep running"), tr("Stop and quit"), true, [this] {
                 if (!workspace_.deployment.isRunning()) { // it ended while the question was open
                     window_->close();
@@ -77,10 +78,11 @@ bool LeaveFlow::askAboutWork(bool leavesOperations)
         return true;
     }
     if (!leavesOperations && !workspace_.operations.titles().isEmpty()) {
-        ask(tr("%1 is still under way.").arg(workspace_.operations.titles().first()),
-            tr("What a host was asked for goes on there. Steps that have not begun are left out: ask for the same "
-               "again to go on with them. Only a restore goes on without its window until the cluster has a leader."),
-            tr("Keep watching"), tr("Close"), false, [this] {
+        ask(tr("%1 is still in progress.").arg(workspace_.operations.titles().first()),
+            tr("If you close the window, steps already started continue on the hosts and the rest are skipped. Repeat "
+               "the operation to complete them. A restore is the exception: it continues until the cluster has a "
+               "leader."),
+            tr("Keep open"), tr("Close"), false, [this] {
                 leavesOperations_ = true;
                 window_->close();
             });
@@ -95,14 +97,13 @@ bool LeaveFlow::askAboutPause(const std::function<void()> &then)
     const QDateTime now = QDateTime::currentDateTimeUtc();
     if (!end.isValid() || end <= now)
         return false;
-    QMessageBox *question =
-        ask(tr("Automatic failover is paused until %1.").arg(clockText(end, now)),
-            tr("This window would resume it. Without it the pause goes on until somebody resumes it: if the leader "
-               "dies, nobody takes over."),
-            tr("Cancel"), tr("Leave it paused"), true, [this, then] {
-                pause_.forget();
-                then();
-            });
+    QMessageBox *question = ask(tr("Automatic failover is paused until %1.").arg(clockText(end, now)),
+                                tr("Only this window resumes it automatically. Otherwise it stays paused until you "
+                                   "resume it, and no replica is promoted if the leader fails."),
+                                tr("Cancel"), tr("Leave paused"), true, [this, then] {
+                                    pause_.forget();
+                                    then();
+                                });
     QPushButton *resume = question->addButton(tr("Resume now"), QMessageBox::AcceptRole);
     question->setDefaultButton(resume);
     connect(resume, &QPushButton::clicked, this, [this, then] {
@@ -138,7 +139,8 @@ void LeaveFlow::endChecks(const std::function<void()> &then)
 QMessageBox *LeaveFlow::ask(const QString &what, const QString &meaning, const QString &stay, const QString &leave,
                             bool dangerous, const std::function<void()> &left)
 {
-    auto *question = new QMessageBox(QMessageBox::NoIcon, tr("Still at work"), what, QMessageBox::NoButton, window_);
+    auto *question =
+        new QMessageBox(QMessageBox::NoIcon, tr("Operation in progress"), what, QMessageBox::NoButton, window_);
     question->setInformativeText(meaning);
     question->setAttribute(Qt::WA_DeleteOnClose);
     QPushButton *keep = question->addButton(stay, QMessageBox::RejectRole);

@@ -76,8 +76,8 @@ void StartFlow::openTry()
 
 void StartFlow::locate(const QString &path)
 {
-    auto *dialog = new QFileDialog(window_, tr("Where is %1 now?").arg(QFileInfo(path).fileName()), {},
-                                   tr("Howdah projects (*.howdah)"));
+    auto *dialog =
+        new QFileDialog(window_, tr("Locate %1").arg(QFileInfo(path).fileName()), {}, tr("Howdah projects (*.howdah)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this,

@@ -22,8 +22,8 @@ void showAbout(QWidget *window)
     about->setTextFormat(Qt::PlainText);
     about->setText(QObject::tr("Howdah %1").arg(QCoreApplication::applicationVersion()));
     about->setInformativeText(
-        QObject::tr("PostgreSQL clusters that stay up: Patroni, etcd, pgBackRest and HAProxy on your own hosts.\n\n"
-                    "Qt %1 · libssh %2\nMIT licence, the Howdah developers. Icons: Breeze, LGPL 3.")
+        QObject::tr("Highly available PostgreSQL clusters with Patroni, etcd, pgBackRest and HAProxy on your own "
+                    "hosts.\n\nQt %1 · libssh %2\nMIT license, the Howdah developers. Icons: Breeze, LGPL 3.")
             .arg(QLatin1String(qVersion()), sshLibraryVersion()));
     about->open();
 }

@@ -17,7 +17,7 @@ namespace howdah::ui {
 HelpWindow::HelpWindow(QWidget *parent)
     : QWidget(parent, Qt::Window), words_(new QLineEdit), contents_(new QListWidget), text_(new ManualView)
 {
-    setWindowTitle(tr("Howdah's manual"));
+    setWindowTitle(tr("Howdah manual"));
     setAttribute(Qt::WA_QuitOnClose, false);
     resizeWithinScreen(*this, 1200, 680); // with room for its pictures
     words_->setPlaceholderText(tr("Search the manual"));
@@ -92,7 +92,7 @@ void HelpWindow::search(const QString &words)
         item->setHidden(!has);
         first = first == nullptr && has ? item : first;
     }
-    words_->setToolTip(first == nullptr ? tr("No page has this.") : QString());
+    words_->setToolTip(first == nullptr ? tr("No matching pages.") : QString());
     if (first == nullptr)
         return;
     if (contents_->currentItem() == nullptr || contents_->currentItem()->isHidden())

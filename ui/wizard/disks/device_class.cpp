@@ -179,7 +179,7 @@ ChoiceStatus choiceStatus(const Project &project, const Host &host, const QStrin
         return {State::Warning, DisksPage::tr("choose…"), DisksPage::tr("no device chosen")};
     const BlockDevice *device = facts->device(stored);
     if (device == nullptr)
-        return {State::Problem, QFileInfo(stored).fileName(), DisksPage::tr("not there")};
+        return {State::Problem, QFileInfo(stored).fileName(), DisksPage::tr("missing")};
     return ofDevice(*device, project, host, *facts);
 }
 

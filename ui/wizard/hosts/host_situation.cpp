@@ -37,7 +37,7 @@ QString nameOf(const Error &error)
     case ErrorKind::HostKey:
     case ErrorKind::KeyChanged: return Tr::tr("Host key");
     case ErrorKind::Auth: return error.code == ErrorCode::SudoRefused ? Tr::tr("No sudo") : Tr::tr("Cannot log in");
-    case ErrorKind::Connect: return Tr::tr("Not reached");
+    case ErrorKind::Connect: return Tr::tr("Unreachable");
     case ErrorKind::Timeout: return Tr::tr("No answer");
     default: return problemsText(1);
     }

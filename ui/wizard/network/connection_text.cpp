@@ -11,9 +11,8 @@ std::vector<ConnectionText> connectionTexts(const Project &project)
     const QString writing = connectionString(project, ConnectionForm::Uri, {first});
     if (writing.isEmpty())
         return {};
-    return {
-        {NetworkPage::tr("Read and write, on the leader"), writing},
-        {NetworkPage::tr("Read only, on the replicas"), connectionString(project, ConnectionForm::Uri, {first, true})}};
+    return {{NetworkPage::tr("Read/write (leader)"), writing},
+            {NetworkPage::tr("Read-only (replicas)"), connectionString(project, ConnectionForm::Uri, {first, true})}};
 }
 
 } // namespace howdah::ui

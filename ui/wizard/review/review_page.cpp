@@ -226,7 +226,7 @@ void ReviewPage::refreshButtons()
     compare_->setEnabled(comparing || why.isEmpty());
     compare_->setToolTip(comparing ? QString() : why);
     export_->setEnabled(shown_ && shown_->isComplete());
-    deploy_->setText(gate_.nothingToDo ? tr("&Prove again") : tr("De&ploy…"));
+    deploy_->setText(gate_.nothingToDo ? tr("Re&peat verification") : tr("De&ploy…"));
     deploy_->setEnabled(gate_.open && !question_->isVisibleTo(this));
     deploy_->setToolTip(gate_.reason);
     // One primary button: what comes next.
@@ -301,7 +301,7 @@ void ReviewPage::exportPlan()
                    tr("Text (*.txt)"), [this, text](const QString &path) {
                        const QString problem = writeText(path, text);
                        setSubtitle(problem.isEmpty() ? tr("Saved %1").arg(path)
-                                                     : tr("%1 could not be written: %2").arg(path, problem));
+                                                     : tr("Could not write %1: %2").arg(path, problem));
                    });
 }
 
@@ -358,7 +358,7 @@ void ReviewPage::ask()
         question_->setDetail((facts << work).join(QLatin1Char('\n')));
         cancel = question_->addButton(tr("Cancel"));
         cancel->setDefault(true);
-        erase_->setPrompt(tr("Type %1 to allow this:").arg(peril.name));
+        erase_->setPrompt(tr("Type %1 to confirm:").arg(peril.name));
         erase_->setButton(text);
         erase_->setExpected(peril.name);
     } else {

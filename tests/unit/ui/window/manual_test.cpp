@@ -48,6 +48,24 @@ TEST_F(Manual, EveryPageIsInTheContentsWithATitle)
     }
 }
 
+TEST_F(Manual, SearchFindsTheTermsThatDbasUse)
+{
+    const auto hits = [this](const QString &term) {
+        window.findChild<QLineEdit *>()->setText(term);
+        int shown = 0;
+        for (int row = 0; row < contents.count(); ++row)
+            shown += contents.item(row)->isHidden() ? 0 : 1;
+        return shown;
+    };
+    EXPECT_EQ(hits("no such term"), 0);
+    for (const QString &term :
+         QString("PITR,point-in-time,prerequisite,requirement,high availability,rolling,maintenance,"
+                 "RPO,RTO,split-brain,fencing,disaster,downtime,troubleshoot,replication lag,dry run,"
+                 "rollback,wraparound,preflight,promote,bootstrap,pg_rewind,reinitialize")
+             .split(','))
+        EXPECT_GT(hits(term), 0) << term.toStdString();
+}
+
 TEST_F(Manual, PicturesAreShownAndScaledToTheWidth)
 {
     int pictures = 0;

@@ -19,7 +19,7 @@ QString outcomeOf(Reach reach)
     switch (reach) {
     case Reach::Open: return Tr::tr("open");
     case Reach::Refused: return Tr::tr("rejected");
-    case Reach::Dropped: return Tr::tr("no answer");
+    case Reach::Dropped: return Tr::tr("no response");
     case Reach::NoRoute: return Tr::tr("no route");
     case Reach::NoName: return Tr::tr("name not known");
     case Reach::Stranger: return Tr::tr("another machine answers");
@@ -101,7 +101,7 @@ ReachPort loginPort(const Project &project, const HostKnowledge &knowledge, cons
         const ErrorKind kind = answer.error->kind;
         const bool reached = kind == ErrorKind::Auth || kind == ErrorKind::HostKey || kind == ErrorKind::KeyChanged;
         login.state = State::Problem;
-        login.outcome = reached ? Tr::tr("no login") : Tr::tr("not reached");
+        login.outcome = reached ? Tr::tr("no login") : Tr::tr("unreachable");
         login.detail = answer.error->what;
     } else if (answer.facts) {
         login.state = State::Ok;
