@@ -56,23 +56,23 @@
         </translation>
     </message>
     <message>
-        <source>Howdah reaches its hosts over SSH alone.</source>
+        <source>Howdah connects to the hosts only over SSH.</source>
         <translation>Howdah erreicht seine Hosts nur über SSH.</translation>
     </message>
     <message>
-        <source>pgBackRest sends WAL and backups there from every database host.</source>
+        <source>Every database host sends WAL and backups to this repository.</source>
         <translation>pgBackRest sendet WAL und Backups von jedem Datenbank-Host dorthin.</translation>
     </message>
     <message>
-        <source>The load balancer asks Patroni which host is the leader, and hands clients on to PostgreSQL. While that is blocked, %1 never gets client traffic, not even as leader.</source>
+        <source>The load balancer queries Patroni to find the leader and forwards clients to PostgreSQL. If these ports are blocked, %1 gets no client traffic, even as leader.</source>
         <translation>Der Load-Balancer fragt Patroni, welcher Host der Leader ist, und reicht Clients an PostgreSQL weiter. Solange das blockiert ist, bekommt %1 keine Clients, auch nicht als Leader.</translation>
     </message>
     <message>
-        <source>Replicas stream from whichever member is leader, and every member may become that.</source>
+        <source>Replicas stream WAL from the leader, and any member can become the leader.</source>
         <translation>Replikas streamen von dem Mitglied, das gerade Leader ist, und jedes Mitglied kann das werden.</translation>
     </message>
     <message>
-        <source>Patroni keeps who is leader in etcd; etcd&apos;s members vote among themselves.</source>
+        <source>Patroni keeps the leader lock in etcd. etcd members connect to each other.</source>
         <translation>Patroni hält in etcd fest, wer Leader ist; die etcd-Mitglieder stimmen untereinander ab.</translation>
     </message>
     <message>
@@ -84,11 +84,11 @@
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>host without a name</source>
+        <source>unnamed host</source>
         <translation>Host ohne Namen</translation>
     </message>
     <message>
-        <source>Nothing is known of this host yet. “Check hosts” asks it; nothing is changed there.</source>
+        <source>This host has not been checked yet. “Check hosts” inspects it without changing it.</source>
         <translation>Über diesen Host ist noch nichts bekannt. „Hosts prüfen“ fragt ihn; geändert wird dort nichts.</translation>
     </message>
     <message>
@@ -107,31 +107,31 @@
 <context>
     <name>HostList</name>
     <message>
-        <source>“%1” is not a user name</source>
+        <source>invalid user name “%1”</source>
         <translation>„%1“ ist kein Benutzername</translation>
     </message>
     <message>
-        <source>“%1” is not a port; use 1 to 65535</source>
+        <source>invalid port “%1”; use 1 to 65535</source>
         <translation>„%1“ ist kein Port; erlaubt ist 1 bis 65535</translation>
     </message>
     <message>
-        <source>there is no address</source>
+        <source>missing address</source>
         <translation>die Adresse fehlt</translation>
     </message>
     <message>
-        <source>“%1” is not an address</source>
+        <source>invalid address “%1”</source>
         <translation>„%1“ ist keine Adresse</translation>
     </message>
     <message>
-        <source>more than a name and an address</source>
+        <source>expected only a name and an address</source>
         <translation>mehr als Name und Adresse</translation>
     </message>
     <message>
-        <source>“%1” is not a host name</source>
+        <source>invalid host name “%1”</source>
         <translation>„%1“ ist kein Hostname</translation>
     </message>
     <message>
-        <source>%1 stands in the list twice</source>
+        <source>%1 is listed twice</source>
         <translation>%1 steht zweimal in der Liste</translation>
     </message>
 </context>
@@ -154,11 +154,11 @@
         <translation>Nicht erreicht</translation>
     </message>
     <message>
-        <source>No answer</source>
+        <source>No response</source>
         <translation>Keine Antwort</translation>
     </message>
     <message>
-        <source>Leases of etcd and requests to S3 can fail.</source>
+        <source>etcd leases and S3 requests can fail.</source>
         <translation>Leases von etcd und Anfragen an S3 können scheitern.</translation>
     </message>
     <message>
@@ -178,7 +178,7 @@
         <translation>Die Uhr von %1 geht %2 s nach; erlaubt sind %3 s.</translation>
     </message>
     <message>
-        <source>asking…</source>
+        <source>checking…</source>
         <translation>wird gefragt…</translation>
     </message>
     <message>
@@ -198,7 +198,7 @@
         <translation>Bereit</translation>
     </message>
     <message>
-        <source>Answered %1</source>
+        <source>Reached %1</source>
         <translation>Antwort um %1</translation>
     </message>
     <message>
@@ -420,11 +420,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>keine Route</translation>
     </message>
     <message>
-        <source>name not known</source>
+        <source>unknown host name</source>
         <translation>Name unbekannt</translation>
     </message>
     <message>
-        <source>another machine answers</source>
+        <source>another host responds</source>
         <translation>ein anderer Rechner antwortet</translation>
     </message>
     <message>
@@ -436,7 +436,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>nicht getestet</translation>
     </message>
     <message>
-        <source>another process holds the port on %1</source>
+        <source>another process is using the port on %1</source>
         <translation>ein anderer Prozess belegt den Port auf %1</translation>
     </message>
     <message>
@@ -444,7 +444,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>SSH</translation>
     </message>
     <message>
-        <source>no login</source>
+        <source>login failed</source>
         <translation>keine Anmeldung</translation>
     </message>
     <message>
@@ -464,7 +464,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>öffnet der Rollout</translation>
     </message>
     <message>
-        <source>closed now by %1</source>
+        <source>now blocked by %1</source>
         <translation>jetzt geschlossen durch %1</translation>
     </message>
 </context>
@@ -2709,164 +2709,12 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die Platte ist voll</translation>
     </message>
     <message>
-        <source>Free space on the host (df -h shows where), then run again.</source>
-        <translation>Schaffen Sie Platz auf dem Host (df -h zeigt, wo), und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
         <source>a file system on the host is read-only</source>
         <translation>ein Dateisystem auf dem Host ist schreibgeschützt</translation>
     </message>
     <message>
-        <source>Look at dmesg for disk errors; repair and remount the file system, then run again.</source>
-        <translation>Suchen Sie in dmesg nach Plattenfehlern; reparieren Sie das Dateisystem, hängen Sie es neu ein, und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
         <source>the host ran out of memory</source>
         <translation>dem Host ging der Arbeitsspeicher aus</translation>
-    </message>
-    <message>
-        <source>Give the host more memory or lower the memory settings, then run again.</source>
-        <translation>Geben Sie dem Host mehr Arbeitsspeicher, oder verringern Sie die Speichereinstellungen; starten Sie den Vorgang dann erneut.</translation>
-    </message>
-    <message>
-        <source>the host is going down: somebody reboots it or switches it off</source>
-        <translation>der Host fährt herunter: Jemand startet ihn neu oder schaltet ihn ab</translation>
-    </message>
-    <message>
-        <source>Wait until it is up again, then run again.</source>
-        <translation>Warten Sie, bis er wieder läuft, und starten Sie den Vorgang dann erneut.</translation>
-    </message>
-    <message>
-        <source>the data directory is incomplete, and Patroni copies nothing while the cluster is paused</source>
-        <translation>das Datenverzeichnis ist unvollständig, und Patroni kopiert nichts, solange der Cluster pausiert ist</translation>
-    </message>
-    <message>
-        <source>Resume it (howdahctl resume), then run again.</source>
-        <translation>Setzen Sie ihn fort (howdahctl resume), und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
-        <source>the data directory is incomplete, and nobody leads the cluster whose data could be copied</source>
-        <translation>das Datenverzeichnis ist unvollständig, und es gibt keinen Leader, dessen Daten sich kopieren ließen</translation>
-    </message>
-    <message>
-        <source>Bring a leader back first: howdahctl recover reads what every member has left.</source>
-        <translation>Holen Sie zuerst einen Leader zurück: howdahctl recover liest, was jedes Mitglied noch hat.</translation>
-    </message>
-    <message>
-        <source>the data went another way than the cluster&apos;s, and nobody leads from whom they could be rewound</source>
-        <translation>die Daten gingen einen anderen Weg als die des Clusters, und es gibt keinen Leader, von dem aus sie sich zurückspulen ließen</translation>
-    </message>
-    <message>
-        <source>Patroni was cut off from etcd while it made the cluster</source>
-        <translation>Patroni verlor die Verbindung zu etcd, während es den Cluster anlegte</translation>
-    </message>
-    <message>
-        <source>Run again: the cluster is finished then.</source>
-        <translation>Starten Sie den Vorgang erneut: Der Cluster wird dann fertiggestellt.</translation>
-    </message>
-    <message>
-        <source>PostgreSQL runs, but no member takes the lead</source>
-        <translation>PostgreSQL läuft, aber kein Mitglied übernimmt die Führung</translation>
-    </message>
-    <message>
-        <source>Patroni&apos;s log says why (howdahctl logs): a pause, tags, or a synchronous member that is missing.</source>
-        <translation>Das Log von Patroni sagt, warum (howdahctl logs): eine Pause, Tags oder ein synchrones Mitglied, das fehlt.</translation>
-    </message>
-    <message>
-        <source>what an interrupted copy left (%1) leaves no room for another one</source>
-        <translation>was eine abgebrochene Kopie hinterlassen hat (%1), lässt keinen Platz für eine neue</translation>
-    </message>
-    <message>
-        <source>Look at %2 on this host and remove it, then run again.</source>
-        <translation>Sehen Sie sich %2 auf diesem Host an, und entfernen Sie es; starten Sie den Vorgang dann erneut.</translation>
-    </message>
-    <message>
-        <source>the data directory is incomplete, and a program uses %1</source>
-        <translation>das Datenverzeichnis ist unvollständig, und ein Programm benutzt %1</translation>
-    </message>
-    <message>
-        <source>Is it being restored? Patroni was stopped on this host and stays so: wait for that program&apos;s end, then run again.</source>
-        <translation>Wird es gerade wiederhergestellt? Patroni wurde auf diesem Host angehalten und bleibt es: Warten Sie, bis das Programm endet, und starten Sie den Vorgang dann erneut.</translation>
-    </message>
-    <message>
-        <source>etcd remembers an earlier cluster of this name, whose data no member has</source>
-        <translation>etcd kennt noch einen früheren Cluster dieses Namens, dessen Daten kein Mitglied hat</translation>
-    </message>
-    <message>
-        <source>Bring the data back if it can be had (is a disk not mounted, or was the directory moved aside?). To begin with an empty cluster instead, make Patroni forget the old one: pc remove, with the cluster&apos;s name, on this host.</source>
-        <translation>Holen Sie die Daten zurück, wenn das geht (ist eine Platte nicht eingehängt, oder wurde das Verzeichnis umbenannt?). Um stattdessen mit einem leeren Cluster zu beginnen, lassen Sie Patroni den alten vergessen: pc remove mit dem Namen des Clusters, auf diesem Host.</translation>
-    </message>
-    <message>
-        <source>the repository belongs to an earlier cluster %1</source>
-        <translation>das Repository gehört zu einem früheren Cluster %1</translation>
-    </message>
-    <message>
-        <source>To have its data back, set backup.start_from_backup in the project. To begin with an empty cluster, set another backup.path: the old backups stay where they are.</source>
-        <translation>Um dessen Daten zurückzubekommen, setzen Sie backup.start_from_backup im Projekt. Um mit einem leeren Cluster zu beginnen, setzen Sie einen anderen backup.path: Die alten Backups bleiben, wo sie sind.</translation>
-    </message>
-    <message>
-        <source>nobody leads the cluster, so there is no data to copy</source>
-        <translation>der Cluster hat keinen Leader, also gibt es keine Daten zu kopieren</translation>
-    </message>
-    <message>
-        <source>Deploy again when a member leads. Where none comes to lead: howdahctl recover reads what every member has left.</source>
-        <translation>Rollen Sie erneut aus, sobald ein Mitglied Leader ist. Wird es keines: howdahctl recover liest, was jedes Mitglied noch hat.</translation>
-    </message>
-    <message>
-        <source>the project wants a watchdog, and this host has none that works</source>
-        <translation>das Projekt verlangt einen Watchdog, und dieser Host hat keinen, der funktioniert</translation>
-    </message>
-    <message>
-        <source>A virtual machine can be given one (/dev/watchdog); in a container there is none. Otherwise set patroni.watchdog to automatic, and run again.</source>
-        <translation>Eine virtuelle Maschine kann einen bekommen (/dev/watchdog); in einem Container gibt es keinen. Sonst setzen Sie patroni.watchdog auf automatic, und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
-        <source>the data directory is incomplete, as after an initdb or a copy that was interrupted</source>
-        <translation>das Datenverzeichnis ist unvollständig, wie nach einem abgebrochenen initdb oder einer abgebrochenen Kopie</translation>
-    </message>
-    <message>
-        <source>Run again: what an interruption left is then moved aside and made anew. If this comes again, the cluster had a leader once: look at the directory before you move it aside yourself; a replica can be copied anew (howdahctl reinit).</source>
-        <translation>Starten Sie den Vorgang erneut: Was ein Abbruch hinterlassen hat, wird dann beiseitegelegt und neu angelegt. Kommt die Meldung wieder, hatte der Cluster schon einmal einen Leader: Sehen Sie sich das Verzeichnis an, bevor Sie es selbst beiseitelegen; eine Replika lässt sich neu kopieren (howdahctl reinit).</translation>
-    </message>
-    <message>
-        <source>the data are on a timeline that the cluster has left behind</source>
-        <translation>die Daten sind auf einer Timeline, die der Cluster verlassen hat</translation>
-    </message>
-    <message>
-        <source>A replica: copy it anew (howdahctl reinit). To return there: howdahctl restore with --timeline.</source>
-        <translation>Eine Replika: Kopieren Sie sie neu (howdahctl reinit). Um dorthin zurückzukehren: howdahctl restore mit --timeline.</translation>
-    </message>
-    <message>
-        <source>the cluster has tablespaces, which cannot be restored beside it</source>
-        <translation>der Cluster hat Tablespaces, und die lassen sich nicht neben ihm wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Restore it by hand: pgbackrest restore with --tablespace-map, while Patroni is stopped on all members.</source>
-        <translation>Stellen Sie ihn von Hand wieder her: pgbackrest restore mit --tablespace-map, während Patroni auf allen Mitgliedern angehalten ist.</translation>
-    </message>
-    <message>
-        <source>sudo wants a password</source>
-        <translation>sudo verlangt ein Passwort</translation>
-    </message>
-    <message>
-        <source>Give the sudo password in Howdah, or allow the account NOPASSWD in /etc/sudoers.d.</source>
-        <translation>Geben Sie das sudo-Passwort in Howdah an, oder erlauben Sie dem Konto NOPASSWD in /etc/sudoers.d.</translation>
-    </message>
-    <message>
-        <source>the account %1 may not use sudo</source>
-        <translation>das Konto %1 darf sudo nicht benutzen</translation>
-    </message>
-    <message>
-        <source>Add %1 to the group sudo (or to /etc/sudoers.d), then run again.</source>
-        <translation>Nehmen Sie %1 in die Gruppe sudo (oder in /etc/sudoers.d) auf, und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
-        <source>sudo does not allow %1 this command</source>
-        <translation>sudo erlaubt %1 diesen Befehl nicht</translation>
-    </message>
-    <message>
-        <source>Howdah needs all commands as root and postgres; widen the rule in /etc/sudoers.d.</source>
-        <translation>Howdah braucht alle Befehle als root und postgres; erweitern Sie die Regel in /etc/sudoers.d.</translation>
     </message>
     <message>
         <source>sudo is not installed</source>
@@ -2881,10 +2729,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>ein anderer Paketmanager hält die Sperre (Prozess %2)</translation>
     </message>
     <message>
-        <source>Wait for it to end (often unattended-upgrades or apt-daily), then run again.</source>
-        <translation>Warten Sie, bis er fertig ist (oft unattended-upgrades oder apt-daily), und starten Sie den Vorgang dann erneut.</translation>
-    </message>
-    <message>
         <source>another package manager holds the lock (process %1)</source>
         <translation>ein anderer Paketmanager hält die Sperre (Prozess %1)</translation>
     </message>
@@ -2893,20 +2737,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>ein anderer Paketmanager hält die Sperre</translation>
     </message>
     <message>
-        <source>an earlier dpkg was interrupted</source>
-        <translation>ein früherer Lauf von dpkg wurde unterbrochen</translation>
-    </message>
-    <message>
-        <source>On the host: dpkg --configure -a. Then run again.</source>
-        <translation>Auf dem Host: dpkg --configure -a. Starten Sie den Vorgang dann erneut.</translation>
-    </message>
-    <message>
         <source>the host&apos;s clock is behind</source>
         <translation>die Uhr des Hosts geht nach</translation>
-    </message>
-    <message>
-        <source>Set the host&apos;s clock (timedatectl, chrony), then run again.</source>
-        <translation>Stellen Sie die Uhr des Hosts (timedatectl, chrony), und starten Sie den Vorgang erneut.</translation>
     </message>
     <message>
         <source>the host cannot resolve the name %1%2</source>
@@ -2917,108 +2749,16 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Prüfen Sie DNS auf dem Host: /etc/resolv.conf, getent hosts %1%2.</translation>
     </message>
     <message>
-        <source>the package source %1 refuses connections</source>
-        <translation>die Paketquelle %1 lehnt Verbindungen ab</translation>
-    </message>
-    <message>
         <source>Check the mirror or the proxy in the host&apos;s apt settings.</source>
         <translation>Prüfen Sie den Mirror oder den Proxy in den apt-Einstellungen des Hosts.</translation>
-    </message>
-    <message>
-        <source>the package source cannot be reached</source>
-        <translation>die Paketquelle ist nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>Check the host&apos;s route, firewall and proxy to its package source.</source>
-        <translation>Prüfen Sie Route, Firewall und Proxy des Hosts zu seiner Paketquelle.</translation>
-    </message>
-    <message>
-        <source>the package source no longer has a file that is asked for</source>
-        <translation>die Paketquelle hat eine verlangte Datei nicht mehr</translation>
-    </message>
-    <message>
-        <source>Refresh the package lists (apt-get update); if it stays, the mirror or the release in sources.list is wrong.</source>
-        <translation>Aktualisieren Sie die Paketlisten (apt-get update); bleibt es dabei, stimmt der Mirror oder das Release in sources.list nicht.</translation>
-    </message>
-    <message>
-        <source>the package source, or the proxy before it, answers %2</source>
-        <translation>die Paketquelle oder der Proxy davor antwortet mit %2</translation>
-    </message>
-    <message>
-        <source>Check the mirror or the proxy in the host&apos;s apt settings: what does it say of %1?</source>
-        <translation>Prüfen Sie den Mirror oder den Proxy in den apt-Einstellungen des Hosts: Was sagt er zu %1?</translation>
-    </message>
-    <message>
-        <source>a package list or file came damaged from the mirror</source>
-        <translation>eine Paketliste oder Paketdatei kam beschädigt vom Mirror</translation>
-    </message>
-    <message>
-        <source>Often a caching proxy: clear it or use another mirror, then run again.</source>
-        <translation>Oft liegt es an einem Proxy mit Cache: Leeren Sie ihn, oder nehmen Sie einen anderen Mirror; starten Sie den Vorgang dann erneut.</translation>
-    </message>
-    <message>
-        <source>the key of a package source is missing or expired</source>
-        <translation>der Schlüssel einer Paketquelle fehlt oder ist abgelaufen</translation>
-    </message>
-    <message>
-        <source>Install the source&apos;s current signing key on the host.</source>
-        <translation>Installieren Sie den aktuellen Signaturschlüssel der Quelle auf dem Host.</translation>
-    </message>
-    <message>
-        <source>two entries of the host&apos;s package sources name different keys for %1 %2</source>
-        <translation>zwei Einträge in den Paketquellen des Hosts nennen verschiedene Schlüssel für %1 %2</translation>
-    </message>
-    <message>
-        <source>Remove one of them from /etc/apt/sources.list.d, or give both the same Signed-By: until then apt installs nothing.</source>
-        <translation>Entfernen Sie einen davon aus /etc/apt/sources.list.d, oder geben Sie beiden dasselbe Signed-By: Bis dahin installiert apt nichts.</translation>
-    </message>
-    <message>
-        <source>the package source is out of date</source>
-        <translation>die Paketquelle ist veraltet</translation>
     </message>
     <message>
         <source>Use a mirror that is kept up to date, or check the host&apos;s clock.</source>
         <translation>Nehmen Sie einen Mirror, der aktuell gehalten wird, oder prüfen Sie die Uhr des Hosts.</translation>
     </message>
     <message>
-        <source>no package source of the host has %1</source>
-        <translation>keine Paketquelle des Hosts hat %1</translation>
-    </message>
-    <message>
-        <source>Check the host&apos;s package sources and the project&apos;s versions, then run again.</source>
-        <translation>Prüfen Sie die Paketquellen des Hosts und die Versionen im Projekt, und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
-        <source>version %1 of %2 is in no package source</source>
-        <translation>Version %1 von %2 ist in keiner Paketquelle</translation>
-    </message>
-    <message>
-        <source>Choose a version that the sources have: apt-cache policy %2.</source>
-        <translation>Wählen Sie eine Version, die die Quellen haben: apt-cache policy %2.</translation>
-    </message>
-    <message>
-        <source>%1 is in no package source of the host</source>
-        <translation>%1 ist in keiner Paketquelle des Hosts</translation>
-    </message>
-    <message>
-        <source>%1 needs %2, which cannot be installed</source>
-        <translation>%1 braucht %2, und das lässt sich nicht installieren</translation>
-    </message>
-    <message>
-        <source>Look for held or foreign packages: apt-mark showhold, apt-cache policy.</source>
-        <translation>Suchen Sie nach zurückgehaltenen oder fremden Paketen: apt-mark showhold, apt-cache policy.</translation>
-    </message>
-    <message>
         <source>packages have unmet dependencies</source>
         <translation>Pakete haben unerfüllte Abhängigkeiten</translation>
-    </message>
-    <message>
-        <source>the package %1 could not be set up</source>
-        <translation>das Paket %1 ließ sich nicht einrichten</translation>
-    </message>
-    <message>
-        <source>The lines above it name the cause; on the host: dpkg --configure -a.</source>
-        <translation>Die Zeilen darüber nennen die Ursache; auf dem Host: dpkg --configure -a.</translation>
     </message>
     <message>
         <source>%1 is in use</source>
@@ -3029,116 +2769,24 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Wählen Sie eine andere Platte, oder hängen Sie diese zuerst aus.</translation>
     </message>
     <message>
-        <source>%1 already holds a file system</source>
-        <translation>%1 enthält schon ein Dateisystem</translation>
-    </message>
-    <message>
-        <source>Howdah never formats over data. Wipe it yourself (wipefs) if it may go.</source>
-        <translation>Howdah formatiert nie über Daten hinweg. Löschen Sie es selbst (wipefs), wenn es weg darf.</translation>
-    </message>
-    <message>
-        <source>Look at lsblk on the host: LVM, RAID or a mount may hold it.</source>
-        <translation>Sehen Sie sich lsblk auf dem Host an: Vielleicht belegt LVM, RAID oder ein Mount die Platte.</translation>
-    </message>
-    <message>
-        <source>%1 holds no file system that can be mounted like this</source>
-        <translation>%1 enthält kein Dateisystem, das sich so einhängen lässt</translation>
-    </message>
-    <message>
-        <source>Compare blkid with the project&apos;s disk settings, and look at dmesg.</source>
-        <translation>Vergleichen Sie blkid mit den Platteneinstellungen des Projekts, und sehen Sie in dmesg nach.</translation>
-    </message>
-    <message>
-        <source>the disk %1 is not there</source>
-        <translation>die Platte %1 ist nicht da</translation>
-    </message>
-    <message>
-        <source>Compare lsblk -f with the project&apos;s disk settings.</source>
-        <translation>Vergleichen Sie lsblk -f mit den Platteneinstellungen des Projekts.</translation>
-    </message>
-    <message>
-        <source>etcd&apos;s member list differs from the cluster that answers</source>
-        <translation>die Mitgliederliste von etcd weicht von dem Cluster ab, der antwortet</translation>
-    </message>
-    <message>
-        <source>Members of an earlier cluster answer: compare etcdctl member list with the project, remove stale members.</source>
-        <translation>Es antworten Mitglieder eines früheren Clusters: Vergleichen Sie etcdctl member list mit dem Projekt, und entfernen Sie veraltete Mitglieder.</translation>
-    </message>
-    <message>
         <source>an etcd member belongs to another cluster</source>
         <translation>ein etcd-Mitglied gehört zu einem anderen Cluster</translation>
-    </message>
-    <message>
-        <source>Its data directory is of another cluster. Look at it before you move it away.</source>
-        <translation>Sein Datenverzeichnis stammt von einem anderen Cluster. Sehen Sie es sich an, bevor Sie es verschieben.</translation>
     </message>
     <message>
         <source>the etcd member was part of this cluster and lost its data directory</source>
         <translation>das etcd-Mitglied gehörte zu diesem Cluster und hat sein Datenverzeichnis verloren</translation>
     </message>
     <message>
-        <source>Run again: while the other voters serve, it is taken in anew.</source>
-        <translation>Starten Sie den Vorgang erneut: Solange etcd mit den übrigen Stimmen arbeitet, wird es neu aufgenommen.</translation>
-    </message>
-    <message>
-        <source>etcd&apos;s own name %1 is not in its initial cluster</source>
-        <translation>der eigene Name von etcd, %1, steht nicht in seinem initial-cluster</translation>
-    </message>
-    <message>
-        <source>Compare the name in etcd&apos;s settings with the initial cluster.</source>
-        <translation>Vergleichen Sie den Namen in den Einstellungen von etcd mit initial-cluster.</translation>
-    </message>
-    <message>
         <source>the clocks of the etcd hosts differ by %2</source>
         <translation>die Uhren der etcd-Hosts weichen um %2 voneinander ab</translation>
-    </message>
-    <message>
-        <source>Run a time service (chrony) on all hosts, then run again.</source>
-        <translation>Betreiben Sie auf allen Hosts einen Zeitdienst (chrony), und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
-        <source>etcd cannot use its data directory</source>
-        <translation>etcd kann sein Datenverzeichnis nicht benutzen</translation>
-    </message>
-    <message>
-        <source>Check owner and mode (etcd, 0700) of the data directory and that its disk is mounted.</source>
-        <translation>Prüfen Sie Besitzer und Rechte (etcd, 0700) des Datenverzeichnisses, und ob seine Platte eingehängt ist.</translation>
-    </message>
-    <message>
-        <source>port %1 is taken by another process</source>
-        <translation>Port %1 ist von einem anderen Prozess belegt</translation>
-    </message>
-    <message>
-        <source>Find it with ss -ltnp sport = :%1 and stop it, or choose another port.</source>
-        <translation>Suchen Sie ihn mit ss -ltnp sport = :%1, und beenden Sie ihn, oder wählen Sie einen anderen Port.</translation>
     </message>
     <message>
         <source>etcd has no leader</source>
         <translation>etcd hat keinen Leader</translation>
     </message>
     <message>
-        <source>More than half of the etcd members must run and reach each other on the peer port.</source>
-        <translation>Mehr als die Hälfte der etcd-Mitglieder muss laufen und einander auf dem Peer-Port erreichen.</translation>
-    </message>
-    <message>
         <source>the host&apos;s clock differs too much from the object store&apos;s</source>
         <translation>die Uhr des Hosts weicht zu weit von der des Objektspeichers ab</translation>
-    </message>
-    <message>
-        <source>Run a time service (chrony) on the host, then run again.</source>
-        <translation>Betreiben Sie auf dem Host einen Zeitdienst (chrony), und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
-        <source>the object store refuses the secret key</source>
-        <translation>der Objektspeicher lehnt den Secret Key ab</translation>
-    </message>
-    <message>
-        <source>Enter the secret key again; also check region and endpoint.</source>
-        <translation>Geben Sie den Secret Key neu ein; prüfen Sie auch Region und Endpunkt.</translation>
-    </message>
-    <message>
-        <source>the object store does not know the access key</source>
-        <translation>der Objektspeicher kennt den Access Key nicht</translation>
     </message>
     <message>
         <source>Enter the access key again.</source>
@@ -3157,10 +2805,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>der Bucket liegt in der Region %1</translation>
     </message>
     <message>
-        <source>Set backup.s3.region of the project to %1.</source>
-        <translation>Setzen Sie backup.s3.region im Projekt auf %1.</translation>
-    </message>
-    <message>
         <source>the bucket is in another region</source>
         <translation>der Bucket liegt in einer anderen Region</translation>
     </message>
@@ -3169,36 +2813,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Berichtigen Sie die Region im Projekt.</translation>
     </message>
     <message>
-        <source>the object store denies access</source>
-        <translation>der Objektspeicher verweigert den Zugriff</translation>
-    </message>
-    <message>
-        <source>The key needs list, read, write and delete on the bucket and prefix.</source>
-        <translation>Der Schlüssel muss im Bucket und unter dem Präfix auflisten, lesen, schreiben und löschen dürfen.</translation>
-    </message>
-    <message>
-        <source>the object store refuses the access key, its secret, or what the key may do</source>
-        <translation>der Objektspeicher lehnt den Access Key, seinen Secret Key oder die Rechte des Schlüssels ab</translation>
-    </message>
-    <message>
-        <source>howdahctl check tells which: the key, the secret, the host&apos;s clock or the bucket&apos;s policy.</source>
-        <translation>howdahctl check sagt, woran es liegt: am Access Key, am Secret Key, an der Uhr des Hosts oder an der Richtlinie des Buckets.</translation>
-    </message>
-    <message>
         <source>the certificate of %1 has expired</source>
         <translation>das Zertifikat von %1 ist abgelaufen</translation>
-    </message>
-    <message>
-        <source>Renew it; or is the host&apos;s clock wrong?</source>
-        <translation>Erneuern Sie es; oder geht die Uhr des Hosts falsch?</translation>
-    </message>
-    <message>
-        <source>the TLS certificate of the other side is not trusted</source>
-        <translation>dem TLS-Zertifikat der Gegenseite wird nicht vertraut</translation>
-    </message>
-    <message>
-        <source>Give the CA file of the object store in the project, or install it on the host.</source>
-        <translation>Geben Sie die CA-Datei des Objektspeichers im Projekt an, oder installieren Sie sie auf dem Host.</translation>
     </message>
     <message>
         <source>the host cannot resolve %1</source>
@@ -3209,24 +2825,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Prüfen Sie den Namen des Endpunkts und DNS auf dem Host.</translation>
     </message>
     <message>
-        <source>the backups were encrypted with another passphrase, or not at all</source>
-        <translation>die Backups wurden mit einer anderen Passphrase verschlüsselt oder gar nicht</translation>
-    </message>
-    <message>
-        <source>Give the secret backup/cipher-pass that they were made with (--secrets, or the window&apos;s Secrets); or correct backup.encrypt.</source>
-        <translation>Geben Sie das Geheimnis backup/cipher-pass an, mit dem sie erstellt wurden (--secrets, oder „Geheimnisse“ im Fenster); oder berichtigen Sie backup.encrypt.</translation>
-    </message>
-    <message>
         <source>the repository has no backup of this cluster</source>
         <translation>das Repository hat kein Backup dieses Clusters</translation>
-    </message>
-    <message>
-        <source>Check the bucket and backup.path of the project. If there never was one, switch backup.start_from_backup off.</source>
-        <translation>Prüfen Sie den Bucket und backup.path des Projekts. Gab es nie eines, schalten Sie backup.start_from_backup aus.</translation>
-    </message>
-    <message>
-        <source>pgBackRest&apos;s settings are not accepted: %1%2</source>
-        <translation>die Einstellungen von pgBackRest werden nicht angenommen: %1%2</translation>
     </message>
     <message>
         <source>Check the options in pgbackrest.conf.</source>
@@ -3237,10 +2837,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die Stanza im Repository gehört zu einem anderen Cluster</translation>
     </message>
     <message>
-        <source>Never delete it unseen: another cluster may need it. Use another stanza name or repository path, or run stanza-upgrade after a major upgrade.</source>
-        <translation>Löschen Sie sie nie ungesehen: Vielleicht braucht sie ein anderer Cluster. Nehmen Sie einen anderen Stanza-Namen oder Repository-Pfad, oder führen Sie nach einem Major-Upgrade stanza-upgrade aus.</translation>
-    </message>
-    <message>
         <source>the WAL archive belongs to another cluster</source>
         <translation>das WAL-Archiv gehört zu einem anderen Cluster</translation>
     </message>
@@ -3249,92 +2845,28 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Ein anderer Cluster archiviert in dieselbe Stanza: Nehmen Sie einen anderen Stanza-Namen oder Repository-Pfad.</translation>
     </message>
     <message>
-        <source>a WAL file is in the archive already, with other contents</source>
-        <translation>eine WAL-Datei ist schon im Archiv, mit anderem Inhalt</translation>
-    </message>
-    <message>
-        <source>Two clusters may archive into one stanza: check archive_command of both.</source>
-        <translation>Vielleicht archivieren zwei Cluster in eine Stanza: Prüfen Sie archive_command bei beiden.</translation>
-    </message>
-    <message>
-        <source>PostgreSQL runs where pgBackRest wants to restore</source>
-        <translation>PostgreSQL läuft dort, wo pgBackRest wiederherstellen will</translation>
-    </message>
-    <message>
-        <source>Stop it (through Patroni) and run again.</source>
-        <translation>Halten Sie es an (über Patroni), und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
         <source>the directory is not empty: %1</source>
         <translation>das Verzeichnis ist nicht leer: %1</translation>
-    </message>
-    <message>
-        <source>Move its contents away; Howdah deletes no data.</source>
-        <translation>Verschieben Sie seinen Inhalt; Howdah löscht keine Daten.</translation>
     </message>
     <message>
         <source>pgBackRest could not read a file: %1%2</source>
         <translation>pgBackRest konnte eine Datei nicht lesen: %1%2</translation>
     </message>
     <message>
-        <source>Was stanza-create run, and may postgres read the path?</source>
-        <translation>Wurde stanza-create ausgeführt, und darf postgres den Pfad lesen?</translation>
-    </message>
-    <message>
-        <source>the stanza in the repository has lost its %1</source>
-        <translation>der Stanza im Repository fehlt ihre %1</translation>
-    </message>
-    <message>
-        <source>Put that file back from a copy of the repository. Or name another backup.path and deploy again: backups begin anew, and the old ones stay.</source>
-        <translation>Die Datei aus einer Kopie des Repositorys zurücklegen. Oder einen anderen backup.path nennen und erneut ausrollen: Die Backups beginnen neu, die alten bleiben.</translation>
-    </message>
-    <message>
-        <source>the repository cannot be reached: %1</source>
-        <translation>das Repository ist nicht erreichbar: %1</translation>
-    </message>
-    <message>
-        <source>Check endpoint, port, firewall and proxy from this host.</source>
-        <translation>Prüfen Sie Endpunkt, Port, Firewall und Proxy von diesem Host aus.</translation>
-    </message>
-    <message>
         <source>another pgBackRest command holds the lock</source>
         <translation>ein anderer pgBackRest-Befehl hält die Sperre</translation>
-    </message>
-    <message>
-        <source>Wait for its end (pgbackrest info shows it), then run again.</source>
-        <translation>Warten Sie, bis er endet (pgbackrest info zeigt ihn), und starten Sie den Vorgang dann erneut.</translation>
     </message>
     <message>
         <source>pgBackRest cannot connect to PostgreSQL: %1</source>
         <translation>pgBackRest kann sich nicht mit PostgreSQL verbinden: %1</translation>
     </message>
     <message>
-        <source>Check that PostgreSQL runs and its socket path and port.</source>
-        <translation>Prüfen Sie, ob PostgreSQL läuft und ob Socket-Pfad und Port stimmen.</translation>
-    </message>
-    <message>
-        <source>PostgreSQL and the stanza do not belong together: %1</source>
-        <translation>PostgreSQL und die Stanza gehören nicht zusammen: %1</translation>
-    </message>
-    <message>
         <source>Check the data directory in pgbackrest.conf.</source>
         <translation>Prüfen Sie das Datenverzeichnis in pgbackrest.conf.</translation>
     </message>
     <message>
-        <source>a stop file forbids pgBackRest to run</source>
-        <translation>eine Stop-Datei verbietet pgBackRest zu laufen</translation>
-    </message>
-    <message>
-        <source>On the host, as postgres: pgbackrest start.</source>
-        <translation>Auf dem Host, als postgres: pgbackrest start.</translation>
-    </message>
-    <message>
         <source>WAL archiving is not set up: %1%2</source>
         <translation>die WAL-Archivierung ist nicht eingerichtet: %1%2</translation>
-    </message>
-    <message>
-        <source>archive_mode and archive_command must be in effect; archive_mode needs a restart.</source>
-        <translation>archive_mode und archive_command müssen wirksam sein; archive_mode braucht einen Neustart.</translation>
     </message>
     <message>
         <source>pgBackRest&apos;s host settings are wrong: %1</source>
@@ -3349,56 +2881,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>ein Pfad fehlt: %1</translation>
     </message>
     <message>
-        <source>Create it with the right owner, then run again.</source>
-        <translation>Legen Sie ihn mit dem richtigen Besitzer an, und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
-        <source>the backup that was asked for does not exist</source>
-        <translation>das verlangte Backup gibt es nicht</translation>
-    </message>
-    <message>
-        <source>See pgbackrest info for those that do.</source>
-        <translation>Sehen Sie in pgbackrest info nach, welche es gibt.</translation>
-    </message>
-    <message>
-        <source>WAL did not arrive in the archive in time</source>
-        <translation>WAL kam nicht rechtzeitig im Archiv an</translation>
-    </message>
-    <message>
-        <source>Look at PostgreSQL&apos;s log for archive_command&apos;s error, and at the network to the repository.</source>
-        <translation>Suchen Sie im Log von PostgreSQL nach dem Fehler von archive_command, und prüfen Sie das Netz zum Repository.</translation>
-    </message>
-    <message>
         <source>the repository is not usable: %1</source>
         <translation>das Repository ist nicht benutzbar: %1</translation>
-    </message>
-    <message>
-        <source>Check the repository&apos;s settings and reachability.</source>
-        <translation>Prüfen Sie Einstellungen und Erreichbarkeit des Repositorys.</translation>
-    </message>
-    <message>
-        <source>pgBackRest was denied: %1</source>
-        <translation>pgBackRest wurde der Zugriff verweigert: %1</translation>
-    </message>
-    <message>
-        <source>Check owner and mode of the paths, or the rights of the key.</source>
-        <translation>Prüfen Sie Besitzer und Rechte der Pfade, oder was der Schlüssel darf.</translation>
-    </message>
-    <message>
-        <source>pgBackRest found the clock wrong: %1</source>
-        <translation>für pgBackRest geht die Uhr falsch: %1</translation>
-    </message>
-    <message>
-        <source>Run a time service (chrony) on all hosts.</source>
-        <translation>Betreiben Sie auf allen Hosts einen Zeitdienst (chrony).</translation>
-    </message>
-    <message>
-        <source>a checksum is wrong: %1</source>
-        <translation>eine Prüfsumme stimmt nicht: %1</translation>
-    </message>
-    <message>
-        <source>Suspect the disk or the transfer; check other backups with pgbackrest verify.</source>
-        <translation>Verdächtig sind Platte und Übertragung; prüfen Sie andere Backups mit pgbackrest verify.</translation>
     </message>
     <message>
         <source>pgBackRest error %1: %2</source>
@@ -3409,48 +2893,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>das Datenverzeichnis von %1 gehört zu einem anderen Cluster</translation>
     </message>
     <message>
-        <source>Old data, or another cluster under the same name in etcd. Look at both before you move anything away.</source>
-        <translation>Alte Daten, oder ein anderer Cluster mit demselben Namen in etcd. Sehen Sie sich beides an, bevor Sie etwas verschieben.</translation>
-    </message>
-    <message>
-        <source>Patroni has no etcd settings, or lacks the Python module for them</source>
-        <translation>Patroni hat keine etcd-Einstellungen, oder ihm fehlt das Python-Modul dafür</translation>
-    </message>
-    <message>
-        <source>Install python3-etcd; then check the section etcd3 in Patroni&apos;s file.</source>
-        <translation>Installieren Sie python3-etcd; prüfen Sie dann den Abschnitt etcd3 in der Datei von Patroni.</translation>
-    </message>
-    <message>
-        <source>the password of %1 is not the one that the database has</source>
-        <translation>das Passwort von %1 ist nicht das, das in der Datenbank steht</translation>
-    </message>
-    <message>
-        <source>Howdah&apos;s stored password differs from the cluster&apos;s: change one of them, then run again.</source>
-        <translation>Das in Howdah gespeicherte Passwort weicht von dem des Clusters ab: Ändern Sie eines von beiden, und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
-        <source>pg_hba.conf has no line for %2 from %1</source>
-        <translation>pg_hba.conf hat keine Zeile für %2 von %1</translation>
-    </message>
-    <message>
-        <source>Of a client: add its network to postgres.client_networks in the project, or a line of its own to postgres.hba. Of a host of the cluster: give it the address from which it comes as cluster_address.</source>
-        <translation>Bei einem Client: Tragen Sie sein Netz im Projekt in postgres.client_networks ein, oder eine eigene Zeile in postgres.hba. Bei einem Host des Clusters: Geben Sie ihm als cluster_address die Adresse, von der er kommt.</translation>
-    </message>
-    <message>
         <source>Patroni cannot reach etcd</source>
         <translation>Patroni erreicht etcd nicht</translation>
-    </message>
-    <message>
-        <source>Check that etcd runs and that its client port is open from this host.</source>
-        <translation>Prüfen Sie, ob etcd läuft und ob sein Client-Port von diesem Host aus offen ist.</translation>
-    </message>
-    <message>
-        <source>another member leads the cluster by now</source>
-        <translation>inzwischen ist ein anderes Mitglied Leader</translation>
-    </message>
-    <message>
-        <source>Run again: what is left to do is planned for the member that leads.</source>
-        <translation>Starten Sie den Vorgang erneut: Was noch zu tun ist, wird für das Mitglied geplant, das jetzt Leader ist.</translation>
     </message>
     <message>
         <source>shared_buffers does not fit into the host&apos;s memory or huge pages</source>
@@ -3461,100 +2905,16 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Senken Sie shared_buffers, oder erhöhen Sie vm.nr_hugepages.</translation>
     </message>
     <message>
-        <source>another server has PostgreSQL&apos;s port (%1%2)</source>
-        <translation>ein anderer Server belegt den Port von PostgreSQL (%1%2)</translation>
-    </message>
-    <message>
-        <source>Deploy again: the plan names that server. One of Debian&apos;s own it stops and keeps from starting with the host; its data stay.</source>
-        <translation>Rollen Sie erneut aus: Der Plan nennt diesen Server. Einen von Debian selbst hält er an und lässt ihn nicht mehr mit dem Host starten; die Daten bleiben.</translation>
-    </message>
-    <message>
         <source>the library %1 is not installed</source>
         <translation>die Bibliothek %1 ist nicht installiert</translation>
-    </message>
-    <message>
-        <source>Install its package or take it from shared_preload_libraries.</source>
-        <translation>Installieren Sie ihr Paket, oder nehmen Sie sie aus shared_preload_libraries.</translation>
-    </message>
-    <message>
-        <source>PostgreSQL has yet to load the library of %1%2</source>
-        <translation>PostgreSQL lädt erst mit einem Neustart die Bibliothek von %1%2</translation>
-    </message>
-    <message>
-        <source>Restart the members, one after the other (howdahctl restart --role any PROJECT), then run again.</source>
-        <translation>Starten Sie die Mitglieder nacheinander neu (howdahctl restart --role any PROJECT), und starten Sie dann den Lauf erneut.</translation>
-    </message>
-    <message>
-        <source>PostgreSQL does not know the setting %1</source>
-        <translation>PostgreSQL kennt die Einstellung %1 nicht</translation>
-    </message>
-    <message>
-        <source>Correct it in the project; it may be of another version or of an extension that is not loaded.</source>
-        <translation>Berichtigen Sie sie im Projekt; vielleicht gehört sie zu einer anderen Version oder zu einer Erweiterung, die nicht geladen ist.</translation>
-    </message>
-    <message>
-        <source>the host does not have the locale %1</source>
-        <translation>der Host hat die Locale %1 nicht</translation>
-    </message>
-    <message>
-        <source>Deploy again: each host gets the project&apos;s locale. Another one that the data want: dpkg-reconfigure locales.</source>
-        <translation>Rollen Sie erneut aus: Jeder Host bekommt die Locale des Projekts. Verlangen die Daten eine andere: dpkg-reconfigure locales.</translation>
-    </message>
-    <message>
-        <source>%2 is no valid value for %1</source>
-        <translation>%2 ist kein gültiger Wert für %1</translation>
-    </message>
-    <message>
-        <source>Correct it in the project.</source>
-        <translation>Berichtigen Sie das im Projekt.</translation>
-    </message>
-    <message>
-        <source>owner or mode of %1 is wrong</source>
-        <translation>Besitzer oder Rechte von %1 sind falsch</translation>
-    </message>
-    <message>
-        <source>It must belong to postgres with mode 0700 or 0750.</source>
-        <translation>Es muss postgres gehören und die Rechte 0700 oder 0750 haben.</translation>
-    </message>
-    <message>
-        <source>the data directory is of another PostgreSQL version</source>
-        <translation>das Datenverzeichnis gehört zu einer anderen PostgreSQL-Version</translation>
-    </message>
-    <message>
-        <source>Check the version in the project; a major upgrade is a task of its own.</source>
-        <translation>Prüfen Sie die Version im Projekt; ein Wechsel der Hauptversion ist eine Aufgabe für sich.</translation>
     </message>
     <message>
         <source>%1 is not empty</source>
         <translation>%1 ist nicht leer</translation>
     </message>
     <message>
-        <source>It may hold data: look at it before you move it away.</source>
-        <translation>Dort könnten Daten liegen: Sehen Sie nach, bevor Sie es wegräumen.</translation>
-    </message>
-    <message>
         <source>PostgreSQL: %1</source>
         <translation>PostgreSQL: %1</translation>
-    </message>
-    <message>
-        <source>PostgreSQL was shut down meanwhile</source>
-        <translation>PostgreSQL wurde inzwischen heruntergefahren</translation>
-    </message>
-    <message>
-        <source>If the host is being rebooted, wait until it is up again. Then run again.</source>
-        <translation>Startet der Host gerade neu, warten Sie, bis er wieder da ist. Starten Sie dann den Lauf erneut.</translation>
-    </message>
-    <message>
-        <source>no leader has been made yet, so the replica waits</source>
-        <translation>es gibt noch keinen Leader, darum wartet die Replika</translation>
-    </message>
-    <message>
-        <source>Look at the first host&apos;s Patroni log: its bootstrap failed or still runs.</source>
-        <translation>Sehen Sie in das Log von Patroni auf dem ersten Host: Sein Bootstrap ist gescheitert oder läuft noch.</translation>
-    </message>
-    <message>
-        <source>HAProxy does not accept line %1: %2</source>
-        <translation>HAProxy nimmt Zeile %1 nicht an: %2</translation>
     </message>
     <message>
         <source>Correct the HAProxy settings in the project.</source>
@@ -3565,16 +2925,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>HAProxy kann nicht auf %2 lauschen: %1</translation>
     </message>
     <message>
-        <source>Find who has the port with ss -ltnp; or net.ipv4.ip_nonlocal_bind is missing for a virtual address.</source>
-        <translation>Wer den Port belegt, zeigt ss -ltnp; oder für eine virtuelle Adresse fehlt net.ipv4.ip_nonlocal_bind.</translation>
-    </message>
-    <message>
         <source>HAProxy cannot resolve %1</source>
         <translation>HAProxy kann %1 nicht auflösen</translation>
-    </message>
-    <message>
-        <source>Use an address, or fix DNS on the host.</source>
-        <translation>Nehmen Sie eine Adresse, oder bringen Sie DNS auf dem Host in Ordnung.</translation>
     </message>
     <message>
         <source>HAProxy: %1</source>
@@ -3585,176 +2937,16 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 ist maskiert</translation>
     </message>
     <message>
-        <source>On the host: systemctl unmask %1. Somebody did that on purpose: ask first.</source>
-        <translation>Auf dem Host: systemctl unmask %1. Das hat jemand mit Absicht getan: Fragen Sie vorher nach.</translation>
-    </message>
-    <message>
         <source>the service %1 is not installed</source>
         <translation>der Dienst %1 ist nicht installiert</translation>
-    </message>
-    <message>
-        <source>Was its package installed on this host?</source>
-        <translation>Wurde sein Paket auf diesem Host installiert?</translation>
-    </message>
-    <message>
-        <source>%1 failed again and again and was given up</source>
-        <translation>%1 ist immer wieder gescheitert und wurde aufgegeben</translation>
-    </message>
-    <message>
-        <source>Its own log has the cause: journalctl -u %1.</source>
-        <translation>Die Ursache steht im eigenen Log: journalctl -u %1.</translation>
-    </message>
-    <message>
-        <source>an address or port is taken by another process</source>
-        <translation>eine Adresse oder ein Port ist von einem anderen Prozess belegt</translation>
-    </message>
-    <message>
-        <source>Find it with ss -ltnp.</source>
-        <translation>Suchen Sie ihn mit ss -ltnp.</translation>
     </message>
     <message>
         <source>%1 did not start</source>
         <translation>%1 ist nicht gestartet</translation>
     </message>
     <message>
-        <source>a service refuses connections</source>
-        <translation>ein Dienst lehnt Verbindungen ab</translation>
-    </message>
-    <message>
-        <source>It is not running, or listens on another address or port.</source>
-        <translation>Er läuft nicht oder lauscht auf einer anderen Adresse oder einem anderen Port.</translation>
-    </message>
-    <message>
-        <source>another host cannot be reached</source>
-        <translation>ein anderer Host ist nicht erreichbar</translation>
-    </message>
-    <message>
         <source>Check addresses, routes and firewalls between the hosts.</source>
         <translation>Prüfen Sie Adressen, Routen und Firewalls zwischen den Hosts.</translation>
-    </message>
-    <message>
-        <source>the program %1 is not on the host</source>
-        <translation>das Programm %1 gibt es auf dem Host nicht</translation>
-    </message>
-    <message>
-        <source>Was its package installed?</source>
-        <translation>Wurde sein Paket installiert?</translation>
-    </message>
-    <message>
-        <source>%1 may not be used</source>
-        <translation>%1 darf nicht benutzt werden</translation>
-    </message>
-    <message>
-        <source>Check owner and mode, and whether AppArmor or SELinux forbids it (dmesg).</source>
-        <translation>Prüfen Sie Besitzer und Rechte, und ob AppArmor oder SELinux es verbietet (dmesg).</translation>
-    </message>
-    <message>
-        <source>a module of the host hides %1</source>
-        <translation>ein Modul des Hosts verbirgt %1</translation>
-    </message>
-    <message>
-        <source>On the host: dnf module disable postgresql. Then run again.</source>
-        <translation>Auf dem Host: dnf module disable postgresql. Dann noch einmal ausführen.</translation>
-    </message>
-    <message>
-        <source>%2 needs %1, which no repository of the host has</source>
-        <translation>%2 braucht %1, und keine Paketquelle des Hosts hat es</translation>
-    </message>
-    <message>
-        <source>Often EPEL or CRB is missing (dnf repolist --all): switch it on, then run again.</source>
-        <translation>Oft fehlt EPEL oder CRB (dnf repolist --all): einschalten, dann noch einmal ausführen.</translation>
-    </message>
-    <message>
-        <source>what a repository offers is signed with another key than the host has</source>
-        <translation>was eine Paketquelle anbietet, ist mit einem anderen Schlüssel signiert, als der Host hat</translation>
-    </message>
-    <message>
-        <source>Fetch the repository&apos;s current key (gpgkey= in /etc/yum.repos.d). If it is the right one, the repository is broken: try again in an hour.</source>
-        <translation>Den aktuellen Schlüssel der Paketquelle holen (gpgkey= in /etc/yum.repos.d). Ist es der richtige, dann ist die Paketquelle defekt: in einer Stunde noch einmal versuchen.</translation>
-    </message>
-    <message>
-        <source>the host has no subscription, and so no packages</source>
-        <translation>der Host hat keine Subskription und deshalb keine Pakete</translation>
-    </message>
-    <message>
-        <source>On the host: subscription-manager register. Then run again.</source>
-        <translation>Auf dem Host: subscription-manager register. Dann noch einmal ausführen.</translation>
-    </message>
-    <message>
-        <source>a repository has nothing at %1</source>
-        <translation>eine Paketquelle hat nichts unter %1</translation>
-    </message>
-    <message>
-        <source>It has moved, or has no packages for this release: correct its address in /etc/yum.repos.d.</source>
-        <translation>Sie ist umgezogen oder hat keine Pakete für dieses Release: ihre Adresse in /etc/yum.repos.d berichtigen.</translation>
-    </message>
-    <message>
-        <source>the lists of the repository %1 cannot be fetched</source>
-        <translation>die Listen der Paketquelle %1 lassen sich nicht holen</translation>
-    </message>
-    <message>
-        <source>Check the host&apos;s route and its proxy (proxy= in /etc/dnf/dnf.conf), or switch that repository off.</source>
-        <translation>Route und Proxy des Hosts prüfen (proxy= in /etc/dnf/dnf.conf), oder diese Paketquelle abschalten.</translation>
-    </message>
-    <message>
-        <source>the host&apos;s HAProxy is older than 2.3, and does not know %1</source>
-        <translation>HAProxy auf dem Host ist älter als 2.3 und kennt %1 nicht</translation>
-    </message>
-    <message>
-        <source>Take a newer one: PGDG&apos;s extras have it for Enterprise Linux 8 (dnf upgrade haproxy).</source>
-        <translation>Ein neueres nehmen: Die Extras von PGDG haben es für Enterprise Linux 8 (dnf upgrade haproxy).</translation>
-    </message>
-    <message>
-        <source>HAProxy may not listen on %1</source>
-        <translation>HAProxy darf auf %1 nicht lauschen</translation>
-    </message>
-    <message>
-        <source>Where SELinux is on, deploy again: the plan lets HAProxy use its ports (haproxy_connect_any).</source>
-        <translation>Ist SELinux eingeschaltet, noch einmal ausrollen: Der Plan lässt HAProxy seine Ports benutzen (haproxy_connect_any).</translation>
-    </message>
-    <message>
-        <source>the PostgreSQL on the host is incomplete: %1 is missing</source>
-        <translation>PostgreSQL ist auf dem Host unvollständig: %1 fehlt</translation>
-    </message>
-    <message>
-        <source>Install its packages anew. A vendor&apos;s build may have been moved from where it was made for.</source>
-        <translation>Seine Pakete neu installieren. Der Build eines Herstellers liegt vielleicht nicht da, wofür er gebaut ist.</translation>
-    </message>
-    <message>
-        <source>Deploy again: each host gets the project&apos;s locale. Does the system know it? On Debian, /usr/share/i18n/SUPPORTED lists them.</source>
-        <translation>Noch einmal ausrollen: Jeder Host bekommt die Locale des Projekts. Kennt das System sie? Auf Debian führt /usr/share/i18n/SUPPORTED sie auf.</translation>
-    </message>
-    <message>
-        <source>etcd may not read %1</source>
-        <translation>etcd darf %1 nicht lesen</translation>
-    </message>
-    <message>
-        <source>The account etcd has to get through every directory above it: namei -l %1.</source>
-        <translation>Das Konto etcd muss durch jedes Verzeichnis darüber kommen: namei -l %1.</translation>
-    </message>
-    <message>
-        <source>the server cannot be taken over: %1</source>
-        <translation>der Server lässt sich nicht übernehmen: %1</translation>
-    </message>
-    <message>
-        <source>It runs as before. The way out: %2.</source>
-        <translation>Er läuft wie zuvor. Der Ausweg: %2.</translation>
-    </message>
-    <message>
-        <source>the update cannot go on: %1</source>
-        <translation>das Update kommt nicht weiter: %1</translation>
-    </message>
-    <message>
-        <source>No further host was touched. howdahctl status says more; when that is settled, update again.</source>
-        <translation>Kein weiterer Host wurde berührt. howdahctl status sagt mehr; ist das behoben, aktualisieren Sie erneut.</translation>
-    </message>
-    <message>
-        <source>what answers at %1 shows a certificate for other addresses</source>
-        <translation>was unter %1 antwortet, zeigt ein Zertifikat für andere Adressen</translation>
-    </message>
-    <message>
-        <source>A Patroni reads its certificate anew with systemctl reload of its unit on that host. Then run again.</source>
-        <translation>Ein Patroni liest sein Zertifikat mit systemctl reload seiner Unit auf jenem Host neu. Starten Sie den Lauf dann erneut.</translation>
     </message>
     <message>
         <source>WAL segment %1 is missing from the repository, so the recovery target was not reached; the latest recoverable time is %2</source>
@@ -3777,24 +2969,12 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die Wiederherstellung ist unvollständig: Sie endet bei %1</translation>
     </message>
     <message>
-        <source>Nothing was written to the repository. Repair it and deploy again, or accept the loss: the next deploy shows it and requires the cluster name (--confirm).</source>
-        <translation>In das Repository wurde nichts geschrieben. Reparieren Sie es und rollen Sie erneut aus, oder akzeptieren Sie den Verlust: Der nächste Rollout zeigt ihn und verlangt den Clusternamen (--confirm).</translation>
-    </message>
-    <message>
         <source>WAL file %1 could not be read from the repository</source>
         <translation>die WAL-Datei %1 konnte nicht aus dem Repository gelesen werden</translation>
     </message>
     <message>
         <source>Check access to the repository (howdahctl check) and try again. If the file is damaged, replace it, or move it out of the repository to restore up to it.</source>
         <translation>Prüfen Sie den Zugriff auf das Repository (howdahctl check) und versuchen Sie es erneut. Ist die Datei beschädigt, ersetzen Sie sie, oder entfernen Sie sie aus dem Repository, um bis zu ihr wiederherzustellen.</translation>
-    </message>
-    <message>
-        <source>database %1 does not open in the restored data: %2</source>
-        <translation>die Datenbank %1 lässt sich in den wiederhergestellten Daten nicht öffnen: %2</translation>
-    </message>
-    <message>
-        <source>If it was being dropped at the recovery target, choose an earlier target. Otherwise install what it needs on this host.</source>
-        <translation>Wurde sie zum Recovery-Ziel gerade gelöscht, wählen Sie ein früheres Ziel. Installieren Sie andernfalls auf diesem Host, was sie benötigt.</translation>
     </message>
     <message>
         <source>every suitable backup is damaged: %1</source>
@@ -3817,14 +2997,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>der Benutzer postgres kann das Datenverzeichnis %1 nicht lesen: %2</translation>
     </message>
     <message>
-        <source>Do not move or remove it. Check its owner and permissions, and dmesg for disk errors. If SELinux denies the access, run: sudo chcon -R -t postgresql_db_t %1. Then deploy again.</source>
-        <translation>Verschieben oder löschen Sie es nicht. Prüfen Sie Besitzer und Rechte sowie dmesg auf Plattenfehler. Wenn SELinux den Zugriff verweigert, führen Sie aus: sudo chcon -R -t postgresql_db_t %1. Rollen Sie dann erneut aus.</translation>
-    </message>
-    <message>
-        <source>the host lacks what the leader uses: %1</source>
-        <translation>dem Host fehlt, was der Leader verwendet: %1</translation>
-    </message>
-    <message>
         <source>Install the packages in the versions that the leader has, and deploy again. If only newer versions are available, remove this host from the project, run howdahctl update, and add it again.</source>
         <translation>Installieren Sie die Pakete in den Versionen des Leaders, und rollen Sie erneut aus. Gibt es nur neuere Versionen, entfernen Sie diesen Host aus dem Projekt, führen Sie howdahctl update aus, und fügen Sie ihn wieder hinzu.</translation>
     </message>
@@ -3845,10 +3017,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>neue SSH-Anmeldungen an diesem Host schlagen seit der Paketinstallation fehl: %1</translation>
     </message>
     <message>
-        <source>From an open session or the host&apos;s console, install an openssh-server that matches the installed OpenSSL. Check it with sshd -t, then run again.</source>
-        <translation>Installieren Sie aus einer offenen Sitzung oder über die Konsole des Hosts einen openssh-server, der zum installierten OpenSSL passt. Prüfen Sie ihn mit sshd -t, und starten Sie dann erneut.</translation>
-    </message>
-    <message>
         <source>the creation of stanza %1 was interrupted, and this pgBackRest version cannot complete it</source>
         <translation>das Anlegen der Stanza %1 wurde unterbrochen, und diese Version von pgBackRest kann es nicht abschließen</translation>
     </message>
@@ -3857,20 +3025,852 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die Stanza enthält kein Backup. Setzen Sie einen anderen backup.path, und deployen Sie erneut.</translation>
     </message>
     <message>
-        <source>the backup repository does not answer, so no backup was started</source>
-        <translation>das Backup-Repository antwortet nicht, daher wurde kein Backup gestartet</translation>
-    </message>
-    <message>
-        <source>Check the repository&apos;s server, and the network between it and the leader.</source>
-        <translation>Prüfen Sie den Server des Repositorys und das Netzwerk zwischen ihm und dem Leader.</translation>
-    </message>
-    <message>
         <source>no backup was taken, because this member is no longer the leader</source>
         <translation>es wurde kein Backup erstellt, weil dieses Mitglied nicht mehr der Leader ist</translation>
     </message>
     <message>
         <source>Start the backup again.</source>
         <translation>Starten Sie das Backup erneut.</translation>
+    </message>
+    <message>
+        <source>Free disk space on the host (check df -h), then try again.</source>
+        <translation>Schaffen Sie Platz auf dem Host (df -h zeigt, wo), und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>Check dmesg for disk errors. Repair and remount the file system, then try again.</source>
+        <translation>Suchen Sie in dmesg nach Plattenfehlern; reparieren Sie das Dateisystem, hängen Sie es neu ein, und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>Add memory to the host or lower the memory settings, then try again.</source>
+        <translation>Geben Sie dem Host mehr Arbeitsspeicher, oder verringern Sie die Speichereinstellungen; starten Sie den Vorgang dann erneut.</translation>
+    </message>
+    <message>
+        <source>the host is rebooting or shutting down</source>
+        <translation>der Host fährt herunter: Jemand startet ihn neu oder schaltet ihn ab</translation>
+    </message>
+    <message>
+        <source>Wait until the host is up, then try again.</source>
+        <translation>Warten Sie, bis er wieder läuft, und starten Sie den Vorgang dann erneut.</translation>
+    </message>
+    <message>
+        <source>the backup repository is not responding, so no backup was started</source>
+        <translation>das Backup-Repository antwortet nicht, daher wurde kein Backup gestartet</translation>
+    </message>
+    <message>
+        <source>Check the repository server and the network between it and the leader.</source>
+        <translation>Prüfen Sie den Server des Repositorys und das Netzwerk zwischen ihm und dem Leader.</translation>
+    </message>
+    <message>
+        <source>Nothing was written to the repository. Repair the repository and deploy again, or accept the data loss: the next deployment shows the loss and requires the cluster name (--confirm).</source>
+        <translation>In das Repository wurde nichts geschrieben. Reparieren Sie es und rollen Sie erneut aus, oder akzeptieren Sie den Verlust: Der nächste Rollout zeigt ihn und verlangt den Clusternamen (--confirm).</translation>
+    </message>
+    <message>
+        <source>could not connect to database %1 in the restored data directory: %2</source>
+        <translation>die Datenbank %1 lässt sich in den wiederhergestellten Daten nicht öffnen: %2</translation>
+    </message>
+    <message>
+        <source>If the database was being dropped at the recovery target, choose an earlier target. Otherwise install its dependencies on this host.</source>
+        <translation>Wurde sie zum Recovery-Ziel gerade gelöscht, wählen Sie ein früheres Ziel. Installieren Sie andernfalls auf diesem Host, was sie benötigt.</translation>
+    </message>
+    <message>
+        <source>Do not move or remove the directory. Check its owner and permissions, and check dmesg for disk errors. If SELinux denies access, run: sudo chcon -R -t postgresql_db_t %1. Then deploy again.</source>
+        <translation>Verschieben oder löschen Sie es nicht. Prüfen Sie Besitzer und Rechte sowie dmesg auf Plattenfehler. Wenn SELinux den Zugriff verweigert, führen Sie aus: sudo chcon -R -t postgresql_db_t %1. Rollen Sie dann erneut aus.</translation>
+    </message>
+    <message>
+        <source>the data directory is incomplete, and Patroni does not reinitialize a member in maintenance mode (paused)</source>
+        <translation>das Datenverzeichnis ist unvollständig, und Patroni kopiert nichts, solange der Cluster pausiert ist</translation>
+    </message>
+    <message>
+        <source>Resume the cluster (howdahctl resume), then try again.</source>
+        <translation>Setzen Sie ihn fort (howdahctl resume), und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>the data directory is incomplete, and the cluster has no leader to reinitialize it from</source>
+        <translation>das Datenverzeichnis ist unvollständig, und es gibt keinen Leader, dessen Daten sich kopieren ließen</translation>
+    </message>
+    <message>
+        <source>Recover the cluster first: howdahctl recover examines the data on every member and starts a leader.</source>
+        <translation>Holen Sie zuerst einen Leader zurück: howdahctl recover liest, was jedes Mitglied noch hat.</translation>
+    </message>
+    <message>
+        <source>the member has diverged from the cluster, and there is no leader to rewind from</source>
+        <translation>die Daten gingen einen anderen Weg als die des Clusters, und es gibt keinen Leader, von dem aus sie sich zurückspulen ließen</translation>
+    </message>
+    <message>
+        <source>Patroni lost its connection to etcd while bootstrapping the cluster</source>
+        <translation>Patroni verlor die Verbindung zu etcd, während es den Cluster anlegte</translation>
+    </message>
+    <message>
+        <source>Try again to finish the bootstrap.</source>
+        <translation>Starten Sie den Vorgang erneut: Der Cluster wird dann fertiggestellt.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is running, but no member has become the leader</source>
+        <translation>PostgreSQL läuft, aber kein Mitglied übernimmt die Führung</translation>
+    </message>
+    <message>
+        <source>Check the Patroni log (howdahctl logs). Likely causes are maintenance mode, member tags or a missing synchronous standby.</source>
+        <translation>Das Log von Patroni sagt, warum (howdahctl logs): eine Pause, Tags oder ein synchrones Mitglied, das fehlt.</translation>
+    </message>
+    <message>
+        <source>not enough disk space to reinitialize the member: an interrupted base backup still occupies %1</source>
+        <translation>was eine abgebrochene Kopie hinterlassen hat (%1), lässt keinen Platz für eine neue</translation>
+    </message>
+    <message>
+        <source>Inspect %2 on this host and remove it, then try again.</source>
+        <translation>Sehen Sie sich %2 auf diesem Host an, und entfernen Sie es; starten Sie den Vorgang dann erneut.</translation>
+    </message>
+    <message>
+        <source>the data directory is incomplete, and another process is using %1</source>
+        <translation>das Datenverzeichnis ist unvollständig, und ein Programm benutzt %1</translation>
+    </message>
+    <message>
+        <source>A restore may be in progress. Patroni was stopped on this host and remains stopped. Wait for that process to finish, then try again.</source>
+        <translation>Wird es gerade wiederhergestellt? Patroni wurde auf diesem Host angehalten und bleibt es: Warten Sie, bis das Programm endet, und starten Sie den Vorgang dann erneut.</translation>
+    </message>
+    <message>
+        <source>etcd contains an earlier cluster with this name, but no member has its data</source>
+        <translation>etcd kennt noch einen früheren Cluster dieses Namens, dessen Daten kein Mitglied hat</translation>
+    </message>
+    <message>
+        <source>If the data still exists, put it back (check for an unmounted disk or a moved directory). To start with an empty cluster instead, remove the old one from etcd: run pc remove with the cluster name on this host.</source>
+        <translation>Holen Sie die Daten zurück, wenn das geht (ist eine Platte nicht eingehängt, oder wurde das Verzeichnis umbenannt?). Um stattdessen mit einem leeren Cluster zu beginnen, lassen Sie Patroni den alten vergessen: pc remove mit dem Namen des Clusters, auf diesem Host.</translation>
+    </message>
+    <message>
+        <source>the repository belongs to an earlier cluster named %1</source>
+        <translation>das Repository gehört zu einem früheren Cluster %1</translation>
+    </message>
+    <message>
+        <source>To restore that cluster, set backup.start_from_backup in the project. To start with an empty cluster, set a different backup.path; the old backups are kept.</source>
+        <translation>Um dessen Daten zurückzubekommen, setzen Sie backup.start_from_backup im Projekt. Um mit einem leeren Cluster zu beginnen, setzen Sie einen anderen backup.path: Die alten Backups bleiben, wo sie sind.</translation>
+    </message>
+    <message>
+        <source>the cluster has no leader to create the replica from</source>
+        <translation>der Cluster hat keinen Leader, also gibt es keine Daten zu kopieren</translation>
+    </message>
+    <message>
+        <source>Deploy again when the cluster has a leader. If no member becomes the leader, run howdahctl recover.</source>
+        <translation>Rollen Sie erneut aus, sobald ein Mitglied Leader ist. Wird es keines: howdahctl recover liest, was jedes Mitglied noch hat.</translation>
+    </message>
+    <message>
+        <source>the project requires a watchdog, but this host has no working watchdog</source>
+        <translation>das Projekt verlangt einen Watchdog, und dieser Host hat keinen, der funktioniert</translation>
+    </message>
+    <message>
+        <source>Add a watchdog device (/dev/watchdog) to the virtual machine, or set patroni.watchdog to automatic. Containers have no watchdog. Then try again.</source>
+        <translation>Eine virtuelle Maschine kann einen bekommen (/dev/watchdog); in einem Container gibt es keinen. Sonst setzen Sie patroni.watchdog auf automatic, und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>the data directory is incomplete, probably after an interrupted initdb or base backup</source>
+        <translation>das Datenverzeichnis ist unvollständig, wie nach einem abgebrochenen initdb oder einer abgebrochenen Kopie</translation>
+    </message>
+    <message>
+        <source>Try again: Howdah moves the incomplete directory aside and recreates it. If the error persists, the cluster has had a leader before: inspect the directory before you move it aside manually. A replica can be reinitialized (howdahctl reinit).</source>
+        <translation>Starten Sie den Vorgang erneut: Was ein Abbruch hinterlassen hat, wird dann beiseitegelegt und neu angelegt. Kommt die Meldung wieder, hatte der Cluster schon einmal einen Leader: Sehen Sie sich das Verzeichnis an, bevor Sie es selbst beiseitelegen; eine Replika lässt sich neu kopieren (howdahctl reinit).</translation>
+    </message>
+    <message>
+        <source>the data directory is on a timeline that has diverged from the cluster&apos;s</source>
+        <translation>die Daten sind auf einer Timeline, die der Cluster verlassen hat</translation>
+    </message>
+    <message>
+        <source>If the member is a replica, reinitialize it (howdahctl reinit). To return the cluster to that timeline, run howdahctl restore with --timeline.</source>
+        <translation>Eine Replika: Kopieren Sie sie neu (howdahctl reinit). Um dorthin zurückzukehren: howdahctl restore mit --timeline.</translation>
+    </message>
+    <message>
+        <source>the cluster has tablespaces, which cannot be restored to a separate directory</source>
+        <translation>der Cluster hat Tablespaces, und die lassen sich nicht neben ihm wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Restore manually: stop Patroni on all members, then run pgbackrest restore with --tablespace-map.</source>
+        <translation>Stellen Sie ihn von Hand wieder her: pgbackrest restore mit --tablespace-map, während Patroni auf allen Mitgliedern angehalten ist.</translation>
+    </message>
+    <message>
+        <source>sudo requires a password</source>
+        <translation>sudo verlangt ein Passwort</translation>
+    </message>
+    <message>
+        <source>Enter the sudo password in Howdah, or add a NOPASSWD rule for the account in /etc/sudoers.d.</source>
+        <translation>Geben Sie das sudo-Passwort in Howdah an, oder erlauben Sie dem Konto NOPASSWD in /etc/sudoers.d.</translation>
+    </message>
+    <message>
+        <source>user %1 is not allowed to use sudo</source>
+        <translation>das Konto %1 darf sudo nicht benutzen</translation>
+    </message>
+    <message>
+        <source>Add %1 to the sudo group (or to /etc/sudoers.d), then try again.</source>
+        <translation>Nehmen Sie %1 in die Gruppe sudo (oder in /etc/sudoers.d) auf, und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>sudo does not allow user %1 to run this command</source>
+        <translation>sudo erlaubt %1 diesen Befehl nicht</translation>
+    </message>
+    <message>
+        <source>Howdah must be able to run any command as root and as postgres. Extend the rule in /etc/sudoers.d.</source>
+        <translation>Howdah braucht alle Befehle als root und postgres; erweitern Sie die Regel in /etc/sudoers.d.</translation>
+    </message>
+    <message>
+        <source>the server cannot be adopted: %1</source>
+        <translation>der Server lässt sich nicht übernehmen: %1</translation>
+    </message>
+    <message>
+        <source>The server is still running unchanged. To fix this: %2.</source>
+        <translation>Er läuft wie zuvor. Der Ausweg: %2.</translation>
+    </message>
+    <message>
+        <source>the host is missing dependencies that the leader uses: %1</source>
+        <translation>dem Host fehlt, was der Leader verwendet: %1</translation>
+    </message>
+    <message>
+        <source>From an open session or the host&apos;s console, install an openssh-server that matches the installed OpenSSL. Check it with sshd -t, then try again.</source>
+        <translation>Installieren Sie aus einer offenen Sitzung oder über die Konsole des Hosts einen openssh-server, der zum installierten OpenSSL passt. Prüfen Sie ihn mit sshd -t, und starten Sie dann erneut.</translation>
+    </message>
+    <message>
+        <source>the update cannot continue: %1</source>
+        <translation>das Update kommt nicht weiter: %1</translation>
+    </message>
+    <message>
+        <source>No further host was changed. Check howdahctl status, fix the problem, then run the update again.</source>
+        <translation>Kein weiterer Host wurde berührt. howdahctl status sagt mehr; ist das behoben, aktualisieren Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Wait for that process to finish (often unattended-upgrades or apt-daily), then try again.</source>
+        <translation>Warten Sie, bis er fertig ist (oft unattended-upgrades oder apt-daily), und starten Sie den Vorgang dann erneut.</translation>
+    </message>
+    <message>
+        <source>an earlier dpkg run was interrupted</source>
+        <translation>ein früherer Lauf von dpkg wurde unterbrochen</translation>
+    </message>
+    <message>
+        <source>Run dpkg --configure -a on the host, then try again.</source>
+        <translation>Auf dem Host: dpkg --configure -a. Starten Sie den Vorgang dann erneut.</translation>
+    </message>
+    <message>
+        <source>Set the host&apos;s clock (timedatectl, chrony), then try again.</source>
+        <translation>Stellen Sie die Uhr des Hosts (timedatectl, chrony), und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>the package repository %1 refused the connection</source>
+        <translation>die Paketquelle %1 lehnt Verbindungen ab</translation>
+    </message>
+    <message>
+        <source>the package repository is unreachable</source>
+        <translation>die Paketquelle ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Check the route, firewall and proxy between the host and its package repository.</source>
+        <translation>Prüfen Sie Route, Firewall und Proxy des Hosts zu seiner Paketquelle.</translation>
+    </message>
+    <message>
+        <source>a requested file is no longer in the package repository</source>
+        <translation>die Paketquelle hat eine verlangte Datei nicht mehr</translation>
+    </message>
+    <message>
+        <source>Refresh the package lists (apt-get update). If the error persists, correct the mirror or the release in sources.list.</source>
+        <translation>Aktualisieren Sie die Paketlisten (apt-get update); bleibt es dabei, stimmt der Mirror oder das Release in sources.list nicht.</translation>
+    </message>
+    <message>
+        <source>the package repository or its proxy returned %2</source>
+        <translation>die Paketquelle oder der Proxy davor antwortet mit %2</translation>
+    </message>
+    <message>
+        <source>Check the mirror or the proxy in the host&apos;s apt settings, and its response for %1.</source>
+        <translation>Prüfen Sie den Mirror oder den Proxy in den apt-Einstellungen des Hosts: Was sagt er zu %1?</translation>
+    </message>
+    <message>
+        <source>a package list or file from the mirror is corrupt</source>
+        <translation>eine Paketliste oder Paketdatei kam beschädigt vom Mirror</translation>
+    </message>
+    <message>
+        <source>A caching proxy is a common cause. Clear its cache or use another mirror, then try again.</source>
+        <translation>Oft liegt es an einem Proxy mit Cache: Leeren Sie ihn, oder nehmen Sie einen anderen Mirror; starten Sie den Vorgang dann erneut.</translation>
+    </message>
+    <message>
+        <source>the signing key of a package repository is missing or expired</source>
+        <translation>der Schlüssel einer Paketquelle fehlt oder ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>Install the repository&apos;s current signing key on the host.</source>
+        <translation>Installieren Sie den aktuellen Signaturschlüssel der Quelle auf dem Host.</translation>
+    </message>
+    <message>
+        <source>two apt source entries on the host specify different signing keys for %1 %2</source>
+        <translation>zwei Einträge in den Paketquellen des Hosts nennen verschiedene Schlüssel für %1 %2</translation>
+    </message>
+    <message>
+        <source>Remove one entry from /etc/apt/sources.list.d, or give both the same Signed-By. Until then, apt cannot install packages.</source>
+        <translation>Entfernen Sie einen davon aus /etc/apt/sources.list.d, oder geben Sie beiden dasselbe Signed-By: Bis dahin installiert apt nichts.</translation>
+    </message>
+    <message>
+        <source>the package repository&apos;s Release file has expired</source>
+        <translation>die Paketquelle ist veraltet</translation>
+    </message>
+    <message>
+        <source>package %1 was not found in the host&apos;s repositories</source>
+        <translation>keine Paketquelle des Hosts hat %1</translation>
+    </message>
+    <message>
+        <source>Check the host&apos;s package repositories and the versions in the project, then try again.</source>
+        <translation>Prüfen Sie die Paketquellen des Hosts und die Versionen im Projekt, und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>version %1 of %2 was not found in the host&apos;s repositories</source>
+        <translation>Version %1 von %2 ist in keiner Paketquelle</translation>
+    </message>
+    <message>
+        <source>Choose an available version (see apt-cache policy %2).</source>
+        <translation>Wählen Sie eine Version, die die Quellen haben: apt-cache policy %2.</translation>
+    </message>
+    <message>
+        <source>package %1 has no installation candidate in the host&apos;s repositories</source>
+        <translation>%1 ist in keiner Paketquelle des Hosts</translation>
+    </message>
+    <message>
+        <source>a dnf module on the host hides package %1</source>
+        <translation>ein Modul des Hosts verbirgt %1</translation>
+    </message>
+    <message>
+        <source>Run dnf module disable postgresql on the host, then try again.</source>
+        <translation>Auf dem Host: dnf module disable postgresql. Dann noch einmal ausführen.</translation>
+    </message>
+    <message>
+        <source>%2 requires %1, which none of the host&apos;s repositories provides</source>
+        <translation>%2 braucht %1, und keine Paketquelle des Hosts hat es</translation>
+    </message>
+    <message>
+        <source>EPEL or CRB is often missing (dnf repolist --all). Enable it, then try again.</source>
+        <translation>Oft fehlt EPEL oder CRB (dnf repolist --all): einschalten, dann noch einmal ausführen.</translation>
+    </message>
+    <message>
+        <source>a package repository is signed with a key that the host does not have</source>
+        <translation>was eine Paketquelle anbietet, ist mit einem anderen Schlüssel signiert, als der Host hat</translation>
+    </message>
+    <message>
+        <source>Import the repository&apos;s current key (gpgkey= in /etc/yum.repos.d). If the key is already current, the repository is broken: try again in an hour.</source>
+        <translation>Den aktuellen Schlüssel der Paketquelle holen (gpgkey= in /etc/yum.repos.d). Ist es der richtige, dann ist die Paketquelle defekt: in einer Stunde noch einmal versuchen.</translation>
+    </message>
+    <message>
+        <source>the host has no subscription, so it cannot install packages</source>
+        <translation>der Host hat keine Subskription und deshalb keine Pakete</translation>
+    </message>
+    <message>
+        <source>Run subscription-manager register on the host, then try again.</source>
+        <translation>Auf dem Host: subscription-manager register. Dann noch einmal ausführen.</translation>
+    </message>
+    <message>
+        <source>a package repository returned 404 Not Found for %1</source>
+        <translation>eine Paketquelle hat nichts unter %1</translation>
+    </message>
+    <message>
+        <source>The repository has moved or has no packages for this release. Correct its URL in /etc/yum.repos.d.</source>
+        <translation>Sie ist umgezogen oder hat keine Pakete für dieses Release: ihre Adresse in /etc/yum.repos.d berichtigen.</translation>
+    </message>
+    <message>
+        <source>could not download the metadata of package repository %1</source>
+        <translation>die Listen der Paketquelle %1 lassen sich nicht holen</translation>
+    </message>
+    <message>
+        <source>Check the host&apos;s route and proxy (proxy= in /etc/dnf/dnf.conf), or disable that repository.</source>
+        <translation>Route und Proxy des Hosts prüfen (proxy= in /etc/dnf/dnf.conf), oder diese Paketquelle abschalten.</translation>
+    </message>
+    <message>
+        <source>%1 depends on %2, which cannot be installed</source>
+        <translation>%1 braucht %2, und das lässt sich nicht installieren</translation>
+    </message>
+    <message>
+        <source>Check for held or third-party packages: apt-mark showhold, apt-cache policy.</source>
+        <translation>Suchen Sie nach zurückgehaltenen oder fremden Paketen: apt-mark showhold, apt-cache policy.</translation>
+    </message>
+    <message>
+        <source>dpkg could not configure package %1</source>
+        <translation>das Paket %1 ließ sich nicht einrichten</translation>
+    </message>
+    <message>
+        <source>See the preceding output for the cause, then run dpkg --configure -a on the host.</source>
+        <translation>Die Zeilen darüber nennen die Ursache; auf dem Host: dpkg --configure -a.</translation>
+    </message>
+    <message>
+        <source>%1 already contains a file system</source>
+        <translation>%1 enthält schon ein Dateisystem</translation>
+    </message>
+    <message>
+        <source>Howdah does not overwrite existing data. If the data is no longer needed, wipe the device manually (wipefs).</source>
+        <translation>Howdah formatiert nie über Daten hinweg. Löschen Sie es selbst (wipefs), wenn es weg darf.</translation>
+    </message>
+    <message>
+        <source>Check lsblk on the host: LVM, RAID or a mount may be using the device.</source>
+        <translation>Sehen Sie sich lsblk auf dem Host an: Vielleicht belegt LVM, RAID oder ein Mount die Platte.</translation>
+    </message>
+    <message>
+        <source>could not mount %1: wrong file system type, bad option or bad superblock</source>
+        <translation>%1 enthält kein Dateisystem, das sich so einhängen lässt</translation>
+    </message>
+    <message>
+        <source>Compare the output of blkid with the project&apos;s disk settings, and check dmesg.</source>
+        <translation>Vergleichen Sie blkid mit den Platteneinstellungen des Projekts, und sehen Sie in dmesg nach.</translation>
+    </message>
+    <message>
+        <source>disk %1 was not found</source>
+        <translation>die Platte %1 ist nicht da</translation>
+    </message>
+    <message>
+        <source>Compare the output of lsblk -f with the project&apos;s disk settings.</source>
+        <translation>Vergleichen Sie lsblk -f mit den Platteneinstellungen des Projekts.</translation>
+    </message>
+    <message>
+        <source>the configured etcd member list differs from that of the running etcd cluster</source>
+        <translation>die Mitgliederliste von etcd weicht von dem Cluster ab, der antwortet</translation>
+    </message>
+    <message>
+        <source>Members of an earlier etcd cluster are responding. Compare etcdctl member list with the project, and remove stale members.</source>
+        <translation>Es antworten Mitglieder eines früheren Clusters: Vergleichen Sie etcdctl member list mit dem Projekt, und entfernen Sie veraltete Mitglieder.</translation>
+    </message>
+    <message>
+        <source>Its data directory comes from another etcd cluster. Inspect the directory before you move it aside.</source>
+        <translation>Sein Datenverzeichnis stammt von einem anderen Cluster. Sehen Sie es sich an, bevor Sie es verschieben.</translation>
+    </message>
+    <message>
+        <source>Try again: if the other etcd members are healthy, this member is removed and added again.</source>
+        <translation>Starten Sie den Vorgang erneut: Solange etcd mit den übrigen Stimmen arbeitet, wird es neu aufgenommen.</translation>
+    </message>
+    <message>
+        <source>etcd member name %1 is not in its initial cluster list</source>
+        <translation>der eigene Name von etcd, %1, steht nicht in seinem initial-cluster</translation>
+    </message>
+    <message>
+        <source>Compare the member name with the initial cluster list in the etcd configuration.</source>
+        <translation>Vergleichen Sie den Namen in den Einstellungen von etcd mit initial-cluster.</translation>
+    </message>
+    <message>
+        <source>Enable time synchronization (chrony) on all hosts, then try again.</source>
+        <translation>Betreiben Sie auf allen Hosts einen Zeitdienst (chrony), und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>etcd cannot access its data directory</source>
+        <translation>etcd kann sein Datenverzeichnis nicht benutzen</translation>
+    </message>
+    <message>
+        <source>Check the owner and mode of the data directory (etcd, 0700), and that its disk is mounted.</source>
+        <translation>Prüfen Sie Besitzer und Rechte (etcd, 0700) des Datenverzeichnisses, und ob seine Platte eingehängt ist.</translation>
+    </message>
+    <message>
+        <source>etcd has no permission to read %1</source>
+        <translation>etcd darf %1 nicht lesen</translation>
+    </message>
+    <message>
+        <source>The etcd account needs access to every parent directory. Check with namei -l %1.</source>
+        <translation>Das Konto etcd muss durch jedes Verzeichnis darüber kommen: namei -l %1.</translation>
+    </message>
+    <message>
+        <source>port %1 is in use by another process</source>
+        <translation>Port %1 ist von einem anderen Prozess belegt</translation>
+    </message>
+    <message>
+        <source>Find the process with ss -ltnp sport = :%1 and stop it, or choose another port.</source>
+        <translation>Suchen Sie ihn mit ss -ltnp sport = :%1, und beenden Sie ihn, oder wählen Sie einen anderen Port.</translation>
+    </message>
+    <message>
+        <source>A majority of the etcd members must be running and able to reach each other on the peer port.</source>
+        <translation>Mehr als die Hälfte der etcd-Mitglieder muss laufen und einander auf dem Peer-Port erreichen.</translation>
+    </message>
+    <message>
+        <source>Enable time synchronization (chrony) on the host, then try again.</source>
+        <translation>Betreiben Sie auf dem Host einen Zeitdienst (chrony), und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>the object store rejected the secret key</source>
+        <translation>der Objektspeicher lehnt den Secret Key ab</translation>
+    </message>
+    <message>
+        <source>Enter the secret key again, and check the region and endpoint.</source>
+        <translation>Geben Sie den Secret Key neu ein; prüfen Sie auch Region und Endpunkt.</translation>
+    </message>
+    <message>
+        <source>the object store does not recognize the access key</source>
+        <translation>der Objektspeicher kennt den Access Key nicht</translation>
+    </message>
+    <message>
+        <source>Set backup.s3.region to %1 in the project.</source>
+        <translation>Setzen Sie backup.s3.region im Projekt auf %1.</translation>
+    </message>
+    <message>
+        <source>the object store denied access</source>
+        <translation>der Objektspeicher verweigert den Zugriff</translation>
+    </message>
+    <message>
+        <source>The access key needs list, read, write and delete permissions on the bucket and prefix.</source>
+        <translation>Der Schlüssel muss im Bucket und unter dem Präfix auflisten, lesen, schreiben und löschen dürfen.</translation>
+    </message>
+    <message>
+        <source>the object store rejected the access key, the secret key or the key&apos;s permissions (HTTP 403)</source>
+        <translation>der Objektspeicher lehnt den Access Key, seinen Secret Key oder die Rechte des Schlüssels ab</translation>
+    </message>
+    <message>
+        <source>Run howdahctl check to find the cause: the access key, the secret key, the host&apos;s clock or the bucket policy.</source>
+        <translation>howdahctl check sagt, woran es liegt: am Access Key, am Secret Key, an der Uhr des Hosts oder an der Richtlinie des Buckets.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate, or check the host&apos;s clock.</source>
+        <translation>Erneuern Sie es; oder geht die Uhr des Hosts falsch?</translation>
+    </message>
+    <message>
+        <source>the server at %1 presented a certificate that is not valid for that address</source>
+        <translation>was unter %1 antwortet, zeigt ein Zertifikat für andere Adressen</translation>
+    </message>
+    <message>
+        <source>If the server is Patroni, reload its certificate with systemctl reload of its unit on that host. Then try again.</source>
+        <translation>Ein Patroni liest sein Zertifikat mit systemctl reload seiner Unit auf jenem Host neu. Starten Sie den Lauf dann erneut.</translation>
+    </message>
+    <message>
+        <source>the server&apos;s TLS certificate is not trusted</source>
+        <translation>dem TLS-Zertifikat der Gegenseite wird nicht vertraut</translation>
+    </message>
+    <message>
+        <source>Set the object store&apos;s CA file in the project, or install it on the host.</source>
+        <translation>Geben Sie die CA-Datei des Objektspeichers im Projekt an, oder installieren Sie sie auf dem Host.</translation>
+    </message>
+    <message>
+        <source>the backups are encrypted with a different passphrase, or are not encrypted</source>
+        <translation>die Backups wurden mit einer anderen Passphrase verschlüsselt oder gar nicht</translation>
+    </message>
+    <message>
+        <source>Provide the original passphrase as the secret backup/cipher-pass (--secrets, or Secrets in the desktop app), or correct backup.encrypt.</source>
+        <translation>Geben Sie das Geheimnis backup/cipher-pass an, mit dem sie erstellt wurden (--secrets, oder „Geheimnisse“ im Fenster); oder berichtigen Sie backup.encrypt.</translation>
+    </message>
+    <message>
+        <source>Check the bucket and backup.path in the project. If there never was a backup, disable backup.start_from_backup.</source>
+        <translation>Prüfen Sie den Bucket und backup.path des Projekts. Gab es nie eines, schalten Sie backup.start_from_backup aus.</translation>
+    </message>
+    <message>
+        <source>invalid pgBackRest configuration: %1%2</source>
+        <translation>die Einstellungen von pgBackRest werden nicht angenommen: %1%2</translation>
+    </message>
+    <message>
+        <source>Do not delete the stanza without checking: another cluster may need it. Use another stanza name or repository path, or run stanza-upgrade after a major upgrade.</source>
+        <translation>Löschen Sie sie nie ungesehen: Vielleicht braucht sie ein anderer Cluster. Nehmen Sie einen anderen Stanza-Namen oder Repository-Pfad, oder führen Sie nach einem Major-Upgrade stanza-upgrade aus.</translation>
+    </message>
+    <message>
+        <source>a WAL file already exists in the archive with different contents</source>
+        <translation>eine WAL-Datei ist schon im Archiv, mit anderem Inhalt</translation>
+    </message>
+    <message>
+        <source>Two clusters may be archiving to the same stanza. Check archive_command on both.</source>
+        <translation>Vielleicht archivieren zwei Cluster in eine Stanza: Prüfen Sie archive_command bei beiden.</translation>
+    </message>
+    <message>
+        <source>pgBackRest cannot restore while PostgreSQL is running in the target directory</source>
+        <translation>PostgreSQL läuft dort, wo pgBackRest wiederherstellen will</translation>
+    </message>
+    <message>
+        <source>Stop PostgreSQL through Patroni, then try again.</source>
+        <translation>Halten Sie es an (über Patroni), und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>Move the contents elsewhere; Howdah does not delete data.</source>
+        <translation>Verschieben Sie seinen Inhalt; Howdah löscht keine Daten.</translation>
+    </message>
+    <message>
+        <source>%1 is missing from the stanza in the repository</source>
+        <translation>der Stanza im Repository fehlt ihre %1</translation>
+    </message>
+    <message>
+        <source>Restore that file from a copy of the repository. Or set a different backup.path and deploy again to start a new repository; the old backups are kept.</source>
+        <translation>Die Datei aus einer Kopie des Repositorys zurücklegen. Oder einen anderen backup.path nennen und erneut ausrollen: Die Backups beginnen neu, die alten bleiben.</translation>
+    </message>
+    <message>
+        <source>Check that stanza-create has been run and that the user postgres can read the path.</source>
+        <translation>Wurde stanza-create ausgeführt, und darf postgres den Pfad lesen?</translation>
+    </message>
+    <message>
+        <source>the repository is unreachable: %1</source>
+        <translation>das Repository ist nicht erreichbar: %1</translation>
+    </message>
+    <message>
+        <source>Check the endpoint, port, firewall and proxy from this host.</source>
+        <translation>Prüfen Sie Endpunkt, Port, Firewall und Proxy von diesem Host aus.</translation>
+    </message>
+    <message>
+        <source>Wait for that command to finish (see pgbackrest info), then try again.</source>
+        <translation>Warten Sie, bis er endet (pgbackrest info zeigt ihn), und starten Sie den Vorgang dann erneut.</translation>
+    </message>
+    <message>
+        <source>Check that PostgreSQL is running, and check its socket path and port.</source>
+        <translation>Prüfen Sie, ob PostgreSQL läuft und ob Socket-Pfad und Port stimmen.</translation>
+    </message>
+    <message>
+        <source>the PostgreSQL cluster does not match the stanza: %1</source>
+        <translation>PostgreSQL und die Stanza gehören nicht zusammen: %1</translation>
+    </message>
+    <message>
+        <source>pgBackRest is disabled by a stop file</source>
+        <translation>eine Stop-Datei verbietet pgBackRest zu laufen</translation>
+    </message>
+    <message>
+        <source>Run pgbackrest start as postgres on the host.</source>
+        <translation>Auf dem Host, als postgres: pgbackrest start.</translation>
+    </message>
+    <message>
+        <source>archive_mode and archive_command must be in effect; changing archive_mode requires a restart.</source>
+        <translation>archive_mode und archive_command müssen wirksam sein; archive_mode braucht einen Neustart.</translation>
+    </message>
+    <message>
+        <source>Create the path with the correct owner, then try again.</source>
+        <translation>Legen Sie ihn mit dem richtigen Besitzer an, und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>the requested backup does not exist</source>
+        <translation>das verlangte Backup gibt es nicht</translation>
+    </message>
+    <message>
+        <source>Run pgbackrest info to list the available backups.</source>
+        <translation>Sehen Sie in pgbackrest info nach, welche es gibt.</translation>
+    </message>
+    <message>
+        <source>timed out waiting for a WAL segment to be archived</source>
+        <translation>WAL kam nicht rechtzeitig im Archiv an</translation>
+    </message>
+    <message>
+        <source>Check the PostgreSQL log for archive_command errors, and the network connection to the repository.</source>
+        <translation>Suchen Sie im Log von PostgreSQL nach dem Fehler von archive_command, und prüfen Sie das Netz zum Repository.</translation>
+    </message>
+    <message>
+        <source>Check the repository settings and that the repository is reachable.</source>
+        <translation>Prüfen Sie Einstellungen und Erreichbarkeit des Repositorys.</translation>
+    </message>
+    <message>
+        <source>pgBackRest was denied access: %1</source>
+        <translation>pgBackRest wurde der Zugriff verweigert: %1</translation>
+    </message>
+    <message>
+        <source>Check the owner and mode of the paths, or the permissions of the access key.</source>
+        <translation>Prüfen Sie Besitzer und Rechte der Pfade, oder was der Schlüssel darf.</translation>
+    </message>
+    <message>
+        <source>pgBackRest detected a clock error: %1</source>
+        <translation>für pgBackRest geht die Uhr falsch: %1</translation>
+    </message>
+    <message>
+        <source>Enable time synchronization (chrony) on all hosts.</source>
+        <translation>Betreiben Sie auf allen Hosts einen Zeitdienst (chrony).</translation>
+    </message>
+    <message>
+        <source>checksum mismatch: %1</source>
+        <translation>eine Prüfsumme stimmt nicht: %1</translation>
+    </message>
+    <message>
+        <source>The disk or the transfer may be faulty. Check the other backups with pgbackrest verify.</source>
+        <translation>Verdächtig sind Platte und Übertragung; prüfen Sie andere Backups mit pgbackrest verify.</translation>
+    </message>
+    <message>
+        <source>Either the data directory is stale, or etcd contains another cluster with the same name. Check both before you move any data.</source>
+        <translation>Alte Daten, oder ein anderer Cluster mit demselben Namen in etcd. Sehen Sie sich beides an, bevor Sie etwas verschieben.</translation>
+    </message>
+    <message>
+        <source>Patroni has no etcd configuration, or its Python module for etcd is missing</source>
+        <translation>Patroni hat keine etcd-Einstellungen, oder ihm fehlt das Python-Modul dafür</translation>
+    </message>
+    <message>
+        <source>Install python3-etcd, then check the etcd3 section of the Patroni configuration file.</source>
+        <translation>Installieren Sie python3-etcd; prüfen Sie dann den Abschnitt etcd3 in der Datei von Patroni.</translation>
+    </message>
+    <message>
+        <source>password authentication failed for role %1</source>
+        <translation>das Passwort von %1 ist nicht das, das in der Datenbank steht</translation>
+    </message>
+    <message>
+        <source>The password stored in Howdah differs from the one in the cluster. Change one of them, then try again.</source>
+        <translation>Das in Howdah gespeicherte Passwort weicht von dem des Clusters ab: Ändern Sie eines von beiden, und starten Sie den Vorgang erneut.</translation>
+    </message>
+    <message>
+        <source>pg_hba.conf has no entry for user %2 from host %1</source>
+        <translation>pg_hba.conf hat keine Zeile für %2 von %1</translation>
+    </message>
+    <message>
+        <source>For a client, add its network to postgres.client_networks or a rule to postgres.hba in the project. For a cluster host, set its cluster_address to the address that it connects from.</source>
+        <translation>Bei einem Client: Tragen Sie sein Netz im Projekt in postgres.client_networks ein, oder eine eigene Zeile in postgres.hba. Bei einem Host des Clusters: Geben Sie ihm als cluster_address die Adresse, von der er kommt.</translation>
+    </message>
+    <message>
+        <source>Check that etcd is running and that its client port is reachable from this host.</source>
+        <translation>Prüfen Sie, ob etcd läuft und ob sein Client-Port von diesem Host aus offen ist.</translation>
+    </message>
+    <message>
+        <source>another member has become the leader</source>
+        <translation>inzwischen ist ein anderes Mitglied Leader</translation>
+    </message>
+    <message>
+        <source>Try again: the remaining steps will run on the new leader.</source>
+        <translation>Starten Sie den Vorgang erneut: Was noch zu tun ist, wird für das Mitglied geplant, das jetzt Leader ist.</translation>
+    </message>
+    <message>
+        <source>another server is using the PostgreSQL port (%1%2)</source>
+        <translation>ein anderer Server belegt den Port von PostgreSQL (%1%2)</translation>
+    </message>
+    <message>
+        <source>Deploy again: the plan identifies that server. If it is a Debian-packaged cluster, the deployment can stop and disable it; its data is kept.</source>
+        <translation>Rollen Sie erneut aus: Der Plan nennt diesen Server. Einen von Debian selbst hält er an und lässt ihn nicht mehr mit dem Host starten; die Daten bleiben.</translation>
+    </message>
+    <message>
+        <source>Install its package, or remove the library from shared_preload_libraries.</source>
+        <translation>Installieren Sie ihr Paket, oder nehmen Sie sie aus shared_preload_libraries.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL has not loaded the library of %1%2 yet</source>
+        <translation>PostgreSQL lädt erst mit einem Neustart die Bibliothek von %1%2</translation>
+    </message>
+    <message>
+        <source>Run a rolling restart (howdahctl restart --role any PROJECT), then try again.</source>
+        <translation>Starten Sie die Mitglieder nacheinander neu (howdahctl restart --role any PROJECT), und starten Sie dann den Lauf erneut.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL does not recognize the parameter %1</source>
+        <translation>PostgreSQL kennt die Einstellung %1 nicht</translation>
+    </message>
+    <message>
+        <source>Correct the parameter in the project. It may belong to another PostgreSQL version or to an extension that is not loaded.</source>
+        <translation>Berichtigen Sie sie im Projekt; vielleicht gehört sie zu einer anderen Version oder zu einer Erweiterung, die nicht geladen ist.</translation>
+    </message>
+    <message>
+        <source>locale %1 is not installed on the host</source>
+        <translation>der Host hat die Locale %1 nicht</translation>
+    </message>
+    <message>
+        <source>Deploy again to install the project&apos;s locale on every host. If the data requires a different locale, add it with dpkg-reconfigure locales.</source>
+        <translation>Rollen Sie erneut aus: Jeder Host bekommt die Locale des Projekts. Verlangen die Daten eine andere: dpkg-reconfigure locales.</translation>
+    </message>
+    <message>
+        <source>invalid value for parameter %1: %2</source>
+        <translation>PostgreSQL nimmt %1 %2 nicht an</translation>
+    </message>
+    <message>
+        <source>Correct the value in the project.</source>
+        <translation>Berichtigen Sie das im Projekt.</translation>
+    </message>
+    <message>
+        <source>data directory %1 has the wrong owner or permissions</source>
+        <translation>Besitzer oder Rechte von %1 sind falsch</translation>
+    </message>
+    <message>
+        <source>The directory must be owned by postgres and have mode 0700 or 0750.</source>
+        <translation>Es muss postgres gehören und die Rechte 0700 oder 0750 haben.</translation>
+    </message>
+    <message>
+        <source>the data directory was initialized by a different PostgreSQL version</source>
+        <translation>das Datenverzeichnis gehört zu einer anderen PostgreSQL-Version</translation>
+    </message>
+    <message>
+        <source>Check the version in the project. A deployment does not perform major upgrades.</source>
+        <translation>Prüfen Sie die Version im Projekt; ein Wechsel der Hauptversion ist eine Aufgabe für sich.</translation>
+    </message>
+    <message>
+        <source>the PostgreSQL installation on the host is incomplete: %1 is missing</source>
+        <translation>PostgreSQL ist auf dem Host unvollständig: %1 fehlt</translation>
+    </message>
+    <message>
+        <source>Reinstall the PostgreSQL packages. If this is a vendor build, check that it was not moved from its original installation path.</source>
+        <translation>Seine Pakete neu installieren. Der Build eines Herstellers liegt vielleicht nicht da, wofür er gebaut ist.</translation>
+    </message>
+    <message>
+        <source>The directory may contain data. Inspect it before you move it aside.</source>
+        <translation>Dort könnten Daten liegen: Sehen Sie nach, bevor Sie es wegräumen.</translation>
+    </message>
+    <message>
+        <source>Deploy again to install the project&apos;s locale on every host. Check that the system supports the locale (Debian: /usr/share/i18n/SUPPORTED).</source>
+        <translation>Noch einmal ausrollen: Jeder Host bekommt die Locale des Projekts. Kennt das System sie? Auf Debian führt /usr/share/i18n/SUPPORTED sie auf.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL was shut down during the operation</source>
+        <translation>PostgreSQL wurde inzwischen heruntergefahren</translation>
+    </message>
+    <message>
+        <source>If the host is rebooting, wait until it is up. Then try again.</source>
+        <translation>Startet der Host gerade neu, warten Sie, bis er wieder da ist. Starten Sie dann den Lauf erneut.</translation>
+    </message>
+    <message>
+        <source>the replica is waiting for the leader to bootstrap</source>
+        <translation>es gibt noch keinen Leader, darum wartet die Replika</translation>
+    </message>
+    <message>
+        <source>Check the Patroni log on the first host: its bootstrap has failed or is still running.</source>
+        <translation>Sehen Sie in das Log von Patroni auf dem ersten Host: Sein Bootstrap ist gescheitert oder läuft noch.</translation>
+    </message>
+    <message>
+        <source>HAProxy on the host is older than 2.3 and does not support %1</source>
+        <translation>HAProxy auf dem Host ist älter als 2.3 und kennt %1 nicht</translation>
+    </message>
+    <message>
+        <source>Install a newer HAProxy. For Enterprise Linux 8, the PGDG extras repository provides one (dnf upgrade haproxy).</source>
+        <translation>Ein neueres nehmen: Die Extras von PGDG haben es für Enterprise Linux 8 (dnf upgrade haproxy).</translation>
+    </message>
+    <message>
+        <source>HAProxy has no permission to listen on %1</source>
+        <translation>HAProxy darf auf %1 nicht lauschen</translation>
+    </message>
+    <message>
+        <source>If SELinux is enabled, deploy again: the deployment allows HAProxy to use its ports (haproxy_connect_any).</source>
+        <translation>Ist SELinux eingeschaltet, noch einmal ausrollen: Der Plan lässt HAProxy seine Ports benutzen (haproxy_connect_any).</translation>
+    </message>
+    <message>
+        <source>invalid HAProxy configuration at %1: %2</source>
+        <translation>HAProxy nimmt Zeile %1 nicht an: %2</translation>
+    </message>
+    <message>
+        <source>Find the process that uses the port with ss -ltnp. For a virtual IP address, set net.ipv4.ip_nonlocal_bind.</source>
+        <translation>Wer den Port belegt, zeigt ss -ltnp; oder für eine virtuelle Adresse fehlt net.ipv4.ip_nonlocal_bind.</translation>
+    </message>
+    <message>
+        <source>Use an IP address, or fix DNS on the host.</source>
+        <translation>Nehmen Sie eine Adresse, oder bringen Sie DNS auf dem Host in Ordnung.</translation>
+    </message>
+    <message>
+        <source>Find out why the unit was masked. If it may run again, run systemctl unmask %1 on the host.</source>
+        <translation>Auf dem Host: systemctl unmask %1. Das hat jemand mit Absicht getan: Fragen Sie vorher nach.</translation>
+    </message>
+    <message>
+        <source>Check that the service&apos;s package is installed on this host.</source>
+        <translation>Wurde sein Paket auf diesem Host installiert?</translation>
+    </message>
+    <message>
+        <source>%1 failed repeatedly, and systemd stopped restarting it</source>
+        <translation>%1 ist immer wieder gescheitert und wurde aufgegeben</translation>
+    </message>
+    <message>
+        <source>Check the service log for the cause: journalctl -u %1.</source>
+        <translation>Die Ursache steht im eigenen Log: journalctl -u %1.</translation>
+    </message>
+    <message>
+        <source>an address or port is in use by another process</source>
+        <translation>eine Adresse oder ein Port ist von einem anderen Prozess belegt</translation>
+    </message>
+    <message>
+        <source>Find the process with ss -ltnp.</source>
+        <translation>Suchen Sie ihn mit ss -ltnp.</translation>
+    </message>
+    <message>
+        <source>a service refused the connection</source>
+        <translation>ein Dienst lehnt Verbindungen ab</translation>
+    </message>
+    <message>
+        <source>The service is not running, or it listens on another address or port.</source>
+        <translation>Er läuft nicht oder lauscht auf einer anderen Adresse oder einem anderen Port.</translation>
+    </message>
+    <message>
+        <source>another host is unreachable</source>
+        <translation>ein anderer Host ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>command %1 was not found on the host</source>
+        <translation>das Programm %1 gibt es auf dem Host nicht</translation>
+    </message>
+    <message>
+        <source>Check that the package that provides the command is installed.</source>
+        <translation>Wurde sein Paket installiert?</translation>
+    </message>
+    <message>
+        <source>permission denied for %1</source>
+        <translation>%1 darf nicht benutzt werden</translation>
+    </message>
+    <message>
+        <source>Check the owner and mode, and check dmesg for AppArmor or SELinux denials.</source>
+        <translation>Prüfen Sie Besitzer und Rechte, und ob AppArmor oder SELinux es verbietet (dmesg).</translation>
     </message>
 </context>
 <context>
@@ -5012,10 +5012,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>das Inventory hat keinen Cluster „%1“</translation>
     </message>
     <message>
-        <source>Available clusters: %1.</source>
-        <translation>Vorhanden: %1.</translation>
-    </message>
-    <message>
         <source>The inventory&apos;s etcd hosts also serve other clusters, so this cluster gets its own etcd on its PostgreSQL hosts.</source>
         <translation>Die Hosts von etcd bedienen auch andere Cluster: Die Mitglieder dieses Clusters bekommen ein eigenes etcd.</translation>
     </message>
@@ -6019,10 +6015,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>aus, und startet nicht mit dem Host</translation>
     </message>
     <message>
-        <source>off</source>
-        <translation>aus</translation>
-    </message>
-    <message>
         <source>etcd on %1: state unknown: %2</source>
         <translation>etcd auf %1: unbekannt: %2</translation>
     </message>
@@ -6722,6 +6714,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>A running backup gets %1 s to finish; after that, the switchover cancels it.</source>
         <translation>Ein laufendes Backup bekommt %1 s, um fertig zu werden; danach bricht der Switchover es ab.</translation>
     </message>
+    <message>
+        <source>stopped</source>
+        <translation>angehalten</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -6742,28 +6738,12 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>machen Sie den Host erreichbar, oder nehmen Sie ihn aus dem Projekt</translation>
     </message>
     <message>
-        <source>Patroni&apos;s REST API</source>
-        <translation>REST-API von Patroni</translation>
-    </message>
-    <message>
-        <source>etcd&apos;s clients</source>
-        <translation>Clients von etcd</translation>
-    </message>
-    <message>
-        <source>etcd&apos;s members</source>
-        <translation>Mitglieder von etcd</translation>
-    </message>
-    <message>
         <source>HAProxy, leader</source>
         <translation>HAProxy, Leader</translation>
     </message>
     <message>
         <source>HAProxy, replicas</source>
         <translation>HAProxy, Replikas</translation>
-    </message>
-    <message>
-        <source>HAProxy&apos;s statistics</source>
-        <translation>Statistik von HAProxy</translation>
     </message>
     <message>
         <source>could not read file %2 in %1 (packages.folder): %3</source>
@@ -8190,6 +8170,22 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>Wait for the member to rejoin as a replica</source>
         <translation>Warten, bis es als Replika läuft</translation>
+    </message>
+    <message>
+        <source>Patroni REST API</source>
+        <translation>REST-API von Patroni</translation>
+    </message>
+    <message>
+        <source>etcd client</source>
+        <translation>etcd, für Clients</translation>
+    </message>
+    <message>
+        <source>etcd peer</source>
+        <translation>etcd, unter Mitgliedern</translation>
+    </message>
+    <message>
+        <source>HAProxy statistics</source>
+        <translation>HAProxy-Statistik</translation>
     </message>
 </context>
 <context>
@@ -10641,10 +10637,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Ursache ließ sich nicht ermitteln: %1</translation>
     </message>
     <message>
-        <source>%1 on %2: “%3” %4</source>
-        <translation>%1 auf %2: „%3“ %4</translation>
-    </message>
-    <message>
         <source>%1 on %2: %3</source>
         <translation>%1 auf %2: %3</translation>
     </message>
@@ -11038,10 +11030,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>das ist kein Zertifikat</translation>
     </message>
     <message>
-        <source>certificate revocation list</source>
-        <translation>Liste der gesperrten Zertifikate</translation>
-    </message>
-    <message>
         <source>could not read file %1 (%2): %3</source>
         <translation>%1, in %2 genannt, ist nicht lesbar: %3</translation>
     </message>
@@ -11072,6 +11060,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>cannot replace the CA of cluster %1</source>
         <translation>die CA des Clusters %1 lässt sich nicht ändern</translation>
+    </message>
+    <message>
+        <source>could not create the certificate revocation list</source>
+        <translation>die Zertifikatsperrliste konnte nicht erstellt werden</translation>
     </message>
 </context>
 <context>
@@ -12682,10 +12674,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>„%1“ ist keine Art von Verbindung</translation>
     </message>
     <message>
-        <source>Valid values: %1.</source>
-        <translation>Möglich sind %1.</translation>
-    </message>
-    <message>
         <source>invalid client address &quot;%1&quot;</source>
         <translation>„%1“ ist keine Adresse von Clients</translation>
     </message>
@@ -12756,10 +12744,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>%1 is tagged nofailover and cannot be the leader</source>
         <translation>%1 hat nofailover und führt nie</translation>
-    </message>
-    <message>
-        <source>Specify a PostgreSQL host, or remove the entry.</source>
-        <translation>Nennen Sie einen der Hosts, oder entfernen Sie den Eintrag.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid server name</source>
@@ -12884,10 +12868,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Use the form http://proxy.example.net:3128, without a user name or password.</source>
         <translation>Schreiben Sie sie als http://proxy.example.net:3128, ohne Benutzer und Passwort.</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a valid user name</source>
-        <translation>„%1“ ist kein Benutzername</translation>
     </message>
     <message>
         <source>Use a name without spaces or quotes.</source>
@@ -13187,7 +13167,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>AWS-Profile</translation>
     </message>
     <message>
-        <source>Copied the keys of profile &quot;%1&quot;. Deploy stores them on the PostgreSQL hosts.</source>
+        <source>Copied the keys of profile &quot;%1&quot;. They will be deployed to the PostgreSQL hosts.</source>
         <translation>Die Schlüssel des Profils „%1“ wurden übernommen. Das Ausrollen speichert sie auf den PostgreSQL-Hosts.</translation>
     </message>
 </context>
@@ -13394,11 +13374,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::BackupsPage</name>
     <message>
-        <source>No way back</source>
+        <source>No recovery</source>
         <translation>Kein Weg zurück</translation>
     </message>
     <message>
-        <source>Replicas are no backup: a table that is dropped by mistake is gone on all hosts within a second, and so are pages that a fault has damaged.</source>
+        <source>Replicas are not backups: an accidentally dropped table or corrupted data is replicated to all hosts within a second.</source>
         <translation>Replikas sind kein Backup: eine versehentlich gelöschte Tabelle ist binnen einer Sekunde auf allen Hosts weg, und defekte Seiten sind ebenso schnell überall.</translation>
     </message>
     <message>
@@ -13406,7 +13386,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wiederherstellbar</translation>
     </message>
     <message>
-        <source>To any moment after the first full backup, which Deploy makes. WAL is kept since then, and its amount only grows.</source>
+        <source>Any time since the first full backup, taken during deployment. Archived WAL never expires and keeps growing.</source>
         <translation>Auf jeden Zeitpunkt nach dem ersten Vollbackup, das „Ausrollen“ erstellt. WAL wird seitdem aufbewahrt und wächst immer weiter.</translation>
     </message>
     <message>
@@ -13414,27 +13394,27 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wenn alle Hosts verloren sind</translation>
     </message>
     <message>
-        <source>What the shared directory holds is left. If it is in the same room, it may be lost with them.</source>
+        <source>Only the shared directory remains. If it is at the same site, it may be lost too.</source>
         <translation>Es bleibt, was im gemeinsamen Verzeichnis liegt. Steht es im selben Raum, kann es mit verloren gehen.</translation>
     </message>
     <message>
-        <source>The bucket has everything but about the last minute of WAL.</source>
+        <source>The bucket has all data except about the last minute of WAL.</source>
         <translation>Im Bucket ist alles, bis auf etwa die letzte Minute WAL.</translation>
     </message>
     <message>
-        <source>Who can read them</source>
+        <source>Access to backups</source>
         <translation>Wer sie lesen kann</translation>
     </message>
     <message>
-        <source>Only who has the passphrase. Keep a copy of the secrets outside this computer: without it no backup can be read, by nobody.</source>
+        <source>Backups cannot be restored without the passphrase. Keep a copy of the secrets outside this computer.</source>
         <translation>Nur wer die Passphrase hat. Eine Kopie der Geheimnisse gehört an einen Ort außerhalb dieses Rechners: ohne sie kann niemand ein Backup lesen.</translation>
     </message>
     <message>
-        <source>Whoever may read the bucket reads all data: the files are not encrypted.</source>
+        <source>Backups are not encrypted: anyone who can read the bucket can read all data.</source>
         <translation>Wer den Bucket lesen darf, liest alle Daten: die Dateien sind nicht verschlüsselt.</translation>
     </message>
     <message>
-        <source>Whoever may read the directory reads all data: the files are not encrypted.</source>
+        <source>Backups are not encrypted: anyone who can read the directory can read all data.</source>
         <translation>Wer das Verzeichnis lesen darf, liest alle Daten: die Dateien sind nicht verschlüsselt.</translation>
     </message>
     <message>
@@ -13470,7 +13450,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Pfad ändern</translation>
     </message>
     <message>
-        <source>Encrypt with a passphrase that Howdah makes</source>
+        <source>Encrypt with a generated passphrase</source>
         <translation>Mit einer Passphrase verschlüsseln, die Howdah erzeugt</translation>
     </message>
     <message>
@@ -13478,7 +13458,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Verschlüsselung</translation>
     </message>
     <message>
-        <source>Change the encryption</source>
+        <source>Change encryption</source>
         <translation>Verschlüsselung ändern</translation>
     </message>
     <message>
@@ -13486,7 +13466,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Buc&amp;ket</translation>
     </message>
     <message>
-        <source>Name the bucket</source>
+        <source>Change the bucket</source>
         <translation>Bucket benennen</translation>
     </message>
     <message>
@@ -13514,11 +13494,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Region ändern</translation>
     </message>
     <message>
-        <source>bucket.endpoint (usual)</source>
+        <source>bucket.endpoint (default)</source>
         <translation>bucket.endpunkt (üblich)</translation>
     </message>
     <message>
-        <source>endpoint/bucket (own stores)</source>
+        <source>endpoint/bucket (self-hosted)</source>
         <translation>endpunkt/bucket (eigene Speicher)</translation>
     </message>
     <message>
@@ -13530,7 +13510,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Adressform ändern</translation>
     </message>
     <message>
-        <source>Own certificate authority</source>
+        <source>Custom CA certificate</source>
         <translation>Eigene Zertifizierungsstelle</translation>
     </message>
     <message>
@@ -13538,11 +13518,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zertifikate (*.pem *.crt *.cer);;Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>&amp;Own CA</source>
+        <source>Cust&amp;om CA</source>
         <translation>&amp;Eigene CA</translation>
     </message>
     <message>
-        <source>Choose the certificate authority</source>
+        <source>Choose the CA certificate</source>
         <translation>Zertifizierungsstelle wählen</translation>
     </message>
     <message>
@@ -13550,7 +13530,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Access Key und Secret Key</translation>
     </message>
     <message>
-        <source>The role of the instances (EC2)</source>
+        <source>EC2 instance role</source>
         <translation>Die Rolle der Instanzen (EC2)</translation>
     </message>
     <message>
@@ -13574,7 +13554,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Vollbackup</translation>
     </message>
     <message>
-        <source>Change the full backups’ schedule</source>
+        <source>Change the full backup schedule</source>
         <translation>Zeitplan der Vollbackups ändern</translation>
     </message>
     <message>
@@ -13582,15 +13562,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Differenziell</translation>
     </message>
     <message>
-        <source>What has changed since the last full one.</source>
+        <source>Changes since the last full backup.</source>
         <translation>Was sich seit dem letzten Vollbackup geändert hat.</translation>
     </message>
     <message>
-        <source>Change the differential backups’ schedule</source>
+        <source>Change the differential backup schedule</source>
         <translation>Zeitplan der differenziellen Backups ändern</translation>
     </message>
     <message>
-        <source>Keep</source>
+        <source>Retention</source>
         <translation>Behalten</translation>
     </message>
     <message>
@@ -13598,15 +13578,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Aufbewahrung ändern</translation>
     </message>
     <message>
-        <source> differential ones</source>
-        <translation> differenzielle</translation>
+        <source> backups</source>
+        <translation> Sicherungen</translation>
     </message>
     <message>
-        <source>Change the retention of differential backups</source>
+        <source>Change the differential backup retention</source>
         <translation>Aufbewahrung der differenziellen Backups ändern</translation>
     </message>
     <message>
-        <source>Make new replicas from the latest backup</source>
+        <source>Create replicas from the latest backup</source>
         <translation>Neue Replikas aus dem letzten Backup aufbauen</translation>
     </message>
     <message>
@@ -13614,11 +13594,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Replikas</translation>
     </message>
     <message>
-        <source>It spares the leader; without a usable backup they are copied from it as ever.</source>
+        <source>Reduces load on the leader. Falls back to the leader if no backup is usable.</source>
         <translation>Das schont den Leader; ohne brauchbares Backup wird wie sonst von ihm kopiert.</translation>
     </message>
     <message>
-        <source>Change how replicas are made</source>
+        <source>Change how replicas are created</source>
         <translation>Aufbau der Replikas ändern</translation>
     </message>
     <message>
@@ -13638,7 +13618,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>am %1. jedes Monats</translation>
     </message>
     <message>
-        <source>on day %1 of the month where that is %2</source>
+        <source>on day %1 of the month if it falls on: %2</source>
         <translation>am %1. des Monats, sofern das passt: %2</translation>
     </message>
     <message>
@@ -13650,7 +13630,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 um %2</translation>
     </message>
     <message numerus="yes">
-        <source>To any second of the last %n days, once so many have passed.</source>
+        <source>Any time in the last %n day(s), but not before the first backup.</source>
         <translation>
             <numerusform>Auf jede Sekunde des letzten %n Tages, sobald er vergangen ist.</numerusform>
             <numerusform>Auf jede Sekunde der letzten %n Tage, sobald so viele vergangen sind.</numerusform>
@@ -13661,11 +13641,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation> Tage</translation>
     </message>
     <message>
-        <source>So far back a restore can go. A full backup is removed when the next one is older than that.</source>
+        <source>How far back you can restore. A full backup expires once the next one is older than this.</source>
         <translation>So weit zurück reicht eine Wiederherstellung. Ein Vollbackup wird entfernt, wenn das nächste älter ist als das.</translation>
     </message>
     <message>
-        <source>Start from the newest backup</source>
+        <source>Start from the latest backup</source>
         <translation>Mit dem neuesten Backup beginnen</translation>
     </message>
     <message>
@@ -13673,11 +13653,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Neuer Cluster</translation>
     </message>
     <message>
-        <source>Change what a new cluster starts from</source>
+        <source>Change how a new cluster is initialized</source>
         <translation>Ändern, womit ein neuer Cluster beginnt</translation>
     </message>
     <message>
-        <source>For when all data are lost: a cluster that is made anew gets what the repository has of the earlier one of its name, which must no longer run anywhere.</source>
+        <source>For disaster recovery: restores the backups of an earlier cluster with the same name. That cluster must no longer be running on any host.</source>
         <translation>Für den Fall, dass alle Daten verloren sind: Ein Cluster, der neu angelegt wird, bekommt, was das Repository vom früheren seines Namens hat. Der darf nirgends mehr laufen.</translation>
     </message>
     <message>
@@ -13685,12 +13665,12 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Passphrase</translation>
     </message>
     <message>
-        <source>With which the earlier cluster encrypted its backups.</source>
+        <source>Decrypts the backups of the earlier cluster.</source>
         <translation>Mit der der frühere Cluster seine Backups verschlüsselt hat.</translation>
     </message>
     <message>
-        <source>Keep of these</source>
-        <translation>Davon behalten</translation>
+        <source>Keep differential</source>
+        <translation>Differenzielle behalten</translation>
     </message>
     <message>
         <source>The mount point of the shared directory on every PostgreSQL host.</source>
@@ -13767,19 +13747,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>getestet %1</translation>
     </message>
     <message>
-        <source>%1 writes, reads, lists and deletes a small object…</source>
+        <source>Testing write, read, list and delete from %1…</source>
         <translation>%1 schreibt, liest, listet und löscht ein kleines Objekt…</translation>
     </message>
     <message>
-        <source>There is no PostgreSQL host yet to test from.</source>
+        <source>Add a PostgreSQL host to run the test from.</source>
         <translation>Es gibt noch keinen PostgreSQL-Host, von dem aus getestet wird.</translation>
     </message>
     <message>
-        <source>Not tested yet. %1 would write, read, list and delete one small object.</source>
+        <source>Not tested yet. %1 will write, read, list and delete a test object.</source>
         <translation>Noch nicht getestet. %1 würde ein kleines Objekt schreiben, lesen, listen und löschen.</translation>
     </message>
     <message>
-        <source>The bucket was not asked.</source>
+        <source>The test could not start.</source>
         <translation>Der Bucket wurde nicht gefragt.</translation>
     </message>
     <message>
@@ -13799,7 +13779,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Anhal&amp;ten</translation>
     </message>
     <message>
-        <source>Waits for you: there is a question about %1.</source>
+        <source>Waiting for you to answer a prompt about %1.</source>
         <translation>Wartet auf Sie: zu %1 gibt es eine Frage.</translation>
     </message>
     <message>
@@ -13807,7 +13787,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Bucket-Test</translation>
     </message>
     <message>
-        <source>The settings have changed. The test is repeated when you finish editing.</source>
+        <source>The settings have changed. The test runs again when you finish editing.</source>
         <translation>Die Einstellungen wurden geändert. Der Test wird nach der Eingabe wiederholt.</translation>
     </message>
 </context>
@@ -14481,10 +14461,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>So, wie es ist, lässt es sich nicht übernehmen</translation>
     </message>
     <message>
-        <source>Adopt PostgreSQL</source>
-        <translation>PostgreSQL übernehmen</translation>
-    </message>
-    <message>
         <source>&amp;Addresses</source>
         <translation>&amp;Adressen</translation>
     </message>
@@ -14523,6 +14499,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>The check was stopped before it finished. Nothing was changed.</source>
         <translation>Das Nachsehen wurde angehalten, bevor das feststand. Nichts wurde geändert.</translation>
+    </message>
+    <message>
+        <source>Adopt a server</source>
+        <translation>Server übernehmen</translation>
     </message>
 </context>
 <context>
@@ -14631,7 +14611,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Besitzer</translation>
     </message>
     <message>
-        <source>Extensions in it</source>
+        <source>Extensions</source>
         <translation>Erweiterungen</translation>
     </message>
     <message>
@@ -14676,11 +14656,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::DeployGate</name>
     <message>
-        <source>%1 was not reached</source>
+        <source>%1 is unreachable</source>
         <translation>%1 wurde nicht erreicht</translation>
     </message>
     <message>
-        <source>You allowed it on the Disks page. It cannot be undone.</source>
+        <source>You allowed this on the Disks page. It cannot be undone.</source>
         <translation>Auf der Seite „Platten“ erlaubt. Es lässt sich nicht rückgängig machen.</translation>
     </message>
     <message>
@@ -14688,11 +14668,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ein Rollout läuft.</translation>
     </message>
     <message>
-        <source>The hosts are being compared.</source>
+        <source>A comparison is running.</source>
         <translation>Die Hosts werden gerade verglichen.</translation>
     </message>
     <message>
-        <source>The design has problems; settle them first.</source>
+        <source>The project has problems. Fix them first.</source>
         <translation>Der Entwurf hat Probleme; diese zuerst lösen.</translation>
     </message>
     <message>
@@ -14711,15 +14691,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zuerst mit den Hosts vergleichen.</translation>
     </message>
     <message>
-        <source>The plan could not be made.</source>
+        <source>Could not create the plan.</source>
         <translation>Der Plan ließ sich nicht erstellen.</translation>
     </message>
     <message>
-        <source>Not every host was reached.</source>
+        <source>Some hosts are unreachable.</source>
         <translation>Nicht jeder Host wurde erreicht.</translation>
     </message>
     <message>
-        <source>Something stands in the way; nothing would be run.</source>
+        <source>Resolve the blockers before you deploy.</source>
         <translation>Etwas steht im Weg; nichts würde ausgeführt.</translation>
     </message>
     <message>
@@ -14727,11 +14707,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Vor dem Ausrollen erneut vergleichen.</translation>
     </message>
     <message>
-        <source>1 warning is neither settled nor accepted.</source>
+        <source>1 warning must be fixed or accepted.</source>
         <translation>1 Warnung ist weder gelöst noch akzeptiert.</translation>
     </message>
     <message numerus="yes">
-        <source>%n warnings are neither settled nor accepted.</source>
+        <source>%n warnings must be fixed or accepted.</source>
         <translation>
             <numerusform>%n Warnung ist weder gelöst noch akzeptiert.</numerusform>
             <numerusform>%n Warnungen sind weder gelöst noch akzeptiert.</numerusform>
@@ -14742,19 +14722,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Fehlt: %1</translation>
     </message>
     <message>
-        <source>Enter it on the page where it is used: Backups for the repository&apos;s keys, PostgreSQL or Network for passwords.</source>
+        <source>Enter repository keys on the Backups page, and passwords on the PostgreSQL or Network page.</source>
         <translation>Einzugeben auf der Seite, die es nutzt: „Backups“ für die Schlüssel des Repositorys, „PostgreSQL“ oder „Netzwerk“ für Passwörter.</translation>
     </message>
     <message>
-        <source>The hosts match the design; this only proves the service again.</source>
+        <source>The hosts match the project. Only the verification will run.</source>
         <translation>Die Hosts entsprechen dem Entwurf; hier wird nur der Dienst erneut nachgewiesen.</translation>
     </message>
     <message>
-        <source>Deploy asks once more before it starts.</source>
+        <source>You will be asked to confirm the deployment.</source>
         <translation>„Ausrollen“ fragt vor dem Beginn noch einmal.</translation>
     </message>
     <message>
-        <source>Deploy erases %1</source>
+        <source>Deployment erases %1</source>
         <translation>„Ausrollen“ löscht %1</translation>
     </message>
     <message>
@@ -14762,39 +14742,39 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Geheimnisse sind noch nicht abgelegt.</translation>
     </message>
     <message>
-        <source>The hosts were compared more than 15 minutes ago; they may be others by now.</source>
+        <source>The comparison is more than 15 minutes old; the hosts may have changed.</source>
         <translation>Der Vergleich mit den Hosts ist über 15 Minuten alt; sie können sich geändert haben.</translation>
     </message>
     <message>
-        <source>The design was changed since the hosts were compared.</source>
+        <source>The project has changed since the last comparison.</source>
         <translation>Der Entwurf wurde seit dem Vergleich mit den Hosts geändert.</translation>
     </message>
     <message>
-        <source>Passwords or certificates were changed since the hosts were compared, here or by another program.</source>
+        <source>Passwords or certificates have been changed, here or by another program, since the last comparison.</source>
         <translation>Passwörter oder Zertifikate wurden seit dem Vergleich mit den Hosts geändert, hier oder von einem anderen Programm.</translation>
     </message>
     <message>
-        <source>%1 waits for a restart: %2</source>
+        <source>%1 has a pending restart: %2</source>
         <translation>%1 wartet auf einen Neustart: %2</translation>
     </message>
     <message>
-        <source>Deploy does not restart it. Monitor does, when that suits.</source>
+        <source>Deployment does not restart it. Restart it from Monitor.</source>
         <translation>Das Ausrollen startet ihn nicht neu. Monitor tut es, wenn es passt.</translation>
     </message>
     <message>
-        <source>Something was done on the hosts since they were compared.</source>
+        <source>The hosts have been changed since the last comparison.</source>
         <translation>Seit dem Vergleich wurde auf den Hosts etwas getan.</translation>
     </message>
     <message>
-        <source>The bucket refused the last test</source>
+        <source>The last bucket test failed</source>
         <translation>Das Bucket hat den letzten Test abgelehnt</translation>
     </message>
     <message>
-        <source>Deploying would fail at the first backup. See why on the Backups page, and test again there.</source>
+        <source>Deployment would fail at the first backup. See the cause on the Backups page and test again.</source>
         <translation>Das Ausrollen würde am ersten Backup scheitern. Den Grund nennt die Seite Backups; testen Sie dort erneut.</translation>
     </message>
     <message>
-        <source>Things have changed since that was found: check again on the Hosts page.</source>
+        <source>This result may be out of date. Check again on the Hosts page.</source>
         <translation>Seit diesem Befund hat sich etwas geändert: Prüfen Sie auf der Seite Hosts erneut.</translation>
     </message>
     <message>
@@ -14802,7 +14782,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ein Befund der letzten Prüfung auf der Seite Hosts.</translation>
     </message>
     <message>
-        <source>Deploy asks once more and names what will be erased.</source>
+        <source>You will be asked to confirm what will be erased.</source>
         <translation>„Ausrollen“ fragt noch einmal und nennt, was gelöscht wird.</translation>
     </message>
     <message>
@@ -15023,7 +15003,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Details</translation>
     </message>
     <message>
-        <source>Select a host, or a cell of who reaches whom.</source>
+        <source>Select a host or a cell under Connectivity.</source>
         <translation>Einen Host wählen, oder eine Zelle in „Wer wen erreicht“.</translation>
     </message>
 </context>
@@ -15053,11 +15033,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Gerät</translation>
     </message>
     <message>
-        <source>&amp;Leave it alone</source>
+        <source>&amp;Leave unused</source>
         <translation>In &amp;Ruhe lassen</translation>
     </message>
     <message>
-        <source>&amp;Withdraw the permission</source>
+        <source>Disallo&amp;w erasing</source>
         <translation>Erlaub&amp;nis zurücknehmen</translation>
     </message>
     <message>
@@ -15065,19 +15045,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Löschen erlauben</translation>
     </message>
     <message>
-        <source>Erasing happens only in Deploy, is listed in Review, and cannot be undone.</source>
+        <source>Review lists the disks that deployment will erase. Erasing cannot be undone.</source>
         <translation>Gelöscht wird erst beim Ausrollen; es steht in „Prüfen“ und lässt sich nicht rückgängig machen.</translation>
     </message>
     <message>
-        <source>What it is used for</source>
+        <source>Device usage</source>
         <translation>Wozu es dient</translation>
     </message>
     <message>
-        <source>What should happen to it?</source>
-        <translation>Was soll damit geschehen?</translation>
-    </message>
-    <message>
-        <source>Choose a device in the list to see what is on it and what should happen to it.</source>
+        <source>Select a device in the list to see its contents and choose how to use it.</source>
         <translation>Ein Gerät der Liste wählen, um zu sehen, was darauf ist und was damit geschehen soll.</translation>
     </message>
     <message>
@@ -15097,11 +15073,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>keine</translation>
     </message>
     <message>
-        <source>Known as</source>
+        <source>Device ID</source>
         <translation>Bekannt als</translation>
     </message>
     <message>
-        <source>On it</source>
+        <source>Contents</source>
         <translation>Inhalt</translation>
     </message>
     <message>
@@ -15113,7 +15089,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Parts</source>
+        <source>Partitions</source>
         <translation>Teile</translation>
     </message>
     <message>
@@ -15133,7 +15109,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 von %2 auf %3</translation>
     </message>
     <message>
-        <source>Read</source>
+        <source>Last read</source>
         <translation>Gelesen</translation>
     </message>
     <message>
@@ -15141,7 +15117,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Das ist die Systemplatte</translation>
     </message>
     <message>
-        <source>The operating system is on it. It cannot be chosen.</source>
+        <source>It contains the operating system and cannot be used.</source>
         <translation>Das Betriebssystem liegt darauf. Sie ist nicht wählbar.</translation>
     </message>
     <message>
@@ -15149,15 +15125,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Diese Platte ist in Gebrauch</translation>
     </message>
     <message>
-        <source>It is mounted, so it is not formatted. Unmount it first, or use the mode “Use as mounted”.</source>
+        <source>A mounted disk cannot be formatted. Unmount it first, or select the mode “Use as mounted”.</source>
         <translation>Sie ist eingehängt und wird daher nicht formatiert. Zuerst aushängen, oder „Wie eingehängt“ wählen.</translation>
     </message>
     <message>
-        <source>This disk is in place</source>
+        <source>This disk is set up</source>
         <translation>Diese Platte ist eingerichtet</translation>
     </message>
     <message>
-        <source>Howdah made the filesystem that is on it; it is mounted, never formatted again.</source>
+        <source>Howdah created this filesystem. It will be mounted but never reformatted.</source>
         <translation>Howdah hat das Dateisystem darauf angelegt; es wird eingehängt und nie wieder formatiert.</translation>
     </message>
     <message>
@@ -15165,7 +15141,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Platte ist schreibgeschützt</translation>
     </message>
     <message>
-        <source>Nothing can be written to it.</source>
+        <source>It cannot be written to.</source>
         <translation>Auf sie lässt sich nichts schreiben.</translation>
     </message>
     <message>
@@ -15173,19 +15149,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Diese Platte war nicht lesbar</translation>
     </message>
     <message>
-        <source>Nobody knows what it carries, so it is not formatted. The kernel’s log of the host says more.</source>
+        <source>Its contents are unknown, so it will not be formatted. Check the kernel log on the host.</source>
         <translation>Niemand weiß, was sie enthält, daher wird sie nicht formatiert. Das Kernel-Log des Hosts sagt mehr.</translation>
     </message>
     <message>
-        <source>This disk holds data</source>
+        <source>This disk has data</source>
         <translation>Diese Platte enthält Daten</translation>
     </message>
     <message>
-        <source>It may be erased, and nothing is to be put on it.</source>
+        <source>Erasing is allowed, but no mount point is assigned.</source>
         <translation>Sie darf gelöscht werden, und nichts soll darauf.</translation>
     </message>
     <message>
-        <source>It is left alone.</source>
+        <source>It will not be used.</source>
         <translation>Sie bleibt unberührt.</translation>
     </message>
     <message>
@@ -15193,11 +15169,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Diese Platte ist leer</translation>
     </message>
     <message>
-        <source>Leave it alone</source>
+        <source>Leave unused</source>
         <translation>In Ruhe lassen</translation>
     </message>
     <message>
-        <source>Use it for %1</source>
+        <source>Use for %1</source>
         <translation>Nutzen für %1</translation>
     </message>
     <message>
@@ -15209,15 +15185,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Löschen von %1 erlauben</translation>
     </message>
     <message>
-        <source>Withdraw a permission</source>
+        <source>Disallow erasing</source>
         <translation>Erlaubnis zurücknehmen</translation>
     </message>
     <message>
-        <source>This disk is used as it is</source>
+        <source>This disk is used as is</source>
         <translation>Diese Platte wird genutzt, wie sie ist</translation>
     </message>
     <message>
-        <source>It is mounted at %1. Only the owner of that directory is set.</source>
+        <source>It is mounted at %1. Howdah only sets the directory’s owner.</source>
         <translation>Sie ist auf %1 eingehängt. Nur der Besitzer dieses Verzeichnisses wird gesetzt.</translation>
     </message>
     <message>
@@ -15225,19 +15201,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Um das Löschen zu erlauben, die Seriennummer eintippen:</translation>
     </message>
     <message>
-        <source>It will not be formatted: %1 is on it. Choose another one, or allow erasing it.</source>
+        <source>This disk contains %1 and will not be formatted. Choose another, or allow erasing.</source>
         <translation>Sie wird nicht formatiert: %1 ist darauf. Eine andere wählen, oder das Löschen erlauben.</translation>
     </message>
     <message>
-        <source>It will be erased in Deploy. All that is on it will be lost: %1, %2.</source>
+        <source>Deployment will erase this disk. All its data will be lost: %1, %2.</source>
         <translation>Sie wird beim Ausrollen gelöscht. Alles darauf geht verloren: %1, %2.</translation>
     </message>
     <message>
-        <source>It will be formatted in Deploy; nothing will be lost.</source>
+        <source>Deployment will format it. No data will be lost.</source>
         <translation>Sie wird beim Ausrollen formatiert; nichts geht verloren.</translation>
     </message>
     <message>
-        <source>Type the name it is known as to allow erasing:</source>
+        <source>Type the device ID to allow erasing:</source>
         <translation>Um das Löschen zu erlauben, den Namen eintippen, unter dem sie bekannt ist:</translation>
     </message>
     <message>
@@ -15245,7 +15221,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Für Daten nutzen</translation>
     </message>
     <message>
-        <source>Deploy formats these blank disks, mounts them at %1 and stores the data directory there:</source>
+        <source>These blank disks will be formatted, mounted at %1 and used for the data directory:</source>
         <translation>Das Ausrollen formatiert diese leeren Platten, hängt sie unter %1 ein und legt dort das Datenverzeichnis an:</translation>
     </message>
     <message>
@@ -15272,7 +15248,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Modell und Seriennr.</translation>
     </message>
     <message>
-        <source>What is on it</source>
+        <source>Contents</source>
         <translation>Inhalt</translation>
     </message>
     <message>
@@ -15280,7 +15256,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Eingehängt auf</translation>
     </message>
     <message>
-        <source>Will become</source>
+        <source>Planned use</source>
         <translation>Wird zu</translation>
     </message>
     <message>
@@ -15352,7 +15328,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1, %2 frei</translation>
     </message>
     <message>
-        <source>the system disk: choose another one</source>
+        <source>system disk: choose another disk</source>
         <translation>die Systemplatte: eine andere wählen</translation>
     </message>
     <message>
@@ -15360,19 +15336,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>eingehängt auf %1</translation>
     </message>
     <message>
-        <source>%1, in place</source>
+        <source>%1, set up</source>
         <translation>%1, vorhanden</translation>
     </message>
     <message>
-        <source>it is read-only</source>
+        <source>read-only</source>
         <translation>schreibgeschützt</translation>
     </message>
     <message>
-        <source>it could not be read</source>
+        <source>unreadable</source>
         <translation>es war nicht lesbar</translation>
     </message>
     <message>
-        <source>holds data: %1</source>
+        <source>has data: %1</source>
         <translation>enthält Daten: %1</translation>
     </message>
     <message>
@@ -15392,7 +15368,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>leere Partitionstabelle</translation>
     </message>
     <message numerus="yes">
-        <source>%n part(s)</source>
+        <source>%n partition(s)</source>
         <translation>
             <numerusform>%n Partition</numerusform>
             <numerusform>%n Partitionen</numerusform>
@@ -15403,11 +15379,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>leer</translation>
     </message>
     <message>
-        <source>no extra disk</source>
+        <source>no data disk</source>
         <translation>keine Zusatzplatte</translation>
     </message>
     <message>
-        <source>not chosen</source>
+        <source>not selected</source>
         <translation>nicht gewählt</translation>
     </message>
     <message>
@@ -15419,7 +15395,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>wählen…</translation>
     </message>
     <message>
-        <source>no device chosen</source>
+        <source>no device selected</source>
         <translation>kein Gerät gewählt</translation>
     </message>
     <message>
@@ -15439,7 +15415,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1, nur Besitzer</translation>
     </message>
     <message>
-        <source>left alone; may be erased</source>
+        <source>unused; erasing allowed</source>
         <translation>unberührt; Löschen erlaubt</translation>
     </message>
     <message>
@@ -15447,11 +15423,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1, %2 formatieren</translation>
     </message>
     <message>
-        <source>erased, %1, format %2</source>
+        <source>erase, %1, format %2</source>
         <translation>gelöscht, %1, %2 formatieren</translation>
     </message>
     <message>
-        <source>not decided</source>
+        <source>undecided</source>
         <translation>nicht entschieden</translation>
     </message>
     <message>
@@ -15471,7 +15447,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Geräte erneut &amp;lesen</translation>
     </message>
     <message>
-        <source>Choose alike on all h&amp;osts</source>
+        <source>Match on all h&amp;osts</source>
         <translation>Auf allen H&amp;osts gleich wählen</translation>
     </message>
     <message>
@@ -15483,7 +15459,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Einhängepunkte</translation>
     </message>
     <message>
-        <source>No extra disk</source>
+        <source>No data disk</source>
         <translation>Keine Zusatzplatte</translation>
     </message>
     <message>
@@ -15495,7 +15471,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Formatieren, einhängen</translation>
     </message>
     <message>
-        <source>What is done with the disks</source>
+        <source>Disk mode</source>
         <translation>Was mit den Platten geschieht</translation>
     </message>
     <message>
@@ -15503,7 +15479,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Dateisystem</translation>
     </message>
     <message>
-        <source>Change what is done with the disks</source>
+        <source>Change the disk mode</source>
         <translation>Ändern, was mit den Platten geschieht</translation>
     </message>
     <message>
@@ -15515,7 +15491,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Gefundene Geräte</translation>
     </message>
     <message>
-        <source>stored by name of the hardware, so a changed order does no harm</source>
+        <source>identified by hardware ID, so device order does not matter</source>
         <translation>nach Namen der Hardware gespeichert, eine andere Reihenfolge schadet also nicht</translation>
     </message>
     <message>
@@ -15523,7 +15499,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Geräte der Datenbank-Hosts</translation>
     </message>
     <message>
-        <source>the data stay on the system disk</source>
+        <source>data is stored on the system disk</source>
         <translation>die Daten bleiben auf der Systemplatte</translation>
     </message>
     <message>
@@ -15557,15 +15533,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         </translation>
     </message>
     <message>
-        <source>Choose alike on all hosts</source>
+        <source>Match disks on all hosts</source>
         <translation>Auf allen Hosts gleich wählen</translation>
     </message>
     <message>
-        <source>there is no database host yet</source>
+        <source>no database hosts yet</source>
         <translation>es gibt noch keinen Datenbank-Host</translation>
     </message>
     <message>
-        <source>Add database hosts on the page Hosts; their devices are listed here.</source>
+        <source>Add database hosts on the Hosts page to see their devices here.</source>
         <translation>Auf der Seite Hosts Datenbank-Hosts hinzufügen; hier stehen dann deren Geräte.</translation>
     </message>
     <message>
@@ -15573,7 +15549,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Geräte &amp;lesen</translation>
     </message>
     <message>
-        <source>There is no database host yet.</source>
+        <source>Add a database host first.</source>
         <translation>Es gibt noch keinen Datenbank-Host.</translation>
     </message>
     <message>
@@ -16019,7 +15995,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Akzeptieren: %1</translation>
     </message>
     <message>
-        <source>I have read this and deploy nevertheless</source>
+        <source>Accept this warning and deploy anyway</source>
         <translation>Gelesen; trotzdem ausrollen</translation>
     </message>
     <message>
@@ -16030,19 +16006,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::GiveBackDialog</name>
     <message>
-        <source>Give back the adopted servers of %1</source>
+        <source>Undo the adoption of %1</source>
         <translation>Die übernommenen Server von %1 zurückgeben</translation>
     </message>
     <message>
-        <source>Undoes the adoption: Patroni stops on every member, and the original servers start again with their own settings and the current data.</source>
+        <source>Stops Patroni on every member and starts the original servers again with their own settings and the current data.</source>
         <translation>Macht die Übernahme rückgängig: Patroni wird auf jedem Mitglied angehalten, und die ursprünglichen Server starten wieder, mit ihren eigenen Einstellungen und den aktuellen Daten.</translation>
     </message>
     <message>
-        <source>&amp;Give back now</source>
+        <source>Revert to ori&amp;ginal servers</source>
         <translation>Jetzt &amp;zurückgeben</translation>
     </message>
     <message>
-        <source>No server is adopted</source>
+        <source>There are no adopted servers</source>
         <translation>Kein Server ist übernommen</translation>
     </message>
     <message>
@@ -16287,11 +16263,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Hosts p&amp;rüfen</translation>
     </message>
     <message>
-        <source>A deployment is running; it asks the hosts by itself.</source>
+        <source>A deployment is running and checks the hosts itself.</source>
         <translation>Ein Rollout läuft; er fragt die Hosts selbst.</translation>
     </message>
     <message>
-        <source>There is no host yet.</source>
+        <source>Add a host first.</source>
         <translation>Es gibt noch keinen Host.</translation>
     </message>
     <message>
@@ -16403,11 +16379,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>keine</translation>
     </message>
     <message>
-        <source>Look &amp;inside</source>
+        <source>&amp;Inspect</source>
         <translation>H&amp;ineinsehen</translation>
     </message>
     <message>
-        <source>Mounts it read-only on its host, without replaying its journal, reads, and lets it go again</source>
+        <source>Mounts the disk read-only without journal replay, reads its contents, then unmounts it</source>
         <translation>Hängt es auf seinem Host nur lesend ein, ohne sein Journal nachzuspielen, liest und hängt es wieder aus</translation>
     </message>
     <message>
@@ -16415,19 +16391,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>A&amp;nhalten</translation>
     </message>
     <message>
-        <source>Look &amp;inside again</source>
+        <source>&amp;Inspect again</source>
         <translation>Erneut h&amp;ineinsehen</translation>
     </message>
     <message>
-        <source>%1 is mounting it read-only and reading…</source>
+        <source>Mounting read-only on %1 and reading…</source>
         <translation>%1 hängt es nur lesend ein und liest…</translation>
     </message>
     <message>
-        <source>Looked inside at %1 by a read-only mount, since removed.</source>
+        <source>Inspected at %1 (mounted read-only, then unmounted).</source>
         <translation>Um %1 durch nur lesendes Einhängen angesehen, inzwischen ausgehängt.</translation>
     </message>
     <message>
-        <source>Found inside: a PostgreSQL %1 data directory</source>
+        <source>Contains a PostgreSQL %1 data directory</source>
         <translation>Darin: ein Datenverzeichnis von PostgreSQL %1</translation>
     </message>
     <message>
@@ -16447,11 +16423,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>unbekannt</translation>
     </message>
     <message>
-        <source>it was not shut down, so its WAL is needed to open it</source>
+        <source>not shut down cleanly; its WAL is needed for recovery</source>
         <translation>nicht sauber beendet; zum Öffnen ist sein WAL nötig</translation>
     </message>
     <message>
-        <source>System id</source>
+        <source>System ID</source>
         <translation>System-ID</translation>
     </message>
     <message>
@@ -16459,11 +16435,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Das Dateisystem ist leer</translation>
     </message>
     <message>
-        <source>No PostgreSQL data directory inside</source>
+        <source>No PostgreSQL data directory found</source>
         <translation>Kein Datenverzeichnis von PostgreSQL darin</translation>
     </message>
     <message>
-        <source>In it</source>
+        <source>Contents</source>
         <translation>Inhalt</translation>
     </message>
     <message>
@@ -16613,10 +16589,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 &amp;neu starten…</translation>
     </message>
     <message>
-        <source>it</source>
-        <translation>Mitglied</translation>
-    </message>
-    <message>
         <source>writes stop during the restart</source>
         <translation>Schreiben ruht, bis es zurück ist</translation>
     </message>
@@ -16712,6 +16684,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Old data directories, kept until you remove them: %1</source>
         <translation>Alte Kopien, die bleiben, bis Sie sie entfernen: %1</translation>
     </message>
+    <message>
+        <source>member</source>
+        <translation>Mitglied</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ItemView</name>
@@ -16736,11 +16712,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Als Text kopieren</translation>
     </message>
     <message>
-        <source>The file is too large to be shown: %1</source>
+        <source>The file is too large to display: %1</source>
         <translation>Die Datei ist zu groß für die Anzeige: %1</translation>
     </message>
     <message>
-        <source>Lost: %1</source>
+        <source>Data loss: %1</source>
         <translation>Verloren: %1</translation>
     </message>
     <message>
@@ -18011,7 +17987,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Einhängepunkt entfernen</translation>
     </message>
     <message>
-        <source>for other use</source>
+        <source>other use</source>
         <translation>für andere Zwecke</translation>
     </message>
 </context>
@@ -18041,15 +18017,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wenn etcd-Mitglieder ausfallen</translation>
     </message>
     <message>
-        <source>Without etcd nobody can be leader.</source>
+        <source>No leader can be elected without etcd.</source>
         <translation>Ohne etcd kann niemand Leader sein.</translation>
     </message>
     <message>
-        <source>The one member is needed: without it there is no leader, and the databases turn read-only.</source>
+        <source>If the only etcd member fails, the cluster has no leader and becomes read-only.</source>
         <translation>Das eine Mitglied wird gebraucht: ohne es gibt es keinen Leader, und die Datenbanken werden schreibgeschützt.</translation>
     </message>
     <message>
-        <source>%1 of %2 are needed. With fewer there is no leader: after ttl the databases turn read-only.</source>
+        <source>Quorum requires %1 of %2. Without it, the cluster has no leader and is read-only after ttl.</source>
         <translation>%1 von %2 werden gebraucht. Mit weniger gibt es keinen Leader: nach ttl werden die Datenbanken schreibgeschützt.</translation>
     </message>
     <message>
@@ -18061,23 +18037,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Kein Load-Balancer</translation>
     </message>
     <message>
-        <source>Clients need every member’s address and target_session_attrs; old drivers do not have it.</source>
+        <source>Clients must list all members and set target_session_attrs, which old drivers lack.</source>
         <translation>Clients brauchen die Adressen aller Mitglieder und target_session_attrs; alte Treiber kennen es nicht.</translation>
     </message>
     <message>
-        <source>Clients that name all of them go on with the next; others need a floating address, which Howdah does not set up.</source>
+        <source>Clients that list all load balancers try the next one. Others need a virtual IP, which Howdah does not set up.</source>
         <translation>Clients, die alle nennen, nehmen den nächsten; andere brauchen eine wandernde Adresse, die Howdah nicht einrichtet.</translation>
     </message>
     <message>
-        <source>Who is let in</source>
+        <source>Allowed clients</source>
         <translation>Wer Zugang hat</translation>
     </message>
     <message>
-        <source>Only the hosts of the cluster: no client network is named on the page PostgreSQL.</source>
+        <source>Only the cluster’s hosts. No client network is set on the PostgreSQL page.</source>
         <translation>Nur die Hosts des Clusters: auf der Seite „PostgreSQL“ ist kein Client-Netz genannt.</translation>
     </message>
     <message>
-        <source>Clients of %1, with a password.</source>
+        <source>Clients in %1, with a password.</source>
         <translation>Clients aus %1, mit Passwort.</translation>
     </message>
     <message>
@@ -18113,7 +18089,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ad&amp;resse</translation>
     </message>
     <message>
-        <source>Change the statistics page’s address</source>
+        <source>Change the statistics page address</source>
         <translation>Adresse der Statistikseite ändern</translation>
     </message>
     <message>
@@ -18121,11 +18097,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Benu&amp;tzer</translation>
     </message>
     <message>
-        <source>Empty: no password is asked. With a user, Howdah makes one; it is on the page PostgreSQL.</source>
+        <source>If set, Howdah generates a password (see the PostgreSQL page). If empty, there is no login.</source>
         <translation>Leer: ohne Passwort. Für einen Benutzer erzeugt Howdah eines; es steht auf der Seite „PostgreSQL“.</translation>
     </message>
     <message>
-        <source>Change the statistics page’s user</source>
+        <source>Change the statistics page user</source>
         <translation>Benutzer der Statistikseite ändern</translation>
     </message>
     <message>
@@ -18133,7 +18109,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wie sich Clients verbinden</translation>
     </message>
     <message>
-        <source>As soon as there is a PostgreSQL host.</source>
+        <source>Add a PostgreSQL host first.</source>
         <translation>Sobald es einen PostgreSQL-Host gibt.</translation>
     </message>
     <message>
@@ -18153,15 +18129,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Verbindungen</translation>
     </message>
     <message>
-        <source>etcd, Patroni, replication and clients, with a CA that Howdah makes for this cluster. A cluster that runs without TLS stays so.</source>
+        <source>Covers etcd, Patroni, replication and clients, using a generated CA. Cannot be enabled on a cluster deployed without TLS.</source>
         <translation>etcd, Patroni, Replikation und Clients, mit einer CA, die Howdah für diesen Cluster anlegt. Ein Cluster, der ohne TLS läuft, bleibt so.</translation>
     </message>
     <message>
-        <source>Change the encryption</source>
+        <source>Change encryption</source>
         <translation>Verschlüsselung ändern</translation>
     </message>
     <message>
-        <source>Clients may also come &amp;without TLS</source>
+        <source>Also allow clients &amp;without TLS</source>
         <translation>Clients dürfen auch &amp;ohne TLS kommen</translation>
     </message>
     <message>
@@ -18169,15 +18145,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Alte Clients</translation>
     </message>
     <message>
-        <source>For drivers that know no TLS. Members always use it.</source>
+        <source>For drivers without TLS. Members always use TLS.</source>
         <translation>Für Treiber, die kein TLS können. Mitglieder verwenden es immer.</translation>
     </message>
     <message>
-        <source>Change the encryption of clients</source>
+        <source>Change client encryption</source>
         <translation>Verschlüsselung der Clients ändern</translation>
     </message>
     <message>
-        <source>By which clients come, besides the hosts’ own: they stand in the certificates.</source>
+        <source>Other names that clients connect to. They are added to the certificates.</source>
         <translation>Unter denen Clients kommen, neben denen der Hosts: Sie stehen in den Zertifikaten.</translation>
     </message>
     <message>
@@ -18185,19 +18161,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Namen in den Zertifikaten ändern</translation>
     </message>
     <message>
-        <source>Let in who must come in</source>
+        <source>Open the required ports</source>
         <translation>Einlassen, wer hinein muss</translation>
     </message>
     <message>
-        <source>Leave them as they are</source>
+        <source>Leave unchanged</source>
         <translation>Lassen, wie sie sind</translation>
     </message>
     <message>
-        <source>Where ufw, firewalld or nftables is active: rules of the cluster’s own, for the hosts and the client networks alone. None is switched on or off, and no other rule is changed.</source>
+        <source>If ufw, firewalld or nftables is active, adds rules that allow only the hosts and client networks. Never enables or disables a firewall or changes other rules.</source>
         <translation>Wo ufw, firewalld oder nftables aktiv ist: eigene Regeln des Clusters, nur für die Hosts und die Netze der Clients. Keine Firewall wird ein- oder ausgeschaltet, keine andere Regel geändert.</translation>
     </message>
     <message>
-        <source>Change what becomes of firewalls</source>
+        <source>Change firewall handling</source>
         <translation>Umgang mit Firewalls ändern</translation>
     </message>
     <message>
@@ -18205,7 +18181,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Alles &amp;verschlüsseln</translation>
     </message>
     <message>
-        <source>Fur&amp;ther names</source>
+        <source>Ex&amp;tra names</source>
         <translation>Weitere &amp;Namen</translation>
     </message>
     <message>
@@ -18217,7 +18193,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Port: %1</translation>
     </message>
     <message>
-        <source>The databases go on, but only clients that connect to a member directly, from a client network, reach them. A second load balancer would be named beside it in the connection strings.</source>
+        <source>PostgreSQL keeps running, but only direct connections from the client networks work. For redundancy, add a second load balancer and list both in connection strings.</source>
         <translation>Die Datenbanken laufen weiter, aber es erreicht sie nur, wer sich aus einem Client-Netz direkt mit einem Mitglied verbindet. Ein zweiter Load-Balancer stünde in den Verbindungszeichenketten daneben.</translation>
     </message>
     <message>
@@ -18388,7 +18364,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schließen</translation>
     </message>
     <message>
-        <source>Lost: %1</source>
+        <source>Data loss: %1</source>
         <translation>Verloren: %1</translation>
     </message>
     <message>
@@ -18441,7 +18417,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::ParameterModel</name>
     <message>
-        <source>Double-click or F2 to set another value</source>
+        <source>Double-click or press F2 to override</source>
         <translation>Doppelklick oder F2 setzt einen anderen Wert</translation>
     </message>
     <message>
@@ -18461,30 +18437,30 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Berechnet</translation>
     </message>
     <message>
-        <source>Computed at Deploy</source>
+        <source>Computed on deploy</source>
         <translation>Beim Ausrollen berechnet</translation>
     </message>
     <message>
-        <source>Own value</source>
+        <source>Override</source>
         <translation>Eigener Wert</translation>
     </message>
 </context>
 <context>
     <name>howdah::ui::ParametersCard</name>
     <message>
-        <source>&amp;Set this one</source>
+        <source>&amp;Set value</source>
         <translation>Diesen &amp;setzen</translation>
     </message>
     <message>
-        <source>Use the computed</source>
+        <source>Reset to computed</source>
         <translation>Berechneten nehmen</translation>
     </message>
     <message>
-        <source>Parameters of PostgreSQL</source>
+        <source>PostgreSQL parameters</source>
         <translation>Parameter von PostgreSQL</translation>
     </message>
     <message>
-        <source>Find, or name another one</source>
+        <source>Find or add a parameter</source>
         <translation>Suchen oder neu benennen</translation>
     </message>
     <message>
@@ -18492,18 +18468,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Parameter suchen</translation>
     </message>
     <message>
-        <source>no host was checked yet: computed at Deploy</source>
+        <source>no hosts checked yet; computed on deploy</source>
         <translation>noch kein Host geprüft: beim Ausrollen berechnet</translation>
     </message>
     <message numerus="yes">
-        <source>from %n checked host(s)</source>
+        <source>based on %n checked host(s)</source>
         <translation>
             <numerusform>von %n geprüften Host</numerusform>
             <numerusform>von %n geprüften Hosts</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>from %1 of %n host(s); the smallest decides</source>
+        <source>based on %1 of %n host(s), using the smallest</source>
         <translation>
             <numerusform>von %1 von %n Host; der kleinste entscheidet</numerusform>
             <numerusform>von %1 von %n Hosts; der kleinste entscheidet</numerusform>
@@ -18537,7 +18513,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Kopieren: %1</translation>
     </message>
     <message>
-        <source>not made yet</source>
+        <source>not generated</source>
         <translation>noch nicht erzeugt</translation>
     </message>
     <message>
@@ -18557,11 +18533,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Entsperren</translation>
     </message>
     <message>
-        <source>Waiting for the keychain or the file of the secrets.</source>
+        <source>Waiting for the keychain or the encrypted secrets file.</source>
         <translation>Warten auf den Schlüsselbund oder die Datei der Geheimnisse.</translation>
     </message>
     <message>
-        <source>Kept in: %1. Missing ones are made at Deploy, or now.</source>
+        <source>Stored in: %1. Missing ones are generated on deploy.</source>
         <translation>Liegt in: %1. Was fehlt, wird beim Ausrollen erzeugt, oder jetzt.</translation>
     </message>
     <message>
@@ -18569,7 +18545,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Datenbankbesitzer %1</translation>
     </message>
     <message>
-        <source>PostgreSQL’s superuser</source>
+        <source>PostgreSQL superuser</source>
         <translation>Superuser von PostgreSQL</translation>
     </message>
     <message>
@@ -18577,15 +18553,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Rolle für Replikation</translation>
     </message>
     <message>
-        <source>pg_rewind’s role</source>
+        <source>pg_rewind role</source>
         <translation>Rolle für pg_rewind</translation>
     </message>
     <message>
-        <source>Patroni’s REST API</source>
+        <source>Patroni REST API</source>
         <translation>REST-API von Patroni</translation>
     </message>
     <message>
-        <source>Passphrase of the backups</source>
+        <source>Backup passphrase</source>
         <translation>Passphrase der Backups</translation>
     </message>
     <message>
@@ -18593,7 +18569,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Statistikseite, Benutzer %1</translation>
     </message>
     <message>
-        <source>They are made at Deploy, or now, and kept in the keychain or a sealed file.</source>
+        <source>Generated now or on deploy, and kept in the keychain or an encrypted file.</source>
         <translation>Sie werden beim Ausrollen erzeugt, oder jetzt, und liegen dann im Schlüsselbund oder in einer versiegelten Datei.</translation>
     </message>
 </context>
@@ -18620,7 +18596,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Neuer Wert von %1</translation>
     </message>
     <message>
-        <source>generated, unless you type one</source>
+        <source>leave empty to generate</source>
         <translation>wird erzeugt, wenn Sie nichts eingeben</translation>
     </message>
     <message>
@@ -18651,7 +18627,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mehrere Hosts hinzufügen</translation>
     </message>
     <message>
-        <source>One host a line: a name and an address, user@host:port, an address alone, or lines of /etc/hosts.</source>
+        <source>One host per line: name and address, user@host:port, address only, or an /etc/hosts entry.</source>
         <translation>Ein Host je Zeile: Name und Adresse, benutzer@host:port, nur eine Adresse, oder Zeilen aus /etc/hosts.</translation>
     </message>
     <message>
@@ -18659,7 +18635,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Liste der Hosts</translation>
     </message>
     <message>
-        <source>What will be added</source>
+        <source>Hosts to add</source>
         <translation>Was hinzukommt</translation>
     </message>
     <message>
@@ -18686,7 +18662,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         </translation>
     </message>
     <message>
-        <source>%1, leave out %2</source>
+        <source>%1, skip %2</source>
         <translation>%1, %2 auslassen</translation>
     </message>
     <message>
@@ -18760,7 +18736,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::PlanItems</name>
     <message>
-        <source>The same on several hosts</source>
+        <source>Identical on several hosts</source>
         <translation>Gleich auf mehreren Hosts</translation>
     </message>
     <message>
@@ -18772,7 +18748,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mit den Hosts verglichen: %1</translation>
     </message>
     <message>
-        <source>Nothing to do: every host matches the design.</source>
+        <source>Nothing to do: every host matches the project.</source>
         <translation>Nichts zu tun: jeder Host entspricht dem Entwurf.</translation>
     </message>
     <message>
@@ -18780,7 +18756,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>BLOCKIERT: %1</translation>
     </message>
     <message>
-        <source>lost: %1</source>
+        <source>data loss: %1</source>
         <translation>verloren: %1</translation>
     </message>
     <message>
@@ -18807,7 +18783,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>geändert</translation>
     </message>
     <message>
-        <source>is run</source>
+        <source>command</source>
         <translation>ausführen</translation>
     </message>
     <message>
@@ -18874,15 +18850,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>etcd-Mitglieder</translation>
     </message>
     <message>
-        <source>clients that write</source>
+        <source>read/write clients</source>
         <translation>schreibende Clients</translation>
     </message>
     <message>
-        <source>clients that only read</source>
+        <source>read-only clients</source>
         <translation>nur lesende Clients</translation>
     </message>
     <message>
-        <source>whoever looks at the statistics</source>
+        <source>statistics page users</source>
         <translation>wer die Statistik ansieht</translation>
     </message>
     <message>
@@ -18906,7 +18882,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Port</translation>
     </message>
     <message>
-        <source>Must be reached by</source>
+        <source>Connections from</source>
         <translation>Zu erreichen von</translation>
     </message>
     <message>
@@ -18918,11 +18894,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>nicht getestet</translation>
     </message>
     <message>
-        <source>%1 of %2 ways open</source>
+        <source>%1 of %2 paths open</source>
         <translation>%1 von %2 Wegen offen</translation>
     </message>
     <message>
-        <source>free there</source>
+        <source>available</source>
         <translation>dort frei</translation>
     </message>
     <message>
@@ -18930,11 +18906,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mitglieder, Load-Balancer</translation>
     </message>
     <message>
-        <source>at the host’s address, where it has it</source>
+        <source>at the host’s address, if it is local</source>
         <translation>an der Adresse des Hosts, wo er sie hat</translation>
     </message>
     <message>
-        <source>at every address</source>
+        <source>at all addresses</source>
         <translation>an jeder Adresse</translation>
     </message>
     <message>
@@ -18954,11 +18930,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1: %2 %3</translation>
     </message>
     <message>
-        <source>taken on %1</source>
+        <source>in use on %1</source>
         <translation>belegt auf %1</translation>
     </message>
     <message>
-        <source>by somebody else</source>
+        <source>by another process</source>
         <translation>von jemand anderem</translation>
     </message>
     <message>
@@ -18974,35 +18950,35 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>von %1 zu %2</translation>
     </message>
     <message>
-        <source>reached by all</source>
+        <source>reachable</source>
         <translation>von allen erreicht</translation>
     </message>
     <message>
-        <source>on no host</source>
+        <source>not on any host</source>
         <translation>auf keinem Host</translation>
     </message>
     <message>
-        <source>Patroni’s REST API</source>
+        <source>Patroni REST API</source>
         <translation>REST-API von Patroni</translation>
     </message>
     <message>
-        <source>etcd, for clients</source>
+        <source>etcd client</source>
         <translation>etcd, für Clients</translation>
     </message>
     <message>
-        <source>etcd, among members</source>
+        <source>etcd peer</source>
         <translation>etcd, unter Mitgliedern</translation>
     </message>
     <message>
-        <source>HAProxy, to the leader</source>
+        <source>HAProxy read/write</source>
         <translation>HAProxy, zum Leader</translation>
     </message>
     <message>
-        <source>HAProxy, to replicas</source>
+        <source>HAProxy read-only</source>
         <translation>HAProxy, zu Replikas</translation>
     </message>
     <message>
-        <source>HAProxy’s statistics</source>
+        <source>HAProxy statistics</source>
         <translation>Statistik von HAProxy</translation>
     </message>
     <message numerus="yes">
@@ -19036,7 +19012,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Erster &amp;Leader</translation>
     </message>
     <message>
-        <source>Where the cluster is made. Later Patroni chooses the leader.</source>
+        <source>Initializes the cluster. Patroni elects later leaders.</source>
         <translation>Wo der Cluster angelegt wird. Später bestimmt Patroni den Leader.</translation>
     </message>
     <message>
@@ -19048,7 +19024,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Betriebssystem</translation>
     </message>
     <message>
-        <source>Install all updates before anything else</source>
+        <source>Install all system updates first</source>
         <translation>Zuerst alle Updates installieren</translation>
     </message>
     <message>
@@ -19056,27 +19032,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Updates</translation>
     </message>
     <message>
-        <source>Change the updates</source>
+        <source>Change system updates</source>
         <translation>Updates ändern</translation>
     </message>
     <message>
-        <source>Restart a host when its updates ask for it</source>
+        <source>Reboot a host if its updates require it</source>
         <translation>Host neu starten, wenn seine Updates es verlangen</translation>
     </message>
     <message>
-        <source>Restart</source>
-        <translation>Neustart</translation>
-    </message>
-    <message>
-        <source>Hosts restart one after another, and only in Deploy.</source>
+        <source>Hosts reboot one at a time, only during deployment.</source>
         <translation>Hosts starten nacheinander neu, und nur beim Ausrollen.</translation>
     </message>
     <message>
-        <source>Change the restarts</source>
+        <source>Change the reboot setting</source>
         <translation>Neustarts ändern</translation>
     </message>
     <message>
-        <source>Set up a time service where none runs</source>
+        <source>Set up time synchronization if missing</source>
         <translation>Zeitdienst einrichten, wo keiner läuft</translation>
     </message>
     <message>
@@ -19084,43 +19056,43 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Uhr</translation>
     </message>
     <message>
-        <source>Leases of etcd and requests to S3 fail when clocks differ.</source>
+        <source>Clock skew causes etcd leases and S3 requests to fail.</source>
         <translation>Leases von etcd und Anfragen an S3 scheitern, wenn Uhren abweichen.</translation>
     </message>
     <message>
-        <source>Change the time service</source>
+        <source>Change time synchronization</source>
         <translation>Zeitdienst ändern</translation>
     </message>
     <message>
-        <source>The data directory follows from the cluster’s name.</source>
+        <source>The full path depends on the cluster name.</source>
         <translation>Das Datenverzeichnis folgt aus dem Clusternamen.</translation>
     </message>
     <message>
-        <source>Data directory: %1</source>
-        <translation>Datenverzeichnis: %1</translation>
+        <source>Full path: %1</source>
+        <translation>Vollständiger Pfad: %1</translation>
     </message>
     <message>
-        <source>Data directory: data_%1 in the home of postgres, as the distribution has it</source>
-        <translation>Datenverzeichnis: data_%1 im Home von postgres, wie in der Distribution üblich</translation>
+        <source>Full path: data_%1 in the home directory of the postgres user</source>
+        <translation>Vollständiger Pfad: data_%1 im Home-Verzeichnis des Benutzers postgres</translation>
     </message>
     <message>
-        <source>home of postgres</source>
-        <translation>Home von postgres</translation>
+        <source>Parent directory (default: home of postgres)</source>
+        <translation>Übergeordnetes Verzeichnis (Standard: Home von postgres)</translation>
     </message>
     <message>
-        <source>Data in</source>
-        <translation>Daten in</translation>
+        <source>Data directory</source>
+        <translation>Datenverzeichnis</translation>
     </message>
     <message>
-        <source>Choose the place of the data</source>
+        <source>Change the data directory</source>
         <translation>Ort der Daten wählen</translation>
     </message>
     <message>
-        <source>&amp;Data in</source>
-        <translation>Daten &amp;in</translation>
+        <source>&amp;Data directory</source>
+        <translation>Datenverze&amp;ichnis</translation>
     </message>
     <message>
-        <source>Detect damaged pages</source>
+        <source>Detect corrupted pages</source>
         <translation>Beschädigte Seiten erkennen</translation>
     </message>
     <message>
@@ -19128,7 +19100,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Prüfsummen</translation>
     </message>
     <message>
-        <source>Change the checksums</source>
+        <source>Change data checksums</source>
         <translation>Prüfsummen ändern</translation>
     </message>
     <message>
@@ -19136,7 +19108,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>L&amp;ocale</translation>
     </message>
     <message>
-        <source>Order and kinds of characters. C.UTF-8 is on every host and never changes with an update.</source>
+        <source>Collation and character classes. C.UTF-8 exists on every host and is stable across updates.</source>
         <translation>Sortierung und Zeichenarten. C.UTF-8 gibt es auf jedem Host, und kein Update ändert es.</translation>
     </message>
     <message>
@@ -19164,11 +19136,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Definition</translation>
     </message>
     <message>
-        <source>The text of a .sources (deb822) or .repo file, as it is laid down on the hosts.</source>
+        <source>Contents of the .sources (deb822) or .repo file to install on the hosts.</source>
         <translation>Der Text einer .sources- (deb822) oder .repo-Datei, wie er auf den Hosts abgelegt wird.</translation>
     </message>
     <message>
-        <source>Describe the repository</source>
+        <source>Change the repository definition</source>
         <translation>Repository beschreiben</translation>
     </message>
     <message>
@@ -19180,7 +19152,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Schlüssel (*.asc *.gpg *.pgp *.key);;Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>A file on this computer. Empty: the hosts trust the repository already.</source>
+        <source>A local file. Not needed if the hosts already trust the repository.</source>
         <translation>Eine Datei auf diesem Rechner. Leer: die Hosts vertrauen dem Repository schon.</translation>
     </message>
     <message>
@@ -19192,23 +19164,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Paketnamen</translation>
     </message>
     <message>
-        <source>Where the vendor’s names differ: component = packages, one a line.</source>
+        <source>If the vendor’s names differ: component = packages, one per line.</source>
         <translation>Wo der Anbieter andere Namen hat: Komponente = Pakete, eine je Zeile.</translation>
     </message>
     <message>
-        <source>Name the vendor’s packages</source>
+        <source>Change the package names</source>
         <translation>Pakete des Anbieters benennen</translation>
     </message>
     <message>
-        <source>Programs in</source>
+        <source>Bin directory</source>
         <translation>Programme in</translation>
     </message>
     <message>
-        <source>Where that build keeps the program postgres. Empty: as the distribution.</source>
+        <source>Location of the postgres executable (default: same as the distribution).</source>
         <translation>Wo dieser Build das Programm postgres hat. Leer: wie die Distribution.</translation>
     </message>
     <message>
-        <source>Change the place of the programs</source>
+        <source>Change the bin directory</source>
         <translation>Ort der Programme ändern</translation>
     </message>
     <message>
@@ -19224,15 +19196,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Version wählen</translation>
     </message>
     <message>
-        <source>The distribution’s own packages</source>
+        <source>Distribution packages</source>
         <translation>Die Pakete der Distribution</translation>
     </message>
     <message>
-        <source>PostgreSQL’s repository (PGDG)</source>
+        <source>PostgreSQL repository (PGDG)</source>
         <translation>Das Repository von PostgreSQL (PGDG)</translation>
     </message>
     <message>
-        <source>Another repository</source>
+        <source>Custom repository</source>
         <translation>Ein anderes Repository</translation>
     </message>
     <message>
@@ -19244,11 +19216,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Paketquelle wählen</translation>
     </message>
     <message>
-        <source>Installed on every host, by their names there.</source>
+        <source>Packages to install on every host.</source>
         <translation>Auf jedem Host installiert, mit den dort gültigen Namen.</translation>
     </message>
     <message>
-        <source>Name further packages</source>
+        <source>Change the extra packages</source>
         <translation>Weitere Pakete nennen</translation>
     </message>
     <message>
@@ -19260,11 +19232,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Aus: der Leader wartet nicht auf Replikas</translation>
     </message>
     <message>
-        <source>On: one replica confirms, if there is one</source>
+        <source>On: wait for one replica, if available</source>
         <translation>An: eine Replika bestätigt, wenn es eine gibt</translation>
     </message>
     <message>
-        <source>Strict: without a replica no writes</source>
+        <source>Strict: no writes without a replica</source>
         <translation>Strikt: ohne Replika keine Schreibzugriffe</translation>
     </message>
     <message>
@@ -19276,51 +19248,51 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Synchronen Modus ändern</translation>
     </message>
     <message>
-        <source>Lag for failover, at most</source>
+        <source>Maximum lag on failover</source>
         <translation>Rückstand für Failover, höchstens</translation>
     </message>
     <message>
-        <source>A replica that is further behind does not become leader by itself.</source>
+        <source>A replica with more lag is not promoted automatically.</source>
         <translation>Eine Replika mit mehr Rückstand wird nicht von selbst Leader.</translation>
     </message>
     <message>
-        <source>Change the greatest lag</source>
+        <source>Change the maximum lag</source>
         <translation>Größten Rückstand ändern</translation>
     </message>
     <message>
-        <source>Leader’s lock holds</source>
+        <source>Leader lock TTL</source>
         <translation>Leader-Sperre hält</translation>
     </message>
     <message>
-        <source>ttl: after so long without a word from the leader the lock is free.</source>
+        <source>ttl: the leader lock expires if it is not renewed within this time.</source>
         <translation>ttl: so lange ohne Meldung des Leaders, dann ist die Sperre frei.</translation>
     </message>
     <message>
-        <source>Change the ttl</source>
+        <source>Change ttl</source>
         <translation>ttl ändern</translation>
     </message>
     <message>
-        <source>Patroni looks every</source>
+        <source>Loop interval</source>
         <translation>Patroni schaut alle</translation>
     </message>
     <message>
-        <source>loop_wait: so often the leader renews its lock.</source>
+        <source>loop_wait: how often the leader renews its lock.</source>
         <translation>loop_wait: so oft erneuert der Leader seine Sperre.</translation>
     </message>
     <message>
-        <source>Change the loop_wait</source>
+        <source>Change loop_wait</source>
         <translation>loop_wait ändern</translation>
     </message>
     <message>
-        <source>etcd may be silent for</source>
+        <source>Retry timeout</source>
         <translation>etcd darf schweigen</translation>
     </message>
     <message>
-        <source>retry_timeout: shorter troubles of etcd or the network do not end the leader.</source>
+        <source>retry_timeout: shorter etcd or network outages do not demote the leader.</source>
         <translation>retry_timeout: kürzere Störungen von etcd oder Netzwerk beenden den Leader nicht.</translation>
     </message>
     <message>
-        <source>Change the retry_timeout</source>
+        <source>Change retry_timeout</source>
         <translation>retry_timeout ändern</translation>
     </message>
     <message>
@@ -19332,43 +19304,43 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Speicher</translation>
     </message>
     <message>
-        <source>Unknown until the hosts are checked: a quarter of the smallest host’s memory goes to shared_buffers.</source>
+        <source>Unknown until the hosts are checked. shared_buffers gets a quarter of the smallest host’s memory.</source>
         <translation>Unbekannt, bis die Hosts geprüft sind: ein Viertel des Speichers des kleinsten Hosts geht an shared_buffers.</translation>
     </message>
     <message>
-        <source>The values of shared_buffers and work_mem cannot be read as sizes.</source>
+        <source>shared_buffers or work_mem is not a valid size.</source>
         <translation>Die Werte von shared_buffers und work_mem sind nicht als Größen lesbar.</translation>
     </message>
     <message>
-        <source>shared_buffers takes %1 of %2 on %3 (%4). One sort may take %5 (work_mem); one in each of %6 connections takes %7 (%8).</source>
+        <source>shared_buffers uses %1 of %2 on %3 (%4). Each sort can use %5 (work_mem), or %7 (%8) across %6 connections.</source>
         <translation>shared_buffers belegt %1 von %2 auf %3 (%4). Eine Sortierung darf %5 nehmen (work_mem); je eine in %6 Verbindungen nimmt %7 (%8).</translation>
     </message>
     <message>
-        <source>Together that is more than 80 % of the host.</source>
+        <source>The total exceeds 80% of the host’s memory.</source>
         <translation>Zusammen sind das mehr als 80 % des Hosts.</translation>
     </message>
     <message>
-        <source>If the leader dies</source>
+        <source>If the leader fails</source>
         <translation>Wenn der Leader stirbt</translation>
     </message>
     <message>
-        <source>Nobody takes over: there is no replica. Reads and writes stop until the host is back.</source>
+        <source>There is no replica to fail over to. Reads and writes stop until the host is back.</source>
         <translation>Niemand übernimmt: es gibt keine Replika. Lesen und Schreiben ruhen, bis der Host zurück ist.</translation>
     </message>
     <message>
-        <source>Writes stop for about %1 to %2 s: its lock is free after ttl, less what had passed since the last loop_wait; then a replica is promoted and the load balancers notice.</source>
+        <source>Writes stop for about %1 to %2 s, until the leader lock expires (ttl after its last renewal), a replica is promoted and the load balancers detect it.</source>
         <translation>Schreibzugriffe ruhen etwa %1 bis %2 s: die Sperre ist nach ttl frei, abzüglich der Zeit seit dem letzten loop_wait; dann wird eine Replika befördert, und die Load-Balancer merken es.</translation>
     </message>
     <message>
-        <source>What a failover can lose</source>
+        <source>Data loss on failover</source>
         <translation>Was ein Failover verlieren kann</translation>
     </message>
     <message>
-        <source>Nothing, while a synchronous replica is there: every commit waits for it. Without any replica the leader goes on alone.</source>
+        <source>None while a synchronous standby is available: every commit waits for it. Without one, commits are not protected.</source>
         <translation>Nichts, solange eine synchrone Replika da ist: jeder Commit wartet auf sie. Ganz ohne Replika macht der Leader allein weiter.</translation>
     </message>
     <message>
-        <source>Nothing, ever: every commit waits for a replica. Without any replica writes stop.</source>
+        <source>None: every commit waits for a replica. Writes stop if no replica is available.</source>
         <translation>Nichts, niemals: jeder Commit wartet auf eine Replika. Ohne Replika ruhen Schreibzugriffe.</translation>
     </message>
     <message>
@@ -19388,15 +19360,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Prüfsummen</translation>
     </message>
     <message>
-        <source>Decided once</source>
+        <source>Fixed settings</source>
         <translation>Einmal festgelegt</translation>
     </message>
     <message>
-        <source>Not changed by a later Deploy: %1.</source>
+        <source>Cannot be changed after deployment: %1.</source>
         <translation>Späteres Ausrollen ändert nicht: %1.</translation>
     </message>
     <message>
-        <source>Without checksums a damaged page is read as if it were good, and copied into every backup.</source>
+        <source>Without checksums, corrupted pages go undetected and are copied into every backup.</source>
         <translation>Ohne Prüfsummen wird eine beschädigte Seite als gute gelesen und in jedes Backup kopiert.</translation>
     </message>
     <message>
@@ -19412,11 +19384,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Benutzer</translation>
     </message>
     <message>
-        <source>Who logs in to the repository; Howdah asks for the password. Empty: nobody has to.</source>
+        <source>Only if the repository requires a login. Howdah prompts for the password.</source>
         <translation>Wer sich an der Paketquelle anmeldet; Howdah fragt nach dem Passwort. Leer: Niemand muss es.</translation>
     </message>
     <message>
-        <source>Name the repository’s user</source>
+        <source>Change the repository user</source>
         <translation>Benutzer der Paketquelle nennen</translation>
     </message>
     <message>
@@ -19424,15 +19396,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Proxy</translation>
     </message>
     <message>
-        <source>Name the proxy for packages</source>
+        <source>Change the package proxy</source>
         <translation>Proxy für Pakete nennen</translation>
     </message>
     <message>
-        <source>Folder</source>
-        <translation>Ordner</translation>
+        <source>Air-gapped hosts</source>
+        <translation>Hosts ohne Internet</translation>
     </message>
     <message>
-        <source>Name the folder with packages</source>
+        <source>Change the package folder</source>
         <translation>Ordner mit Paketen nennen</translation>
     </message>
     <message>
@@ -19440,7 +19412,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Hauptversion</translation>
     </message>
     <message>
-        <source>What the leader had confirmed and no replica had received: up to %1, plus what it wrote since its last report to etcd. Writes never wait for a replica.</source>
+        <source>Commits that no replica has received: up to %1, plus WAL written since the leader last reported to etcd. Commits do not wait for replicas.</source>
         <translation>Was der Leader bestätigt und keine Replika empfangen hat: bis zu %1, dazu was er seit seiner letzten Meldung an etcd schrieb. Schreibzugriffe warten nie auf eine Replika.</translation>
     </message>
     <message>
@@ -19510,6 +19482,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Initialization</source>
         <translation>Initialisierung</translation>
+    </message>
+    <message>
+        <source>Reboot</source>
+        <translation>Neustart</translation>
     </message>
 </context>
 <context>
@@ -19941,7 +19917,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::ReachCard</name>
     <message>
-        <source>Who reaches whom</source>
+        <source>Connectivity</source>
         <translation>Wer wen erreicht</translation>
     </message>
     <message>
@@ -19949,7 +19925,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nur Probleme</translation>
     </message>
     <message>
-        <source>Who reaches whom: rows connect to columns</source>
+        <source>Connectivity: rows connect to columns</source>
         <translation>Wer wen erreicht: Zeilen verbinden sich zu Spalten</translation>
     </message>
     <message>
@@ -19957,15 +19933,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>von ↓   zu →</translation>
     </message>
     <message>
-        <source>ports open / ports needed</source>
+        <source>ports open / ports required</source>
         <translation>Ports offen / Ports nötig</translation>
     </message>
     <message>
-        <source>every needed port is open</source>
+        <source>all required ports are open</source>
         <translation>jeder nötige Port ist offen</translation>
     </message>
     <message>
-        <source>a needed port is blocked</source>
+        <source>a required port is blocked</source>
         <translation>ein nötiger Port ist blockiert</translation>
     </message>
     <message>
@@ -20291,11 +20267,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Das Projekt hat noch keine Hosts.</translation>
     </message>
     <message>
-        <source>The design has problems; settle them first.</source>
+        <source>The project has problems. Fix them first.</source>
         <translation>Der Entwurf hat Probleme; diese zuerst lösen.</translation>
     </message>
     <message>
-        <source>The secrets are not open.</source>
+        <source>The secrets are unavailable.</source>
         <translation>Geheimnisse sind nicht geöffnet.</translation>
     </message>
     <message>
@@ -20319,7 +20295,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Aus&amp;rollen…</translation>
     </message>
     <message>
-        <source>%1 of %2 hosts answered</source>
+        <source>%1 of %2 hosts responded</source>
         <translation>%1 von %2 Hosts antworteten</translation>
     </message>
     <message>
@@ -20327,11 +20303,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>wartet auf %1.</translation>
     </message>
     <message>
-        <source>Comparing the design with the hosts. %1</source>
+        <source>Comparing the project with the hosts. %1</source>
         <translation>Der Entwurf wird mit den Hosts verglichen. %1</translation>
     </message>
     <message>
-        <source>Nothing to do: %1 hosts match the design.</source>
+        <source>Nothing to do: %1 hosts match the project.</source>
         <translation>Nichts zu tun: %1 Hosts entsprechen dem Entwurf.</translation>
     </message>
     <message>
@@ -20343,7 +20319,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Nichts zu tun.</translation>
     </message>
     <message>
-        <source>Choose an entry at the left. Ctrl and a click shows a second one below.</source>
+        <source>Select an entry on the left. Ctrl+click shows a second one below.</source>
         <translation>Links einen Eintrag wählen. Strg und ein Klick zeigen einen zweiten darunter.</translation>
     </message>
     <message>
@@ -20390,7 +20366,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 jetzt ausrollen?</translation>
     </message>
     <message>
-        <source>Compare the design with the hosts to see every change. Nothing is changed by that.</source>
+        <source>Compare the project with the hosts to preview all changes. The hosts are not modified.</source>
         <translation>Der Vergleich des Entwurfs mit den Hosts zeigt jede Änderung. Er ändert nichts.</translation>
     </message>
     <message>
@@ -20402,7 +20378,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ver&amp;gleichen</translation>
     </message>
     <message>
-        <source>Nothing can be deployed yet: see what stands in the way.</source>
+        <source>Cannot deploy yet: see “Before you deploy”.</source>
         <translation>Noch lässt sich nichts ausrollen; siehe, was im Weg steht.</translation>
     </message>
     <message>
@@ -20410,7 +20386,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>etwa %1</translation>
     </message>
     <message>
-        <source>“Compare” lists here every file and every command, before anything is changed.</source>
+        <source>Click “Compare” to list every file and command before anything is changed.</source>
         <translation>„Vergleichen“ zeigt hier jede Datei und jeden Befehl, bevor etwas geändert wird.</translation>
     </message>
     <message>
@@ -20426,7 +20402,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zum Erlauben %1 eintippen:</translation>
     </message>
     <message>
-        <source>The page Deploy shows how far it has come, and can stop it.</source>
+        <source>Follow its progress or stop it on the Deploy page.</source>
         <translation>Die Seite „Ausrollen“ zeigt, wie weit er ist, und kann ihn anhalten.</translation>
     </message>
     <message>
@@ -20434,7 +20410,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zu „Ausrollen“</translation>
     </message>
     <message>
-        <source>The hosts are being changed. They can be compared again when that has ended.</source>
+        <source>The hosts are being changed. Compare again when the deployment has finished.</source>
         <translation>Die Hosts werden gerade geändert. Danach lassen sie sich wieder vergleichen.</translation>
     </message>
     <message>
@@ -20458,7 +20434,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Dateien und Befehle</translation>
     </message>
     <message>
-        <source>This is what Deploy will do. Nothing has been changed yet.</source>
+        <source>This is the deployment plan. Nothing has been changed yet.</source>
         <translation>Das geschieht beim Ausrollen. Noch wurde nichts geändert.</translation>
     </message>
     <message numerus="yes">
@@ -20499,7 +20475,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::RoleField</name>
     <message>
-        <source>%1 votes in etcd</source>
+        <source>%1 is an etcd member</source>
         <translation>%1 stimmt in etcd ab</translation>
     </message>
     <message>
@@ -20515,40 +20491,40 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Load-Balancer wählen</translation>
     </message>
     <message>
-        <source>None: clients find the leader by themselves.</source>
+        <source>None: clients must find the leader themselves.</source>
         <translation>Keiner: Clients finden den Leader selbst.</translation>
     </message>
     <message numerus="yes">
-        <source>%n load balancer(s); clients name all of them.</source>
+        <source>%n load balancer(s); clients should list all.</source>
         <translation>
             <numerusform>%n Load-Balancer; Clients nennen ihn.</numerusform>
             <numerusform>%n Load-Balancer; Clients nennen alle.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Nobody votes.</source>
+        <source>No etcd members.</source>
         <translation>Niemand stimmt ab.</translation>
     </message>
     <message numerus="yes">
-        <source>%n vote(s)</source>
+        <source>%n member(s)</source>
         <translation>
-            <numerusform>%n Stimme</numerusform>
-            <numerusform>%n Stimmen</numerusform>
+            <numerusform>%n Mitglied</numerusform>
+            <numerusform>%n Mitglieder</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1: survives no failure.</source>
+        <source>%1: tolerates no failures.</source>
         <translation>%1: übersteht keinen Ausfall.</translation>
     </message>
     <message numerus="yes">
-        <source>%1: survives %n failure(s).</source>
+        <source>%1: tolerates %n failure(s).</source>
         <translation>
             <numerusform>%1: übersteht %n Ausfall.</numerusform>
             <numerusform>%1: übersteht %n Ausfälle.</numerusform>
         </translation>
     </message>
     <message>
-        <source>One: if it fails, so does every connection through it.</source>
+        <source>One load balancer is a single point of failure.</source>
         <translation>Einer: fällt er aus, dann auch jede Verbindung über ihn.</translation>
     </message>
 </context>
@@ -20693,7 +20669,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Monatlich</translation>
     </message>
     <message>
-        <source>As systemd writes it</source>
+        <source>Custom (OnCalendar)</source>
         <translation>Wie systemd es schreibt</translation>
     </message>
     <message>
@@ -20709,19 +20685,19 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Kalenderereignis</translation>
     </message>
     <message>
-        <source>Not by itself; only when somebody starts it.</source>
+        <source>No schedule; manual backups only.</source>
         <translation>Nicht von selbst; nur wenn jemand es startet.</translation>
     </message>
     <message>
-        <source>systemd says what this means: systemd-analyze calendar &quot;%1&quot;</source>
+        <source>To check this schedule, run: systemd-analyze calendar &quot;%1&quot;</source>
         <translation>systemd sagt, was das heißt: systemd-analyze calendar &quot;%1&quot;</translation>
     </message>
     <message>
-        <source>Runs %1, by the hosts’ clock.</source>
+        <source>Runs %1 (host time).</source>
         <translation>Läuft %1, nach der Uhr der Hosts.</translation>
     </message>
     <message>
-        <source>Runs %1, by the hosts’ clock; written as %2</source>
+        <source>Runs %1 (host time). OnCalendar: %2</source>
         <translation>Läuft %1, nach der Uhr der Hosts; geschrieben als %2</translation>
     </message>
 </context>
@@ -20972,7 +20948,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::SshForm</name>
     <message>
-        <source>Where the members reach it, if that is elsewhere.</source>
+        <source>Address that other members use, if different.</source>
         <translation>Wo die Mitglieder ihn erreichen, falls anderswo.</translation>
     </message>
     <message>
@@ -20984,11 +20960,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Privater Schlüssel</translation>
     </message>
     <message>
-        <source>%1, as all hosts</source>
+        <source>%1 (default)</source>
         <translation>%1, wie alle Hosts</translation>
     </message>
     <message>
-        <source>agent, or ~/.ssh/config</source>
+        <source>SSH agent or ~/.ssh/config</source>
         <translation>Agent, oder ~/.ssh/config</translation>
     </message>
     <message>
@@ -21000,7 +20976,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Auswählen…</translation>
     </message>
     <message>
-        <source>Address in the network</source>
+        <source>Cluster address</source>
         <translation>Adresse im Netzwerk</translation>
     </message>
     <message>
@@ -21498,11 +21474,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
 <context>
     <name>howdah::ui::UpdateDialog</name>
     <message>
-        <source>All packages of the &amp;system, too, with a reboot where one is needed</source>
+        <source>Also update all &amp;system packages, and reboot if required</source>
         <translation>Auch alle Pakete des &amp;Systems, mit einem Neustart, wo einer nötig ist</translation>
     </message>
     <message>
-        <source>All packages of the &amp;system, too; the project allows no reboot</source>
+        <source>Also update all &amp;system packages (reboots are not allowed)</source>
         <translation>Auch alle Pakete des &amp;Systems; das Projekt erlaubt keinen Neustart</translation>
     </message>
     <message>
@@ -21514,23 +21490,23 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Beginn</translation>
     </message>
     <message>
-        <source>now; or 02:00</source>
+        <source>now, or e.g. 02:00</source>
         <translation>jetzt; oder 02:00</translation>
     </message>
     <message>
-        <source>&amp;No further host after</source>
+        <source>Start &amp;no host after</source>
         <translation>&amp;Kein weiterer Host nach</translation>
     </message>
     <message>
-        <source>without an end; or 04:00</source>
+        <source>no limit, or e.g. 04:00</source>
         <translation>ohne Ende; oder 04:00</translation>
     </message>
     <message>
-        <source>Every host has the newest packages, and runs them</source>
+        <source>All hosts are running the latest packages</source>
         <translation>Jeder Host hat die neuesten Pakete, und sie sind in Kraft</translation>
     </message>
     <message>
-        <source>One host after another: %1</source>
+        <source>Update order: %1</source>
         <translation>Ein Host nach dem anderen: %1</translation>
     </message>
     <message>
@@ -21546,11 +21522,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Jetzt &amp;aktualisieren</translation>
     </message>
     <message>
-        <source>&amp;Update then</source>
+        <source>Sched&amp;ule update</source>
         <translation>Dann &amp;aktualisieren</translation>
     </message>
     <message>
-        <source>A rolling update: each host must be healthy again before the next one starts.</source>
+        <source>Rolling update: each host must be healthy again before the next one is updated.</source>
         <translation>Ein rollierendes Update: Jeder Host muss wieder fehlerfrei laufen, bevor der nächste beginnt.</translation>
     </message>
     <message>
@@ -21562,11 +21538,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Installiert</translation>
     </message>
     <message>
-        <source>Offered</source>
+        <source>Available</source>
         <translation>Angeboten</translation>
     </message>
     <message>
-        <source>On</source>
+        <source>Hosts</source>
         <translation>Auf</translation>
     </message>
     <message>
@@ -21574,7 +21550,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Versionen</translation>
     </message>
     <message>
-        <source>If the leader must restart, a switchover comes first. It interrupts writes for a few seconds.</source>
+        <source>If the leader must restart, a switchover runs first and interrupts writes for a few seconds.</source>
         <translation>Muss der Leader neu starten, erfolgt vorher ein Switchover. Er unterbricht Schreibzugriffe für einige Sekunden.</translation>
     </message>
     <message>

@@ -245,10 +245,10 @@
 <context>
     <name>howdah::ui::BackupsPage</name>
     <message numerus="yes">
-        <source>To any second of the last %n days, once so many have passed.</source>
+        <source>Any time in the last %n day(s), but not before the first backup.</source>
         <translation>
-            <numerusform>To any second of the last %n day, once it has passed.</numerusform>
-            <numerusform>To any second of the last %n days, once so many have passed.</numerusform>
+            <numerusform>Any time in the last %n day, but not before the first backup.</numerusform>
+            <numerusform>Any time in the last %n days, but not before the first backup.</numerusform>
         </translation>
     </message>
 </context>
@@ -286,10 +286,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n warnings are neither settled nor accepted.</source>
+        <source>%n warnings must be fixed or accepted.</source>
         <translation>
-            <numerusform>%n warning is neither settled nor accepted.</numerusform>
-            <numerusform>%n warnings are neither settled nor accepted.</numerusform>
+            <numerusform>%n warning must be fixed or accepted.</numerusform>
+            <numerusform>%n warnings must be fixed or accepted.</numerusform>
         </translation>
     </message>
 </context>
@@ -306,10 +306,10 @@
 <context>
     <name>howdah::ui::DisksPage</name>
     <message numerus="yes">
-        <source>%n part(s)</source>
+        <source>%n partition(s)</source>
         <translation>
-            <numerusform>%n part</numerusform>
-            <numerusform>%n parts</numerusform>
+            <numerusform>%n partition</numerusform>
+            <numerusform>%n partitions</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -414,17 +414,17 @@
 <context>
     <name>howdah::ui::ParametersCard</name>
     <message numerus="yes">
-        <source>from %n checked host(s)</source>
+        <source>based on %n checked host(s)</source>
         <translation>
-            <numerusform>from %n checked host</numerusform>
-            <numerusform>from %n checked hosts</numerusform>
+            <numerusform>based on %n checked host</numerusform>
+            <numerusform>based on %n checked hosts</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>from %1 of %n host(s); the smallest decides</source>
+        <source>based on %1 of %n host(s), using the smallest</source>
         <translation>
-            <numerusform>from %1 of %n host; the smallest decides</numerusform>
-            <numerusform>from %1 of %n hosts; the smallest decides</numerusform>
+            <numerusform>based on %1 of %n host</numerusform>
+            <numerusform>based on %1 of %n hosts, using the smallest</numerusform>
         </translation>
     </message>
 </context>
@@ -550,24 +550,24 @@
 <context>
     <name>howdah::ui::RoleField</name>
     <message numerus="yes">
-        <source>%n load balancer(s); clients name all of them.</source>
+        <source>%n load balancer(s); clients should list all.</source>
         <translation>
-            <numerusform>%n load balancer; clients name it.</numerusform>
-            <numerusform>%n load balancers; clients name all of them.</numerusform>
+            <numerusform>%n load balancer; clients should list it.</numerusform>
+            <numerusform>%n load balancers; clients should list all.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n vote(s)</source>
+        <source>%n member(s)</source>
         <translation>
-            <numerusform>%n vote</numerusform>
-            <numerusform>%n votes</numerusform>
+            <numerusform>%n member</numerusform>
+            <numerusform>%n members</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1: survives %n failure(s).</source>
+        <source>%1: tolerates %n failure(s).</source>
         <translation>
-            <numerusform>%1: survives %n failure.</numerusform>
-            <numerusform>%1: survives %n failures.</numerusform>
+            <numerusform>%1: tolerates %n failure.</numerusform>
+            <numerusform>%1: tolerates %n failures.</numerusform>
         </translation>
     </message>
 </context>

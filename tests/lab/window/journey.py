@@ -98,7 +98,7 @@ class Journey:
         p.write("Endpoint", self.s3["endpoint"])
         p.write("Region", self.s3["region"])
         p.choose("bucket.endpoint (usual)", "endpoint/bucket (own stores)")
-        p.write("Own certificate authority", self.s3["ca_file"])
+        p.write("Custom CA certificate", self.s3["ca_file"])
         p.write("Access key", self.s3["key"])
         p.write("Secret key", "not the right one")
         p.key("Tab")

@@ -220,7 +220,7 @@ void OperationDialog::showPeril(const Peril &peril, const QString &why)
     QStringList lines;
     for (const Loss &loss : peril.losses) {
         if (!loss.facts.isEmpty())
-            lines << tr("Lost: %1").arg(loss.what) << loss.facts;
+            lines << tr("Data loss: %1").arg(loss.what) << loss.facts;
     }
     losses_->setText(lines.join(QLatin1Char('\n')));
     losses_->setVisible(!lines.isEmpty());

@@ -71,7 +71,7 @@ void AwsProfileField::use(const AwsProfile &profile)
         Q_EMIT regionFound(profile.region);
     workspace_.vault.set(Secrets{{QLatin1String(secret_name::s3Key), profile.accessKey},
                                  {QLatin1String(secret_name::s3KeySecret), profile.secretKey}});
-    showResult(State::Ok, tr("Copied the keys of profile \"%1\". Deploy stores them on the PostgreSQL hosts.")
+    showResult(State::Ok, tr("Copied the keys of profile \"%1\". They will be deployed to the PostgreSQL hosts.")
                               .arg(breakable(profile.name)));
 }
 

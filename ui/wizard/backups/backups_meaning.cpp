@@ -9,9 +9,9 @@ namespace {
 std::vector<Meaning> withoutBackups()
 {
     return {
-        {BackupsPage::tr("No way back"),
-         BackupsPage::tr("Replicas are no backup: a table that is dropped by mistake is gone on all hosts within a "
-                         "second, and so are pages that a fault has damaged."),
+        {BackupsPage::tr("No recovery"),
+         BackupsPage::tr("Replicas are not backups: an accidentally dropped table or corrupted data is replicated to "
+                         "all hosts within a second."),
          State::Warning},
     };
 }
@@ -21,23 +21,22 @@ Meaning restorable(const BackupSettings &backup)
 {
     const QString title = BackupsPage::tr("Restorable");
     if (backup.fullSchedule.isEmpty())
-        return {
-            title,
-            BackupsPage::tr("To any moment after the first full backup, which Deploy makes. WAL is kept since then, "
-                            "and its amount only grows."),
-            State::Warning};
-    return {title,
-            BackupsPage::tr("To any second of the last %n days, once so many have passed.", nullptr, backup.retainDays),
-            {}};
+        return {title,
+                BackupsPage::tr("Any time since the first full backup, taken during deployment. Archived WAL never "
+                                "expires and keeps growing."),
+                State::Warning};
+    return {
+        title,
+        BackupsPage::tr("Any time in the last %n day(s), but not before the first backup.", nullptr, backup.retainDays),
+        {}};
 }
 
 Meaning loss(const Project &project)
 {
     const bool path = project.backup.type == RepositoryType::Posix;
     return {BackupsPage::tr("If all hosts are lost"),
-            path ? BackupsPage::tr("What the shared directory holds is left. If it is in the same room, it may be lost "
-                                   "with them.")
-                 : BackupsPage::tr("The bucket has everything but about the last minute of WAL."),
+            path ? BackupsPage::tr("Only the shared directory remains. If it is at the same site, it may be lost too.")
+                 : BackupsPage::tr("The bucket has all data except about the last minute of WAL."),
             {}};
 }
 
@@ -45,14 +44,14 @@ Meaning secrecy(const BackupSettings &backup)
 {
     if (backup.encrypt)
         return {
-            BackupsPage::tr("Who can read them"),
-            BackupsPage::tr("Only who has the passphrase. Keep a copy of the secrets outside this computer: without "
-                            "it no backup can be read, by nobody."),
+            BackupsPage::tr("Access to backups"),
+            BackupsPage::tr(
+                "Backups cannot be restored without the passphrase. Keep a copy of the secrets outside this computer."),
             {}};
-    return {BackupsPage::tr("Who can read them"),
+    return {BackupsPage::tr("Access to backups"),
             backup.type == RepositoryType::S3
-                ? BackupsPage::tr("Whoever may read the bucket reads all data: the files are not encrypted.")
-                : BackupsPage::tr("Whoever may read the directory reads all data: the files are not encrypted."),
+                ? BackupsPage::tr("Backups are not encrypted: anyone who can read the bucket can read all data.")
+                : BackupsPage::tr("Backups are not encrypted: anyone who can read the directory can read all data."),
             {}};
 }
 

@@ -57,11 +57,11 @@ BackupsPage::BackupsPage(Workspace &workspace, QWidget *parent)
     addPathField(form_, tr("The mount point of the shared directory on every PostgreSQL host."));
     addS3Fields();
     addCredentialFields();
-    auto *encrypt = new QCheckBox(tr("Encrypt with a passphrase that Howdah makes"));
+    auto *encrypt = new QCheckBox(tr("Encrypt with a generated passphrase"));
     form_->addField(field("encrypt"), tr("Encryption"), encrypt,
                     tr("AES-256. Cannot be changed after the first backup."));
     bindings_->bind(
-        encrypt, field("encrypt"), tr("Change the encryption"),
+        encrypt, field("encrypt"), tr("Change encryption"),
         [](auto &project) -> auto & { return project.backup.encrypt; });
     addSide(bucket_); // beside the form, so that messages in the form do not move its button
     addSide(meaning_);
@@ -124,7 +124,7 @@ void BackupsPage::addS3Fields()
     bucket->setPlaceholderText(tr("Name of an existing bucket"));
     form_->addField(field("s3.bucket"), tr("B&ucket"), bucket);
     bindings_->bind(
-        bucket, field("s3.bucket"), tr("Name the bucket"),
+        bucket, field("s3.bucket"), tr("Change the bucket"),
         [](auto &project) -> auto & { return project.backup.s3.bucket; });
 
     auto *region = new QLineEdit;
@@ -151,19 +151,19 @@ void BackupsPage::addS3Fields()
         port, field("s3.port"), tr("Change the port"), [](auto &project) -> auto & { return project.backup.s3.port; });
 
     auto *style = new QComboBox;
-    style->addItem(tr("bucket.endpoint (usual)"), static_cast<int>(S3UriStyle::Host));
-    style->addItem(tr("endpoint/bucket (own stores)"), static_cast<int>(S3UriStyle::Path));
+    style->addItem(tr("bucket.endpoint (default)"), static_cast<int>(S3UriStyle::Host));
+    style->addItem(tr("endpoint/bucket (self-hosted)"), static_cast<int>(S3UriStyle::Path));
     style->setMaximumWidth(320);
     form_->addField(field("s3.uri_style"), tr("Address style"), style);
     bindings_->bind(
         style, field("s3.uri_style"), tr("Change the address style"),
         [](auto &project) -> auto & { return project.backup.s3.uriStyle; });
 
-    auto *ca = new FileField(tr("Own certificate authority"), tr("Certificates (*.pem *.crt *.cer);;All files (*)"));
-    form_->addField(field("s3.ca_file"), tr("&Own CA"), ca);
+    auto *ca = new FileField(tr("Custom CA certificate"), tr("Certificates (*.pem *.crt *.cer);;All files (*)"));
+    form_->addField(field("s3.ca_file"), tr("Cust&om CA"), ca);
     ca->edit()->setPlaceholderText(tr("Optional PEM file"));
     bindings_->bind(
-        ca->edit(), field("s3.ca_file"), tr("Choose the certificate authority"),
+        ca->edit(), field("s3.ca_file"), tr("Choose the CA certificate"),
         [](auto &project) -> auto & { return project.backup.s3.caFile; });
 }
 
@@ -171,7 +171,7 @@ void BackupsPage::addCredentialFields()
 {
     auto *credentials = new QComboBox;
     credentials->addItem(tr("Access key and secret key"), static_cast<int>(S3Credentials::Keys));
-    credentials->addItem(tr("The role of the instances (EC2)"), static_cast<int>(S3Credentials::InstanceRole));
+    credentials->addItem(tr("EC2 instance role"), static_cast<int>(S3Credentials::InstanceRole));
     credentials->setMaximumWidth(320);
     credentials->setAccessibleName(tr("Credentials"));
     profile_ = new AwsProfileField(workspace_, credentials);
@@ -196,48 +196,48 @@ void BackupsPage::addScheduleFields(Form *form)
 {
     auto *full = new ScheduleField;
     form->addField(field("full_schedule"), tr("Full backup"), full);
-    bindSchedule(*bindings_, full, field("full_schedule"), tr("Change the full backups’ schedule"),
+    bindSchedule(*bindings_, full, field("full_schedule"), tr("Change the full backup schedule"),
                  &BackupSettings::fullSchedule);
 
     auto *differential = new ScheduleField;
     form->addField(field("differential_schedule"), tr("Differential"), differential,
-                   tr("What has changed since the last full one."));
+                   tr("Changes since the last full backup."));
     bindSchedule(*bindings_, differential, field("differential_schedule"),
-                 tr("Change the differential backups’ schedule"), &BackupSettings::differentialSchedule);
+                 tr("Change the differential backup schedule"), &BackupSettings::differentialSchedule);
 
     QSpinBox *keepDays = countField(tr(" days"));
-    form->addField(field("retain_days"), tr("Keep"), keepDays,
-                   tr("So far back a restore can go. A full backup is removed when the next one is older than that."));
+    form->addField(field("retain_days"), tr("Retention"), keepDays,
+                   tr("How far back you can restore. A full backup expires once the next one is older than this."));
     bindings_->bind(
         keepDays, field("retain_days"), tr("Change the retention"),
         [](auto &project) -> auto & { return project.backup.retainDays; });
 
-    QSpinBox *keepDifferential = countField(tr(" differential ones"));
-    form->addField(field("retain_differential"), tr("Keep of these"), keepDifferential);
+    QSpinBox *keepDifferential = countField(tr(" backups"));
+    form->addField(field("retain_differential"), tr("Keep differential"), keepDifferential);
     bindings_->bind(
-        keepDifferential, field("retain_differential"), tr("Change the retention of differential backups"),
+        keepDifferential, field("retain_differential"), tr("Change the differential backup retention"),
         [](auto &project) -> auto & { return project.backup.retainDifferential; });
 }
 
 void BackupsPage::addRestoreFields(Form *form)
 {
-    auto *replicas = new QCheckBox(tr("Make new replicas from the latest backup"));
+    auto *replicas = new QCheckBox(tr("Create replicas from the latest backup"));
     form->addField(field("replicas_from_backup"), tr("Replicas"), replicas,
-                   tr("It spares the leader; without a usable backup they are copied from it as ever."));
+                   tr("Reduces load on the leader. Falls back to the leader if no backup is usable."));
     bindings_->bind(
-        replicas, field("replicas_from_backup"), tr("Change how replicas are made"),
+        replicas, field("replicas_from_backup"), tr("Change how replicas are created"),
         [](auto &project) -> auto & { return project.backup.replicasFromBackup; });
 
-    auto *start = new QCheckBox(tr("Start from the newest backup"));
+    auto *start = new QCheckBox(tr("Start from the latest backup"));
     form->addField(field("start_from_backup"), tr("New cluster"), start,
-                   tr("For when all data are lost: a cluster that is made anew gets what the repository has of "
-                      "the earlier one of its name, which must no longer run anywhere."));
+                   tr("For disaster recovery: restores the backups of an earlier cluster with the same name. That "
+                      "cluster must no longer be running on any host."));
     bindings_->bind(
-        start, field("start_from_backup"), tr("Change what a new cluster starts from"),
+        start, field("start_from_backup"), tr("Change how a new cluster is initialized"),
         [](auto &project) -> auto & { return project.backup.startFromBackup; });
     form->addField(QLatin1String(secret_name::repositoryCipher), tr("Passphrase"),
                    new SecretField(workspace_.vault, QLatin1String(secret_name::repositoryCipher)),
-                   tr("With which the earlier cluster encrypted its backups."));
+                   tr("Decrypts the backups of the earlier cluster."));
 }
 
 void BackupsPage::follow()

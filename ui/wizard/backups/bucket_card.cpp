@@ -87,17 +87,17 @@ void BucketCard::follow()
                                       : QString());
 
     if (trial_.waitsForYou())
-        say(State::NeedsYou, tr("Waits for you: there is a question about %1.").arg(host));
+        say(State::NeedsYou, tr("Waiting for you to answer a prompt about %1.").arg(host));
     else if (running)
-        say(State::Running, tr("%1 writes, reads, lists and deletes a small object…").arg(host));
+        say(State::Running, tr("Testing write, read, list and delete from %1…").arg(host));
     else if (host.isEmpty())
-        say(State::Off, tr("There is no PostgreSQL host yet to test from."));
+        say(State::Off, tr("Add a PostgreSQL host to run the test from."));
     else if (trial_.willRepeat())
-        say(State::Waiting, tr("The settings have changed. The test is repeated when you finish editing."));
+        say(State::Waiting, tr("The settings have changed. The test runs again when you finish editing."));
     else if (!result)
-        say(State::Waiting, tr("Not tested yet. %1 would write, read, list and delete one small object.").arg(host));
+        say(State::Waiting, tr("Not tested yet. %1 will write, read, list and delete a test object.").arg(host));
     else if (result->error)
-        say(State::Problem, tr("The bucket was not asked."));
+        say(State::Problem, tr("The test could not start."));
     else {
         State worst = State::Off;
         for (const PreflightItem &item : result->items)

@@ -27,7 +27,7 @@ ScheduleField::ScheduleField(QWidget *parent)
     preset_->addItem(tr("Monday to Saturday"), static_cast<int>(SchedulePreset::WorkNights));
     preset_->addItem(tr("Weekly"), static_cast<int>(SchedulePreset::Weekly));
     preset_->addItem(tr("Monthly"), static_cast<int>(SchedulePreset::Monthly));
-    preset_->addItem(tr("As systemd writes it"), static_cast<int>(SchedulePreset::Own));
+    preset_->addItem(tr("Custom (OnCalendar)"), static_cast<int>(SchedulePreset::Own));
     for (int day = 1; day <= 7; ++day)
         day_->addItem(QLocale().dayName(day, QLocale::LongFormat), day);
     time_->setDisplayFormat(QStringLiteral("HH:mm"));
@@ -114,13 +114,13 @@ void ScheduleField::follow()
 
     const std::optional<QString> words = readable(text_);
     if (text_.isEmpty())
-        words_->setText(tr("Not by itself; only when somebody starts it."));
+        words_->setText(tr("No schedule; manual backups only."));
     else if (!words)
-        words_->setText(tr("systemd says what this means: systemd-analyze calendar \"%1\"").arg(text_));
+        words_->setText(tr("To check this schedule, run: systemd-analyze calendar \"%1\"").arg(text_));
     else if (shown == SchedulePreset::Own)
-        words_->setText(tr("Runs %1, by the hosts’ clock.").arg(*words));
+        words_->setText(tr("Runs %1 (host time).").arg(*words));
     else
-        words_->setText(tr("Runs %1, by the hosts’ clock; written as %2").arg(*words, text_));
+        words_->setText(tr("Runs %1 (host time). OnCalendar: %2").arg(*words, text_));
 }
 
 } // namespace howdah::ui

@@ -45,17 +45,17 @@ ChoiceStatus ofDevice(const BlockDevice &device, const Project &project, const H
     const QString size = sizeText(device.size);
     switch (classOf(device, project, host, facts)) {
     case DeviceClass::System:
-        return {State::Problem, shortName(device), DisksPage::tr("the system disk: choose another one")};
+        return {State::Problem, shortName(device), DisksPage::tr("system disk: choose another disk")};
     case DeviceClass::InUse:
         return {State::Problem, shortName(device),
                 DisksPage::tr("mounted at %1").arg(mountedOn(device, facts).join(QStringLiteral(", ")))};
-    case DeviceClass::Ours: return {State::Ok, shortName(device), DisksPage::tr("%1, in place").arg(size)};
-    case DeviceClass::ReadOnly: return {State::Problem, shortName(device), DisksPage::tr("it is read-only")};
-    case DeviceClass::Unreadable: return {State::Problem, shortName(device), DisksPage::tr("it could not be read")};
+    case DeviceClass::Ours: return {State::Ok, shortName(device), DisksPage::tr("%1, set up").arg(size)};
+    case DeviceClass::ReadOnly: return {State::Problem, shortName(device), DisksPage::tr("read-only")};
+    case DeviceClass::Unreadable: return {State::Problem, shortName(device), DisksPage::tr("unreadable")};
     case DeviceClass::HoldsData:
         if (mayWipe(device, project, host))
             return {State::Warning, shortName(device), DisksPage::tr("will be erased: %1").arg(contentText(device))};
-        return {State::Problem, shortName(device), DisksPage::tr("holds data: %1").arg(contentText(device))};
+        return {State::Problem, shortName(device), DisksPage::tr("has data: %1").arg(contentText(device))};
     case DeviceClass::Blank: return {State::Ok, shortName(device), DisksPage::tr("%1, blank").arg(size)};
     }
     return {};
@@ -112,7 +112,7 @@ QString contentText(const BlockDevice &device)
         || (signature.isEmpty() && !device.children.isEmpty()))
         return device.children.isEmpty()
                    ? DisksPage::tr("empty partition table")
-                   : DisksPage::tr("%n part(s)", nullptr, static_cast<int>(device.children.size()));
+                   : DisksPage::tr("%n partition(s)", nullptr, static_cast<int>(device.children.size()));
     if (signature.isEmpty())
         return DisksPage::tr("blank");
     const QString word = words.value(signature, signature);
@@ -168,15 +168,15 @@ void dropIdlePermissions(Project &project, const Host &host, const HostFacts &fa
 ChoiceStatus choiceStatus(const Project &project, const Host &host, const QString &mountPoint, const HostFacts *facts)
 {
     if (project.disks.mode == DiskMode::None)
-        return {State::Off, QStringLiteral("–"), DisksPage::tr("no extra disk")};
+        return {State::Off, QStringLiteral("–"), DisksPage::tr("no data disk")};
     const QString stored = host.devices.value(mountPoint);
     if (facts == nullptr)
-        return {State::Unknown, stored.isEmpty() ? DisksPage::tr("not chosen") : QFileInfo(stored).fileName(),
+        return {State::Unknown, stored.isEmpty() ? DisksPage::tr("not selected") : QFileInfo(stored).fileName(),
                 DisksPage::tr("devices not read yet")};
     if (project.disks.mode == DiskMode::OwnershipOnly)
         return asMounted(mountPoint, *facts);
     if (stored.isEmpty())
-        return {State::Warning, DisksPage::tr("choose…"), DisksPage::tr("no device chosen")};
+        return {State::Warning, DisksPage::tr("choose…"), DisksPage::tr("no device selected")};
     const BlockDevice *device = facts->device(stored);
     if (device == nullptr)
         return {State::Problem, QFileInfo(stored).fileName(), DisksPage::tr("missing")};

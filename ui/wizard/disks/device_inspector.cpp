@@ -50,14 +50,14 @@ DeviceInspector::DeviceInspector(Workspace &workspace, QWidget *parent)
       points_(new QComboBox),
       state_(new StateIcon),
       verdict_(textLabel()),
-      leave_(new QPushButton(tr("&Leave it alone"))),
-      withdraw_(new QPushButton(tr("&Withdraw the permission"))),
+      leave_(new QPushButton(tr("&Leave unused"))),
+      withdraw_(new QPushButton(tr("Disallo&w erasing"))),
       guard_(new TypeToConfirm(tr("Type the serial number to allow erasing:"), tr("Allow erasing"))),
-      last_(mutedLabel(tr("Erasing happens only in Deploy, is listed in Review, and cannot be undone.")))
+      last_(mutedLabel(tr("Review lists the disks that deployment will erase. Erasing cannot be undone.")))
 {
     last_->setWordWrap(true);
-    points_->setAccessibleName(tr("What it is used for"));
-    auto *question = boldLabel(tr("What should happen to it?"));
+    points_->setAccessibleName(tr("Device usage"));
+    auto *question = boldLabel(tr("Device usage"));
     question->setBuddy(points_);
     auto *sentence = new QHBoxLayout;
     sentence->addWidget(state_, 0, Qt::AlignTop);
@@ -129,7 +129,7 @@ void DeviceInspector::follow()
         const HostAnswer answer = workspace_.knowledge.answer(host_);
         where_->setText(!host_.isEmpty() && answer.error
                             ? QStringLiteral("%1\n%2").arg(answer.error->what, answer.error->hint).trimmed()
-                            : tr("Choose a device in the list to see what is on it and what should happen to it."));
+                            : tr("Select a device in the list to see its contents and choose how to use it."));
         where_->setFont(QFont());
         return;
     }
@@ -151,7 +151,7 @@ void DeviceInspector::showOffer()
     if (!offer)
         return;
     const QString comma = QStringLiteral(", ");
-    QStringList lines{tr("Deploy formats these blank disks, mounts them at %1 and stores the data directory there:")
+    QStringList lines{tr("These blank disks will be formatted, mounted at %1 and used for the data directory:")
                           .arg(offer->mountPoint),
                       offer->devices.join(comma)};
     if (!offer->unmatched.isEmpty())
@@ -196,15 +196,15 @@ void DeviceInspector::showFacts(const BlockDevice &device, const HostFacts &fact
     add(tr("Disk"), device.model.isEmpty() ? sizeText(device.size)
                                            : QStringLiteral("%1, %2").arg(device.model, sizeText(device.size)));
     add(tr("Serial"), device.serial.isEmpty() ? tr("none") : device.serial, !device.serial.isEmpty());
-    add(tr("Known as"), device.stableId, true);
-    add(tr("On it"), contentText(device));
+    add(tr("Device ID"), device.stableId, true);
+    add(tr("Contents"), contentText(device));
     add(tr("UUID"), device.uuid, true);
     QStringList parts;
     for (const QString &child : device.children) {
         const BlockDevice *below = facts.device(child);
         parts << (below == nullptr ? child : tr("%1: %2").arg(shortName(*below), contentText(*below)));
     }
-    add(tr("Parts"), parts.join(QLatin1Char('\n')));
+    add(tr("Partitions"), parts.join(QLatin1Char('\n')));
     const QStringList mounted = mountedOn(device, facts);
     add(tr("Mounted"), mounted.isEmpty() ? tr("no") : mounted.join(QStringLiteral(", ")));
     for (const QString &point : mounted) {
@@ -212,7 +212,7 @@ void DeviceInspector::showFacts(const BlockDevice &device, const HostFacts &fact
             add(tr("Free"), tr("%1 of %2 at %3").arg(sizeText(mount->available), sizeText(mount->size), point));
     }
     const QDateTime when = workspace_.knowledge.answer(host_).when;
-    add(tr("Read"), when.isValid() ? clockText(when, QDateTime::currentDateTime()) : QString());
+    add(tr("Last read"), when.isValid() ? clockText(when, QDateTime::currentDateTime()) : QString());
     content_->insertWidget(1, factList_);
     factList_->setVisible(true);
 }
@@ -235,48 +235,47 @@ void DeviceInspector::showDecision(const BlockDevice &device, DeviceClass device
     case DeviceClass::System:
         state = point.isEmpty() ? State::Off : State::Problem;
         title = tr("This is the system disk");
-        verdict = tr("The operating system is on it. It cannot be chosen.");
+        verdict = tr("It contains the operating system and cannot be used.");
         break;
     case DeviceClass::InUse:
         if (const QString used = usedAsMounted(device, project, facts); !used.isEmpty()) {
-            title = tr("This disk is used as it is");
-            verdict = tr("It is mounted at %1. Only the owner of that directory is set.").arg(used);
+            title = tr("This disk is used as is");
+            verdict = tr("It is mounted at %1. Howdah only sets the directory’s owner.").arg(used);
             break;
         }
         state = point.isEmpty() ? State::Off : State::Problem;
         title = tr("This disk is in use");
-        verdict = tr("It is mounted, so it is not formatted. Unmount it first, or use the mode “Use as mounted”.");
+        verdict = tr("A mounted disk cannot be formatted. Unmount it first, or select the mode “Use as mounted”.");
         break;
     case DeviceClass::Ours:
-        title = tr("This disk is in place");
-        verdict = tr("Howdah made the filesystem that is on it; it is mounted, never formatted again.");
+        title = tr("This disk is set up");
+        verdict = tr("Howdah created this filesystem. It will be mounted but never reformatted.");
         break;
     case DeviceClass::ReadOnly:
         state = point.isEmpty() ? State::Off : State::Problem;
         title = tr("This disk is read-only");
-        verdict = tr("Nothing can be written to it.");
+        verdict = tr("It cannot be written to.");
         break;
     case DeviceClass::Unreadable:
         state = State::Problem;
         title = tr("This disk could not be read");
-        verdict = tr("Nobody knows what it carries, so it is not formatted. The kernel’s log of the host says more.");
+        verdict = tr("Its contents are unknown, so it will not be formatted. Check the kernel log on the host.");
         break;
     case DeviceClass::HoldsData:
         state = guarded ? State::Problem : allowed ? State::Warning : State::Off;
-        title = tr("This disk holds data");
-        verdict = guarded ? tr("It will not be formatted: %1 is on it. Choose another one, or allow erasing it.")
+        title = tr("This disk has data");
+        verdict = guarded ? tr("This disk contains %1 and will not be formatted. Choose another, or allow erasing.")
                                 .arg(contentText(device))
                   : allowed ? point.isEmpty()
-                                  ? tr("It may be erased, and nothing is to be put on it.")
-                                  : tr("It will be erased in Deploy. All that is on it will be lost: %1, %2.")
+                                  ? tr("Erasing is allowed, but no mount point is assigned.")
+                                  : tr("Deployment will erase this disk. All its data will be lost: %1, %2.")
                                         .arg(contentText(device), sizeText(device.size))
-                            : tr("It is left alone.");
+                            : tr("It will not be used.");
         break;
     case DeviceClass::Blank:
         state = point.isEmpty() ? State::Off : State::Ok;
         title = tr("This disk is blank");
-        verdict =
-            point.isEmpty() ? tr("It is left alone.") : tr("It will be formatted in Deploy; nothing will be lost.");
+        verdict = point.isEmpty() ? tr("It will not be used.") : tr("Deployment will format it. No data will be lost.");
         break;
     }
     if (state == State::Problem)
@@ -296,7 +295,7 @@ void DeviceInspector::showDecision(const BlockDevice &device, DeviceClass device
         guarded_.clear();
     else if (guard != guarded_) {
         guarded_ = guard;
-        guard_->setPrompt(device.serial.isEmpty() ? tr("Type the name it is known as to allow erasing:")
+        guard_->setPrompt(device.serial.isEmpty() ? tr("Type the device ID to allow erasing:")
                                                   : tr("Type the serial number to allow erasing:"));
         guard_->setExpected(guardText(device));
     }
@@ -306,9 +305,9 @@ void DeviceInspector::fillPoints(const BlockDevice &device, const Host &host, co
 {
     const QSignalBlocker quiet(points_);
     points_->clear();
-    points_->addItem(tr("Leave it alone"), QString());
+    points_->addItem(tr("Leave unused"), QString());
     for (const QString &point : workspace_.document.project().disks.mountPoints)
-        points_->addItem(tr("Use it for %1").arg(point), point);
+        points_->addItem(tr("Use for %1").arg(point), point);
     points_->setCurrentIndex(std::max(0, points_->findData(chosenFor(device, host, facts))));
     points_->setVisible(possible);
 }
@@ -339,7 +338,7 @@ void DeviceInspector::allow(bool allowed)
     if (device == nullptr)
         return;
     const WipePermission permission{host_, device->stableId};
-    workspace_.document.edit(allowed ? tr("Allow erasing %1").arg(path_) : tr("Withdraw a permission"), {},
+    workspace_.document.edit(allowed ? tr("Allow erasing %1").arg(path_) : tr("Disallow erasing"), {},
                              [&](Project &project) {
                                  std::vector<WipePermission> &all = project.disks.allowWipe;
                                  all.erase(std::remove(all.begin(), all.end(), permission), all.end());

@@ -45,15 +45,15 @@ Fate fateOf(const BlockDevice &device, DeviceClass deviceClass, const Project &p
         }
     }
     if (point.isEmpty())
-        return {mayWipe(device, project, host) ? DisksPage::tr("left alone; may be erased") : QStringLiteral("–"),
+        return {mayWipe(device, project, host) ? DisksPage::tr("unused; erasing allowed") : QStringLiteral("–"),
                 std::nullopt};
     switch (deviceClass) {
-    case DeviceClass::Ours: return {DisksPage::tr("%1, in place").arg(point), std::nullopt, false};
+    case DeviceClass::Ours: return {DisksPage::tr("%1, set up").arg(point), std::nullopt, false};
     case DeviceClass::Blank: return {DisksPage::tr("%1, format %2").arg(point, format), std::nullopt, false};
     case DeviceClass::HoldsData:
         if (mayWipe(device, project, host))
-            return {DisksPage::tr("erased, %1, format %2").arg(point, format), State::Warning, false};
-        return {DisksPage::tr("not decided"), State::Problem, false};
+            return {DisksPage::tr("erase, %1, format %2").arg(point, format), State::Warning, false};
+        return {DisksPage::tr("undecided"), State::Problem, false};
     default: return {DisksPage::tr("refused"), State::Problem, false};
     }
 }
@@ -88,7 +88,7 @@ void DeviceModel::rebuild()
     clear();
     devices_ = 0;
     setHorizontalHeaderLabels(
-        {tr("Device"), tr("Size"), tr("Model and serial"), tr("What is on it"), tr("Mounted at"), tr("Will become")});
+        {tr("Device"), tr("Size"), tr("Model and serial"), tr("Contents"), tr("Mounted at"), tr("Planned use")});
     horizontalHeaderItem(Size)->setTextAlignment(Qt::AlignRight | Qt::AlignVCenter);
     for (const Host *host : workspace_.document.project().withRole(Role::Postgres))
         addHost(*host);

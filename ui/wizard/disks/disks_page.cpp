@@ -53,7 +53,7 @@ DisksPage::DisksPage(Workspace &workspace, QWidget *parent)
       readAt_(mutedLabel()),
       add_(new QPushButton(icon(QStringLiteral("list-add")), tr("&Add mount point"))),
       read_(new QPushButton(icon(QStringLiteral("view-refresh")), tr("&Read devices again"))),
-      alike_(new QPushButton(tr("Choose alike on all h&osts"))),
+      alike_(new QPushButton(tr("Match on all h&osts"))),
       remove_(new QPushButton(icon(QStringLiteral("list-remove")), tr("Remove"))),
       mode_(new QComboBox),
       filesystem_(new QComboBox),
@@ -130,15 +130,15 @@ QWidget *DisksPage::makeMounts()
     for (const char *field : {"disks.mode", "disks.mount_points", "hosts[].devices"})
         labelField(QLatin1String(field), tr("Mount points"), tr("Disks"));
     labelField(QStringLiteral("disks.allow_wipe"), tr("Devices found"), tr("Disks"));
-    mode_->addItem(tr("No extra disk"), static_cast<int>(DiskMode::None));
+    mode_->addItem(tr("No data disk"), static_cast<int>(DiskMode::None));
     mode_->addItem(tr("Use as mounted, set owner"), static_cast<int>(DiskMode::OwnershipOnly));
     mode_->addItem(tr("Format and mount"), static_cast<int>(DiskMode::FormatAndMount));
-    mode_->setAccessibleName(tr("What is done with the disks"));
+    mode_->setAccessibleName(tr("Disk mode"));
     filesystem_->addItem(QStringLiteral("XFS"), static_cast<int>(Filesystem::Xfs));
     filesystem_->addItem(QStringLiteral("ext4"), static_cast<int>(Filesystem::Ext4));
     filesystem_->setAccessibleName(tr("Filesystem"));
     bindings_->bind(
-        mode_, QStringLiteral("disks.mode"), tr("Change what is done with the disks"),
+        mode_, QStringLiteral("disks.mode"), tr("Change the disk mode"),
         [](auto &project) -> auto & { return project.disks.mode; });
     bindings_->bind(
         filesystem_, QStringLiteral("disks.filesystem"), tr("Choose the filesystem"),
@@ -173,7 +173,7 @@ QWidget *DisksPage::makeMounts()
 QWidget *DisksPage::makeDevices()
 {
     deviceCard_ = new Card(tr("Devices found"));
-    deviceCard_->setAside(tr("stored by name of the hardware, so a changed order does no harm"));
+    deviceCard_->setAside(tr("identified by hardware ID, so device order does not matter"));
     tree_->setModel(devices_);
     tree_->setItemDelegate(new CellDelegate(tree_));
     tree_->setAccessibleName(tr("Devices of the database hosts"));
@@ -183,7 +183,7 @@ QWidget *DisksPage::makeDevices()
     tree_->setIndentation(14);
     tree_->setAllColumnsShowFocus(true);
     tree_->setMinimumHeight(120);
-    new EmptyText(tree_, tr("Add database hosts on the page Hosts; their devices are listed here."));
+    new EmptyText(tree_, tr("Add database hosts on the Hosts page to see their devices here."));
     tree_->header()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     deviceCard_->fill(tree_);
     return deviceCard_;
@@ -254,7 +254,7 @@ void DisksPage::resizeEvent(QResizeEvent *event)
     Page::resizeEvent(event);
     const bool isNarrow = width() < narrow;
     inspector_->setFixedWidth(isNarrow ? inspectorWidth - 40 : inspectorWidth);
-    deviceCard_->setAside(isNarrow ? QString() : tr("stored by name of the hardware, so a changed order does no harm"));
+    deviceCard_->setAside(isNarrow ? QString() : tr("identified by hardware ID, so device order does not matter"));
     afterRebuild();
     QMetaObject::invokeMethod(this, &DisksPage::fitMessages, Qt::QueuedConnection); // when the card has its width
 }
@@ -267,7 +267,7 @@ void DisksPage::follow()
     alike_->setVisible(formats);
     remove_->setVisible(!project.disks.mountPoints.isEmpty());
     mounts_->setVisible(!project.disks.mountPoints.isEmpty());
-    mountCard_->setNote(project.disks.mode == DiskMode::None ? tr("the data stay on the system disk")
+    mountCard_->setNote(project.disks.mode == DiskMode::None ? tr("data is stored on the system disk")
                                                              : tr("the same on every database host"));
     std::vector<std::pair<QString, FieldMessage>> messages;
     std::vector<std::pair<QString, FieldMessage>> ofHosts;
@@ -316,7 +316,7 @@ void DisksPage::followCheck()
     const bool hasAddress =
         std::any_of(hosts.begin(), hosts.end(), [](const Host *host) { return !host->address.isEmpty(); });
     read_->setEnabled(running || hasAddress);
-    read_->setToolTip(!hasAddress ? tr("There is no database host yet.") : QString());
+    read_->setToolTip(!hasAddress ? tr("Add a database host first.") : QString());
 }
 
 void DisksPage::afterRebuild()
@@ -354,7 +354,7 @@ void DisksPage::afterRebuild()
         tree_->setCurrentIndex(index);
     }
     const int hosts = devices_->rowCount();
-    deviceCard_->setNote(hosts == 0                ? tr("there is no database host yet")
+    deviceCard_->setNote(hosts == 0                ? tr("no database hosts yet")
                          : devices_->devices() > 0 ? tr("%1 on %n host(s)", nullptr, hosts).arg(devices_->devices())
                                                    : QString());
 }
@@ -362,7 +362,7 @@ void DisksPage::afterRebuild()
 void DisksPage::chooseAlike()
 {
     const ClusterFacts facts = memberFacts(workspace_);
-    workspace_.document.edit(tr("Choose alike on all hosts"), {},
+    workspace_.document.edit(tr("Match disks on all hosts"), {},
                              [&](Project &project) { project.hosts = ui::chooseAlike(project, facts); });
 }
 

@@ -36,15 +36,14 @@ QString databasesText(const DataDirectoryInside &data)
 InsideSection::InsideSection(Workspace &workspace, QWidget *parent)
     : QWidget(parent),
       workspace_(workspace),
-      look_(new QPushButton(tr("Look &inside"))),
+      look_(new QPushButton(tr("&Inspect"))),
       line_(mutedLabel()),
       evidence_(codeLabel())
 {
     line_->setWordWrap(true);
     evidence_->setWordWrap(true);
     look_->setObjectName(QStringLiteral("lookInside"));
-    look_->setToolTip(
-        tr("Mounts it read-only on its host, without replaying its journal, reads, and lets it go again"));
+    look_->setToolTip(tr("Mounts the disk read-only without journal replay, reads its contents, then unmounts it"));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 8, 0, 0);
     layout->setSpacing(6);
@@ -102,14 +101,14 @@ void InsideSection::follow()
     rows_ = nullptr;
     evidence_->hide();
     const bool here = work_.isRunning() && asked_ == key();
-    look_->setText(here ? tr("&Stop") : looks_.contains(key()) ? tr("Look &inside again") : tr("Look &inside"));
+    look_->setText(here ? tr("&Stop") : looks_.contains(key()) ? tr("&Inspect again") : tr("&Inspect"));
     look_->setEnabled(here || !work_.isRunning());
-    line_->setText(here ? tr("%1 is mounting it read-only and reading…").arg(host_) : QString());
+    line_->setText(here ? tr("Mounting read-only on %1 and reading…").arg(host_) : QString());
     if (const auto seen = looks_.constFind(key()); !here && seen != looks_.cend()) {
         const QString when = clockText(seen->when, QDateTime::currentDateTime());
         if (seen->found) {
             showFound(*seen->found);
-            line_->setText(tr("Looked inside at %1 by a read-only mount, since removed.").arg(when));
+            line_->setText(tr("Inspected at %1 (mounted read-only, then unmounted).").arg(when));
         } else {
             const Error &error = seen->found.error();
             line_->setText(QStringLiteral("%1. %2").arg(error.what, error.hint).trimmed());
@@ -144,18 +143,18 @@ void InsideSection::showFound(const DiskInside &found)
         grid->addWidget(textLabel(text), row, 1);
     };
     for (const DataDirectoryInside &cluster : found.dataDirectories) {
-        title(tr("Found inside: a PostgreSQL %1 data directory").arg(cluster.version));
+        title(tr("Contains a PostgreSQL %1 data directory").arg(cluster.version));
         add(tr("Path"), cluster.path);
         add(tr("Databases"), databasesText(cluster));
         add(tr("Last used"),
             cluster.lastUsed.isValid() ? clockText(cluster.lastUsed, QDateTime::currentDateTime()) : tr("unknown"));
         if (cluster.wasOpen)
-            add(QString(QChar(0x00a0)), tr("it was not shut down, so its WAL is needed to open it"));
-        add(tr("System id"), cluster.systemId.isEmpty() ? tr("unknown") : cluster.systemId);
+            add(QString(QChar(0x00a0)), tr("not shut down cleanly; its WAL is needed for recovery"));
+        add(tr("System ID"), cluster.systemId.isEmpty() ? tr("unknown") : cluster.systemId);
     }
     if (found.dataDirectories.empty()) {
-        title(found.names.isEmpty() ? tr("The filesystem is empty") : tr("No PostgreSQL data directory inside"));
-        add(tr("In it"), found.names.join(QStringLiteral(", ")));
+        title(found.names.isEmpty() ? tr("The filesystem is empty") : tr("No PostgreSQL data directory found"));
+        add(tr("Contents"), found.names.join(QStringLiteral(", ")));
     }
     add(tr("In use"), tr("%1 of %2").arg(sizeText(found.used), sizeText(found.size)));
     static_cast<QVBoxLayout *>(layout())->insertWidget(0, rows_);

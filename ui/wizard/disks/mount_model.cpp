@@ -21,7 +21,7 @@ QString purpose(const Project &project, const QString &point)
         return MountModel::tr("data");
     if (project.backup.type == RepositoryType::Posix && isBelow(project.backup.path, point))
         return MountModel::tr("backups");
-    return MountModel::tr("for other use");
+    return MountModel::tr("other use");
 }
 
 std::optional<Finding> findingFor(const ProjectDocument &document, const QString &field)

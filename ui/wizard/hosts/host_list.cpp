@@ -27,7 +27,7 @@ std::optional<ListedHost> parseEndpoint(const QString &word, QString *error)
         host.user = rest.left(at);
         rest = rest.mid(at + 1);
         if (!user.match(host.user).hasMatch()) {
-            *error = Tr::tr("“%1” is not a user name").arg(host.user);
+            *error = Tr::tr("invalid user name “%1”").arg(host.user);
             return std::nullopt;
         }
     }
@@ -46,12 +46,12 @@ std::optional<ListedHost> parseEndpoint(const QString &word, QString *error)
         bool isNumber = false;
         host.port = port.toInt(&isNumber);
         if (!isNumber || host.port < 1 || host.port > 65535) {
-            *error = Tr::tr("“%1” is not a port; use 1 to 65535").arg(port);
+            *error = Tr::tr("invalid port “%1”; use 1 to 65535").arg(port);
             return std::nullopt;
         }
     }
     if (!parseIpAddress(rest) && !isHostName(rest)) {
-        *error = rest.isEmpty() ? Tr::tr("there is no address") : Tr::tr("“%1” is not an address").arg(rest);
+        *error = rest.isEmpty() ? Tr::tr("missing address") : Tr::tr("invalid address “%1”").arg(rest);
         return std::nullopt;
     }
     host.address = rest;
@@ -113,7 +113,7 @@ private:
         } else if (words.size() == 2) {
             addEndpoint(words.first(), words.last());
         } else {
-            complain(Tr::tr("more than a name and an address"));
+            complain(Tr::tr("expected only a name and an address"));
         }
     }
 
@@ -134,11 +134,11 @@ private:
     void addChecked(const ListedHost &host)
     {
         if (!host.name.isEmpty() && (!isHostName(host.name) || parseIpAddress(host.name)))
-            complain(Tr::tr("“%1” is not a host name").arg(host.name));
+            complain(Tr::tr("invalid host name “%1”").arg(host.name));
         else if (!host.name.isEmpty() && names_.contains(host.name.toLower()))
-            complain(Tr::tr("%1 stands in the list twice").arg(host.name));
+            complain(Tr::tr("%1 is listed twice").arg(host.name));
         else if (const QString door = QStringLiteral("%1 %2").arg(host.address).arg(host.port); doors_.contains(door))
-            complain(Tr::tr("%1 stands in the list twice").arg(host.address));
+            complain(Tr::tr("%1 is listed twice").arg(host.address));
         else {
             names_.insert(host.name.toLower());
             doors_.insert(door);

@@ -38,7 +38,7 @@ QString nameOf(const Error &error)
     case ErrorKind::KeyChanged: return Tr::tr("Host key");
     case ErrorKind::Auth: return error.code == ErrorCode::SudoRefused ? Tr::tr("No sudo") : Tr::tr("Cannot log in");
     case ErrorKind::Connect: return Tr::tr("Unreachable");
-    case ErrorKind::Timeout: return Tr::tr("No answer");
+    case ErrorKind::Timeout: return Tr::tr("No response");
     default: return problemsText(1);
     }
 }
@@ -68,7 +68,7 @@ std::vector<HostItem> itemsOf(const Workspace &workspace, int row, const Host &h
     }
     if (answer.facts && !isFailure(answer) && !clockSaid) {
         if (const QString late = clockComplaint(host.name, answer.facts->clockSkew); !late.isEmpty())
-            items.push_back({State::Warning, late, Tr::tr("Leases of etcd and requests to S3 can fail."), {}});
+            items.push_back({State::Warning, late, Tr::tr("etcd leases and S3 requests can fail."), {}});
     }
     std::stable_sort(items.begin(), items.end(),
                      [](const HostItem &a, const HostItem &b) { return a.state < b.state; });
@@ -139,7 +139,7 @@ HostSituation situationOf(const Workspace &workspace, int row)
         situation.text = question;
     } else if (asking) {
         situation.state = State::Running;
-        situation.text = Tr::tr("asking…");
+        situation.text = Tr::tr("checking…");
     } else if (problems > 0) {
         situation.state = State::Problem;
         situation.text = isFailure(answer) && problems == 1 ? nameOf(*answer.error) : problemsText(problems);
@@ -154,7 +154,7 @@ HostSituation situationOf(const Workspace &workspace, int row)
         situation.state = workspace.check.isRunning() ? State::Running : State::Waiting;
         situation.text = workspace.check.isRunning()
                              ? Tr::tr("testing…")
-                             : Tr::tr("Answered %1").arg(answer.seen.toLocalTime().toString(QStringLiteral("HH:mm")));
+                             : Tr::tr("Reached %1").arg(answer.seen.toLocalTime().toString(QStringLiteral("HH:mm")));
     } else {
         situation.state = State::Ok;
         situation.text = Tr::tr("Ready");

@@ -149,8 +149,8 @@ void HostsPage::followCheck()
     check_->setText(running ? tr("St&op") : tr("Check h&osts"));
     check_->setIcon(icon(running ? QStringLiteral("media-playback-stop") : QStringLiteral("view-refresh")));
     check_->setEnabled(running || (hosts_ > 0 && !deploying));
-    check_->setToolTip(deploying     ? tr("A deployment is running; it asks the hosts by itself.")
-                       : hosts_ == 0 ? tr("There is no host yet.")
+    check_->setToolTip(deploying     ? tr("A deployment is running and checks the hosts itself.")
+                       : hosts_ == 0 ? tr("Add a host first.")
                                      : QString());
     showDetails();
 }

@@ -39,14 +39,14 @@ PasteHostsDialog::PasteHostsDialog(Project project, QWidget *parent)
     setProperty("helpTopic", QStringLiteral("hosts.md"));
     setWindowTitle(tr("Add several hosts"));
     setAttribute(Qt::WA_DeleteOnClose);
-    QLabel *what = textLabel(
-        tr("One host a line: a name and an address, user@host:port, an address alone, or lines of /etc/hosts."));
+    QLabel *what =
+        textLabel(tr("One host per line: name and address, user@host:port, address only, or an /etc/hosts entry."));
     what->setBuddy(text_);
     text_->setFont(codeFont());
     text_->setPlaceholderText(QStringLiteral("pg1 192.0.2.11\npg2 deploy@192.0.2.12:2222\npg3.example.net"));
     text_->setAccessibleName(tr("List of hosts"));
     text_->setTabChangesFocus(true);
-    preview_->setAccessibleName(tr("What will be added"));
+    preview_->setAccessibleName(tr("Hosts to add"));
     preview_->setSelectionMode(QAbstractItemView::NoSelection);
     preview_->setIconSize({16, 16});
     preview_->setTextElideMode(Qt::ElideMiddle);
@@ -60,7 +60,7 @@ PasteHostsDialog::PasteHostsDialog(Project project, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(what);
     layout->addWidget(text_, 3);
-    layout->addWidget(boldLabel(tr("What will be added")));
+    layout->addWidget(boldLabel(tr("Hosts to add")));
     layout->addWidget(preview_, 2);
     layout->addWidget(buttons);
     resize(560, 480);
@@ -97,7 +97,7 @@ void PasteHostsDialog::preview()
         hosts == 0 ? tr("&Add") : counted(hosts, tr("&Add 1 host"), tr("&Add %n hosts", nullptr, hosts));
     add_->setText(hosts == 0 || wrong == 0
                       ? add
-                      : tr("%1, leave out %2").arg(add, counted(wrong, tr("1 line"), tr("%n lines", nullptr, wrong))));
+                      : tr("%1, skip %2").arg(add, counted(wrong, tr("1 line"), tr("%n lines", nullptr, wrong))));
     add_->setEnabled(hosts > 0);
 }
 

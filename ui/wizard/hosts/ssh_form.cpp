@@ -53,7 +53,7 @@ QWidget *withKeyBrowser(QLineEdit *line)
 
 void SshForm::labelFields()
 {
-    labelField(QStringLiteral("hosts[].") + clusterAddress, tr("Address in the network"), tr("Hosts, SSH and options"));
+    labelField(QStringLiteral("hosts[].") + clusterAddress, tr("Cluster address"), tr("Hosts, SSH and options"));
 }
 
 SshForm::SshForm(ProjectDocument &document, int row, QWidget *parent)
@@ -74,7 +74,7 @@ SshForm::SshForm(ProjectDocument &document, int row, QWidget *parent)
         QStringLiteral("ssh.jump_host"), tr("Jump host"), [this](const Project &p) { return access(p).jumpHost; },
         [this](Project &p, const QString &text) { access(p).jumpHost = text; });
     addLine(
-        clusterAddress, tr("Address in the network"),
+        clusterAddress, tr("Cluster address"),
         [this](const Project &p) { return p.hosts[static_cast<std::size_t>(row_)].clusterAddress; },
         [this](Project &p, const QString &text) { p.hosts[static_cast<std::size_t>(row_)].clusterAddress = text; });
     setFocusProxy(host.ssh.key.isEmpty() ? user : key);
@@ -97,7 +97,7 @@ QLineEdit *SshForm::addLine(const QString &field, const QString &label,
     auto *line = new QLineEdit;
     line->setObjectName(field);
     const bool isKey = field == QLatin1String("ssh.key");
-    const QString help = field == clusterAddress ? tr("Where the members reach it, if that is elsewhere.") : QString();
+    const QString help = field == clusterAddress ? tr("Address that other members use, if different.") : QString();
     form_->addField(field, label, isKey ? withKeyBrowser(line) : line, help);
     QString plain = label;
     line->setAccessibleName(plain.remove(QLatin1Char('&')));
@@ -132,8 +132,8 @@ QString SshForm::placeholder(const QString &field) const
                            : field == QLatin1String("ssh.key")  ? all.key
                                                                 : all.jumpHost;
     if (!common.isEmpty())
-        return tr("%1, as all hosts").arg(common);
-    return field == QLatin1String("ssh.key") ? tr("agent, or ~/.ssh/config") : tr("as in ~/.ssh/config");
+        return tr("%1 (default)").arg(common);
+    return field == QLatin1String("ssh.key") ? tr("SSH agent or ~/.ssh/config") : tr("as in ~/.ssh/config");
 }
 
 void SshForm::follow()

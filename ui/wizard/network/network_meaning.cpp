@@ -11,19 +11,18 @@ Meaning quorum(const Project &project)
     const int voters = static_cast<int>(project.withRole(Role::Etcd).size());
     const QString title = NetworkPage::tr("If etcd members fail");
     if (voters == 0)
-        return {title, NetworkPage::tr("Without etcd nobody can be leader."), State::Problem};
+        return {title, NetworkPage::tr("No leader can be elected without etcd."), State::Problem};
     const int needed = voters / 2 + 1;
     if (voters == 1)
         return {title,
-                NetworkPage::tr("The one member is needed: without it there is no leader, and the databases turn "
-                                "read-only."),
+                NetworkPage::tr("If the only etcd member fails, the cluster has no leader and becomes read-only."),
                 State::Warning};
-    return {title,
-            NetworkPage::tr("%1 of %2 are needed. With fewer there is no leader: after ttl the databases turn "
-                            "read-only.")
-                .arg(needed)
-                .arg(voters),
-            voters % 2 == 0 ? std::optional(State::Problem) : std::nullopt};
+    return {
+        title,
+        NetworkPage::tr("Quorum requires %1 of %2. Without it, the cluster has no leader and is read-only after ttl.")
+            .arg(needed)
+            .arg(voters),
+        voters % 2 == 0 ? std::optional(State::Problem) : std::nullopt};
 }
 
 Meaning balancer(const Project &project)
@@ -32,17 +31,15 @@ Meaning balancer(const Project &project)
     const QString title = NetworkPage::tr("If a load balancer fails");
     if (balancers == 0)
         return {NetworkPage::tr("No load balancer"),
-                NetworkPage::tr("Clients need every member’s address and target_session_attrs; old drivers do not have "
-                                "it."),
+                NetworkPage::tr("Clients must list all members and set target_session_attrs, which old drivers lack."),
                 {}};
     if (balancers == 1)
         return {title,
-                NetworkPage::tr("The databases go on, but only clients that connect to a member directly, from a "
-                                "client network, reach them. "
-                                "A second load balancer would be named beside it in the connection strings."),
+                NetworkPage::tr("PostgreSQL keeps running, but only direct connections from the client networks work. "
+                                "For redundancy, add a second load balancer and list both in connection strings."),
                 State::Warning};
     return {title,
-            NetworkPage::tr("Clients that name all of them go on with the next; others need a floating address, which "
+            NetworkPage::tr("Clients that list all load balancers try the next one. Others need a virtual IP, which "
                             "Howdah does not set up."),
             {}};
 }
@@ -50,10 +47,10 @@ Meaning balancer(const Project &project)
 Meaning clients(const Project &project)
 {
     const QStringList &networks = project.postgres.clientNetworks;
-    return {NetworkPage::tr("Who is let in"),
+    return {NetworkPage::tr("Allowed clients"),
             networks.isEmpty()
-                ? NetworkPage::tr("Only the hosts of the cluster: no client network is named on the page PostgreSQL.")
-                : NetworkPage::tr("Clients of %1, with a password.").arg(networks.join(QStringLiteral(", "))),
+                ? NetworkPage::tr("Only the cluster’s hosts. No client network is set on the PostgreSQL page.")
+                : NetworkPage::tr("Clients in %1, with a password.").arg(networks.join(QStringLiteral(", "))),
             networks.isEmpty() ? std::optional(State::Warning) : std::nullopt};
 }
 

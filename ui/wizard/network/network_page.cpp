@@ -120,21 +120,21 @@ void NetworkPage::addTls()
     Form *form = advanced(tr("TLS"));
     auto *tls = new QCheckBox(tr("Encr&ypt everything"));
     form->addField(QStringLiteral("security.tls"), tr("Connections"), tls,
-                   tr("etcd, Patroni, replication and clients, with a CA that Howdah makes for this cluster. A cluster "
-                      "that runs without TLS stays so."));
+                   tr("Covers etcd, Patroni, replication and clients, using a generated CA. Cannot be enabled on a "
+                      "cluster deployed without TLS."));
     bindings_->bind(
-        tls, QStringLiteral("security.tls"), tr("Change the encryption"),
+        tls, QStringLiteral("security.tls"), tr("Change encryption"),
         [](auto &project) -> auto & { return project.security.tls; });
-    auto *plain = new QCheckBox(tr("Clients may also come &without TLS"));
+    auto *plain = new QCheckBox(tr("Also allow clients &without TLS"));
     form->addField(QStringLiteral("security.plain_clients"), tr("Old clients"), plain,
-                   tr("For drivers that know no TLS. Members always use it."));
+                   tr("For drivers without TLS. Members always use TLS."));
     bindings_->bind(
-        plain, QStringLiteral("security.plain_clients"), tr("Change the encryption of clients"),
+        plain, QStringLiteral("security.plain_clients"), tr("Change client encryption"),
         [](auto &project) -> auto & { return project.security.plainClients; });
     auto *names = new QLineEdit;
     names->setPlaceholderText(QStringLiteral("db.example.net"));
-    form->addField(QStringLiteral("security.names"), tr("Fur&ther names"), names,
-                   tr("By which clients come, besides the hosts’ own: they stand in the certificates."));
+    form->addField(QStringLiteral("security.names"), tr("Ex&tra names"), names,
+                   tr("Other names that clients connect to. They are added to the certificates."));
     bindings_->bindWords(
         names, QStringLiteral("security.names"), tr("Change the names in the certificates"),
         [](auto &project) -> auto & { return project.security.names; });
@@ -148,14 +148,14 @@ void NetworkPage::addFirewall()
 {
     Form *form = advanced(tr("Firewalls"));
     auto *firewall = new QComboBox;
-    firewall->addItem(tr("Let in who must come in"), static_cast<int>(FirewallSetting::Open));
-    firewall->addItem(tr("Leave them as they are"), static_cast<int>(FirewallSetting::Leave));
+    firewall->addItem(tr("Open the required ports"), static_cast<int>(FirewallSetting::Open));
+    firewall->addItem(tr("Leave unchanged"), static_cast<int>(FirewallSetting::Leave));
     firewall->setMaximumWidth(320);
     form->addField(QStringLiteral("security.firewall"), tr("Firewa&lls"), firewall,
-                   tr("Where ufw, firewalld or nftables is active: rules of the cluster’s own, for the hosts and the "
-                      "client networks alone. None is switched on or off, and no other rule is changed."));
+                   tr("If ufw, firewalld or nftables is active, adds rules that allow only the hosts and client "
+                      "networks. Never enables or disables a firewall or changes other rules."));
     bindings_->bind(
-        firewall, QStringLiteral("security.firewall"), tr("Change what becomes of firewalls"),
+        firewall, QStringLiteral("security.firewall"), tr("Change firewall handling"),
         [](auto &project) -> auto & { return project.security.firewall; });
 }
 
@@ -168,14 +168,14 @@ void NetworkPage::addStatistics()
         QStringLiteral("haproxy.stats_bind"), tr("&Address"), bind,
         tr("127.0.0.1 requires an SSH tunnel; * means all addresses. The page and its password are sent without TLS."));
     bindings_->bind(
-        bind, QStringLiteral("haproxy.stats_bind"), tr("Change the statistics page’s address"),
+        bind, QStringLiteral("haproxy.stats_bind"), tr("Change the statistics page address"),
         [](auto &project) -> auto & { return project.haproxy.statsBind; });
     auto *user = new QLineEdit;
     user->setMaximumWidth(220);
     form->addField(QStringLiteral("haproxy.stats_user"), tr("&User"), user,
-                   tr("Empty: no password is asked. With a user, Howdah makes one; it is on the page PostgreSQL."));
+                   tr("If set, Howdah generates a password (see the PostgreSQL page). If empty, there is no login."));
     bindings_->bind(
-        user, QStringLiteral("haproxy.stats_user"), tr("Change the statistics page’s user"),
+        user, QStringLiteral("haproxy.stats_user"), tr("Change the statistics page user"),
         [](auto &project) -> auto & { return project.haproxy.statsUser; });
 }
 
@@ -232,7 +232,7 @@ void NetworkPage::showConnections()
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(0, 1);
     if (texts.empty())
-        grid->addWidget(textLabel(tr("As soon as there is a PostgreSQL host.")), 0, 0);
+        grid->addWidget(textLabel(tr("Add a PostgreSQL host first.")), 0, 0);
     for (const ConnectionText &text : texts) {
         const int row = grid->rowCount();
         QTextEdit *uri = wholeUri(text);

@@ -17,7 +17,7 @@ const ServicePort &knownAt(int row)
 QString hostsText(const QStringList &names, Role role)
 {
     if (names.isEmpty())
-        return PortModel::tr("on no host");
+        return PortModel::tr("not on any host");
     if (names.size() <= 4 && names.join(QString()).size() <= 32)
         return PortModel::tr("on %1").arg(names.join(QStringLiteral(", ")));
     const int count = static_cast<int>(names.size());
@@ -33,12 +33,12 @@ QString serviceText(PortUser user)
 {
     switch (user) {
     case PortUser::Postgres: return QStringLiteral("PostgreSQL");
-    case PortUser::PatroniRest: return PortModel::tr("Patroni’s REST API");
-    case PortUser::EtcdClients: return PortModel::tr("etcd, for clients");
-    case PortUser::EtcdPeers: return PortModel::tr("etcd, among members");
-    case PortUser::HaproxyPrimary: return PortModel::tr("HAProxy, to the leader");
-    case PortUser::HaproxyReplicas: return PortModel::tr("HAProxy, to replicas");
-    case PortUser::HaproxyStats: return PortModel::tr("HAProxy’s statistics");
+    case PortUser::PatroniRest: return PortModel::tr("Patroni REST API");
+    case PortUser::EtcdClients: return PortModel::tr("etcd client");
+    case PortUser::EtcdPeers: return PortModel::tr("etcd peer");
+    case PortUser::HaproxyPrimary: return PortModel::tr("HAProxy read/write");
+    case PortUser::HaproxyReplicas: return PortModel::tr("HAProxy read-only");
+    case PortUser::HaproxyStats: return PortModel::tr("HAProxy statistics");
     }
     return {};
 }
@@ -50,11 +50,11 @@ QString fromText(PortUser user, const Project &project)
     case PortUser::PatroniRest: return PortModel::tr("members, load balancers");
     case PortUser::EtcdClients: return PortModel::tr("PostgreSQL hosts");
     case PortUser::EtcdPeers: return PortModel::tr("etcd members");
-    case PortUser::HaproxyPrimary: return PortModel::tr("clients that write");
-    case PortUser::HaproxyReplicas: return PortModel::tr("clients that only read");
+    case PortUser::HaproxyPrimary: return PortModel::tr("read/write clients");
+    case PortUser::HaproxyReplicas: return PortModel::tr("read-only clients");
     case PortUser::HaproxyStats:
         return project.haproxy.statsUser.isEmpty()
-                   ? PortModel::tr("whoever looks at the statistics")
+                   ? PortModel::tr("statistics page users")
                    : PortModel::tr("%1, with a password").arg(project.haproxy.statsUser);
     }
     return {};
@@ -64,9 +64,9 @@ QString boundText(const NeededPort &port, const Host &host, bool known)
 {
     const auto loopback = QStringLiteral("127.0.0.1");
     if (port.user == PortUser::Postgres && !known)
-        return PortModel::tr("at the host’s address, where it has it");
+        return PortModel::tr("at the host’s address, if it is local");
     if (port.bound.isEmpty())
-        return PortModel::tr("at every address");
+        return PortModel::tr("at all addresses");
     if (port.bound.contains(host.memberAddress()) && port.user != PortUser::HaproxyStats)
         return port.bound.contains(loopback) ? PortModel::tr("at the host’s address and loopback")
                                              : PortModel::tr("at the host’s address");
@@ -157,7 +157,7 @@ QVariant PortModel::headerData(int section, Qt::Orientation orientation, int rol
     switch (section) {
     case Service: return tr("Service");
     case Port: return tr("Port");
-    case From: return tr("Must be reached by");
+    case From: return tr("Connections from");
     case Found: return tr("Last check");
     default: return {};
     }
@@ -212,9 +212,9 @@ PortModel::Row PortModel::rowOf(int number) const
             const Listener *listener = listenerAt(port, *facts);
             if (holderOf(port, project, *facts) == PortHolder::Foreign && row.state != State::Problem) {
                 row.state = State::Problem;
-                row.found = tr("taken on %1").arg(host->name);
+                row.found = tr("in use on %1").arg(host->name);
                 row.foundDetail =
-                    listener->process.isEmpty() ? tr("by somebody else") : tr("by %1").arg(listener->process);
+                    listener->process.isEmpty() ? tr("by another process") : tr("by %1").arg(listener->process);
             }
         }
     }
@@ -241,12 +241,12 @@ PortModel::Row PortModel::rowOf(int number) const
         row.foundDetail = tr("from %1 to %2").arg(blocked->probe.from, blocked->probe.to);
     } else if (row.state != State::Problem && tried > 0) {
         row.state = open == tried ? State::Ok : State::Unknown;
-        row.found = open == tried ? tr("reached by all") : tr("%1 of %2 ways open").arg(open).arg(tried);
+        row.found = open == tried ? tr("reachable") : tr("%1 of %2 paths open").arg(open).arg(tried);
         if (opens > 0)
             row.foundDetail = tr("the deployment opens %n of them", nullptr, opens);
     } else if (row.state != State::Problem && checked > 0 && checked == static_cast<int>(hosts.size())) {
         row.state = State::Ok;
-        row.found = tr("free there");
+        row.found = tr("available");
     }
     for (const Finding &finding : workspace_.document.openFindings()) {
         if (finding.field == QLatin1String(known.field))

@@ -64,7 +64,7 @@ void RoleField::build(const QStringList &hosts)
     for (int i = 0; i < hosts.size(); ++i) {
         auto *box = new QCheckBox(QString(hosts[i]).replace(QLatin1Char('&'), QLatin1String("&&")));
         box->setMinimumHeight(28);
-        box->setAccessibleName(role_ == Role::Etcd ? tr("%1 votes in etcd").arg(hosts[i])
+        box->setAccessibleName(role_ == Role::Etcd ? tr("%1 is an etcd member").arg(hosts[i])
                                                    : tr("%1 is a load balancer").arg(hosts[i]));
         grid->addWidget(box, i / columns, i % columns);
         connect(box, &QCheckBox::toggled, this, [this, i](bool has) {
@@ -89,16 +89,16 @@ QString placementText(Role role, const Project &project)
     const int hosts = static_cast<int>(project.withRole(role).size());
     if (role == Role::Haproxy) {
         if (hosts == 0)
-            return RoleField::tr("None: clients find the leader by themselves.");
-        return hosts == 1 ? RoleField::tr("One: if it fails, so does every connection through it.")
-                          : RoleField::tr("%n load balancer(s); clients name all of them.", nullptr, hosts);
+            return RoleField::tr("None: clients must find the leader themselves.");
+        return hosts == 1 ? RoleField::tr("One load balancer is a single point of failure.")
+                          : RoleField::tr("%n load balancer(s); clients should list all.", nullptr, hosts);
     }
     if (hosts == 0)
-        return RoleField::tr("Nobody votes.");
+        return RoleField::tr("No etcd members.");
     const int mayFail = (hosts - 1) / 2;
-    const QString votes = RoleField::tr("%n vote(s)", nullptr, hosts);
-    return mayFail == 0 ? RoleField::tr("%1: survives no failure.").arg(votes)
-                        : RoleField::tr("%1: survives %n failure(s).", nullptr, mayFail).arg(votes);
+    const QString votes = RoleField::tr("%n member(s)", nullptr, hosts);
+    return mayFail == 0 ? RoleField::tr("%1: tolerates no failures.").arg(votes)
+                        : RoleField::tr("%1: tolerates %n failure(s).", nullptr, mayFail).arg(votes);
 }
 
 } // namespace howdah::ui

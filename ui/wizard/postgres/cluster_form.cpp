@@ -30,7 +30,7 @@ void addInitializationFields(Form *form, FieldBindings &bindings)
     leader->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     leader->setMinimumContentsLength(24);
     form->addField(QStringLiteral("postgres.first_leader"), PostgresPage::tr("First &leader"), leader,
-                   PostgresPage::tr("Where the cluster is made. Later Patroni chooses the leader."));
+                   PostgresPage::tr("Initializes the cluster. Patroni elects later leaders."));
     bindings.follow(leader, [leader](const Project &project) { fillLeaders(leader, project); });
     QObject::connect(leader, &QComboBox::activated, &bindings, [leader, &bindings] {
         const QString chosen = leader->currentData().toString();
@@ -38,17 +38,17 @@ void addInitializationFields(Form *form, FieldBindings &bindings)
                       [&](Project &project) { project.postgres.firstLeader = chosen; });
     });
 
-    auto *checksums = new QCheckBox(PostgresPage::tr("Detect damaged pages"));
+    auto *checksums = new QCheckBox(PostgresPage::tr("Detect corrupted pages"));
     form->addField(QStringLiteral("postgres.data_checksums"), PostgresPage::tr("Checksums"), checksums);
     bindings.bind(
-        checksums, QStringLiteral("postgres.data_checksums"), PostgresPage::tr("Change the checksums"),
+        checksums, QStringLiteral("postgres.data_checksums"), PostgresPage::tr("Change data checksums"),
         [](auto &project) -> auto & { return project.postgres.dataChecksums; });
 
     auto *locale = new QLineEdit;
     locale->setMaximumWidth(220);
     form->addField(QStringLiteral("postgres.locale"), PostgresPage::tr("L&ocale"), locale,
-                   PostgresPage::tr("Order and kinds of characters. C.UTF-8 is on every host and never changes with "
-                                    "an update."));
+                   PostgresPage::tr(
+                       "Collation and character classes. C.UTF-8 exists on every host and is stable across updates."));
     bindings.bind(
         locale, QStringLiteral("postgres.locale"), PostgresPage::tr("Change the locale"),
         [](auto &project) -> auto & { return project.postgres.locale; });
@@ -56,25 +56,25 @@ void addInitializationFields(Form *form, FieldBindings &bindings)
 
 void addSystemFields(Form *form, FieldBindings &bindings)
 {
-    auto *upgrade = new QCheckBox(PostgresPage::tr("Install all updates before anything else"));
+    auto *upgrade = new QCheckBox(PostgresPage::tr("Install all system updates first"));
     form->addField(QStringLiteral("os.upgrade"), PostgresPage::tr("&Updates"), upgrade);
     bindings.bind(
-        upgrade, QStringLiteral("os.upgrade"), PostgresPage::tr("Change the updates"),
+        upgrade, QStringLiteral("os.upgrade"), PostgresPage::tr("Change system updates"),
         [](auto &project) -> auto & { return project.os.upgrade; });
 
-    auto *reboot = new QCheckBox(PostgresPage::tr("Restart a host when its updates ask for it"));
-    form->addField(QStringLiteral("os.allow_reboot"), PostgresPage::tr("Restart"), reboot,
-                   PostgresPage::tr("Hosts restart one after another, and only in Deploy."));
+    auto *reboot = new QCheckBox(PostgresPage::tr("Reboot a host if its updates require it"));
+    form->addField(QStringLiteral("os.allow_reboot"), PostgresPage::tr("Reboot"), reboot,
+                   PostgresPage::tr("Hosts reboot one at a time, only during deployment."));
     bindings.bind(
-        reboot, QStringLiteral("os.allow_reboot"), PostgresPage::tr("Change the restarts"),
+        reboot, QStringLiteral("os.allow_reboot"), PostgresPage::tr("Change the reboot setting"),
         [](auto &project) -> auto & { return project.os.allowReboot; });
     bindings.follow([reboot](const Project &project) { reboot->setEnabled(project.os.upgrade); });
 
-    auto *time = new QCheckBox(PostgresPage::tr("Set up a time service where none runs"));
+    auto *time = new QCheckBox(PostgresPage::tr("Set up time synchronization if missing"));
     form->addField(QStringLiteral("os.time_sync"), PostgresPage::tr("Clock"), time,
-                   PostgresPage::tr("Leases of etcd and requests to S3 fail when clocks differ."));
+                   PostgresPage::tr("Clock skew causes etcd leases and S3 requests to fail."));
     bindings.bind(
-        time, QStringLiteral("os.time_sync"), PostgresPage::tr("Change the time service"),
+        time, QStringLiteral("os.time_sync"), PostgresPage::tr("Change time synchronization"),
         [](auto &project) -> auto & { return project.os.timeSync; });
 }
 

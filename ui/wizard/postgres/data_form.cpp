@@ -27,15 +27,14 @@ QString knownHome(const Project &project, const HostKnowledge &knowledge)
 QString resultingDirectory(const Project &project, const HostKnowledge &knowledge)
 {
     if (project.cluster.isEmpty())
-        return PostgresPage::tr("The data directory follows from the cluster’s name.");
+        return PostgresPage::tr("The full path depends on the cluster name.");
     const ClusterPaths paths(project.cluster);
     const QString home = knownHome(project, knowledge);
     if (!project.postgres.dataParent.isEmpty())
-        return PostgresPage::tr("Data directory: %1").arg(paths.dataDirectory(project.postgres.dataParent));
+        return PostgresPage::tr("Full path: %1").arg(paths.dataDirectory(project.postgres.dataParent));
     if (!home.isEmpty())
-        return PostgresPage::tr("Data directory: %1").arg(paths.dataDirectory(home));
-    return PostgresPage::tr("Data directory: data_%1 in the home of postgres, as the distribution has it")
-        .arg(project.cluster);
+        return PostgresPage::tr("Full path: %1").arg(paths.dataDirectory(home));
+    return PostgresPage::tr("Full path: data_%1 in the home directory of the postgres user").arg(project.cluster);
 }
 
 QWidget *parentEditor(Workspace &workspace, FieldBindings &bindings, const QString &field)
@@ -45,8 +44,8 @@ QWidget *parentEditor(Workspace &workspace, FieldBindings &bindings, const QStri
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
     auto *edit = new QLineEdit;
-    edit->setPlaceholderText(PostgresPage::tr("home of postgres"));
-    edit->setAccessibleName(PostgresPage::tr("Data in"));
+    edit->setPlaceholderText(PostgresPage::tr("Parent directory (default: home of postgres)"));
+    edit->setAccessibleName(PostgresPage::tr("Data directory"));
     auto *mountPoints = new QStringListModel(edit);
     edit->setCompleter(new QCompleter(mountPoints, edit));
     QLabel *result = mutedLabel();
@@ -57,7 +56,7 @@ QWidget *parentEditor(Workspace &workspace, FieldBindings &bindings, const QStri
     box->setFocusProxy(edit);
 
     bindings.bind(
-        edit, field, PostgresPage::tr("Choose the place of the data"),
+        edit, field, PostgresPage::tr("Change the data directory"),
         [](auto &project) -> auto & { return project.postgres.dataParent; });
     bindings.follow([mountPoints](const Project &project) {
         if (mountPoints->stringList() != project.disks.mountPoints)
@@ -76,7 +75,7 @@ QWidget *parentEditor(Workspace &workspace, FieldBindings &bindings, const QStri
 void addDataDirectoryField(Form *form, Workspace &workspace, FieldBindings &bindings)
 {
     const auto parent = QStringLiteral("postgres.data_parent");
-    form->addField(parent, PostgresPage::tr("&Data in"), parentEditor(workspace, bindings, parent));
+    form->addField(parent, PostgresPage::tr("&Data directory"), parentEditor(workspace, bindings, parent));
 }
 
 } // namespace howdah::ui

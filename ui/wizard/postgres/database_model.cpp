@@ -91,7 +91,7 @@ QVariant DatabaseModel::headerData(int section, Qt::Orientation orientation, int
     switch (section) {
     case Name: return tr("Database");
     case Owner: return tr("Owner");
-    case Extensions: return tr("Extensions in it");
+    case Extensions: return tr("Extensions");
     default: return {};
     }
 }

@@ -79,16 +79,16 @@ void addRepositoryFields(Form *form, FieldBindings &bindings)
     QPlainTextEdit *definition = smallText(5);
     const auto definitionField = QStringLiteral("packages.repository.definition");
     form->addField(definitionField, PostgresPage::tr("Definition"), definition,
-                   PostgresPage::tr("The text of a .sources (deb822) or .repo file, as it is laid down on the hosts."));
+                   PostgresPage::tr("Contents of the .sources (deb822) or .repo file to install on the hosts."));
     bindings.bind(
-        definition, definitionField, PostgresPage::tr("Describe the repository"),
+        definition, definitionField, PostgresPage::tr("Change the repository definition"),
         [](auto &project) -> auto & { return project.packages.repository.definition; });
 
     auto *key = new FileField(PostgresPage::tr("Signing key"),
                               PostgresPage::tr("Keys (*.asc *.gpg *.pgp *.key);;All files (*)"));
     const auto keyField = QStringLiteral("packages.repository.key_file");
     form->addField(keyField, PostgresPage::tr("Signing key"), key,
-                   PostgresPage::tr("A file on this computer. Empty: the hosts trust the repository already."));
+                   PostgresPage::tr("A local file. Not needed if the hosts already trust the repository."));
     bindings.bind(
         key->edit(), keyField, PostgresPage::tr("Choose the signing key"),
         [](auto &project) -> auto & { return project.packages.repository.keyFile; });
@@ -97,27 +97,26 @@ void addRepositoryFields(Form *form, FieldBindings &bindings)
     const auto namesField = QStringLiteral("packages.repository.names");
     names->setPlaceholderText(QStringLiteral("postgresql = vendor-postgresql-17"));
     form->addField(namesField, PostgresPage::tr("Package names"), names,
-                   PostgresPage::tr("Where the vendor’s names differ: component = packages, one a line."));
+                   PostgresPage::tr("If the vendor’s names differ: component = packages, one per line."));
     bindings.bindText(
-        names, namesField, PostgresPage::tr("Name the vendor’s packages"), &namesText,
+        names, namesField, PostgresPage::tr("Change the package names"), &namesText,
         [](Project &project, const QString &text) { project.packages.repository.packageNames = namesOf(text); },
         &sameNames);
 
     auto *programs = new QLineEdit;
     const auto programsField = QStringLiteral("packages.repository.bin_dir");
-    form->addField(programsField, PostgresPage::tr("Programs in"), programs,
-                   PostgresPage::tr("Where that build keeps the program postgres. Empty: as the distribution."));
+    form->addField(programsField, PostgresPage::tr("Bin directory"), programs,
+                   PostgresPage::tr("Location of the postgres executable (default: same as the distribution)."));
     bindings.bind(
-        programs, programsField, PostgresPage::tr("Change the place of the programs"),
+        programs, programsField, PostgresPage::tr("Change the bin directory"),
         [](auto &project) -> auto & { return project.packages.repository.binDir; });
 
     auto *user = new QLineEdit;
     const auto userField = QStringLiteral("packages.repository.user");
-    form->addField(
-        userField, PostgresPage::tr("User"), user,
-        PostgresPage::tr("Who logs in to the repository; Howdah asks for the password. Empty: nobody has to."));
+    form->addField(userField, PostgresPage::tr("User"), user,
+                   PostgresPage::tr("Only if the repository requires a login. Howdah prompts for the password."));
     bindings.bind(
-        user, userField, PostgresPage::tr("Name the repository’s user"),
+        user, userField, PostgresPage::tr("Change the repository user"),
         [](auto &project) -> auto & { return project.packages.repository.user; });
 
     bindings.follow([form](const Project &project) {
@@ -147,9 +146,9 @@ void addVersionFields(Form *form, Workspace &workspace, FieldBindings &bindings)
     });
 
     auto *source = new QComboBox;
-    source->addItem(PostgresPage::tr("The distribution’s own packages"), static_cast<int>(PackageSource::Distribution));
-    source->addItem(PostgresPage::tr("PostgreSQL’s repository (PGDG)"), static_cast<int>(PackageSource::Pgdg));
-    source->addItem(PostgresPage::tr("Another repository"), static_cast<int>(PackageSource::Custom));
+    source->addItem(PostgresPage::tr("Distribution packages"), static_cast<int>(PackageSource::Distribution));
+    source->addItem(PostgresPage::tr("PostgreSQL repository (PGDG)"), static_cast<int>(PackageSource::Pgdg));
+    source->addItem(PostgresPage::tr("Custom repository"), static_cast<int>(PackageSource::Custom));
     source->setMaximumWidth(320);
     form->addField(QStringLiteral("packages.source"), PostgresPage::tr("&Package source"), source);
     bindings.bind(
@@ -165,24 +164,24 @@ void addPackageFields(Form *form, FieldBindings &bindings)
     form->addField(QStringLiteral("packages.proxy"), PostgresPage::tr("Proxy"), proxy,
                    PostgresPage::tr("Used only for the package repositories that Howdah adds."));
     bindings.bind(
-        proxy, QStringLiteral("packages.proxy"), PostgresPage::tr("Name the proxy for packages"),
+        proxy, QStringLiteral("packages.proxy"), PostgresPage::tr("Change the package proxy"),
         [](auto &project) -> auto & { return project.packages.proxy; });
     auto *folder = new QLineEdit;
     folder->setPlaceholderText(QStringLiteral("~/packages"));
     form->addField(
-        QStringLiteral("packages.folder"), PostgresPage::tr("Folder"), folder,
+        QStringLiteral("packages.folder"), PostgresPage::tr("Air-gapped hosts"), folder,
         PostgresPage::tr(
             "For hosts without repository access: a local folder with all packages and their dependencies."));
     bindings.bind(
-        folder, QStringLiteral("packages.folder"), PostgresPage::tr("Name the folder with packages"),
+        folder, QStringLiteral("packages.folder"), PostgresPage::tr("Change the package folder"),
         [](auto &project) -> auto & { return project.packages.folder; });
 
     auto *extra = new QLineEdit;
     extra->setPlaceholderText(QStringLiteral("htop, sysstat"));
     form->addField(QStringLiteral("packages.extra"), PostgresPage::tr("Extra packages"), extra,
-                   PostgresPage::tr("Installed on every host, by their names there."));
+                   PostgresPage::tr("Packages to install on every host."));
     bindings.bindWords(
-        extra, QStringLiteral("packages.extra"), PostgresPage::tr("Name further packages"),
+        extra, QStringLiteral("packages.extra"), PostgresPage::tr("Change the extra packages"),
         [](auto &project) -> auto & { return project.packages.extra; });
 }
 

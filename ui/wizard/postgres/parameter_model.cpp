@@ -59,7 +59,7 @@ QVariant ParameterModel::data(const QModelIndex &index, int role) const
     case ReasonRole:
         if (finding != nullptr)
             return finding->text;
-        return index.column() == Own ? tr("Double-click or F2 to set another value") : QVariant();
+        return index.column() == Own ? tr("Double-click or press F2 to override") : QVariant();
     case Qt::AccessibleTextRole:
         if (finding != nullptr && index.column() == Own)
             return tr("%1, %2").arg(row.own, finding->text);
@@ -89,8 +89,8 @@ QVariant ParameterModel::headerData(int section, Qt::Orientation orientation, in
         return {};
     switch (section) {
     case Name: return tr("Parameter");
-    case Computed: return known_ ? tr("Computed") : tr("Computed at Deploy");
-    case Own: return tr("Own value");
+    case Computed: return known_ ? tr("Computed") : tr("Computed on deploy");
+    case Own: return tr("Override");
     default: return {};
     }
 }

@@ -23,8 +23,8 @@ ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
       filtered_(new QSortFilterProxyModel(this)),
       source_(mutedLabel()),
       filter_(new QLineEdit),
-      add_(new QPushButton(icon(QStringLiteral("list-add")), tr("&Set this one"))),
-      reset_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("Use the computed"))),
+      add_(new QPushButton(icon(QStringLiteral("list-add")), tr("&Set value"))),
+      reset_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("Reset to computed"))),
       table_(new QTableView)
 {
     filtered_->setSourceModel(model_);
@@ -32,7 +32,7 @@ ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
     filtered_->setFilterKeyColumn(ParameterModel::Name);
     table_->setModel(filtered_);
     table_->setItemDelegate(new CellDelegate(table_));
-    table_->setAccessibleName(tr("Parameters of PostgreSQL"));
+    table_->setAccessibleName(tr("PostgreSQL parameters"));
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->setSelectionBehavior(QAbstractItemView::SelectRows);
     table_->setTabKeyNavigation(false);
@@ -47,7 +47,7 @@ ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
     table_->horizontalHeader()->setFixedHeight(28);
     table_->setFixedHeight(28 + 10 * 26 + 2);
 
-    filter_->setPlaceholderText(tr("Find, or name another one"));
+    filter_->setPlaceholderText(tr("Find or add a parameter"));
     filter_->setAccessibleName(tr("Find a parameter"));
     filter_->setClearButtonEnabled(true);
     auto *tools = new QHBoxLayout;
@@ -87,13 +87,13 @@ void ParametersCard::showSource()
 {
     const std::optional<MemberSize> size = memberSize(workspace_.document.project(), workspace_.knowledge);
     if (!size) {
-        source_->setText(tr("no host was checked yet: computed at Deploy"));
+        source_->setText(tr("no hosts checked yet; computed on deploy"));
         return;
     }
     const int checked = static_cast<int>(size->checked.size());
     source_->setText(checked == size->members
-                         ? tr("from %n checked host(s)", nullptr, checked)
-                         : tr("from %1 of %n host(s); the smallest decides", nullptr, size->members).arg(checked));
+                         ? tr("based on %n checked host(s)", nullptr, checked)
+                         : tr("based on %1 of %n host(s), using the smallest", nullptr, size->members).arg(checked));
 }
 
 void ParametersCard::showCurrent()

@@ -39,15 +39,15 @@ QString labelOf(const RequiredSecret &secret, const Project &project)
     if (secret.name.startsWith(owner))
         return PasswordsCard::tr("Database owner %1").arg(secret.name.mid(owner.size()));
     if (secret.name == QLatin1String(secret_name::superuser))
-        return PasswordsCard::tr("PostgreSQL’s superuser");
+        return PasswordsCard::tr("PostgreSQL superuser");
     if (secret.name == QLatin1String(secret_name::replication))
         return PasswordsCard::tr("Replication role");
     if (secret.name == QLatin1String(secret_name::rewind))
-        return PasswordsCard::tr("pg_rewind’s role");
+        return PasswordsCard::tr("pg_rewind role");
     if (secret.name == QLatin1String(secret_name::restApi))
-        return PasswordsCard::tr("Patroni’s REST API");
+        return PasswordsCard::tr("Patroni REST API");
     if (secret.name == QLatin1String(secret_name::repositoryCipher))
-        return PasswordsCard::tr("Passphrase of the backups");
+        return PasswordsCard::tr("Backup passphrase");
     if (secret.name == QLatin1String(secret_name::haproxyStats))
         return PasswordsCard::tr("Statistics page, user %1").arg(project.haproxy.statsUser);
     return secret.label;
@@ -157,7 +157,7 @@ void PasswordsCard::follow()
         const bool open = has && revealed_ == row.name;
         row.value->setText(open    ? QString::fromUtf8(vault.secrets().value(row.name).reveal())
                            : has   ? dots()
-                           : known ? tr("not made yet")
+                           : known ? tr("not generated")
                                    : tr("unknown"));
         row.show->setText(open ? tr("Hide") : tr("Show"));
         row.show->setEnabled(has);
@@ -182,13 +182,13 @@ void PasswordsCard::followStore()
         break;
     case SecretVault::Status::Busy:
         state_->setState(State::Running);
-        sentence_->setText(tr("Waiting for the keychain or the file of the secrets."));
+        sentence_->setText(tr("Waiting for the keychain or the encrypted secrets file."));
         break;
     case SecretVault::Status::Open:
         state_->setState(State::Ok);
         sentence_->setText(vault.secrets().isEmpty()
-                               ? tr("They are made at Deploy, or now, and kept in the keychain or a sealed file.")
-                               : tr("Kept in: %1. Missing ones are made at Deploy, or now.").arg(store));
+                               ? tr("Generated now or on deploy, and kept in the keychain or an encrypted file.")
+                               : tr("Stored in: %1. Missing ones are generated on deploy.").arg(store));
         break;
     case SecretVault::Status::Refused: {
         const Error &error = vault.error();

@@ -22,8 +22,8 @@ void addSynchronousModeField(Form *form, FieldBindings &bindings)
     auto *mode = new QComboBox;
     mode->addItem(PostgresPage::tr("Off: the leader does not wait for replicas"),
                   static_cast<int>(SynchronousMode::Off));
-    mode->addItem(PostgresPage::tr("On: one replica confirms, if there is one"), static_cast<int>(SynchronousMode::On));
-    mode->addItem(PostgresPage::tr("Strict: without a replica no writes"), static_cast<int>(SynchronousMode::Strict));
+    mode->addItem(PostgresPage::tr("On: wait for one replica, if available"), static_cast<int>(SynchronousMode::On));
+    mode->addItem(PostgresPage::tr("Strict: no writes without a replica"), static_cast<int>(SynchronousMode::Strict));
     form->addField(QStringLiteral("patroni.synchronous_mode"), PostgresPage::tr("S&ynchronous mode"), mode);
     bindings.bind(
         mode, QStringLiteral("patroni.synchronous_mode"), PostgresPage::tr("Change the synchronous mode"),
@@ -33,31 +33,31 @@ void addSynchronousModeField(Form *form, FieldBindings &bindings)
 void addFailoverFields(Form *form, FieldBindings &bindings)
 {
     auto *lag = new SizeField;
-    form->addField(QStringLiteral("patroni.maximum_lag_on_failover"), PostgresPage::tr("Lag for failover, at most"),
-                   lag, PostgresPage::tr("A replica that is further behind does not become leader by itself."));
+    form->addField(QStringLiteral("patroni.maximum_lag_on_failover"), PostgresPage::tr("Maximum lag on failover"), lag,
+                   PostgresPage::tr("A replica with more lag is not promoted automatically."));
     bindings.bind(
-        lag, QStringLiteral("patroni.maximum_lag_on_failover"), PostgresPage::tr("Change the greatest lag"),
+        lag, QStringLiteral("patroni.maximum_lag_on_failover"), PostgresPage::tr("Change the maximum lag"),
         [](auto &project) -> auto & { return project.patroni.maximumLagOnFailover; });
 
     QSpinBox *ttl = secondsField();
-    form->addField(QStringLiteral("patroni.ttl"), PostgresPage::tr("Leader’s lock holds"), ttl,
-                   PostgresPage::tr("ttl: after so long without a word from the leader the lock is free."));
+    form->addField(QStringLiteral("patroni.ttl"), PostgresPage::tr("Leader lock TTL"), ttl,
+                   PostgresPage::tr("ttl: the leader lock expires if it is not renewed within this time."));
     bindings.bind(
-        ttl, QStringLiteral("patroni.ttl"), PostgresPage::tr("Change the ttl"),
+        ttl, QStringLiteral("patroni.ttl"), PostgresPage::tr("Change ttl"),
         [](auto &project) -> auto & { return project.patroni.ttl; });
 
     QSpinBox *loop = secondsField();
-    form->addField(QStringLiteral("patroni.loop_wait"), PostgresPage::tr("Patroni looks every"), loop,
-                   PostgresPage::tr("loop_wait: so often the leader renews its lock."));
+    form->addField(QStringLiteral("patroni.loop_wait"), PostgresPage::tr("Loop interval"), loop,
+                   PostgresPage::tr("loop_wait: how often the leader renews its lock."));
     bindings.bind(
-        loop, QStringLiteral("patroni.loop_wait"), PostgresPage::tr("Change the loop_wait"),
+        loop, QStringLiteral("patroni.loop_wait"), PostgresPage::tr("Change loop_wait"),
         [](auto &project) -> auto & { return project.patroni.loopWait; });
 
     QSpinBox *retry = secondsField();
-    form->addField(QStringLiteral("patroni.retry_timeout"), PostgresPage::tr("etcd may be silent for"), retry,
-                   PostgresPage::tr("retry_timeout: shorter troubles of etcd or the network do not end the leader."));
+    form->addField(QStringLiteral("patroni.retry_timeout"), PostgresPage::tr("Retry timeout"), retry,
+                   PostgresPage::tr("retry_timeout: shorter etcd or network outages do not demote the leader."));
     bindings.bind(
-        retry, QStringLiteral("patroni.retry_timeout"), PostgresPage::tr("Change the retry_timeout"),
+        retry, QStringLiteral("patroni.retry_timeout"), PostgresPage::tr("Change retry_timeout"),
         [](auto &project) -> auto & { return project.patroni.retryTimeout; });
 }
 

@@ -19,8 +19,8 @@ Meaning memory(const Project &project, const std::optional<MemberSize> &size)
 {
     Meaning meaning{PostgresPage::tr("Memory"), {}, {}};
     if (!size) {
-        meaning.text = PostgresPage::tr("Unknown until the hosts are checked: a quarter of the smallest host’s memory "
-                                        "goes to shared_buffers.");
+        meaning.text = PostgresPage::tr(
+            "Unknown until the hosts are checked. shared_buffers gets a quarter of the smallest host’s memory.");
         return meaning;
     }
     const QMap<QString, QString> set = tunedParameters(size->smallest, project.postgres);
@@ -30,18 +30,18 @@ Meaning memory(const Project &project, const std::optional<MemberSize> &size)
     const qint64 whole = size->smallest.memory;
     if (!shared || !work) {
         meaning.state = State::Unknown;
-        meaning.text = PostgresPage::tr("The values of shared_buffers and work_mem cannot be read as sizes.");
+        meaning.text = PostgresPage::tr("shared_buffers or work_mem is not a valid size.");
         return meaning;
     }
     meaning.text =
-        PostgresPage::tr("shared_buffers takes %1 of %2 on %3 (%4). One sort may take %5 (work_mem); one in "
-                         "each of %6 connections takes %7 (%8).")
+        PostgresPage::tr("shared_buffers uses %1 of %2 on %3 (%4). Each sort can use %5 (work_mem), or %7 (%8) across "
+                         "%6 connections.")
             .arg(sizeText(*shared), sizeText(whole), size->smallestMemory, percent(*shared, whole), sizeText(*work),
                  QString::number(connections), sizeText(*work * connections), percent(*work * connections, whole));
     // Beyond that the kernel's own and the files' cache have no room, and a host ends processes.
     if (*shared + *work * connections > whole / 10 * 8) {
         meaning.state = *shared > whole / 10 * 8 ? State::Problem : State::Warning;
-        meaning.text += QLatin1Char(' ') + PostgresPage::tr("Together that is more than 80 % of the host.");
+        meaning.text += QLatin1Char(' ') + PostgresPage::tr("The total exceeds 80% of the host’s memory.");
     }
     return meaning;
 }
@@ -50,14 +50,13 @@ Meaning leaderDies(const Project &project)
 {
     const std::size_t members = project.withRole(Role::Postgres).size();
     if (members < 2)
-        return {
-            PostgresPage::tr("If the leader dies"),
-            PostgresPage::tr("Nobody takes over: there is no replica. Reads and writes stop until the host is back."),
-            State::Warning};
+        return {PostgresPage::tr("If the leader fails"),
+                PostgresPage::tr("There is no replica to fail over to. Reads and writes stop until the host is back."),
+                State::Warning};
     const OutageEstimate outage = outageAfterDeath(project.patroni);
-    return {PostgresPage::tr("If the leader dies"),
-            PostgresPage::tr("Writes stop for about %1 to %2 s: its lock is free after ttl, less what had passed since "
-                             "the last loop_wait; then a replica is promoted and the load balancers notice.")
+    return {PostgresPage::tr("If the leader fails"),
+            PostgresPage::tr("Writes stop for about %1 to %2 s, until the leader lock expires (ttl after its last "
+                             "renewal), a replica is promoted and the load balancers detect it.")
                 .arg(outage.least)
                 .arg(outage.most),
             {}};
@@ -66,24 +65,22 @@ Meaning leaderDies(const Project &project)
 Meaning lostWrites(const Project &project)
 {
     const PatroniSettings &patroni = project.patroni;
-    const QString title = PostgresPage::tr("What a failover can lose");
+    const QString title = PostgresPage::tr("Data loss on failover");
     switch (patroni.synchronousMode) {
     case SynchronousMode::Off:
         return {title,
-                PostgresPage::tr("What the leader had confirmed and no replica had received: up to %1, plus what it "
-                                 "wrote since its last report to etcd. Writes never "
-                                 "wait for a replica.")
+                PostgresPage::tr("Commits that no replica has received: up to %1, plus WAL written since the leader "
+                                 "last reported to etcd. Commits do not wait for replicas.")
                     .arg(sizeText(std::max<qint64>(0, patroni.maximumLagOnFailover))),
                 {}};
     case SynchronousMode::On:
-        return {
-            title,
-            PostgresPage::tr("Nothing, while a synchronous replica is there: every commit waits for it. Without any "
-                             "replica the leader goes on alone."),
-            {}};
+        return {title,
+                PostgresPage::tr("None while a synchronous standby is available: every commit waits for it. Without "
+                                 "one, commits are not protected."),
+                {}};
     case SynchronousMode::Strict:
         return {title,
-                PostgresPage::tr("Nothing, ever: every commit waits for a replica. Without any replica writes stop."),
+                PostgresPage::tr("None: every commit waits for a replica. Writes stop if no replica is available."),
                 {}};
     }
     return {};
@@ -93,14 +90,14 @@ Meaning later(const Project &project)
 {
     QStringList fixed{PostgresPage::tr("cluster name"), PostgresPage::tr("major version"),
                       PostgresPage::tr("data directory"), PostgresPage::tr("locale"), PostgresPage::tr("checksums")};
-    Meaning meaning{PostgresPage::tr("Decided once"),
-                    PostgresPage::tr("Not changed by a later Deploy: %1.").arg(fixed.join(QStringLiteral(", "))),
+    Meaning meaning{PostgresPage::tr("Fixed settings"),
+                    PostgresPage::tr("Cannot be changed after deployment: %1.").arg(fixed.join(QStringLiteral(", "))),
                     {}};
     if (!project.postgres.dataChecksums) {
         meaning.state = State::Warning;
-        meaning.text += QLatin1Char(' ')
-                        + PostgresPage::tr("Without checksums a damaged page is read as if it were good, and copied "
-                                           "into every backup.");
+        meaning.text +=
+            QLatin1Char(' ')
+            + PostgresPage::tr("Without checksums, corrupted pages go undetected and are copied into every backup.");
     }
     return meaning;
 }

@@ -43,8 +43,8 @@ void addPendingRestarts(DeployGate &gate, const ClusterFacts &facts)
     for (const UnmetSetting &setting : settingsSeen(facts).unmet) {
         if (setting.why == UnmetSetting::Why::AwaitsRestart)
             gate.items.push_back({State::Warning,
-                                  Words::tr("%1 waits for a restart: %2").arg(setting.member, settingText(setting)),
-                                  Words::tr("Deploy does not restart it. Monitor does, when that suits."),
+                                  Words::tr("%1 has a pending restart: %2").arg(setting.member, settingText(setting)),
+                                  Words::tr("Deployment does not restart it. Restart it from Monitor."),
                                   {},
                                   false});
     }
@@ -58,7 +58,7 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
     for (auto failure = compared.failures.cbegin(); failure != compared.failures.cend(); ++failure)
         gate.items.push_back(
             {State::Unknown,
-             Words::tr("%1 was not reached").arg(failure.key()),
+             Words::tr("%1 is unreachable").arg(failure.key()),
              failure->hint.isEmpty() ? failure->what : failure->what + QLatin1Char('\n') + failure->hint,
              {},
              false});
@@ -67,10 +67,10 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
     for (const howdah::Step &step : compared.plan.steps) {
         for (const Loss &loss : step.losses())
             gate.items.push_back({State::Problem,
-                                  Words::tr("Deploy erases %1").arg(loss.what),
+                                  Words::tr("Deployment erases %1").arg(loss.what),
                                   restoresFromBackup(step)
                                       ? Words::tr("Repair the repository and deploy again, or accept the loss.")
-                                      : Words::tr("You allowed it on the Disks page. It cannot be undone."),
+                                      : Words::tr("You allowed this on the Disks page. It cannot be undone."),
                                   {},
                                   false});
     }
@@ -108,12 +108,12 @@ void addFailedChecks(DeployGate &gate, const Workspace &workspace)
     const HostKnowledge &knowledge = workspace.knowledge;
     const Project &project = workspace.document.project();
     if (knowledge.isRefused(project.backup))
-        gate.items.push_back({State::Problem,
-                              Words::tr("The bucket refused the last test"),
-                              Words::tr("Deploying would fail at the first backup. See why on the Backups page, and "
-                                        "test again there."),
-                              {},
-                              false});
+        gate.items.push_back(
+            {State::Problem,
+             Words::tr("The last bucket test failed"),
+             Words::tr("Deployment would fail at the first backup. See the cause on the Backups page and test again."),
+             {},
+             false});
     for (const OpenCheck &open : openChecks(workspace, Verdict::Problem)) {
         const PreflightItem &check = open.item;
         const bool isOld = open.isOutdated;
@@ -124,7 +124,7 @@ void addFailedChecks(DeployGate &gate, const Workspace &workspace)
         if (isUnreached || std::any_of(gate.items.begin(), gate.items.end(), isSame))
             continue;
         QStringList detail{sentence(project, withFieldLabels(check.hint)),
-                           isOld ? Words::tr("Things have changed since that was found: check again on the Hosts page.")
+                           isOld ? Words::tr("This result may be out of date. Check again on the Hosts page.")
                                  : Words::tr("Found by the last check on the Hosts page.")};
         detail.removeAll(QString());
         gate.items.push_back({isOld ? State::Warning : State::Problem,
@@ -138,14 +138,14 @@ void addFailedChecks(DeployGate &gate, const Workspace &workspace)
 QString staleBecause(const Workspace &workspace, const ComparedPlan &compared, const QDateTime &now)
 {
     if (compared.hasExpired(now))
-        return Words::tr("The hosts were compared more than 15 minutes ago; they may be others by now.");
+        return Words::tr("The comparison is more than 15 minutes old; the hosts may have changed.");
     if (workspace.hasChangedHostsSince(compared.when))
-        return Words::tr("Something was done on the hosts since they were compared.");
+        return Words::tr("The hosts have been changed since the last comparison.");
     if (workspace.hasChangedDesignSince(compared.project))
-        return Words::tr("The design was changed since the hosts were compared.");
+        return Words::tr("The project has changed since the last comparison.");
     if (!workspace.vault.agreesWith(compared.inputs.secrets))
         return Words::tr(
-            "Passwords or certificates were changed since the hosts were compared, here or by another program.");
+            "Passwords or certificates have been changed, here or by another program, since the last comparison.");
     return {};
 }
 
@@ -155,9 +155,9 @@ QString closedBecause(const Workspace &workspace, const DeployGate &gate)
     if (workspace.deployment.isRunning())
         return Words::tr("A deployment is running.");
     if (workspace.comparison.isRunning())
-        return Words::tr("The hosts are being compared.");
+        return Words::tr("A comparison is running.");
     if (workspace.document.hasProblems())
-        return Words::tr("The design has problems; settle them first.");
+        return Words::tr("The project has problems. Fix them first.");
     const auto missing = workspace.missingSecrets().size();
     if (missing > 0)
         return missing == 1 ? Words::tr("1 secret is missing.")
@@ -168,17 +168,17 @@ QString closedBecause(const Workspace &workspace, const DeployGate &gate)
     if (compared == nullptr)
         return Words::tr("Compare with the hosts first.");
     if (!compared->isComplete())
-        return compared->failures.isEmpty() ? Words::tr("The plan could not be made.")
-                                            : Words::tr("Not every host was reached.");
+        return compared->failures.isEmpty() ? Words::tr("Could not create the plan.")
+                                            : Words::tr("Some hosts are unreachable.");
     if (!compared->plan.blocked.empty())
-        return Words::tr("Something stands in the way; nothing would be run.");
+        return Words::tr("Resolve the blockers before you deploy.");
     if (!gate.stale.isEmpty())
         return Words::tr("Compare again before you deploy.");
     const auto open = std::count_if(gate.items.begin(), gate.items.end(),
                                     [](const GateItem &item) { return !item.rule.isEmpty() && !item.accepted; });
     if (open > 0)
-        return open == 1 ? Words::tr("1 warning is neither settled nor accepted.")
-                         : Words::tr("%n warnings are neither settled nor accepted.", nullptr, static_cast<int>(open));
+        return open == 1 ? Words::tr("1 warning must be fixed or accepted.")
+                         : Words::tr("%n warnings must be fixed or accepted.", nullptr, static_cast<int>(open));
     return {};
 }
 
@@ -201,21 +201,21 @@ DeployGate deployGate(const Workspace &workspace, const QDateTime &now)
     addFailedChecks(gate, workspace);
     addCheckWarnings(gate, workspace);
     for (const QString &label : workspace.missingSecrets())
-        gate.items.push_back({State::NeedsYou,
-                              Words::tr("Missing: %1").arg(label),
-                              Words::tr("Enter it on the page where it is used: Backups for the repository's keys, "
-                                        "PostgreSQL or Network for passwords."),
-                              {},
-                              false});
+        gate.items.push_back(
+            {State::NeedsYou,
+             Words::tr("Missing: %1").arg(label),
+             Words::tr("Enter repository keys on the Backups page, and passwords on the PostgreSQL or Network page."),
+             {},
+             false});
     std::stable_sort(gate.items.begin(), gate.items.end(), [](const GateItem &one, const GateItem &other) {
         return std::pair{one.accepted, one.state} < std::pair{other.accepted, other.state};
     });
     gate.reason = closedBecause(workspace, gate);
     gate.open = gate.reason.isEmpty();
     if (gate.open)
-        gate.reason = gate.nothingToDo  ? Words::tr("The hosts match the design; this only proves the service again.")
-                      : gate.losses > 0 ? Words::tr("Deploy asks once more and names what will be erased.")
-                                        : Words::tr("Deploy asks once more before it starts.");
+        gate.reason = gate.nothingToDo  ? Words::tr("The hosts match the project. Only the verification will run.")
+                      : gate.losses > 0 ? Words::tr("You will be asked to confirm what will be erased.")
+                                        : Words::tr("You will be asked to confirm the deployment.");
     return gate;
 }
 

@@ -103,7 +103,7 @@ QWidget *GateList::rowOf(const GateItem &item)
         accept->setObjectName(item.rule);
         accept->setChecked(item.accepted);
         accept->setAccessibleName(tr("Accept: %1").arg(item.text));
-        accept->setToolTip(tr("I have read this and deploy nevertheless"));
+        accept->setToolTip(tr("Accept this warning and deploy anyway"));
         connect(accept, &QCheckBox::toggled, this,
                 [this, rule = item.rule](bool on) { Q_EMIT acceptRequested(rule, on); });
         layout->addWidget(accept, next, 1);

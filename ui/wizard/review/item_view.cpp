@@ -142,7 +142,7 @@ void ItemView::showItem()
         view_->setText(script ? item->scripts : item->commands, QString::fromLatin1(commandsName));
     } else if (item->diff->before.size() + item->diff->after.size() > tooLarge) {
         name_->setText(QStringLiteral("%1:%2").arg(hostsText(item->hosts), item->diff->name));
-        view_->setText(tr("The file is too large to be shown: %1").arg(sizeText(item->diff->after.size())), {});
+        view_->setText(tr("The file is too large to display: %1").arg(sizeText(item->diff->after.size())), {});
     } else {
         name_->setText(QStringLiteral("%1:%2").arg(hostsText(item->hosts), item->diff->name));
         view_->setDiff(*item->diff);
@@ -153,7 +153,7 @@ void ItemView::showItem()
 
     QStringList said;
     if (!item->destroys.isEmpty())
-        said << tr("Lost: %1").arg(item->destroys.join(QStringLiteral("; ")));
+        said << tr("Data loss: %1").arg(item->destroys.join(QStringLiteral("; ")));
     if (!item->restarts.isEmpty())
         said << tr("Restarts: %1").arg(item->restarts.join(QStringLiteral(", ")));
     warning_->setText(said.join(QLatin1Char('\n')));

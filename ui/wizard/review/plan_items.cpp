@@ -181,7 +181,7 @@ std::vector<PlanGroup> planGroups(const Project &project, const Plan &plan)
         return groups;
     PlanGroup same = foldSame(groups);
     if (!same.items.empty()) {
-        same.title = Words::tr("The same on several hosts");
+        same.title = Words::tr("Identical on several hosts");
         groups.insert(groups.begin(), std::move(same));
     }
     return groups;
@@ -193,7 +193,7 @@ QString planText(const Project &project, const Plan &plan, const QDateTime &comp
     lines << Words::tr("Plan for %1").arg(project.cluster)
           << Words::tr("Compared with the hosts at %1").arg(momentText(compared)) << QString();
     if (plan.isEmpty())
-        lines << Words::tr("Nothing to do: every host matches the design.");
+        lines << Words::tr("Nothing to do: every host matches the project.");
     for (const Error &error : plan.blocked) {
         lines << Words::tr("BLOCKED: %1").arg(error.what);
         if (!error.hint.isEmpty())
@@ -211,7 +211,7 @@ QString planText(const Project &project, const Plan &plan, const QDateTime &comp
         for (const howdah::Change &change : changesOf(step)) {
             lines << QStringLiteral("  * ") + change.summary;
             for (const Loss &loss : change.losses) {
-                lines << QStringLiteral("    ! ") + Words::tr("lost: %1").arg(loss.what);
+                lines << QStringLiteral("    ! ") + Words::tr("data loss: %1").arg(loss.what);
                 for (const QString &fact : loss.facts)
                     lines << QStringLiteral("      ") + fact;
             }

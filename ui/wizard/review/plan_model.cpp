@@ -31,7 +31,7 @@ QString wordOf(ItemChange change)
     switch (change) {
     case ItemChange::Create: return PlanModel::tr("new");
     case ItemChange::Change: return PlanModel::tr("changed");
-    case ItemChange::Run: return PlanModel::tr("is run");
+    case ItemChange::Run: return PlanModel::tr("command");
     case ItemChange::Destroy: break;
     }
     return PlanModel::tr("destroys data");

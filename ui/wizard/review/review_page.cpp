@@ -56,7 +56,7 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
     tabs_->addTab(makeSummaryTab(), tr("S&ummary"));
     tabs_->addTab(makeFilesTab(), tr("F&iles and commands"));
     running_->setHeadline(tr("A deployment is running."));
-    running_->setDetail(tr("The page Deploy shows how far it has come, and can stop it."));
+    running_->setDetail(tr("Follow its progress or stop it on the Deploy page."));
     connect(running_->addButton(tr("Go to Deploy")), &QPushButton::clicked, this, &ReviewPage::runRequested);
     body()->addWidget(running_);
     body()->addWidget(notice_);
@@ -188,9 +188,9 @@ QString ReviewPage::cannotCompare() const
     if (workspace_.document.project().hosts.empty())
         return tr("The project has no hosts yet.");
     if (workspace_.document.hasProblems())
-        return tr("The design has problems; settle them first.");
+        return tr("The project has problems. Fix them first.");
     if (workspace_.vault.status() != SecretVault::Status::Open)
-        return tr("The secrets are not open.");
+        return tr("The secrets are unavailable.");
     if (!workspace_.missingSecrets().isEmpty())
         return tr("Secrets are missing; see “Before you deploy”.");
     return {};
@@ -254,7 +254,7 @@ QString ReviewPage::progressText() const
         else
             waiting << host.name;
     }
-    const QString count = tr("%1 of %2 hosts answered").arg(answered).arg(hosts.size());
+    const QString count = tr("%1 of %2 hosts responded").arg(answered).arg(hosts.size());
     return waiting.isEmpty()
                ? count + QLatin1Char('.')
                : count + QStringLiteral("; ") + tr("waiting for %1.").arg(waiting.join(QStringLiteral(", ")));
@@ -265,30 +265,30 @@ void ReviewPage::refreshNotice()
     const bool comparing = workspace_.comparison.isRunning();
     const bool running = workspace_.deployment.isRunning();
     if (running)
-        setSubtitle(tr("The hosts are being changed. They can be compared again when that has ended."));
+        setSubtitle(tr("The hosts are being changed. Compare again when the deployment has finished."));
     else if (comparing)
-        setSubtitle(tr("Comparing the design with the hosts. %1").arg(progressText()));
+        setSubtitle(tr("Comparing the project with the hosts. %1").arg(progressText()));
     else if (!shown_)
-        setSubtitle(tr("Compare the design with the hosts to see every change. Nothing is changed by that."));
+        setSubtitle(tr("Compare the project with the hosts to preview all changes. The hosts are not modified."));
     else if (!shown_->isComplete() || !shown_->plan.blocked.empty())
-        setSubtitle(tr("Nothing can be deployed yet: see what stands in the way."));
+        setSubtitle(tr("Cannot deploy yet: see “Before you deploy”."));
     else if (gate_.nothingToDo)
-        setSubtitle(tr("Nothing to do: %1 hosts match the design.").arg(shown_->project.hosts.size()));
+        setSubtitle(tr("Nothing to do: %1 hosts match the project.").arg(shown_->project.hosts.size()));
     else
-        setSubtitle(tr("This is what Deploy will do. Nothing has been changed yet."));
+        setSubtitle(tr("This is the deployment plan. Nothing has been changed yet."));
     running_->setVisible(running);
     notice_->setVisible(!gate_.stale.isEmpty() && !comparing && !running);
     notice_->setHeadline(tr("Compare again before you deploy."));
     notice_->setDetail(gate_.stale);
     nothing_->setText(!shown_ && running ? tr("A deployment is running.")
-                      : !shown_ ? tr("“Compare” lists here every file and every command, before anything is changed.")
+                      : !shown_ ? tr("Click “Compare” to list every file and command before anything is changed.")
                       : plan_->rowCount() > 0 ? tr("Nothing matches the filter.")
                       : gate_.nothingToDo     ? tr("Nothing to do.")
                                               : tr("There is no plan."));
     first_->setNothing(!whyNoPlan().isEmpty() ? whyNoPlan()
                        : shown_->plan.steps.empty()
                            ? summary_.headline
-                           : tr("Choose an entry at the left. Ctrl and a click shows a second one below."));
+                           : tr("Select an entry on the left. Ctrl+click shows a second one below."));
 }
 
 void ReviewPage::exportPlan()

@@ -24,7 +24,7 @@ public:
     Result<Secrets> load(const QString &) override
     {
         if (locked)
-            return fail(ErrorKind::Io, QStringLiteral("The keychain cannot be used: it is locked."));
+            return fail(ErrorKind::Io, QStringLiteral("Could not access the keychain: it is locked."));
         return Secrets{{QStringLiteral("a"), Secret(QStringLiteral("1"))}};
     }
     Result<> store(const QString &, const Secrets &) override { return {}; }
@@ -157,7 +157,7 @@ TEST_F(VaultCardTest, GoingOnWithoutSecretsHidesItAndLosesNothing)
 {
     sealWith("right horse");
     open(sealed());
-    QTest::mouseClick(button("Go on without secrets"), Qt::LeftButton);
+    QTest::mouseClick(button("Continue without secrets"), Qt::LeftButton);
     EXPECT_FALSE(card_->isVisible());
     EXPECT_TRUE(vault_.isGoneWithout());
     vault_.unlock(Secret(QStringLiteral("right horse")));

@@ -114,7 +114,7 @@ TEST_F(Monitor, ReadOnlyTurnsEverythingOff)
     show();
     page_.setReadOnly(true);
     EXPECT_FALSE(page_.actions().switchover->isEnabled());
-    EXPECT_EQ(page_.actions().switchover->toolTip(), "Read-only is on");
+    EXPECT_EQ(page_.actions().switchover->toolTip(), "Read-only mode is on");
     page_.setReadOnly(false);
     EXPECT_TRUE(page_.actions().switchover->isEnabled());
 }
@@ -236,7 +236,7 @@ TEST_F(Monitor, AClusterWhoseLeaderIsSilentIsNotSaidToWork)
 {
     sample_.lose("pg1", "timed out");
     show();
-    EXPECT_EQ(ui::pictureOf(workspace_->monitor, sample_.when).verdict(), "the leader does not answer");
+    EXPECT_EQ(ui::pictureOf(workspace_->monitor, sample_.when).verdict(), "the leader is not responding");
     EXPECT_EQ(card("pg1")->member().stateText, "does not answer");
     for (const QLabel *label : page_.findChildren<QLabel *>())
         EXPECT_FALSE(label->isVisible() && label->text().contains("If pg1 dies"));

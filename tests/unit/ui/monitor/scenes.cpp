@@ -230,7 +230,7 @@ std::vector<Scene> monitorScenes()
         scene("monitor-healthy", watched, plain),
         scene("monitor-five", fiveMembers, plain),
         scene("monitor-five-lost", fiveMembers,
-              [](LiveSample &sample) { sample.lose("pg5", "pg5 (10.1.0.35, port 22) gave no answer within 10 s."); }),
+              [](LiveSample &sample) { sample.lose("pg5", "pg5 (10.1.0.35, port 22) did not respond within 10 s."); }),
         scene("monitor-stale", watched, [](LiveSample &sample) { sample.when -= 12'000; }),
         scene(
             "monitor-charts", watched, [](LiveSample &sample) { static_cast<void>(keepSampleHistory(sample.project)); },

@@ -46,7 +46,7 @@ class RefusingTransport final : public Transport {
 public:
     Result<CommandOutput> run(const Command &command, std::stop_token, const OutputSink &sink) override
     {
-        if (command.label() == "take the host for this run")
+        if (command.label() == "lock the host for this run")
             return CommandOutput{0, "taken\n", {}};
         if (command.label() == "gather facts")
             return CommandOutput{0, answerOfAFreshHost(), {}};
@@ -224,7 +224,7 @@ TEST_F(DeployPages, ADoneRunShowsItsProofsAndLeadsToTheMonitor)
     run.runSteps(1'000);
     run.end(RunOutcome::Succeeded);
     workspace->deployment.replay(run.compared, run.events, run.proven());
-    EXPECT_TRUE(says("prod runs, and it was proved"));
+    EXPECT_TRUE(says("prod is running and verified"));
     EXPECT_TRUE(says("Written through 192.0.2.20:5000"));
     EXPECT_TRUE(says("WAL is archived"));
     EXPECT_TRUE(says("nothing is left to do"));
@@ -327,10 +327,10 @@ TEST_F(DeployPages, AnUnwritableJournalIsAFailureOfNoHost)
 {
     SampleRun run(workspace->document.project());
     DeploymentEnd end;
-    end.error = Error{ErrorKind::Io, "The journal could not be written", "free some space", {}};
+    end.error = Error{ErrorKind::Io, "Could not write The journal", "free some space", {}};
     workspace->deployment.replay(run.compared, {}, end);
-    EXPECT_TRUE(says("The journal could not be written"));
-    EXPECT_EQ(page.failures()->announcement(), "Deployment stopped: The journal could not be written");
+    EXPECT_TRUE(says("Could not write The journal"));
+    EXPECT_EQ(page.failures()->announcement(), "Could not write Deployment stopped: The journal");
 }
 
 TEST_F(DeployPages, TwelveHostsGetTabsAndLowLanes)

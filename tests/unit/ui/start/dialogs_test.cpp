@@ -76,7 +76,7 @@ TEST_F(ImportDialogTest, NothingIsMadeOfVariablesAlone)
 {
     writeFile(folder_.filePath("vars.yml"), "postgresql_cluster: {name: prod}\n");
     choose({folder_.filePath("vars.yml")});
-    ASSERT_TRUE(waitUntil([this] { return wordsOf(dialog_).contains("vars.yml: this names no hosts"); }))
+    ASSERT_TRUE(waitUntil([this] { return wordsOf(dialog_).contains("no hosts were found in vars.yml"); }))
         << wordsOf(dialog_).toStdString();
     EXPECT_FALSE(canMake());
 }
@@ -222,7 +222,7 @@ TEST_F(ConnectDialogTest, WhatAMemberTellsBecomesAProjectInBothVersions)
 TEST_F(ConnectDialogTest, APossibleBalancerIsAskedOnlyWhenSomebodySaysSo)
 {
     for (const auto &[answer, told] : {std::pair{"Trust this key", "192.0.2.20 is no load balancer"},
-                                       std::pair{"Leave out for now", "192.0.2.20 did not tell"}}) {
+                                       std::pair{"Skip for now", "192.0.2.20 did not tell"}}) {
         dialog("debian13-leader.out");
         start();
         QTest::mouseClick(buttonOf(*card(), "Trust this key"), Qt::LeftButton);
@@ -258,7 +258,7 @@ TEST_F(ConnectDialogTest, ARefusedKeyAndASilentHostAreSaid)
 {
     dialog({});
     start();
-    QTest::mouseClick(buttonOf(*card(), "Leave out for now"), Qt::LeftButton);
+    QTest::mouseClick(buttonOf(*card(), "Skip for now"), Qt::LeftButton);
     ASSERT_TRUE(waitUntil([this] { return wordsOf(*dialog_).contains("was not accepted"); }));
     start();
     QTest::mouseClick(buttonOf(*card(), "Trust this key"), Qt::LeftButton);

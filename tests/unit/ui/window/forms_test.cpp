@@ -56,7 +56,7 @@ TEST_F(Forms, ANoteOfAnImportNamesAFieldAsTheWindowDoes)
     summary.setContent(sampleProject(), {"On EC2 set cluster_address to the private ones."});
     const auto labels = summary.findChildren<QLabel *>();
     EXPECT_TRUE(std::any_of(labels.begin(), labels.end(),
-                            [](const QLabel *label) { return label->text().contains("Address in the network"); }));
+                            [](const QLabel *label) { return label->text().contains("Cluster address"); }));
 }
 
 TEST_F(Forms, AHintNamesAFieldAsTheWindowDoes)

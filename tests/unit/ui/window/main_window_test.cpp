@@ -397,7 +397,7 @@ TEST_F(MainWindowTest, AFileOpenedReadOnlyIsNotDeployed)
     EXPECT_EQ(window_.workspace().deployment.compared(), nullptr);
     const auto notices = window_.findChildren<ui::InlineQuestion *>();
     EXPECT_TRUE(std::any_of(notices.begin(), notices.end(), [](const ui::InlineQuestion *notice) {
-        return notice->accessibleName().contains("Read-only is on");
+        return notice->accessibleName().contains("Read-only mode is on");
     }));
 }
 

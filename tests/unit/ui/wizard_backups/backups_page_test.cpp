@@ -107,7 +107,7 @@ TEST(BackupsPage, ThePassphraseOfOldBackupsIsAskedFor)
 TEST(BackupsPage, FindingsStandAtTheirFields)
 {
     const Shown shown(brokenProject());
-    EXPECT_TRUE(shown.says("\"Prod Backups\" is not a bucket name"));
+    EXPECT_TRUE(shown.says("\"Prod Backups\" is not a valid bucket name"));
     EXPECT_TRUE(shown.says("Backups cannot be kept for 0 days"));
 }
 
@@ -148,7 +148,7 @@ TEST(BucketTrial, AHostThatIsNotReachedIsSaid)
     auto *card = shown.page->findChild<BucketCard *>();
     card->trial().start();
     ASSERT_TRUE(waitUntil([&] { return !card->trial().isRunning(); }));
-    EXPECT_TRUE(shown.says("The bucket was not asked."));
+    EXPECT_TRUE(shown.says("The test could not start."));
     EXPECT_TRUE(shown.says("No answer from pg1"));
 }
 

@@ -214,7 +214,7 @@ TEST(DiskGuard, ADiskWithDataIsErasedOnlyWhenItsSerialWasTyped)
 {
     const Shown shown;
     shown.page->select("pg2", "/dev/nvme2n1");
-    EXPECT_TRUE(shown.says("This disk holds data"));
+    EXPECT_TRUE(shown.says("This disk has data"));
     QLineEdit *guard = shown.guard();
     ASSERT_NE(guard, nullptr);
     QTest::keyClicks(guard, "PHAL0344004");

@@ -107,11 +107,10 @@ std::vector<Scene> hostsScenes()
                   failOne(
                       *stage.workspace, "pg3",
                       {ErrorKind::KeyChanged,
-                       "pg3 (10.1.0.13, port 22) shows another host key than the one in /home/dba/.ssh/known_hosts: "
-                       "now ED25519 SHA256:rT3vQd0uY8mC1kz5H2wXnP7sJ4bLf9eAoG6iDqVtKyM.",
-                       "Either the host was installed anew or somebody stands in between. Compare on the host's "
-                       "console: `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. If that prints the new "
-                       "fingerprint, the host is genuine; only then "
+                       "The host key of pg3 (10.1.0.13, port 22) does not match the one in /home/dba/.ssh/known_hosts. "
+                       "The host now presents ED25519 SHA256:rT3vQd0uY8mC1kz5H2wXnP7sJ4bLf9eAoG6iDqVtKyM.",
+                       "Either the host was reinstalled, or this is a man-in-the-middle attack. On the host's console, "
+                       "run `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Only if it prints the new fingerprint, "
                        "remove the old key: `ssh-keygen -f /home/dba/.ssh/known_hosts -R '10.1.0.13'`.",
                        {}});
               }),

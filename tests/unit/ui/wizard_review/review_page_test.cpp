@@ -190,7 +190,7 @@ TEST_F(ReviewPages, ErasingIsNeverTheDefault)
 TEST_F(ReviewPages, AnEmptyPlanIsProvedAgain)
 {
     workspace->comparison.show(comparedWith(*workspace, converged(workspace->document.project()).facts));
-    EXPECT_TRUE(says("Nothing to do: 4 hosts match the design."));
+    EXPECT_TRUE(says("Nothing to do: 4 hosts match the project."));
     const QSignalSpy deploy(&page, &ReviewPage::deployRequested);
     ASSERT_NE(button("Prove again"), nullptr);
     button("Prove again")->click();
@@ -204,7 +204,7 @@ TEST_F(ReviewPages, AnotherDesignNeedsAnotherComparison)
     page.deploy();
     workspace->document.edit("Port", {}, [](Project &project) { project.haproxy.primaryPort = 5010; });
     EXPECT_FALSE(page.canDeploy());
-    EXPECT_TRUE(says("The design was changed since the hosts were compared."));
+    EXPECT_TRUE(says("The project has changed since the last comparison."));
     EXPECT_EQ(button("Deploy now"), nullptr);
     workspace->document.undoStack()->undo();
     EXPECT_TRUE(page.canDeploy());
@@ -282,10 +282,10 @@ TEST_F(ReviewPages, ABucketThatRefusedIsListedUntilItWorks)
     const Project project = workspace->document.project();
     workspace->comparison.show(comparedWith(*workspace, bareFacts(project)));
     workspace->knowledge.setRepositoryTried(project.backup, false);
-    EXPECT_TRUE(says("The bucket refused the last test"));
+    EXPECT_TRUE(says("The last bucket test failed"));
     EXPECT_FALSE(says("No blockers or warnings"));
     workspace->knowledge.setRepositoryTried(project.backup, true);
-    EXPECT_FALSE(says("The bucket refused the last test"));
+    EXPECT_FALSE(says("The last bucket test failed"));
 }
 
 TEST_F(ReviewPages, FailedChecksAreListedOnceAndWithTheirAge)
@@ -319,7 +319,7 @@ TEST_F(ReviewPages, AComparisonThatReachesNobodySaysWho)
     EXPECT_TRUE(button("Stop")->isEnabled());
     ASSERT_TRUE(waitUntil([&] { return !workspace->comparison.isRunning() && workspace->comparison.latest(); }));
     EXPECT_TRUE(says("lb1 was not reached"));
-    EXPECT_EQ(page.deployReason(), "Not every host was reached.");
+    EXPECT_EQ(page.deployReason(), "Some hosts are unreachable.");
 }
 
 TEST_F(ReviewPages, WarningsAreAcceptedHere)

@@ -39,20 +39,19 @@ QString needOf(const Workspace &workspace, const ReachEnd &from, const ReachEnd 
     const Host *source = project.findHost(from.name);
     const Host *target = project.findHost(to.name);
     if (from.kind == ReachEnd::Kind::ThisComputer)
-        return Tr::tr("Howdah reaches its hosts over SSH alone.");
+        return Tr::tr("Howdah connects to the hosts only over SSH.");
     if (to.kind == ReachEnd::Kind::Outside)
-        return Tr::tr("pgBackRest sends WAL and backups there from every database host.");
+        return Tr::tr("Every database host sends WAL and backups to this repository.");
     if (source == nullptr || target == nullptr)
         return {};
     if (source->has(Role::Haproxy) && target->has(Role::Postgres))
-        return Tr::tr(
-                   "The load balancer asks Patroni which host is the leader, and hands clients on to PostgreSQL. While "
-                   "that is blocked, %1 never gets client traffic, not even as leader.")
+        return Tr::tr("The load balancer queries Patroni to find the leader and forwards clients to PostgreSQL. If "
+                      "these ports are blocked, %1 gets no client traffic, even as leader.")
             .arg(target->name);
     if (source->has(Role::Postgres) && target->has(Role::Postgres))
-        return Tr::tr("Replicas stream from whichever member is leader, and every member may become that.");
+        return Tr::tr("Replicas stream WAL from the leader, and any member can become the leader.");
     if (target->has(Role::Etcd))
-        return Tr::tr("Patroni keeps who is leader in etcd; etcd's members vote among themselves.");
+        return Tr::tr("Patroni keeps the leader lock in etcd. etcd members connect to each other.");
     return {};
 }
 
@@ -81,9 +80,8 @@ Details hostDetails(const Workspace &workspace, int row)
     const Host &host = workspace.document.project().hosts.at(static_cast<std::size_t>(row));
     const HostSituation situation = situationOf(workspace, row);
     const HostAnswer answer = workspace.knowledge.answer(host.name);
-    Details details{
-        Tr::tr("%1: %2").arg(host.name.isEmpty() ? Tr::tr("host without a name") : host.name, situation.text),
-        situation.state};
+    Details details{Tr::tr("%1: %2").arg(host.name.isEmpty() ? Tr::tr("unnamed host") : host.name, situation.text),
+                    situation.state};
     details.items = situation.items;
     const QDateTime now = QDateTime::currentDateTimeUtc();
     if (host.address.isEmpty())
@@ -91,7 +89,7 @@ Details hostDetails(const Workspace &workspace, int row)
     else if (answer.error && answer.seen.isValid())
         details.note = Tr::tr("Last successful connection: %1.").arg(clockText(answer.seen, now));
     else if (!answer.facts && !answer.error)
-        details.note = Tr::tr("Nothing is known of this host yet. “Check hosts” asks it; nothing is changed there.");
+        details.note = Tr::tr("This host has not been checked yet. “Check hosts” inspects it without changing it.");
     return details;
 }
 

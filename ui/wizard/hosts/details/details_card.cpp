@@ -84,7 +84,7 @@ DetailsCard::DetailsCard(QWidget *parent)
     layout->addWidget(scroll_, 1);
 
     connect(copy, &QPushButton::clicked, this, [this] { QApplication::clipboard()->setText(details_.asText()); });
-    display({tr("Details"), std::nullopt, {}, {}, tr("Select a host, or a cell of who reaches whom.")});
+    display({tr("Details"), std::nullopt, {}, {}, tr("Select a host or a cell under Connectivity.")});
 }
 
 void DetailsCard::display(const Details &details)

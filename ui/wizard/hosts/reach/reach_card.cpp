@@ -52,12 +52,12 @@ ReachCard::ReachCard(Workspace &workspace, QWidget *parent)
       across_(new ReachHeader(Qt::Horizontal)),
       down_(new ReachHeader(Qt::Vertical)),
       delegate_(new ReachDelegate(this)),
-      card_(new Card(tr("Who reaches whom"))),
+      card_(new Card(tr("Connectivity"))),
       legend_(legend()),
       onlyProblems_(new QCheckBox(tr("Only problems")))
 {
     view_->setObjectName(QStringLiteral("reach"));
-    view_->setAccessibleName(tr("Who reaches whom: rows connect to columns"));
+    view_->setAccessibleName(tr("Connectivity: rows connect to columns"));
     view_->setModel(model_);
     view_->setItemDelegate(delegate_);
     view_->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -81,7 +81,7 @@ ReachCard::ReachCard(Workspace &workspace, QWidget *parent)
     connect(across_, &QHeaderView::geometriesChanged, this, &ReachCard::placeCorner);
     connect(down_, &QHeaderView::geometriesChanged, this, &ReachCard::placeCorner);
 
-    card_->setNote(tr("ports open / ports needed"));
+    card_->setNote(tr("ports open / ports required"));
     card_->addToHead(onlyProblems_);
     card_->fill(view_);
     card_->body()->addWidget(legend_);
@@ -120,8 +120,8 @@ QWidget *ReachCard::legend()
         layout->addWidget(mutedLabel(text));
         layout->addSpacing(10);
     };
-    add(State::Ok, tr("every needed port is open"));
-    add(State::Problem, tr("a needed port is blocked"));
+    add(State::Ok, tr("all required ports are open"));
+    add(State::Problem, tr("a required port is blocked"));
     layout->addWidget(mutedLabel(tr("striped: not tested yet")));
     layout->addStretch(1);
     return line;
@@ -150,7 +150,7 @@ void ReachCard::arrange()
     across_->setElision(model_->isCompact() ? Qt::ElideLeft : Qt::ElideMiddle);
     view_->viewport()->update();
     onlyProblems_->setVisible(model_->isCompact());
-    card_->setNote(model_->isCompact() && width() < 700 ? QString() : tr("ports open / ports needed"));
+    card_->setNote(model_->isCompact() && width() < 700 ? QString() : tr("ports open / ports required"));
     legend_->setVisible(height() >= 240 && legend_->minimumSizeHint().width() <= width());
     filter();
     placeCorner();

@@ -21,8 +21,8 @@ QString outcomeOf(Reach reach)
     case Reach::Refused: return Tr::tr("rejected");
     case Reach::Dropped: return Tr::tr("no response");
     case Reach::NoRoute: return Tr::tr("no route");
-    case Reach::NoName: return Tr::tr("name not known");
-    case Reach::Stranger: return Tr::tr("another machine answers");
+    case Reach::NoName: return Tr::tr("unknown host name");
+    case Reach::Stranger: return Tr::tr("another host responds");
     case Reach::NotTried: break;
     }
     return Tr::tr("could not be tested");
@@ -47,7 +47,7 @@ std::vector<ReachPort> portsBetween(const Project &project, const HostKnowledge 
             continue;
         ReachPort needed{port.port, name(port.user), State::Waiting, Tr::tr("not tested"), {}};
         if (facts != nullptr && holderOf(port, project, *facts) == PortHolder::Foreign)
-            needed.detail = Tr::tr("another process holds the port on %1").arg(to.name);
+            needed.detail = Tr::tr("another process is using the port on %1").arg(to.name);
         ports.push_back(std::move(needed));
     }
     return ports;
@@ -77,7 +77,7 @@ void fillIn(const HostKnowledge &knowledge, const ReachEnd &from, const ReachEnd
                 if (!result.opens.isEmpty()) {
                     port.state = State::Unknown;
                     port.outcome = Tr::tr("opened by the deployment");
-                    port.detail = Tr::tr("closed now by %1").arg(result.opens);
+                    port.detail = Tr::tr("now blocked by %1").arg(result.opens);
                 }
                 if (isOld && port.state == State::Ok) {
                     port.state = State::Unknown;
@@ -101,7 +101,7 @@ ReachPort loginPort(const Project &project, const HostKnowledge &knowledge, cons
         const ErrorKind kind = answer.error->kind;
         const bool reached = kind == ErrorKind::Auth || kind == ErrorKind::HostKey || kind == ErrorKind::KeyChanged;
         login.state = State::Problem;
-        login.outcome = reached ? Tr::tr("no login") : Tr::tr("unreachable");
+        login.outcome = reached ? Tr::tr("login failed") : Tr::tr("unreachable");
         login.detail = answer.error->what;
     } else if (answer.facts) {
         login.state = State::Ok;

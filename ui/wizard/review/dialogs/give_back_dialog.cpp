@@ -6,10 +6,10 @@ namespace howdah::ui {
 
 GiveBackDialog::GiveBackDialog(Workspace &workspace, QWidget *parent)
     : DeploymentDialog(workspace,
-                       {tr("Give back the adopted servers of %1").arg(workspace.document.project().cluster),
-                        tr("Undoes the adoption: Patroni stops on every member, and the original servers start again "
-                           "with their own settings and the current data."),
-                        tr("&Give back now"), tr("No server is adopted")},
+                       {tr("Undo the adoption of %1").arg(workspace.document.project().cluster),
+                        tr("Stops Patroni on every member and starts the original servers again with their own "
+                           "settings and the current data."),
+                        tr("Revert to ori&ginal servers"), tr("There are no adopted servers")},
                        parent)
 {
     setProperty("helpTopic", QStringLiteral("take-over.md"));

@@ -72,8 +72,7 @@ PasswordsDialog::PasswordsDialog(Workspace &workspace, QWidget *parent)
         row.value->setEnabled(row.chosen->isChecked());
         row.value->setEchoMode(QLineEdit::Password);
         row.value->setAccessibleName(tr("New value of %1").arg(secret.name));
-        row.value->setPlaceholderText(secret.generated ? tr("generated, unless you type one")
-                                                       : tr("type the new value"));
+        row.value->setPlaceholderText(secret.generated ? tr("leave empty to generate") : tr("type the new value"));
         const int at = grid->rowCount();
         grid->addWidget(row.chosen, at, 0);
         grid->addWidget(row.value, at, 1);

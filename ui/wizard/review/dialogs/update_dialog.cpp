@@ -21,14 +21,14 @@ namespace howdah::ui {
 UpdateDialog::UpdateDialog(Workspace &workspace, QWidget *parent)
     : DeploymentDialog(workspace,
                        {tr("Update %1").arg(workspace.document.project().cluster),
-                        tr("A rolling update: each host must be healthy again before the next one starts."),
+                        tr("Rolling update: each host must be healthy again before the next one is updated."),
                         {},
-                        tr("Every host has the newest packages, and runs them")},
+                        tr("All hosts are running the latest packages")},
                        parent),
       versions_(new QTreeWidget),
       system_(new QCheckBox(workspace.document.project().os.allowReboot
-                                ? tr("All packages of the &system, too, with a reboot where one is needed")
-                                : tr("All packages of the &system, too; the project allows no reboot"))),
+                                ? tr("Also update all &system packages, and reboot if required")
+                                : tr("Also update all &system packages (reboots are not allowed)"))),
       from_(new QLineEdit),
       until_(new QLineEdit),
       reading_(textLabel())
@@ -38,7 +38,7 @@ UpdateDialog::UpdateDialog(Workspace &workspace, QWidget *parent)
         const auto *update = dynamic_cast<const UpdateWorkflow *>(last->workflow.get());
         system_->setChecked(update != nullptr && update->includesSystem());
     }
-    versions_->setHeaderLabels({tr("Package"), tr("Installed"), tr("Offered"), tr("On")});
+    versions_->setHeaderLabels({tr("Package"), tr("Installed"), tr("Available"), tr("Hosts")});
     versions_->setRootIsDecorated(false);
     versions_->setAccessibleName(tr("Versions"));
     versions_->header()->setSectionResizeMode(QHeaderView::Stretch);
@@ -64,8 +64,8 @@ QLayout *UpdateDialog::makeTimes()
         row->addWidget(field, 1);
         connect(field, &QLineEdit::textChanged, this, &UpdateDialog::showWindow);
     };
-    add(tr("&Begin at"), from_, tr("now; or 02:00"));
-    add(tr("&No further host after"), until_, tr("without an end; or 04:00"));
+    add(tr("&Begin at"), from_, tr("now, or e.g. 02:00"));
+    add(tr("Start &no host after"), until_, tr("no limit, or e.g. 04:00"));
     return row;
 }
 
@@ -76,8 +76,8 @@ std::shared_ptr<Workflow> UpdateDialog::makeWorkflow() const
 
 UpdateDialog::Summary UpdateDialog::summary(const ComparedPlan &plan) const
 {
-    return {tr("One host after another: %1").arg(hostsInTurn(plan.plan).join(QStringLiteral(", "))),
-            tr("If the leader must restart, a switchover comes first. It interrupts writes for a few seconds.")};
+    return {tr("Update order: %1").arg(hostsInTurn(plan.plan).join(QStringLiteral(", "))),
+            tr("If the leader must restart, a switchover runs first and interrupts writes for a few seconds.")};
 }
 
 Result<MaintenanceWindow> UpdateDialog::typedWindow() const
@@ -136,7 +136,7 @@ void UpdateDialog::showWindow()
     colors.setColor(QPalette::WindowText,
                     window ? tokensOf(palette()).muted : tokensOf(palette()).of(Tone::Problem).text);
     reading_->setPalette(colors);
-    runButton()->setText(from_->text().trimmed().isEmpty() ? tr("&Update now") : tr("&Update then"));
+    runButton()->setText(from_->text().trimmed().isEmpty() ? tr("&Update now") : tr("Sched&ule update"));
     refresh();
 }
 

@@ -67,7 +67,7 @@ TEST_F(ActivityOfAHost, KeepsWhoWantedToCancelWhatHadEnded)
     press("Cancel the &query");
     ASSERT_TRUE(waitUntil([&] { return tree().topLevelItemCount() == 0; }));
     const JournalEntry entry = workspace_.monitor.log().entries().at(0);
-    EXPECT_EQ(entry.outcome, "It had ended by itself");
+    EXPECT_EQ(entry.outcome, "Already ended");
     EXPECT_EQ(entry.who, whoIsHere());
 }
 

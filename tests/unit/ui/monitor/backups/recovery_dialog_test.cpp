@@ -35,7 +35,7 @@ RecoveryPicture withoutPg3()
     RecoveryPicture picture = coldStart();
     picture.unknown = {"pg3"};
     picture.forecast.danger = 3;
-    picture.forecast.peril = {"prod", {{"what pg3 alone has committed: it could not be read", {}}}};
+    picture.forecast.peril = {"prod", {{"any commits that exist only on pg3, whose data could not be read", {}}}};
     return picture;
 }
 

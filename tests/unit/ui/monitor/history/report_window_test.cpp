@@ -41,7 +41,7 @@ TEST(ReportPdf, HasAsManyPagesAsItsTablesNeed)
 
 TEST(ReportPdf, LosesNoParagraphWhereAHeadingGoesToTheNextPage)
 {
-    const ReportSection section{"Restores tried", {}, "This computer’s journal has none in this period."};
+    const ReportSection section{"Restores tried", {}, "No entries in this computer’s event history for this period."};
     QTextDocument document;
     document.setHtml(reportHtml({"Report", "today", std::vector(60, section)}));
     document.setPageSize({600, 900});

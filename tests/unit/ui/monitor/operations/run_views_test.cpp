@@ -204,9 +204,9 @@ TEST_F(RunViews, TheNoLeaderBannerGoesWhenTheFailoverStarts)
     ui::ClusterMonitor &monitor = cluster_.workspace->monitor;
     monitor.replay(leaderless.project, leaderless.samples());
     open<ui::FailoverDialog>(QStringLiteral("pg2"));
-    EXPECT_TRUE(says("There is no leader"));
+    EXPECT_TRUE(says("The cluster has no leader"));
     monitor.replay(leaderless.project, healthy);
-    EXPECT_FALSE(says("There is no leader")) << "the leader came back";
+    EXPECT_FALSE(says("The cluster has no leader")) << "the leader came back";
     monitor.replay(leaderless.project, leaderless.samples());
 
     for (QCheckBox *box : dialog_->findChildren<QCheckBox *>()) {

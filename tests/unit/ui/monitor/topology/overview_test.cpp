@@ -85,7 +85,7 @@ TEST_F(Overview, EventsExpandTheCollapsedPanel)
 
 TEST_F(Overview, AnErrorOnACardKeepsItsBeginningAndItsCause)
 {
-    const QString error = "pg3 (10.7.0.13, port 22) gave no answer within 10 s.";
+    const QString error = "pg3 (10.7.0.13, port 22) did not respond within 10 s.";
     sample_.lose("pg3", error);
     show();
     settle();

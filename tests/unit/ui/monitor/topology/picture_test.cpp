@@ -224,7 +224,7 @@ TEST_F(Picture, ALostQuorumSaysWhatItMeans)
     sample_.loseVote("pg3");
     const ClusterPicture picture = of(sample_);
     EXPECT_EQ(picture.etcd.state, State::Problem);
-    EXPECT_EQ(picture.etcd.verdict, "Patroni cannot choose a leader");
+    EXPECT_EQ(picture.etcd.verdict, "Patroni cannot elect a leader");
     EXPECT_TRUE(picture.etcd.meaning.contains("read-only after ttl"));
     EXPECT_EQ(picture.etcd.voters[1].text, "no answer");
     EXPECT_TRUE(std::any_of(picture.findings.begin(), picture.findings.end(), [](const ui::MonitorFinding &finding) {
@@ -308,7 +308,7 @@ TEST_F(Picture, CandidatesThatCannotStayVisibleAndCannotBeChosen)
     model.follow(workspace_->monitor, sample_.when);
     ASSERT_EQ(model.rowCount(), 2);
     EXPECT_EQ(model.best(), "pg2");
-    EXPECT_EQ(model.verdict("pg2"), "Yes, nothing is lost");
+    EXPECT_EQ(model.verdict("pg2"), "Yes, no data loss");
     EXPECT_EQ(model.verdict("pg3"), "No: it is not synchronous");
     EXPECT_EQ(model.flags(model.index(model.rowOf("pg3"), 0)), Qt::NoItemFlags);
 }

@@ -31,7 +31,7 @@ protected:
 TEST_F(UpdateDialogTest, NamesVersionsAndOrderBeforeAnythingMoves)
 {
     dialog.setPlan(offeringPostgres("17.10-1"));
-    EXPECT_THAT(wordsOf(dialog), HasSubstr("One host after another: pg2, pg3, pg1"));
+    EXPECT_THAT(wordsOf(dialog), HasSubstr("Update order: pg2, pg3, pg1"));
     EXPECT_EQ(dialog.findChild<QTreeWidget *>()->topLevelItem(0)->text(2), "17.10-1");
     typeInto(dialog, "No further host after", "dawn");
     EXPECT_FALSE(go()->isEnabled());
