@@ -24,7 +24,7 @@ class Board:
         return self.nodes[name]
 
     def text(self, name):
-        """"pg2, Replica, good, streaming, replay lag 0 B"; stale data adds its age."""
+        """"pg2, Replica, OK, streaming, replay lag 0 B"; stale data adds its age."""
         return plain(self.card(name).name)
 
     def words(self, name):
@@ -80,7 +80,8 @@ class Board:
         dialog = pyatspi.findAncestor(self.person.find(BUTTON, button), lambda node: node.getRole() == pyatspi.ROLE_DIALOG)
         self.person.press(button)
         # A host's log pane says "Done" as soon as that host has finished its own steps.
-        ends = ("Done after", "Done:", "Backed up", "Scheduled", "Not confirmed", "Patroni refused", "The host refused")
+        ends = ("Done after", "Done:", "Backed up", "Scheduled", "Not confirmed", "Patroni rejected the request",
+                "The command failed on the host")
         for _ in looks(seconds):
             said = next((plain(node.name) for node in self.person.walk(dialog)
                          if plain(node.name).startswith(ends) and node.getRole() not in BUTTON and showing(node)), None)
@@ -94,7 +95,7 @@ class Board:
     def table(self):
         """The rows of the table of members, by name: what its headers call the cells."""
         self.person.tick("Table")
-        found = self.person.search(lambda node: plain(node.name) == "Members of the cluster" and node.queryTable(), "the table")
+        found = self.person.search(lambda node: plain(node.name) == "Cluster members" and node.queryTable(), "the table")
         grid = found.queryTable()
         headers = [plain(grid.getColumnHeader(column).name) if grid.getColumnHeader(column) else grid.getColumnDescription(column)
                    for column in range(grid.nColumns)]

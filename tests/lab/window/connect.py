@@ -54,7 +54,7 @@ class Connect:
         p = self.person
         p.press("Monitor")
         for member in self.members:
-            self.board.await_card(member, "good", 30)
+            self.board.await_card(member, "OK", 30)
         rows = self.hosts.listed()
         leader = next(name for name, row in rows.items() if row["Role"] == "Leader")
         self.board.await_leader(leader, self.members, 5)

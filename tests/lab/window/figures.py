@@ -98,11 +98,11 @@ class Figures:
         same("etcd voters", status["voters"], len(self.witness.members))
         same("healthy etcd voters", status["healthy"], len([one for one in voters.values() if one.get("leader")]))
         strip = self.board.strip()
-        voting = int(re.search(r"(\d+) of \d+ vote", strip).group(1))
+        voting = int(re.search(r"(\d+) of \d+ healthy", strip).group(1))
         same("voters in the window's strip", voting, status["healthy"])
         for host in voters:
-            if f"{host} votes" not in strip:
-                raise Lost(f"{host} does not vote in the window's strip: {strip}")
+            if not re.search(rf"\b{host} (leader|follower)\b", strip):
+                raise Lost(f"{host} is not a healthy member in the etcd strip: {strip}")
         self.tell(f"etcd: {len(voters)} voters answer etcdctl endpoint status; the window: {strip}")
 
     def balancer(self, host):
@@ -113,7 +113,7 @@ class Figures:
             return [row["svname"] for row in rows if row["pxname"] == backend and row["status"] == "UP" and row["svname"] != "BACKEND"]
 
         shown = self.board.text(host)
-        if f"port 5000: goes to {' '.join(up('primary'))}," not in shown or f"port 5001: {len(up('replicas'))} of" not in shown:
+        if f"port 5000: routes to {' '.join(up('primary'))}," not in shown or f"port 5001: {len(up('replicas'))} of" not in shown:
             raise Lost(f"the window says \"{shown}\", HAProxy has up: {up('primary')} and {up('replicas')}")
         self.tell(f"HAProxy's table has {up('primary')} up for writing and {up('replicas')} for reading; the window: {shown}")
 

@@ -18,8 +18,8 @@ from person import BUTTON, FIELD, ITEM, Lost, Person, fail, plain, say  # noqa: 
 from program import Program  # noqa: E402
 from witness import Witness  # noqa: E402
 
-DEPLOYED = "Deploy, good, healthy, verified"
-HEALTHY = "Every member runs, and every host answers."
+DEPLOYED = "Deploy, OK, healthy, verified"
+HEALTHY = "All members are running and all hosts are reachable."
 PASSPHRASE = "an elephant never forgets"
 NEW_PASSWORD = "fakerotatedpassword4711"
 
@@ -59,7 +59,7 @@ class Journey:
         limit = time.monotonic() + 90
         while not p.sees("Check finished: 4 of 4 hosts"):
             if p.look((), "Trust this key"):
-                question = p.look((), "Is this really", exact=False)
+                question = p.look((), "Trust the host key of", exact=False)
                 p.press("Trust this key")
                 trusted += 1
                 gone = time.monotonic() + 5
@@ -70,7 +70,7 @@ class Journey:
             time.sleep(0.1)
         if trusted != 4:
             raise Lost(f"{trusted} host keys were asked about instead of 4")
-        p.find(ITEM, "Hosts, good, 4 hosts, all reached")
+        p.find(ITEM, "Hosts, OK, 4 hosts, all reached")
         p.picture(self.work / "hosts.png")
         self.tell("every host key was asked about, and every host answered")
 
@@ -78,7 +78,7 @@ class Journey:
         p = self.person
         p.press("Next: Disks")
         p.press("Use for data")
-        p.find(ITEM, "Disks, good, 1 disk per member")
+        p.find(ITEM, "Disks, OK, 1 disk per member")
         self.tell("one click selected a blank disk on every member")
 
     def describe_postgres(self):
@@ -87,7 +87,7 @@ class Journey:
         p.press("Add 10.97.0.0/24")
         p.press("Add database")
         p.key("Return")  # accepts the suggested name
-        p.find(ITEM, "PostgreSQL, good, version 17")
+        p.find(ITEM, "PostgreSQL, OK, version 17")
         self.tell("the version is shown, and the clients and a database are set")
 
     def test_bucket(self):
@@ -97,7 +97,7 @@ class Journey:
         p.write("Bucket", self.s3["bucket"])
         p.write("Endpoint", self.s3["endpoint"])
         p.write("Region", self.s3["region"])
-        p.choose("bucket.endpoint (usual)", "endpoint/bucket (own stores)")
+        p.choose("bucket.endpoint (default)", "endpoint/bucket (self-hosted)")
         p.write("Custom CA certificate", self.s3["ca_file"])
         p.write("Access key", self.s3["key"])
         p.write("Secret key", "not the right one")
@@ -105,7 +105,7 @@ class Journey:
         if not self.secrets:
             self.seal()
         p.press("Test credentials")
-        p.await_text("the secret key is not the one of the access key", 30)
+        p.await_text("the secret key does not match the access key", 30)
         self.tell("a wrong secret key is told as such")
         p.write("Secret key", pathlib.Path(self.s3["secret_file"]).read_text().strip())
         p.key("Tab")
@@ -116,8 +116,8 @@ class Journey:
         """No keychain answers at this desk: the secrets go into a file with a passphrase, asked for inside the page."""
         p = self.person
         p.write("Passphrase", PASSPHRASE)
-        p.write("The same once more", PASSPHRASE)
-        p.press("Seal secrets")
+        p.write("Repeat passphrase", PASSPHRASE)
+        p.press("Encrypt secrets")
         self.tell("the secrets are sealed with a passphrase")
 
     def save(self):
@@ -134,7 +134,7 @@ class Journey:
         p.press("Next: Review")
         p.await_text("Create cluster journey", 60)
         p.await_text("Disks to format: pg1", 5)
-        p.find(ITEM, "Review, good", exact=False)
+        p.find(ITEM, "Review, OK", exact=False)
         p.picture(self.work / "review.png")
         p.press("Files and commands")
         p.select("patroni_journey.yml", exact=False)
@@ -179,7 +179,7 @@ class Journey:
         p.select("journey")
         p.press("Open")
         p.write("Passphrase", PASSPHRASE)
-        p.press("Open secrets", exact=False)
+        p.press("Unlock")
         p.await_text(HEALTHY, 60)
         self.tell("opened again from the list of recent projects: on Monitor, as it runs")
         p.press("Set up")
@@ -206,7 +206,7 @@ class Journey:
 
     def add_replica(self):
         p = self.person
-        p.press("Add replica")
+        p.press("Add replica", exact=False)
         p.write("Address", self.hosts["pg4"] + "\n")
         p.press("Trust this key")
         p.await_text("pg4 is reachable", 60)

@@ -48,14 +48,14 @@ class Watch:
         self.program.start("--secrets", self.secrets, self.project)
         self.person.press("Monitor", patience=40)
         for name in self.witness.members:
-            self.board.await_card(name, "good", 20)
+            self.board.await_card(name, "OK", 20)
         leader = self.witness.leader()
         self.board.await_leader(leader, self.witness.members, 5)
         for name in self.witness.members:
             if name != leader and "replay lag" not in self.board.text(name):
                 raise Lost(f"{name} shows no lag: {self.board.text(name)}")
         self.person.await_text("Healthy", 10)
-        self.person.await_text(f"If {leader} dies now", 5)
+        self.person.await_text(f"If {leader} fails now", 5)
         self.person.picture(self.work / "monitor.png")
         self.tell(f"the window shows {self.board.text(leader)}; {self.board.strip()}; {self.board.repository()}")
 

@@ -35,7 +35,7 @@ class Questions:
         p = self.person
         p.find((), "Read-only: off")
         p.menu("View", "Monitor")
-        p.await_text("4 of 4 hosts answer", 60)
+        p.await_text("4 of 4 hosts responding", 60)
         p.act(p.find((), f"{self.leader}, Leader", exact=False))
 
     def activity(self):
@@ -45,10 +45,10 @@ class Questions:
         p.select(f"{self.blocker} ")
         p.picture(self.work / "activity.png")
         p.press("Cancel query…")
-        p.press("Cancel the query")
+        p.press("Cancel query")
         p.await_text(": Done", 40)
         p.tick("Top queries")
-        p.await_text("were last reset", 40)
+        p.await_text("was last reset", 40)
         p.picture(self.work / "queries.png")
 
     def logs(self):
@@ -56,7 +56,7 @@ class Questions:
         p.menu("Cluster", "Logs of all hosts")
         p.await_text("following", 60)
         subprocess.run([LAB, "exec", self.leader, "runuser", "-u", "postgres", "--", "psql", "-Xqc", "do $$begin raise log 'a new line'; end$$"], check=True)
-        p.search(lambda node: node.name == "Journal" and "a new line" in p.value(node), "a line that was just logged")
+        p.search(lambda node: node.name == "systemd journal" and "a new line" in p.value(node), "a line that was just logged")
         p.picture(self.work / "logs.png")
         p.write("Until", "2020-01-01 12:00\n")
         p.search(lambda node: re.match("until .*lines: 0$", node.name), "that nothing was logged before there were hosts")
@@ -69,14 +69,14 @@ class Questions:
         p.press("Charts")
         for chart, figure in [("Transactions", r": [1-9]\d"), ("WAL written", "iB/s"), ("Replay lag", r"pg\d: \d")]:
             p.search(lambda node: node.name == chart and re.search(figure, node.description), f"the writer in {chart}", 60)
-        p.await_text("A point every", 10)
+        p.await_text("One point per", 10)
         p.picture(self.work / "charts.png")
 
     def report(self):
         p = self.person
         pdf = self.work / "report.pdf"
         pdf.unlink(missing_ok=True)
-        p.menu("Cluster", "Report for audits…")
+        p.menu("Cluster", "Audit report…")
         p.press("Save as PDF…")
         p.write("File name:", str(pdf))
         p.press("Save")
@@ -88,10 +88,10 @@ class Questions:
     def clusters(self):
         p = self.person
         p.menu("File", "Close project")
-        p.search(lambda node: "Healthy" in node.name and f"{self.leader} leads" in node.name, "who leads")
+        p.search(lambda node: "Healthy" in node.name and f"{self.leader} is the leader" in node.name, "the leader")
         subprocess.run([LAB, "exec", "lb2", "systemctl", "stop", "haproxy"], check=True)
         try:
-            p.await_text("lb2: nothing listens", 150)
+            p.await_text("lb2: no process is listening", 150)
             p.picture(self.work / "clusters.png")
         finally:
             subprocess.run([LAB, "exec", "lb2", "systemctl", "start", "haproxy"], check=True)

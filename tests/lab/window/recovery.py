@@ -17,7 +17,7 @@ from program import Program  # noqa: E402
 def recover(person, board, work):
     person.press("Monitor", patience=40)
     person.menu("Cluster", "Recover…")
-    person.await_text("What would be done, in this order", 40)
+    person.await_text("Planned steps", 40)
     person.await_text("Start Patroni on", 5)
     person.picture(work / "recovery.png")
     said = board.carry_out("Recover", 240)

@@ -36,7 +36,7 @@ class Steering:
         """A setting of Patroni's dynamic configuration, edited as text. Returns what it is now."""
         if self.has_setting(setting, value):
             value = str(int(value) + 1)  # of an earlier run
-        self.board.begin("Edit config…")
+        self.board.begin("Edit configuration…")
         field = self.person.find(FIELD, "Configuration")
         text = self.person.value(field)
         line = next((one for one in text.splitlines() if one.strip().startswith(f"{setting}:")), None)
@@ -69,7 +69,7 @@ class Steering:
         before = {member: self.started(member) for member in self.witness.members}
         self.board.select(leader)
         self.board.begin("Restart…")
-        self.person.choose("Which", "Every replica, one after another")
+        self.person.choose("What to restart", "All replicas (rolling restart)")
         said = self.board.carry_out("Restart", 180)
         for member in self.witness.members:
             if (self.started(member) == before[member]) != (member == leader):
@@ -143,8 +143,8 @@ class Steering:
 
     def back_up(self):
         before = len(self.witness.backups()["backup"])
-        self.board.begin("Backup now…")
-        self.person.choose("Type", "Differential: what changed since the last full one")
+        self.board.begin("Back up now…")
+        self.person.choose("Type", "Differential: changes since the last full backup")
         said = self.board.carry_out("Back up")
         backups = self.witness.backups()["backup"]
         if len(backups) != before + 1 or backups[-1]["type"] != "diff":
@@ -167,17 +167,17 @@ class Steering:
             return self.all_serve(rows)
 
         self.witness.await_list(f"{old} is back", serves, 90)
-        self.board.await_card(old, "Replica, good", 30)
+        self.board.await_card(old, "Replica, OK", 30)
         self.tell(f"{old} has its power again and is a replica, in the window too")
 
     def fail_over_from(self, old):
         self.board.await_leader("", self.witness.members, 60)
-        self.person.await_text("Resume automatic failover, or fail over to a member that you choose", 5)
+        self.person.await_text("Resume automatic failover, or fail over manually", 5)
         self.tell(f"{old} lost its power, the cluster is paused: the window says that nobody leads and that nobody will")
         self.board.begin("Failover…")
         new = self.dialog_button("Fail over to").split()[-1]
-        self.person.tick(self.person.find(CHECK, "is switched off or cut off", exact=False).name.replace("&", ""))
-        self.person.write(f"Type the cluster’s name, {self.witness.cluster}, to allow the failover:", self.witness.cluster)
+        self.person.tick(self.person.find(CHECK, "is shut down or isolated", exact=False).name.replace("&", ""))
+        self.person.write(f"Type the cluster name, {self.witness.cluster}, to confirm the failover:", self.witness.cluster)
         said = self.board.carry_out(f"Fail over to {new}")
         self.witness.await_list(f"{new} leads", lambda rows: rows[new]["Role"] == "Leader", without=(old,))
         self.board.await_leader(new, self.witness.members, 5)

@@ -16,7 +16,7 @@ class Troubles:
         """The words on the cards, and of the whole: an etcd that was gone takes a moment to vote again."""
         names = self.witness.members
         self.board.await_that("everybody is well again", lambda: self.board.leader(names) and all(
-            self.board.words(name)[2] == "good" for name in names) and self.person.sees("Healthy"), seconds)
+            self.board.words(name)[2] == "OK" for name in names) and self.person.sees("Healthy"), seconds)
 
     def quorum_lost(self):
         """etcd is stopped on two of three hosts."""
@@ -25,11 +25,11 @@ class Troubles:
         for host in stopped:
             self.witness.as_root(host, "systemctl stop etcd")
         try:
-            self.board.await_that("the strip says that the quorum is lost", lambda: "Patroni cannot choose a leader" in self.board.strip(), 20)
+            self.board.await_that("the strip says that the quorum is lost", lambda: "Patroni cannot elect a leader" in self.board.strip(), 20)
             strip = self.board.strip()
             self.tell(f"etcd stopped on {' and '.join(stopped)}: \"{strip}\"")
             self.board.await_leader("", names, 60)
-            self.person.await_text("clients cannot write", 5)
+            self.person.await_text("The cluster has no leader; clients", 5)
             primaries = [name for name in names if "f" in self.witness.as_root(
                 name, "sudo -u postgres psql -X -A -t -c 'select pg_is_in_recovery()' 2>/dev/null || true").split()]
             if primaries:
@@ -39,7 +39,7 @@ class Troubles:
             for host in stopped:
                 self.witness.as_root(host, "systemctl start --no-block etcd")
         self.well_again()
-        self.board.await_that("the strip is well", lambda: "survives 1 failure" in self.board.strip(), 20)
+        self.board.await_that("the strip is well", lambda: "tolerates 1 failure" in self.board.strip(), 20)
         self.tell(f"etcd runs again: \"{self.board.strip()}\"")
 
     def host_cut_off(self):
@@ -50,7 +50,7 @@ class Troubles:
         try:
             self.board.await_that(f"{host} is shown as not reached", lambda: "last seen" in self.board.text(host), 60)
             took = time.monotonic() - began
-            self.person.await_text(f"{host} is not reached", 5)
+            self.person.await_text(f"{host} is unreachable", 5)
             self.tell(f"{host} was cut off: after {took:.0f} s \"{self.board.text(host)}\"")
             self.witness.await_list(f"Patroni's list has {host} no more", lambda rows: host not in rows, 60, without=(host,))
             if "last seen" not in self.board.text(host):

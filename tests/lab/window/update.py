@@ -27,15 +27,15 @@ def main(howdah, work, project, secrets, known_hosts):
     program.start("--secrets", secrets, project)
     try:
         person.menu("Cluster", "Update packages…")
-        await_text(person, "One host after another: lb1, pg2, pg3, pg1", 180)
-        person.tick("All packages of the system, too, with a reboot where one is needed")
+        await_text(person, "Update order: lb1, pg2, pg3, pg1", 180)
+        person.tick("Also update all system packages, and reboot if required")
         person.write("Begin at", time.strftime("%H:%M:%S", time.localtime(time.time() + 45)))
         person.picture(program.work / "versions.png")
         person.press("Steps and commands")
         person.picture(program.work / "steps.png")
-        person.press("Update then")
+        person.press("Schedule update")
         person.await_text("Deploy, not started, scheduled", 20)
-        await_text(person, "runs, and it was proved", 800)
+        await_text(person, "is running and verified", 800)
     except Lost as error:
         fail(str(error))
     finally:
