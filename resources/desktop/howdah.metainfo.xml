@@ -6,7 +6,7 @@
   <metadata_license>CC0-1.0</metadata_license>
   <project_license>MIT</project_license>
   <description>
-    <p>Howdah sets up PostgreSQL with Patroni, etcd, HAProxy and pgBackRest over SSH, shows every file and command before anything changes, and tends the cluster afterwards.</p>
+    <p>Howdah deploys PostgreSQL with Patroni, etcd, HAProxy and pgBackRest over SSH. It shows every file and command before it changes a host, and then monitors and manages the cluster.</p>
   </description>
   <launchable type="desktop-id">howdah.desktop</launchable>
   <provides><binary>howdah</binary><mediatype>application/x-howdah</mediatype></provides>
