@@ -134,9 +134,10 @@ TEST(Promises, NameEveryCommandAndEveryOption)
 {
     const QTemporaryDir folder;
     const QString help = QString::fromUtf8(runHowdahctl(folder.path(), {"--help"}).out);
-    EXPECT_EQ(argumentsIn(help.section("Subcommands:", 0, 0)).keys(), (QStringList{"--help", "--version", "-h"}));
+    // Blank lines separate the usage, the options, each group of commands, the exit codes and the examples.
+    EXPECT_EQ(argumentsIn(help.section("\n\n", 0, 1)).keys(), (QStringList{"--help", "--version", "-h"}));
     const QMap<QString, QStringList> promised = promisedArguments();
-    const QStringList commands = argumentsIn(help.section("Subcommands:", 1)).keys();
+    const QStringList commands = argumentsIn(help.section("\n\n", 2).section("Exit codes:", 0, 0)).keys();
     EXPECT_EQ(commands.join(' ').toStdString(), promised.keys().join(' ').toStdString()) << "see commands.txt";
     for (const QString &command : commands)
         expectListed(command, argumentsIn(QString::fromUtf8(runHowdahctl(folder.path(), {command, "--help"}).out)),

@@ -161,7 +161,7 @@ TEST(ImportKeys, AChangedValueChangesTheOutcomeOrItsKeyIsNamed)
                 const QString original = std::exchange(node.value->text, otherValue(node.value->text, random));
                 files[i].text = flowStyle(document).toUtf8();
                 node.value->text = original;
-                const QRegularExpression named("(Not imported|left out|Left out).*\\b"
+                const QRegularExpression named("(Not imported|were not imported).*\\b"
                                                + QRegularExpression::escape(node.key) + "\\b");
                 EXPECT_TRUE(outcome(files) != before || before.contains(named))
                     << (files[i].name + ": " + node.key + ": " + original).toStdString();

@@ -58,7 +58,7 @@ TEST(ImportLimits, AFewLinesThatStandForMillions)
     EXPECT_TRUE(importOf(members, bomb).error().what.contains(QLatin1String("more than 500000 values")));
     EXPECT_TRUE(importOf(QByteArray("[web]\n") + QByteArray("w[1:30000]\n").repeated(9))
                     .error()
-                    .what.contains(QLatin1String("h:3:1: more than 50000 hosts")));
+                    .what.contains(QLatin1String("h:3:1: the inventory has more than 50000 hosts")));
     const QByteArray references = "a: '" + QByteArray("{{b}}").repeated(1000) + "'\nb: '"
                                   + QByteArray("{{c}}").repeated(1000)
                                   + "'\nc: ''\npostgresql_cluster: {name: '{{a}}'}\n";

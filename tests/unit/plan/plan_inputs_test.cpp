@@ -72,7 +72,7 @@ TEST(PlanInputs, local_files_are_read_or_named)
     const Result<PlanInputs> missing = readPlanInputs(project, {});
     ASSERT_FALSE(missing);
     EXPECT_EQ(missing.error().kind, ErrorKind::Io);
-    EXPECT_TRUE(missing.error().what.contains("/no/such/ca.pem, named by backup.s3.ca_file"));
+    EXPECT_TRUE(missing.error().what.contains("/no/such/ca.pem (backup.s3.ca_file)"));
 
     project.backup.type = RepositoryType::Posix;
     EXPECT_TRUE(readPlanInputs(project, {})) << "what is not used is not read";

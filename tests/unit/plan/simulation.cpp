@@ -146,7 +146,7 @@ bool Simulation::usesRepository(const Step &step, const Command &command, const 
         EXPECT_FALSE(host.patroni) << "too late: the cluster is made";
     } else if (shown.endsWith(QLatin1String("/archive.info"))) {
         EXPECT_TRUE(host.backupInfo || !host.patroni) << step.id.toStdString() << ": there is no stanza to read";
-    } else if (shown.startsWith(QLatin1String("SHOW archive_command"))) {
+    } else if (shown.startsWith(QLatin1String("poll SHOW archive_command"))) {
         EXPECT_TRUE(host.patroniConfig->value("postgresql")["parameters"]["archive_command"].toString().startsWith(
             "pgbackrest "));
     } else if (shown.contains(QLatin1String(".from-backup restore"))) {

@@ -109,7 +109,7 @@ const std::vector<Case> cases = {
          for (const QString &p : wantedPackages(w.project, w.project.hosts[1], of(w, "pg2")).value_or(QStringList()))
              of(w, "pg2").candidates.insert(p, QStringLiteral("1"));
      },
-     "", "plan", problem, "pg1 would run PostgreSQL 17 and pg2 PostgreSQL 15"},
+     "", "plan", problem, "pg1 would run PostgreSQL 17, but pg2 would run PostgreSQL 15"},
     {"LittleMemory", [](World &w) { of(w, "pg1").memory = gibi / 4; }, "pg1", "memory", problem, "not enough memory"},
     {"LittleMemoryForABalancer", [](World &w) { of(w, "lb1").memory = gibi / 4; }, "lb1", "memory", warning,
      "low memory"},
@@ -162,11 +162,11 @@ const std::vector<Case> cases = {
      },
      "pg1", "other-servers", warning, "17/main (no user data in /var/lib/postgresql/17/main) starts at boot"},
     {"PortTaken", [](World &w) { listens(w, "pg1", "10.1.0.11", 8008, "java"); }, "pg1", "ports", problem,
-     "8008 (Patroni's REST API) is taken by java"},
+     "8008 (Patroni REST API) is in use by java"},
     {"PortTakenByNobodyKnown", [](World &w) { listens(w, "lb1", "::", 5000, ""); }, "lb1", "ports", problem,
      "in use by another process"},
     {"ForeignEtcdThatIsNoUnit", [](World &w) { listens(w, "pg1", "*", 2379, "etcd"); }, "pg1", "ports", problem,
-     "taken by etcd"},
+     "in use by etcd"},
     {"OurFilesAndAForeignProcess",
      [](World &w) {
          of(w, "pg1").files.insert(QStringLiteral("/etc/patroni_prod.yml"), textFile("x"));
@@ -197,7 +197,7 @@ const std::vector<Case> cases = {
      "pg2", "disk", problem, "free on /data1"},
 
     {"PackageNotOffered", [](World &w) { of(w, "pg1").candidates.remove(QStringLiteral("patroni")); }, "pg1",
-     "packages", problem, "offers patroni"},
+     "packages", problem, "provides patroni"},
     {"NoListsYet",
      [](World &w) {
          of(w, "pg1").candidates.clear();
@@ -217,7 +217,7 @@ const std::vector<Case> cases = {
          of(w, "pg1").candidates.remove(QStringLiteral("patroni"));
          of(w, "pg1").files.insert(QStringLiteral("/etc/apt/sources.list.d/pgdg.sources"), textFile("Types: deb"));
      },
-     "pg1", "packages", problem, "offers patroni"},
+     "pg1", "packages", problem, "provides patroni"},
 
     {"ForeignData",
      [](World &w) {
@@ -385,7 +385,7 @@ TEST(FactChecksOfClocks, OursIsNoProblemOfTheirs)
         facts.clockSkew = -90000;
     const std::vector<PreflightItem> items = checkFacts(world.input());
     EXPECT_TRUE(notOk(items).empty());
-    EXPECT_NE(shown(items).find("90.0 s behind this computer's"), std::string::npos) << shown(items);
+    EXPECT_NE(shown(items).find("90.0 s behind this computer)"), std::string::npos) << shown(items);
 }
 
 TEST(FactChecksOfNothing, NoHostAnswered)

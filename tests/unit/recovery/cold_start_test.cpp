@@ -163,7 +163,7 @@ TEST(ColdStart, ADrawOfIdentifiersIsNotDecided)
     const RecoveryPicture picture = found.picture();
     EXPECT_EQ(picture.verdict, RecoveryVerdict::Refused);
     ASSERT_TRUE(picture.forecast.refused);
-    EXPECT_THAT(picture.forecast.refused->what.toStdString(), HasSubstr("different clusters"));
+    EXPECT_THAT(picture.forecast.refused->what.toStdString(), HasSubstr("different system identifiers"));
     EXPECT_TRUE(picture.steps.empty());
 }
 
@@ -221,7 +221,7 @@ TEST(ColdStart, WhereNobodyWillEverTakeOverTheFailoverIsNamed)
     EXPECT_THAT(picture.summary.toStdString(), HasSubstr("pg1 is on the older timeline 3"));
     ASSERT_TRUE(picture.forecast.refused);
     EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("howdahctl failover PROJECT pg3"));
-    EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("bring back pg2"));
+    EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("bring pg2 back online"));
 }
 
 TEST(ColdStart, WhoWasNotOnTheLastTimelineDoesNotTakeOverByItself)

@@ -153,7 +153,7 @@ TEST(EtcdPicture, AnEmptyEtcdIsNotBegunBesideOneThatMayHaveItsData)
     const RecoveryPicture picture = found.picture();
     EXPECT_EQ(picture.verdict, RecoveryVerdict::Refused);
     EXPECT_TRUE(picture.steps.empty());
-    EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("bring pg3 back first"));
+    EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("bring pg3 back online first"));
 }
 
 TEST(EtcdPicture, AVoterThatCameBackJoinsAnew)

@@ -83,7 +83,7 @@ TEST_F(RecoveryLookTest, APowerCutAsItWasRecorded)
     EXPECT_THAT(describe(leader).toStdString(),
                 HasSubstr("pg1: stopped and not enabled at boot; \"in production\", timeline 1, 0/5090C88, system "
                           "identifier 7711337200619680159"));
-    EXPECT_EQ(describe(seen.voters[0]), "etcd on pg1: off, has its data (term 0, index 0, revision 33)");
+    EXPECT_EQ(describe(seen.voters[0]), "etcd on pg1: stopped, its data is present (term 0, index 0, revision 33)");
 }
 
 TEST_F(RecoveryLookTest, APromotionThatTheControlFileDoesNotKnowYet)
@@ -220,7 +220,7 @@ TEST_F(RecoveryLookTest, AHostThatDoesNotAnswer)
     EXPECT_EQ(seen.member("pg1")->data, DataFound::Unknown);
     EXPECT_EQ(seen.member("pg1")->silence, "No answer from 10.0.0.1");
     EXPECT_FALSE(seen.voters[0].answered());
-    EXPECT_EQ(describe(*seen.member("pg1")), "pg1: unknown: No answer from 10.0.0.1");
+    EXPECT_EQ(describe(*seen.member("pg1")), "pg1: state unknown: No answer from 10.0.0.1");
 }
 
 TEST_F(RecoveryLookTest, WhatRunsIsSeen)

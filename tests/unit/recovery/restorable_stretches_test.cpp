@@ -37,7 +37,7 @@ TEST(RestorableStretches, WhatARestoreLeftBehindIsNotAmongThem)
     const LeftBranch left{3, at("05T06:00:00"), at("05T09:00:00")};
     const std::vector<ClusterEvent> stretches = restorableStretches(twoWeeks(), {left});
     EXPECT_EQ(timesOf(stretches), (QStringList{"1 01 to 5 06", "5 09 to 14 12"}));
-    EXPECT_TRUE(stretches.front().detail.contains("until 2026-05-05 09:00:00 UTC is on timeline 3"));
+    EXPECT_TRUE(stretches.front().detail.contains("until 2026-05-05 09:00:00 UTC are on timeline 3"));
     EXPECT_TRUE(stretches.back().detail.isEmpty());
 }
 

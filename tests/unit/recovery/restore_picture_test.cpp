@@ -155,7 +155,7 @@ TEST_F(RestorePicture, APauseAStrangerAndACrashAreRefused)
     EXPECT_THAT(refused(), HasSubstr("paused"));
     setList("pause", false);
     order.on = "pg9";
-    EXPECT_THAT(refused(), HasSubstr("pg9 is no member"));
+    EXPECT_THAT(refused(), HasSubstr("pg9 is not a member"));
     order.on.clear();
     setList("members", QJsonArray());
     EXPECT_THAT(refused(), HasSubstr("has no leader"));

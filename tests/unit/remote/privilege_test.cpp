@@ -117,7 +117,7 @@ TEST_F(PrivilegeTest, aPasswordIsAskedOnceAndGoesFirstIntoTheInput)
     sudoSays({}, 0);
     ASSERT_TRUE(wrap(command_.as(QStringLiteral("postgres"))));
     ASSERT_EQ(interaction_.secrets.size(), 1);
-    EXPECT_EQ(interaction_.secrets.front().what, QStringLiteral("sudo password of admin"));
+    EXPECT_EQ(interaction_.secrets.front().what, QStringLiteral("sudo password for admin"));
     EXPECT_FALSE(lines_.join(QLatin1Char('\n')).contains(QLatin1String("hunter22")));
 }
 

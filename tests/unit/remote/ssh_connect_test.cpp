@@ -34,9 +34,9 @@ TEST_F(SshConnectTest, aRefusedPortIsNamedWithHostAddressPortAndUser)
     const auto made = connect(address);
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Connect);
-    EXPECT_THAT(text(made),
-                AllOf(HasSubstr("pg1 (admin@127.0.0.1, port " + std::to_string(address.port) + ") refuses connections"),
-                      HasSubstr("Check that sshd is running")));
+    EXPECT_THAT(text(made), AllOf(HasSubstr("pg1 (admin@127.0.0.1, port " + std::to_string(address.port)
+                                            + ") refused the connection"),
+                                  HasSubstr("Check that sshd is running")));
 }
 
 TEST_F(SshConnectTest, anUnknownNameIsNamed)

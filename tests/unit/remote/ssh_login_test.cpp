@@ -31,8 +31,8 @@ TEST_F(SshLoginTest, aRefusalSaysWhatWasTriedAndWhatIsOffered)
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Auth);
     EXPECT_THAT(text(made),
-                AllOf(HasSubstr("SSH authentication failed for user " + sshd().user().toStdString() + " in"),
-                      HasSubstr("tried: key "), HasSubstr("/stranger;"), HasSubstr("The server accepts: publickey"),
+                AllOf(HasSubstr("SSH authentication failed for user " + sshd().user().toStdString() + " on"),
+                      HasSubstr("Tried: key "), HasSubstr("/stranger."), HasSubstr("The server accepts: publickey"),
                       HasSubstr("authorized_keys")));
 }
 
@@ -107,7 +107,7 @@ TEST_F(SshLoginTest, aPassphraseIsAskedOnceForAllHosts)
     EXPECT_EQ(good, 5);
     ASSERT_EQ(interaction->secrets.size(), 1);
     EXPECT_THAT(interaction->secrets.front().what.toStdString(),
-                AllOf(HasSubstr("passphrase of "), HasSubstr("/locked")));
+                AllOf(HasSubstr("passphrase for "), HasSubstr("/locked")));
 }
 
 TEST_F(SshLoginTest, whoTypesSlowlyLosesNoHost)

@@ -31,7 +31,7 @@ TEST_F(SshPasswordTest, aPasswordIsAskedForAndAWrongOneAskedAgain)
     ASSERT_TRUE(made) << text(made);
     EXPECT_EQ(server.logins(), 1);
     ASSERT_EQ(interaction->secrets.size(), 2);
-    EXPECT_EQ(interaction->secrets.front().what, QStringLiteral("password of admin"));
+    EXPECT_EQ(interaction->secrets.front().what, QStringLiteral("password for admin"));
 }
 
 TEST_F(SshPasswordTest, reconnectingDoesNotAskForThePasswordAgain)
@@ -60,7 +60,8 @@ TEST_F(SshPasswordTest, aPasswordThatIsNotGivenIsSaid)
     const auto made = connectTo(server);
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Auth);
-    EXPECT_THAT(text(made), AllOf(HasSubstr("tried: password (not given)"), HasSubstr("The server accepts: password")));
+    EXPECT_THAT(text(made),
+                AllOf(HasSubstr("Tried: password (not entered)"), HasSubstr("The server accepts: password")));
 }
 
 TEST_F(SshPasswordTest, theServersOwnQuestionsArePassedOn)

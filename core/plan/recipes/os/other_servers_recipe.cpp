@@ -59,7 +59,7 @@ void makeWay(const PlanContext &context, const Host &host, const PackagedCluster
     const QString version = cluster.name.section(QLatin1Char('/'), 0, 0);
     const QString name = cluster.name.section(QLatin1Char('/'), 1);
     step.add(Act::always(
-        PlanText::tr("Stop %1 (its data is kept)").arg(describe(cluster)),
+        PlanText::tr("Stop %1; its data is kept").arg(describe(cluster)),
         {Command::script(QStringLiteral("pg_ctlcluster \"$1\" \"$2\" stop || [ $? -eq 2 ]\n"), {version, name})
              .within(300s)
              .shownAs(QStringLiteral("pg_ctlcluster %1 %2 stop").arg(version, name))},

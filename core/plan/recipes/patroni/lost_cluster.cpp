@@ -104,7 +104,7 @@ QString howToForget(const PlanContext &context, const Host &voter)
         if (context.factsOf(*member).file(QLatin1String(ClusterPaths::pc)).kind == FileKind::File)
             return PlanText::tr("remove the old cluster from etcd (run pc remove %1 on %2)").arg(cluster, member->name);
     }
-    return PlanText::tr("delete the etcd keys under /service/%1/ on %2 (etcdctl del --prefix)")
+    return PlanText::tr("delete the etcd keys under /service/%1/ on %2 (use etcdctl's del --prefix command)")
         .arg(cluster, voter.name);
 }
 

@@ -153,12 +153,12 @@ TEST(AlertServers, AServiceThatHangsIsNotToldToBeStarted)
     cluster.facts["pg2"].lastWords = {{"patroni_demo.service", "FATAL: data directory \"/data\" has wrong ownership"}};
     const auto silent = cluster.alert(AlertKind::MemberMissing);
     ASSERT_TRUE(silent);
-    EXPECT_EQ(silent->cause.toStdString(), "pg2 says: FATAL: data directory \"/data\" has wrong ownership");
+    EXPECT_EQ(silent->cause.toStdString(), "pg2 reports: FATAL: data directory \"/data\" has wrong ownership");
     cluster.facts["pg2"].listeners.push_back({"10.0.0.2", 8008, "patroni", 7});
     const auto hangs = cluster.alert(AlertKind::MemberMissing);
     ASSERT_TRUE(hangs);
     EXPECT_EQ(hangs->what.toStdString(), "Patroni on pg2 is running but not responding.");
-    EXPECT_TRUE(hangs->next.startsWith("Stop the member"));
+    EXPECT_TRUE(hangs->next.startsWith("Restart Patroni: howdahctl stop"));
 }
 
 TEST(AlertServers, ABalancerThatReachesPatroniAndNotPostgresIsTold)

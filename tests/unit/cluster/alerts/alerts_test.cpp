@@ -254,7 +254,7 @@ TEST(Alerts, TheLeadersOwnFigureOfLagCountsAndALongTransactionIsNamed)
     const auto alert = cluster.alert(Kind::Lag);
     ASSERT_TRUE(alert);
     EXPECT_TRUE(alert->what.contains("212 MiB"));
-    EXPECT_TRUE(alert->cause.contains("pid 31877, user reporting")) << alert->cause.toStdString();
+    EXPECT_TRUE(alert->cause.contains("PID 31877, user reporting")) << alert->cause.toStdString();
 }
 
 TEST(Alerts, AReplicaThatWaitsForTheLeadersNextWriteSaysSo)

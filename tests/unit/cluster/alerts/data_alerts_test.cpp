@@ -19,7 +19,7 @@ TEST(DataAlerts, ADamagedPageIsAProblemWhereItWasRead)
     EXPECT_EQ(ofLeader->since, cluster.now.addSecs(-60));
 
     cluster.facts["pg2"].live->damaged.swap(cluster.facts["pg1"].live->damaged);
-    EXPECT_TRUE(cluster.alert(Kind::DamagedData)->next.startsWith("Copy pg2 anew"));
+    EXPECT_TRUE(cluster.alert(Kind::DamagedData)->next.startsWith("Reinitialize pg2"));
 }
 
 TEST(DataAlerts, TransactionNumbersRunOutInSteps)

@@ -45,7 +45,7 @@ TEST(RoomAlerts, ConnectionsAreCountedAgainstWhatClientsMayHave)
     const auto full = cluster.alert(Kind::NoConnections);
     ASSERT_TRUE(full);
     EXPECT_EQ(full->level, Level::Problem);
-    EXPECT_EQ(full->what, "pg1 is not accepting new connections: 197 of 200 are in use.");
+    EXPECT_EQ(full->what, "pg1 is not accepting new connections: 197 of 200 connections are in use.");
     EXPECT_FALSE(cluster.status().isHealthy()) << "the last three connections are reserved for superusers";
 }
 
@@ -141,7 +141,7 @@ TEST(RoomAlerts, ASlotThatKeepsWalIsNamedWhereItFillsTheDisk)
     LiveCluster cluster;
     cluster.facts["pg1"].mounts[0].available = 2LL << 30;
     cluster.facts["pg1"].live->slot = KeepingSlot{"pg3", 31LL << 30};
-    EXPECT_TRUE(cluster.alert(Kind::DiskFilling)->cause.contains("slot pg3 keeps 31"));
+    EXPECT_TRUE(cluster.alert(Kind::DiskFilling)->cause.contains("slot pg3 retains 31"));
 }
 
 } // namespace

@@ -67,7 +67,7 @@ TEST_F(WhatIf, TheReplicaThatLacksLeastTakesOver)
     EXPECT_TRUE(loss.serviceGoesOn);
     ASSERT_EQ(loss.candidates.size(), 2U);
     EXPECT_EQ(loss.candidates.front().member, "pg3");
-    EXPECT_TRUE(loss.sentence.startsWith("If pg1 dies now: pg3 is promoted in about 20 to 37 s"))
+    EXPECT_TRUE(loss.sentence.startsWith("If pg1 fails now: pg3 is promoted in about 20 to 37 s"))
         << loss.sentence.toStdString();
 }
 

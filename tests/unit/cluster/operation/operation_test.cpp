@@ -182,8 +182,8 @@ TEST(Forecast, ACopyEstimatesSizeAndTime)
     const auto text = [&] { return forecast(Reinitialize{"pg2", true}, demo(), status).effects.at(1).toStdString(); };
     EXPECT_EQ(text(), "The amount of data to copy is unknown.");
     status.members[0].diskUsed = qint64{6000} << 20;
-    EXPECT_EQ(text(), "At most 5.9 GiB must be copied (the space used on the data disks of pg1). At 100 MiB a "
-                      "second that takes about 60 s.");
+    EXPECT_EQ(text(), "At most 5.9 GiB must be copied (the space used on the data disks of pg1). At 100 MiB per "
+                      "second, this takes about 60 s.");
     BackupStatus full{"20261121-010000F", "full", 2000, qint64{4} << 30, 0, 1000};
     BackupStatus diff{"20261121-010000F_20261122-010000D", "diff", 4000, qint64{8} << 30, 0, 3990};
     status.backups = {full, diff};
@@ -210,7 +210,7 @@ TEST(RollingRestart, GoesFromReplicaToReplicaAndToTheLeaderLast)
     }
     EXPECT_EQ(order({Of::All, true}, lowered), "pg1 pg2 pg3") << "a replica needs what its leader has";
     EXPECT_TRUE(forecast(RollingRestart{Of::Replicas, true}, demo(), lowered).refused) << "it would be in vain";
-    EXPECT_TRUE(forecast(RollingRestart{Of::All}, demo(), healthy()).effects.last().contains("pg1 leads"));
+    EXPECT_TRUE(forecast(RollingRestart{Of::All}, demo(), healthy()).effects.last().contains("pg1 is the leader"));
     ClusterStatus none = healthy();
     none.members[2].pendingRestart = false;
     EXPECT_TRUE(forecast(RollingRestart{Of::All, true}, demo(), none).refused);
@@ -244,7 +244,7 @@ TEST(Forecast, ALoweredSettingReachesTheLeaderFirst)
     ClusterStatus status = waitingFor({"max_connections", "107", "100"});
     const OperationForecast refused = forecast(Restart{"pg2", true}, demo(), status);
     ASSERT_TRUE(refused.refused);
-    EXPECT_TRUE(refused.refused->what.contains("max_connections (107 to 100)"));
+    EXPECT_TRUE(refused.refused->what.contains("max_connections (from 107 to 100)"));
     EXPECT_TRUE(refused.refused->hint.contains("restart pg1 first"));
     EXPECT_FALSE(forecast(Restart{"pg1", true}, demo(), status).refused);
     EXPECT_FALSE(forecast(Restart{"pg2"}, demo(), status).refused) << "a restart for another reason";
@@ -259,8 +259,9 @@ TEST(Forecast, ALoweredSettingReachesTheLeaderFirst)
     EXPECT_TRUE(forecast(Restart{"pg2", true}, demo(), status)
                     .effects.last()
                     .contains("replayed the WAL from the restart of pg1"));
-    EXPECT_EQ(leftOpen(Restart{"pg2", true}, status),
-              "pg2 still has a pending restart: max_connections (107 to 100), shared_buffers (16384 to 32768)");
+    EXPECT_EQ(
+        leftOpen(Restart{"pg2", true}, status),
+        "pg2 still has a pending restart: max_connections (from 107 to 100), shared_buffers (from 16384 to 32768)");
     EXPECT_EQ(leftOpen(Restart{"pg1", true}, status), "");
 }
 

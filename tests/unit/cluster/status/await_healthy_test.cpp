@@ -103,13 +103,15 @@ TEST(AwaitHealthy, AReplicaThatNeverStreamsIsToBeCopiedAnew)
     EXPECT_TRUE(unhealthyHint(status, "prod.howdah").endsWith("howdahctl reinit prod.howdah pg3"));
     LiveCluster lost;
     lost.lose("pg2");
-    EXPECT_TRUE(unhealthyHint(lost.status(), "prod.howdah").startsWith("howdahctl status"));
+    EXPECT_TRUE(
+        unhealthyHint(lost.status(), "prod.howdah").startsWith("check the current state with howdahctl status"));
 }
 
 TEST(AwaitHealthy, TheReasonNamesWhoeverIsNotWell)
 {
     EXPECT_EQ(unhealthyText(LiveCluster().status()), "");
-    EXPECT_EQ(unhealthyText(clusterStatus(LiveCluster().project, recovering())), "pg3 is: in archive recovery");
+    EXPECT_EQ(unhealthyText(clusterStatus(LiveCluster().project, recovering())),
+              "pg3 is in state \"in archive recovery\"");
     LiveCluster lost;
     lost.lose("pg2");
     EXPECT_TRUE(unhealthyText(lost.status()).startsWith("pg2 did not respond"));

@@ -60,7 +60,8 @@ TEST_F(Ahead, IsNotCopiedAnewWithoutALookWhereNobodyFollowsTheLeader)
     at("pg2", beyond);
     const std::optional<Alert> alert = cluster_.alert(AlertKind::Ahead);
     ASSERT_TRUE(alert);
-    EXPECT_FALSE(alert->next.contains("reinit")) << alert->next.toStdString();
+    for (const char *advice : {"howdahctl reinit", "Reinitialize"})
+        EXPECT_FALSE(alert->next.contains(advice)) << alert->next.toStdString();
     EXPECT_TRUE(alert->next.contains("Compare")) << alert->next.toStdString();
 }
 

@@ -47,9 +47,11 @@ TEST_F(Held, TheWayOutIsAFailoverToTheNewestTimeline)
     EXPECT_EQ(alert.level, AlertLevel::Problem);
     EXPECT_TRUE(alert.cause.contains("pg1 is on the older timeline 6")) << alert.cause.toStdString();
     EXPECT_TRUE(alert.next.contains("howdahctl failover PROJECT pg3")) << alert.next.toStdString();
-    EXPECT_TRUE(alert.next.contains("bring back pg2")) << alert.next.toStdString();
-    for (const Alert &other : cluster_.alerts())
-        EXPECT_FALSE(other.next.contains("reinit")) << other.next.toStdString();
+    EXPECT_TRUE(alert.next.contains("bring pg2 back online")) << alert.next.toStdString();
+    for (const Alert &other : cluster_.alerts()) {
+        for (const char *advice : {"howdahctl reinit", "Reinitialize"})
+            EXPECT_FALSE(other.next.contains(advice)) << other.next.toStdString();
+    }
 }
 
 TEST_F(Held, APauseDoesNotChangeIt)

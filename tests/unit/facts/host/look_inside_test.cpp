@@ -198,9 +198,9 @@ TEST(LookInside, TellsPeopleWhatWouldBeLost)
               (QStringList{QStringLiteral("PostgreSQL 15 data in /pg, system identifier %1, last checkpoint "
                                           "2025-11-02 03:05 UTC")
                                .arg(inside.dataDirectories[0].systemId),
-                           "databases billing (2.0 GiB), postgres", "3.0 GiB of 4.0 GiB in use"}));
+                           "databases: billing (2.0 GiB), postgres", "3.0 GiB of 4.0 GiB in use"}));
     inside.dataDirectories.clear();
-    EXPECT_EQ(insideText(inside).front(), "in it lost+found, pg");
+    EXPECT_EQ(insideText(inside).front(), "contents: lost+found, pg");
 }
 
 TEST(LookInside, ReadsARealClusterWithADroppedDatabase)

@@ -80,7 +80,7 @@ TEST(ConnectionFault, AnOwnAuthorityThatIsTheWrongOne)
     S3Settings s3 = amazon();
     s3.caFile = QStringLiteral("/home/dba/ca.pem");
     EXPECT_TRUE(connectionFault(QStringLiteral("unable to get local issuer certificate"), s3, QStringLiteral("pg1"))
-                    .hint.startsWith(s3.caFile));
+                    .hint.endsWith(QStringLiteral("was not issued by the CA in ") + s3.caFile));
 }
 
 TEST(ConnectionFault, AHostWithoutAnyAuthority)

@@ -77,7 +77,7 @@ TEST(FirewallChecks, OneThatHasAllRulesSaysSo)
     ufw.own = neededOnPg2;
     const std::vector<PreflightItem> items = told(worldWith(ufw));
     ASSERT_EQ(items.size(), 1U);
-    EXPECT_EQ(items[0].text, "ufw rules are up to date");
+    EXPECT_EQ(items[0].text, "ufw allows all required connections");
 }
 
 TEST(FirewallChecks, LeaveNamesTheMissingRules)

@@ -165,7 +165,7 @@ TEST(DescribeReach, OneItemForEachPairAndOutcome)
     EXPECT_EQ(items[0].host, QStringLiteral("pg1"));
     EXPECT_EQ(items[0].peer, QStringLiteral("pg2"));
     EXPECT_EQ(items[0].text.toStdString(), "pg2 (10.1.0.12) is not responding on ports 5432 (PostgreSQL), 8008 "
-                                           "(Patroni's REST API): packets are being dropped");
+                                           "(Patroni REST API): packets are being dropped");
     EXPECT_TRUE(items[0].hint.startsWith(QStringLiteral("allow TCP port 5432, 8008 from 10.1.0.11 on pg2")))
         << items[0].hint.toStdString();
     EXPECT_EQ(items[1].verdict, Verdict::Ok);

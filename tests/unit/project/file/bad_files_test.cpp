@@ -44,7 +44,7 @@ TEST(BadBytes, InvalidUtf8NamesTheLine)
 TEST(BadBytes, ControlCharacters)
 {
     EXPECT_EQ(refusal(QByteArray("howdah: 1\ncluster: a\0b\n", 23)).what,
-              QStringLiteral("x.howdah:2:11: a control character (0x00) stands in the file"));
+              QStringLiteral("x.howdah:2:11: the file contains a control character (0x00)"));
     EXPECT_TRUE(refusal("howdah: 1\ncluster: \x1b[31m\n").what.contains(QLatin1String("0x1b")));
 }
 

@@ -132,7 +132,7 @@ TEST(Diagnosis, ExplainsAFailureByTheEndOfItsOutput)
                                    "Failed to start pgbackrest_demo@full.service"});
     EXPECT_EQ(error.kind, ErrorKind::RemoteExit);
     EXPECT_EQ(error.what.toStdString(),
-              "the full backup of demo to bucket b at s3.lab:443 failed: the repository cannot be reached: "
+              "the full backup of demo to bucket b at s3.lab:443 failed: the repository is unreachable: "
               "unable to connect to 's3.lab:443': timeout");
     EXPECT_EQ(error.hint.toStdString(), "Check the endpoint, port, firewall and proxy from this host.");
     EXPECT_THAT(error.evidence.toStdString(), testing::HasSubstr("[049]"));

@@ -105,7 +105,7 @@ TEST_F(RebootTest, AHostThatStaysUpTimesOutAndSaysSo)
     turns = {{"boot_id", says("one")}, {"reboot", says("")}, {"boot_id", says("one")}};
     const Result<int> result = reboot();
     EXPECT_EQ(result.error().kind, ErrorKind::Timeout);
-    EXPECT_THAT(result.error().what.toStdString(), testing::HasSubstr("seen last: the host has not shut down"));
+    EXPECT_THAT(result.error().what.toStdString(), testing::HasSubstr("last status: the host has not shut down"));
 }
 
 TEST_F(RebootTest, AChangedHostKeyIsFinal)

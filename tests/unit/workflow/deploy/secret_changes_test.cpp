@@ -115,7 +115,7 @@ TEST_F(SecretRotation, AsksForATypedPassword)
 
 TEST_F(SecretRotation, RenewsOnlyTheCertificatesOfTheNamedHost)
 {
-    EXPECT_THAT(start({.renewCertificates = QStringList{"pg9"}}), HasSubstr("no host \"pg9\""));
+    EXPECT_THAT(start({.renewCertificates = QStringList{"pg9"}}), HasSubstr("\"pg9\" is not a host"));
     const Secrets before = stored();
     EXPECT_EQ(start({.renewCertificates = QStringList{"pg2"}}), "");
     QStringList changed = before.keys();

@@ -202,7 +202,7 @@ TEST_F(RecoveryPlan, CrashRecoveryExtendsTheWaitForALeaderUpToTwoHours)
     EXPECT_EQ(wait.check({starting, CommandOutput(), std::chrono::hours(1), true}).kind, WaitState::Kind::Progressing);
     const WaitState late = wait.check({starting, CommandOutput(), std::chrono::hours(3), true});
     EXPECT_EQ(late.kind, WaitState::Kind::Failed);
-    EXPECT_THAT(late.error.hint.toStdString(), HasSubstr("only pg3 has"));
+    EXPECT_THAT(late.error.hint.toStdString(), HasSubstr("exist only on pg3"));
 }
 
 TEST(RestorePlan, MatchesTheGoldenPlan)

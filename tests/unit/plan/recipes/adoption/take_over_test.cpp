@@ -182,7 +182,7 @@ TEST_F(TakeOver, makes_no_role_on_a_server_that_did_not_tell_which_it_has)
 TEST_F(TakeOver, ends_neither_in_an_empty_cluster_nor_in_two_that_take_writes)
 {
     facts["pg2"].postgres->passwords["replicator"] = seenOf(Secret(QByteArray("theirs")), "replicator");
-    EXPECT_THAT(first(planned().blocked), HasSubstr("the role replicator"));
+    EXPECT_THAT(first(planned().blocked), HasSubstr("role replicator, which Patroni uses"));
     facts["pg1"].control[oldData].systemIdentifier = "8";
     EXPECT_THAT(first(planned().blocked), HasSubstr("is not a replica of pg2"));
     facts["pg1"].control[oldData] = facts["pg2"].control[oldData];

@@ -92,9 +92,10 @@ protected:
 
 TEST_F(PackageFolder, SaysWhatItLacks)
 {
-    EXPECT_THAT(readPackageFolder(folder_.path() + "/absent").error().what.toStdString(), HasSubstr("has no packages"));
+    EXPECT_THAT(readPackageFolder(folder_.path() + "/absent").error().what.toStdString(),
+                HasSubstr("contains no packages"));
     has("readme.txt");
-    EXPECT_THAT(readPackageFolder(folder_.path()).error().what.toStdString(), HasSubstr("has no packages"));
+    EXPECT_THAT(readPackageFolder(folder_.path()).error().what.toStdString(), HasSubstr("contains no packages"));
     has("patroni-4.0.6-1.noarch.rpm");
     EXPECT_THAT(readPackageFolder(folder_.path()).error().hint.toStdString(), HasSubstr("createrepo_c"));
     has("repodata/repomd.xml");
@@ -133,7 +134,7 @@ TEST_F(PackageFolder, IsBroughtToAHostThatLacksPackagesAndToNoOther)
     EXPECT_THAT(commandsOf("pg1"),
                 HasSubstr("write /var/lib/howdah/packages/patroni_4.0.6-1_all.deb (11 bytes)\napt-get install"));
     EXPECT_THAT(commandsOf("pg1"), Not(HasSubstr(".rpm")));
-    EXPECT_THAT(commandsOf("pg1"), HasSubstr("from /var/lib/howdah/packages alone"));
+    EXPECT_THAT(commandsOf("pg1"), HasSubstr("only from /var/lib/howdah/packages"));
     EXPECT_THAT(commandsOf("pg2"), Not(HasSubstr("write /var/lib/howdah/packages"))) << "it lies there";
     EXPECT_EQ(commandsOf("pg3"), "");
 }
