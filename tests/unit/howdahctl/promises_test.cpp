@@ -32,7 +32,7 @@ Known argumentsIn(const QString &help)
             R"(^  (-*\w[\w-]*(?:, *-+[\w-]+)*)( (?!REQUIRED)[A-Z]{2,}(?::\{([^}]*)\})?)?(?::\S+)?( REQUIRED)?)"),
         QRegularExpression::MultilineOption);
     Known known;
-    for (auto each = line.globalMatch(help); each.hasNext();) {
+    for (auto each = line.globalMatch(help.section("\nExamples:\n", 0, 0)); each.hasNext();) {
         const QRegularExpressionMatch found = each.next();
         const QStringList words = found.captured(3).split(',', Qt::SkipEmptyParts);
         for (const QString &name : found.captured(1).split(','))

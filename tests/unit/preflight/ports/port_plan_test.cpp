@@ -155,7 +155,7 @@ TEST(DescribeReach, OneItemForEachPairAndOutcome)
     const World world;
     PortProbe rest = probe;
     rest.port = 8008;
-    rest.service = QStringLiteral("Patroni's REST API");
+    rest.service = QStringLiteral("Patroni REST API");
     PortProbe etcd = probe;
     etcd.port = 2379;
     const std::vector<PreflightItem> items = describeReach(
