@@ -30,9 +30,10 @@ TEST_F(SshLoginTest, aRefusalSaysWhatWasTriedAndWhatIsOffered)
     const auto made = connect(addressWithKey(key));
     ASSERT_FALSE(made);
     EXPECT_EQ(made.error().kind, ErrorKind::Auth);
-    EXPECT_THAT(text(made), AllOf(HasSubstr("does not let " + sshd().user().toStdString() + " in"),
-                                  HasSubstr("tried: key "), HasSubstr("/stranger;"),
-                                  HasSubstr("the server offers: publickey"), HasSubstr("authorized_keys")));
+    EXPECT_THAT(text(made),
+                AllOf(HasSubstr("SSH authentication failed for user " + sshd().user().toStdString() + " on"),
+                      HasSubstr("Tried: key "), HasSubstr("/stranger."), HasSubstr("The server accepts: publickey"),
+                      HasSubstr("authorized_keys")));
     EXPECT_THAT(text(made), AllOf(HasSubstr("rejected the SSH key "), HasSubstr("/stranger for user ")));
 }
 
@@ -107,7 +108,7 @@ TEST_F(SshLoginTest, aPassphraseIsAskedOnceForAllHosts)
     EXPECT_EQ(good, 5);
     ASSERT_EQ(interaction->secrets.size(), 1);
     EXPECT_THAT(interaction->secrets.front().what.toStdString(),
-                AllOf(HasSubstr("passphrase of "), HasSubstr("/locked")));
+                AllOf(HasSubstr("passphrase for "), HasSubstr("/locked")));
 }
 
 TEST_F(SshLoginTest, whoTypesSlowlyLosesNoHost)
