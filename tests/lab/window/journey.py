@@ -43,7 +43,7 @@ class Journey:
 
     def name_hosts(self):
         p = self.person
-        p.press("New cluster…", exact=False)
+        p.click(p.find(BUTTON, "New cluster…", exact=False))  # without a window manager, only a click activates the window
         p.write("Cluster name", "journey")
         p.write("SSH user", self.ssh["user"])
         p.write("SSH key file", self.ssh["key"])
@@ -247,6 +247,7 @@ class Journey:
         if is_on("pg1"):
             raise Lost("the preview changed pg1")
         p.press("Rotate now")
+        p.await_text("Deploy, running", 15)
         p.await_text(DEPLOYED, 180)
         if not all(is_on(host) for host in witness.members):
             raise Lost("a member does not have the new password")
