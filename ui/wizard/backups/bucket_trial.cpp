@@ -145,6 +145,8 @@ bool BucketTrial::hasCompleteInputs() const
 void BucketTrial::followInputs()
 {
     const Inputs inputs = currentInputs();
+    if (inputs != tested_)
+        workspace_.setBucketTest({});
     if (result_ && inputs != tested_) {
         willRepeat_ = result_->error.has_value() || !works(result_->items);
         const BackupSettings tried = result_->settings;

@@ -87,7 +87,7 @@ TEST(BucketTrial, WithoutADatabaseHostThereIsNoneToTestFrom)
     BucketCard card(*workspace);
     card.trial().start();
     EXPECT_FALSE(card.trial().isRunning());
-    EXPECT_TRUE(says(card, "no PostgreSQL host yet"));
+    EXPECT_TRUE(says(card, "Add a PostgreSQL host"));
 }
 
 TEST(BucketTrial, ACorrectedSecretClearsTheFailureAndRepeatsTheTest)
@@ -100,6 +100,19 @@ TEST(BucketTrial, ACorrectedSecretClearsTheFailureAndRepeatsTheTest)
     EXPECT_FALSE(says(tried.card, "does not work"));
     EXPECT_TRUE(waitUntil([&] { return tried.card.trial().result().has_value(); }));
     EXPECT_FALSE(tried.card.trial().willRepeat());
+}
+
+TEST(BucketTrial, TheStoredResultIsDroppedWhenASecretOrAnInputChanges)
+{
+    Tried tried(refusal("SignatureDoesNotMatch"));
+    ui::Workspace &workspace = *tried.workspace;
+    workspace.document.edit("Port", {}, [](Project &project) { project.postgres.port = 5433; });
+    ASSERT_FALSE(workspace.bucketTest().items.empty());
+    workspace.vault.set(QLatin1String(secret_name::s3KeySecret), Secret(QByteArray("corrected")));
+    EXPECT_FALSE(workspace.bucketTest().when.isValid());
+    ASSERT_TRUE(waitUntil([&] { return workspace.bucketTest().when.isValid(); }));
+    workspace.document.edit("Bucket", {}, [](Project &project) { project.backup.s3.bucket = "other"; });
+    EXPECT_FALSE(workspace.bucketTest().when.isValid());
 }
 
 TEST(BucketTrial, AnotherProjectIsNotTestedUnasked)
