@@ -7110,10 +7110,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>lassen Sie Patroni den alten Cluster vergessen: pc remove %1 auf %2</translation>
     </message>
     <message>
-        <source>delete the etcd keys under /service/%1/ on %2 (etcdctl del --prefix)</source>
-        <translation>entfernen Sie auf %2 die Schlüssel unter /service/%1/ (del --prefix von etcdctl)</translation>
-    </message>
-    <message>
         <source>the cluster is still registered in etcd (system identifier %1, reported by %2)</source>
         <translation>etcd kennt ihn noch (System-Identifier %1, gesehen von %2 aus)</translation>
     </message>
@@ -7204,10 +7200,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Reload systemd to disable the server at boot</source>
         <translation>systemd mitteilen, dass es ihn nicht mehr starten soll</translation>
-    </message>
-    <message>
-        <source>Stop %1 (its data is kept)</source>
-        <translation>%1 anhalten; die Daten bleiben dort</translation>
     </message>
     <message>
         <source>another process is already listening on port %1 of %2</source>
@@ -8186,6 +8178,14 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>HAProxy statistics</source>
         <translation>HAProxy-Statistik</translation>
+    </message>
+    <message>
+        <source>Stop %1; its data is kept</source>
+        <translation>%1 anhalten; die Daten bleiben dort</translation>
+    </message>
+    <message>
+        <source>delete the etcd keys under /service/%1/ on %2 (use etcdctl&apos;s del --prefix command)</source>
+        <translation>entfernen Sie auf %2 die Schlüssel unter /service/%1/ (del --prefix von etcdctl)</translation>
     </message>
 </context>
 <context>
@@ -13008,10 +13008,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Abfra&amp;ge abbrechen…</translation>
     </message>
     <message>
-        <source>E&amp;nd session…</source>
-        <translation>&amp;Sitzung beenden…</translation>
-    </message>
-    <message>
         <source>Membe&amp;r</source>
         <translation>Mitg&amp;lied</translation>
     </message>
@@ -13108,6 +13104,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Already ended</source>
         <translation>Sie war von selbst zu Ende</translation>
+    </message>
+    <message>
+        <source>Termi&amp;nate session…</source>
+        <translation>&amp;Sitzung beenden…</translation>
     </message>
 </context>
 <context>
@@ -18261,7 +18261,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>SSH &amp;user</source>
-        <translation>SSH-Be&amp;nutzer</translation>
+        <translation>SSH-Ben&amp;utzer</translation>
     </message>
     <message>
         <source>From ~/.ssh/config</source>
@@ -21574,7 +21574,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
     <message>
         <source>Repeat passphrase</source>
-        <translation>Dieselbe noch einmal</translation>
+        <translation>Wiederholen</translation>
     </message>
     <message>
         <source>Continue without secrets</source>

@@ -1,5 +1,6 @@
 #include "ui/start/import_dialog.h"
 
+#include "ui/document/sentence.h"
 #include "ui/start/import_preview.h"
 #include "ui/start/path_field.h"
 #include "ui/start/summary_view.h"
@@ -156,7 +157,7 @@ void ImportDialog::showResult(const Reading &reading)
     if (settle_.isActive())
         return; // of files that are not the chosen ones any more
     if (!result) {
-        failure_->setHeadline(result.error().what);
+        failure_->setHeadline(sentence({}, result.error().what));
         failure_->setDetail(result.error().hint);
         failure_->setEvidence(result.error().evidence);
         result_->setCurrentIndex(1);

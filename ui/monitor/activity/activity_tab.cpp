@@ -36,7 +36,7 @@ ActivityTab::ActivityTab(Workspace &workspace, const QString &member, bool readO
       oldest_(textLabel()),
       outcome_(textLabel()),
       cancel_(new QPushButton(tr("Cancel &query…"))),
-      end_(new QPushButton(tr("E&nd session…")))
+      end_(new QPushButton(tr("Termi&nate session…")))
 {
     for (const Host *host : project_.withRole(Role::Postgres))
         member_->addItem(host->name);
