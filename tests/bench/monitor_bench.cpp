@@ -1,9 +1,10 @@
 // What watching costs: the Monitor page with sixteen simulated members, three load balancers and five etcd members, each asked every two
 // seconds as the window does it. Prints the processor time of the process while it watches, and how long each painted frame kept the window's
 // thread; the first ten seconds, in which everything is made, do not count. The hosts answer at once: their time is not measured.
-// The charts are open, with half an hour in them, and so is Activity, with as many sessions as it shows at most.
 //
-//   bench_monitor [SECONDS [--alone]]      --alone: without charts and Activity
+//   bench_monitor [SECONDS [--charts | --activity]]
+//
+// The default tab is Overview. Charts has half an hour of history, and Activity has the maximum number of sessions that it shows.
 // The budget, in the build of the packages: 3 % of a core, and 16 ms for a frame.
 
 #include "core/facts/gather.h"
@@ -244,10 +245,10 @@ int main(int argc, char **argv)
     if (!test::keepSampleHistory(project))
         return 2;
     page.start();
-    if (!QApplication::arguments().contains("--alone")) {
-        page.actions().charts->trigger();
-        page.showActivity(project.hosts.front().name, true);
-    }
+    if (QApplication::arguments().contains("--charts"))
+        page.showTab(ui::MonitorTabs::Charts);
+    else if (QApplication::arguments().contains("--activity"))
+        page.showTab(ui::MonitorTabs::Activity);
 
     double processor = 0;
     double windowThread = 0;

@@ -58,7 +58,7 @@ ui::Access noAccess()
 {
     ui::Access access;
     access.connect = [](const HostAddress &host, std::stop_token) -> Result<std::unique_ptr<Transport>> {
-        return fail(ErrorKind::Connect, QStringLiteral("No answer from %1").arg(host.name));
+        return fail(ErrorKind::Connect, QStringLiteral("No response from %1").arg(host.name));
     };
     access.secrets = std::make_shared<MemorySecretStore>();
     return access;

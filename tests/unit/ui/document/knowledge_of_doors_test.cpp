@@ -48,7 +48,7 @@ TEST(KnowledgeOfHosts, KeepsTheTimeOfTheLastFacts)
     const auto workspace = workspaceFor(sampleProject());
     answerAll(*workspace);
     const QDateTime seen = workspace->knowledge.answer("pg1").seen;
-    failOne(*workspace, "pg1", {ErrorKind::Connect, "No answer", {}, {}});
+    failOne(*workspace, "pg1", {ErrorKind::Connect, "No response", {}, {}});
     EXPECT_TRUE(seen.isValid());
     EXPECT_EQ(workspace->knowledge.answer("pg1").seen, seen);
     EXPECT_NE(workspace->knowledge.facts("pg1"), nullptr);

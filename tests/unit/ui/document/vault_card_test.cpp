@@ -129,7 +129,7 @@ TEST_F(VaultCardTest, OpensWithTheRightPassphrase)
     sealWith("right horse");
     open(sealed());
     ASSERT_TRUE(card_->isVisible());
-    EXPECT_FALSE(button("Open secrets")->isEnabled());
+    EXPECT_FALSE(button("Unlock")->isEnabled());
     QTest::keyClicks(field(0), "right horse");
     QTest::keyClick(field(0), Qt::Key_Return);
     EXPECT_TRUE(field(0)->text().isEmpty()) << "the passphrase does not stay in the field";
@@ -143,7 +143,7 @@ TEST_F(VaultCardTest, AWrongPassphraseIsSaidAndAskedAgain)
     sealWith("right horse");
     open(sealed());
     QTest::keyClicks(field(0), "wrong horse");
-    QTest::mouseClick(button("Open secrets"), Qt::LeftButton);
+    QTest::mouseClick(button("Unlock"), Qt::LeftButton);
     settle();
     ASSERT_TRUE(card_->isVisible());
     ASSERT_NE(button("Try again"), nullptr);
@@ -173,12 +173,12 @@ TEST_F(VaultCardTest, ANewPassphraseIsTypedTwice)
     ASSERT_TRUE(card_->isVisible());
     QTest::keyClicks(field(0), "short");
     QTest::keyClicks(field(1), "short");
-    EXPECT_FALSE(button("Seal secrets")->isEnabled());
+    EXPECT_FALSE(button("Encrypt secrets")->isEnabled());
     field(0)->clear();
     field(1)->clear();
     QTest::keyClicks(field(0), "right horse");
     QTest::keyClicks(field(1), "right house");
-    EXPECT_FALSE(button("Seal secrets")->isEnabled());
+    EXPECT_FALSE(button("Encrypt secrets")->isEnabled());
     field(1)->clear();
     QTest::keyClicks(field(1), "right horse");
     QTest::keyClick(field(1), Qt::Key_Return);
@@ -243,7 +243,7 @@ TEST_F(VaultCardTest, AnotherStoreMeanwhileIsNotMixedUp)
     vault_.setStore(sealed());
     vault_.open(QStringLiteral("4711"));
     ASSERT_TRUE(waitUntil([this] { return card_->isVisible(); }));
-    EXPECT_NE(button("Open secrets"), nullptr);
+    EXPECT_NE(button("Unlock"), nullptr);
 }
 
 TEST(NewProject, LeavesTheKeychainAloneUntilThereIsASecret)

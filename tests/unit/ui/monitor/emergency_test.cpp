@@ -32,7 +32,7 @@ TEST_F(Emergency, ALeaderThatIsNotInTheProjectIsShownAsTheLeader)
     ASSERT_NE(card("pg1"), nullptr);
     EXPECT_TRUE(card("pg1")->member().leads);
     EXPECT_THAT(card("pg1")->accessibleName().toStdString(), HasSubstr("not in the project"));
-    EXPECT_EQ(page_.picture().verdict(), "the leader is missing from the project");
+    EXPECT_EQ(page_.picture().verdict(), "the leader is not in the project");
     EXPECT_THAT(banner(), HasSubstr("The leader pg1 is not in the project"));
     EXPECT_EQ(page_.selected(), "pg1");
     EXPECT_FALSE(page_.actions().failover->isEnabled());

@@ -31,8 +31,9 @@ TEST_F(Monitor, TheLeaderIsSelectedFirst)
 TEST_F(Monitor, SaysThatNothingIsWrongOnlyAfterAnAnswer)
 {
     const auto saysSo = [&] {
-        return std::ranges::any_of(page_.findChildren<QLabel *>(),
-                                   [](const QLabel *label) { return label->text().startsWith("Nothing is wrong"); });
+        return std::ranges::any_of(page_.findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->text().startsWith("No problems detected");
+        });
     };
     page_.show();
     workspace_->monitor.replay(sample_.project, {});
@@ -99,7 +100,7 @@ TEST_F(Monitor, ActionsAreOffWithTheirReason)
     ui::MonitorActions &actions = page_.actions();
     EXPECT_TRUE(actions.switchover->isEnabled());
     EXPECT_FALSE(actions.failover->isEnabled());
-    EXPECT_TRUE(actions.failover->toolTip().contains("leads and is healthy"));
+    EXPECT_TRUE(actions.failover->toolTip().contains("is the leader and is healthy"));
     EXPECT_FALSE(actions.reinitialize->isEnabled()); // the leader is selected
     page_.select("pg3");
     EXPECT_TRUE(actions.reinitialize->isEnabled());
@@ -219,17 +220,17 @@ TEST_F(Monitor, ANarrowToolBarKeepsItsButtonsAndNoNameWithoutOne)
                            [&](const QLabel *label) { return label->text() == text && label->isVisible(); });
     };
     EXPECT_TRUE(shown("Backups"));
-    EXPECT_TRUE(shown("4 of 4 hosts answer"));
+    EXPECT_TRUE(shown("4 of 4 hosts responding"));
     page_.resize(1024, 560);
     QTest::qWait(0);
     EXPECT_FALSE(shown("Backups"));
-    EXPECT_FALSE(shown("4 of 4 hosts answer"));
+    EXPECT_FALSE(shown("4 of 4 hosts responding"));
     EXPECT_TRUE(shown("Member pg1"));
     EXPECT_TRUE(bar->widgetForAction(page_.actions().backUp)->isVisible());
     page_.resize(1440, 780);
     QTest::qWait(0);
     EXPECT_TRUE(shown("Backups"));
-    EXPECT_TRUE(shown("4 of 4 hosts answer"));
+    EXPECT_TRUE(shown("4 of 4 hosts responding"));
 }
 
 TEST_F(Monitor, AClusterWhoseLeaderIsSilentIsNotSaidToWork)
@@ -237,9 +238,9 @@ TEST_F(Monitor, AClusterWhoseLeaderIsSilentIsNotSaidToWork)
     sample_.lose("pg1", "timed out");
     show();
     EXPECT_EQ(ui::pictureOf(workspace_->monitor, sample_.when).verdict(), "the leader is not responding");
-    EXPECT_EQ(card("pg1")->member().stateText, "does not answer");
+    EXPECT_EQ(card("pg1")->member().stateText, "not responding");
     for (const QLabel *label : page_.findChildren<QLabel *>())
-        EXPECT_FALSE(label->isVisible() && label->text().contains("If pg1 dies"));
+        EXPECT_FALSE(label->isVisible() && label->text().contains("If pg1 fails"));
 }
 
 TEST_F(Monitor, TheBannerSaysWhatALostBalancerMeans)
@@ -247,7 +248,7 @@ TEST_F(Monitor, TheBannerSaysWhatALostBalancerMeans)
     sample_.lose("lb1", "timed out");
     show();
     EXPECT_EQ(ui::pictureOf(workspace_->monitor, sample_.when).verdict(), "needs attention");
-    EXPECT_TRUE(page_.findChild<ui::MonitorBanner *>()->text().contains("locked out"));
+    EXPECT_TRUE(page_.findChild<ui::MonitorBanner *>()->text().contains("cannot connect"));
 }
 
 TEST_F(Monitor, AFailoverIsToldWhenAllIsWellAgain)
@@ -267,7 +268,8 @@ TEST_F(Monitor, AFailoverIsToldWhenAllIsWellAgain)
     samples.push_back(later.front());
     workspace_->monitor.replay(sample_.project, samples);
     EXPECT_TRUE(news->isVisible());
-    EXPECT_TRUE(news->text().startsWith("pg1 fell silent") && news->text().endsWith("pg2 took over about 30 s later."))
+    EXPECT_TRUE(news->text().startsWith("pg1 stopped responding")
+                && news->text().endsWith("pg2 became the leader about 30 s later."))
         << news->text().toStdString();
 }
 
@@ -281,7 +283,7 @@ TEST_F(Monitor, SilentHostsAreAnOutageOnlyOfWhatWasSeenRunning)
         workspace_->setServed(hasServed);
         workspace_->monitor.replay(sample_.project, samples);
         EXPECT_TRUE(banner->text().contains("refuses connections"));
-        EXPECT_EQ(banner->text().contains("Not deployed yet"), !hasServed);
+        EXPECT_EQ(banner->text().contains("no record of a deployment"), !hasServed);
         EXPECT_EQ(button(banner, "Go to Review") != nullptr, !hasServed);
     }
 }
@@ -292,7 +294,7 @@ TEST_F(Monitor, TheBannersHeadlineWrapsWhereItIsShortOfRoom)
     show();
     auto *banner = page_.findChild<ui::MonitorBanner *>();
     auto *headline = banner->findChild<QLabel *>();
-    ASSERT_TRUE(headline->text().endsWith("nobody takes over."));
+    ASSERT_TRUE(headline->text().endsWith("no replica will be promoted."));
     button(banner, "Resume failover…")->setMinimumWidth(600); // as a wordier language has it
     page_.resize(968, 560);
     QTest::qWait(0);
@@ -324,7 +326,8 @@ TEST_F(Monitor, TheForecastCountsTheLastWritesAndIsWholeInTheSmallestWindow)
     page_.resize(968, 560);
     QTest::qWait(0);
     const QString forecast = page_.picture().whatIf;
-    EXPECT_TRUE(forecast.contains("512 KiB and the last writes may be lost")) << forecast.toStdString();
+    EXPECT_TRUE(forecast.contains("512 KiB of unreplicated WAL and the most recent commits may be lost"))
+        << forecast.toStdString();
     const auto labels = page_.findChild<ui::MonitorBanner *>()->findChildren<ui::ElidedLabel *>();
     const auto label =
         std::find_if(labels.begin(), labels.end(), [&](const ui::ElidedLabel *one) { return one->text() == forecast; });

@@ -258,7 +258,7 @@ std::vector<Scene> monitorScenes()
         scene("monitor-unreachable", watched,
               [](LiveSample &sample) {
                   for (const Host &host : sample.project.hosts)
-                      sample.lose(host.name, "Connect to " + host.name + ": bastion.example.net does not answer");
+                      sample.lose(host.name, "Connect to " + host.name + ": bastion.example.net is not responding");
               }),
         scene(
             "monitor-out-of-rotation", watched, [](LiveSample &sample) { sample.takeOut("pg3", "L4TOUT"); },

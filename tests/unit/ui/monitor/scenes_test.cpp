@@ -61,7 +61,7 @@ TEST(MonitorScenes, BackupsAreGreenOnlyWithoutAGap)
 {
     EXPECT_TRUE(doubtsOf("backups-healthy").isEmpty());
     EXPECT_TRUE(doubtsOf("backups-two-weeks").join('|').contains("with 1 gap"));
-    EXPECT_TRUE(doubtsOf("backups-waiting").join('|').contains("WAL waits to be archived"));
+    EXPECT_TRUE(doubtsOf("backups-waiting").join('|').contains("WAL archiving is delayed"));
 }
 
 TEST(MonitorScenes, NoDialogClipsAnything)

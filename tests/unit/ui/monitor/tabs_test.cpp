@@ -90,9 +90,9 @@ TEST_F(Monitor, ReadOnlyAppliesToAnActivityTabThatIsAlreadyOpen)
     activity->showActivity(sampleActivity());
     auto *sessions = activity->findChild<ui::SessionTree *>();
     sessions->setCurrentItem(sessions->topLevelItem(0));
-    EXPECT_TRUE(button(activity, "End session…")->isEnabled());
+    EXPECT_TRUE(button(activity, "Terminate session…")->isEnabled());
     page_.setReadOnly(true);
-    EXPECT_FALSE(button(activity, "End session…")->isEnabled());
+    EXPECT_FALSE(button(activity, "Terminate session…")->isEnabled());
 }
 
 TEST_F(Monitor, AnEditedProjectRecreatesTheTabsAndAnotherProjectClosesThem)

@@ -48,7 +48,7 @@ public:
     {
         if (command.label() == "lock the host for this run")
             return CommandOutput{0, "taken\n", {}};
-        if (command.label() == "gather facts")
+        if (command.label() == "collect host information")
             return CommandOutput{0, answerOfAFreshHost(), {}};
         const QByteArray line("sudo: a password is required\n");
         if (sink)
@@ -107,7 +107,7 @@ TEST_F(DeployPages, CountsStepsAndFillsTheLogs)
     EXPECT_TRUE(page.logs()->isVisible());
     EXPECT_TRUE(page.logs()->log("pg1")->view()->visibleText().contains("1 Install packages"));
     EXPECT_GT(page.logs()->merged()->buffer().size(), page.logs()->log("pg1")->view()->buffer().size());
-    EXPECT_NE(button("Stop here"), nullptr);
+    EXPECT_NE(button("Stop"), nullptr);
 }
 
 TEST_F(DeployPages, TheTimeLeftIsToldByEarlierRuns)
@@ -137,15 +137,15 @@ TEST_F(DeployPages, StoppingAsksFirstAndNamesWhatIsLeft)
     run.runSteps(10);
     run.startNext();
     workspace->deployment.replay(run.compared, run.events, {});
-    button("Stop here")->click();
+    button("Stop")->click();
     ASSERT_NE(button("Keep running"), nullptr);
     EXPECT_TRUE(button("Keep running")->isDefault());
-    EXPECT_FALSE(button("Stop here")->isEnabled());
-    EXPECT_TRUE(says("steps are left"));
-    EXPECT_TRUE(says("begins again when you resume"));
+    EXPECT_FALSE(button("Stop")->isEnabled());
+    EXPECT_TRUE(says("steps remaining"));
+    EXPECT_TRUE(says("restarts when you resume"));
     button("Keep running")->click();
     EXPECT_EQ(button("Keep running"), nullptr);
-    EXPECT_TRUE(button("Stop here")->isEnabled());
+    EXPECT_TRUE(button("Stop")->isEnabled());
 }
 
 TEST_F(DeployPages, AFailureSaysCauseEvidenceAndFix)
@@ -183,7 +183,7 @@ TEST_F(DeployPages, WithoutAKnownFixThereIsOnlyARetry)
     workspace->deployment.replay(run.compared, run.events, DeploymentEnd{});
     EXPECT_EQ(button("Resume after the fix"), nullptr);
     EXPECT_NE(button("Retry step 1"), nullptr);
-    EXPECT_TRUE(says("Howdah does not know the fix"));
+    EXPECT_TRUE(says("No known fix for this error"));
 }
 
 TEST_F(DeployPages, SeveralFailuresAreTurnedOver)
@@ -214,8 +214,8 @@ TEST_F(DeployPages, WhileARestartIsPendingSomethingIsLeftToDo)
     DeploymentEnd end = run.proven();
     end.settings.emplace().unmet.push_back({"pg1", "max_connections", "300", "200", UnmetSetting::Why::AwaitsRestart});
     workspace->deployment.replay(run.compared, run.events, end);
-    EXPECT_FALSE(says("nothing is left to do"));
-    EXPECT_TRUE(says("one member after another"));
+    EXPECT_FALSE(says("all hosts match the project"));
+    EXPECT_TRUE(says("rolling restart"));
 }
 
 TEST_F(DeployPages, ADoneRunShowsItsProofsAndLeadsToTheMonitor)
@@ -225,10 +225,10 @@ TEST_F(DeployPages, ADoneRunShowsItsProofsAndLeadsToTheMonitor)
     run.end(RunOutcome::Succeeded);
     workspace->deployment.replay(run.compared, run.events, run.proven());
     EXPECT_TRUE(says("prod is running and verified"));
-    EXPECT_TRUE(says("Written through 192.0.2.20:5000"));
-    EXPECT_TRUE(says("WAL is archived"));
-    EXPECT_TRUE(says("nothing is left to do"));
-    EXPECT_EQ(button("Stop here"), nullptr);
+    EXPECT_TRUE(says("Test write through 192.0.2.20:5000"));
+    EXPECT_TRUE(says("WAL archiving is working"));
+    EXPECT_TRUE(says("all hosts match the project"));
+    EXPECT_EQ(button("Stop"), nullptr);
     const QSignalSpy monitor(&page, &DeployPage::monitorRequested);
     button("Open Monitor")->click();
     EXPECT_EQ(monitor.count(), 1);
@@ -253,7 +253,7 @@ TEST_F(DeployPages, AGiveBackEndsWithItsOwnSummary)
     end.summary = "The original servers are running again.";
     workspace->deployment.replay(run.compared, run.events, end);
     EXPECT_TRUE(says("The original servers are running again."));
-    EXPECT_FALSE(says("proof is not complete"));
+    EXPECT_FALSE(says("verification is incomplete"));
 }
 
 TEST_F(DeployPages, AnIncompleteProofIsNotGreen)
@@ -264,8 +264,8 @@ TEST_F(DeployPages, AnIncompleteProofIsNotGreen)
     DeploymentEnd end = run.proven();
     end.left->steps.push_back(run.compared->plan.steps.front());
     workspace->deployment.replay(run.compared, run.events, end);
-    EXPECT_FALSE(says("it was proved"));
-    EXPECT_TRUE(says("something is still to do"));
+    EXPECT_FALSE(says("is running and verified"));
+    EXPECT_TRUE(says("changes are still pending"));
 }
 
 TEST_F(DeployPages, AStoppedRunCanBeResumed)
@@ -327,10 +327,10 @@ TEST_F(DeployPages, AnUnwritableJournalIsAFailureOfNoHost)
 {
     SampleRun run(workspace->document.project());
     DeploymentEnd end;
-    end.error = Error{ErrorKind::Io, "Could not write The journal", "free some space", {}};
+    end.error = Error{ErrorKind::Io, "Could not write the run log", "free some space", {}};
     workspace->deployment.replay(run.compared, {}, end);
-    EXPECT_TRUE(says("Could not write The journal"));
-    EXPECT_EQ(page.failures()->announcement(), "Could not write Deployment stopped: The journal");
+    EXPECT_TRUE(says("Could not write the run log"));
+    EXPECT_EQ(page.failures()->announcement(), "Deployment stopped: Could not write the run log");
 }
 
 TEST_F(DeployPages, TwelveHostsGetTabsAndLowLanes)
@@ -444,7 +444,7 @@ TEST(ProofList, EvidenceIsATextToKeep)
     run.end(RunOutcome::Succeeded);
     const QString text = evidenceText(run.compared->project, run.proven(), summarize(run.events));
     EXPECT_TRUE(text.contains("Deployment of prod"));
-    EXPECT_TRUE(text.contains("read through 192.0.2.20:5001 from 192.0.2.12"));
+    EXPECT_TRUE(text.contains("read back through 192.0.2.20:5001 from 192.0.2.12"));
     EXPECT_TRUE(text.contains("Install packages"));
     EXPECT_FALSE(text.contains(secretMarker));
 }

@@ -21,7 +21,7 @@ TEST(ProofList, NamesTheMemberThatDoesNotRun)
     const std::vector<ui::ProofLine> lines = ui::proofLines(project, end);
     const auto failed = std::ranges::find(lines, ui::State::Problem, &ui::ProofLine::state);
     ASSERT_NE(failed, lines.end());
-    EXPECT_EQ(failed->detail.toStdString(), "pg3 is: starting");
+    EXPECT_EQ(failed->detail.toStdString(), "pg3 is in state \"starting\"");
 }
 
 } // namespace

@@ -140,7 +140,7 @@ void SampleRun::lose(const QString &host)
     add(connectionNote(host, NoteKind::ConnectionLost, "2"), latest_ + 4'000);
     for (const Host &other : compared->project.hosts) {
         if (other.name != host)
-            add(StepLog{other.name + "/disks", other.name, LogLevel::Note, "still at it"}, latest_ + 20'000);
+            add(StepLog{other.name + "/disks", other.name, LogLevel::Note, "still running"}, latest_ + 20'000);
     }
 }
 

@@ -55,7 +55,7 @@ TEST(RunTimeline, AWaitingHostSaysForWhom)
     timeline.apply({1'000, RunStarted{2, 4}});
     timeline.apply({1'100, StepStarted{"pg1/a", "pg1", "Start the leader"}});
     EXPECT_EQ(timeline.waitOf("pg2").hosts, QStringList{"pg1"});
-    EXPECT_EQ(laneText(timeline, *timeline.lane("pg2")).now, "Waits for pg1");
+    EXPECT_EQ(laneText(timeline, *timeline.lane("pg2")).now, "Waiting for pg1");
     EXPECT_EQ(laneText(timeline, *timeline.lane("pg1")).state, State::Running);
     EXPECT_EQ(laneText(timeline, *timeline.lane("pg3")).now, "Nothing to do");
 }
@@ -102,9 +102,9 @@ TEST(RunTimeline, ALaneSaysWhatALongCommandIsAtAndALostHostStaysLost)
     RunTimeline timeline(sampleProject(), {});
     const auto detail = [&] { return laneText(timeline, *timeline.lane("pg1")).detail; };
     timeline.apply({1, StepStarted{"pg1/a", "pg1", "Start Patroni"}});
-    timeline.apply({2, StepLog{"pg1/a", "pg1", LogLevel::Wait, "Patroni has yet to answer (10 s)"}});
+    timeline.apply({2, StepLog{"pg1/a", "pg1", LogLevel::Wait, "Patroni is not responding yet (10 s)"}});
     timeline.apply({3, StepLog{"pg1/a", "pg1", LogLevel::Output, "anything"}});
-    EXPECT_EQ(detail(), "Patroni has yet to answer (10 s)");
+    EXPECT_EQ(detail(), "Patroni is not responding yet (10 s)");
     timeline.apply({4, StepLog{"pg1/a", "pg1", LogLevel::Command, "the next one"}});
     EXPECT_EQ(detail(), "");
 

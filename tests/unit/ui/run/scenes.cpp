@@ -11,10 +11,10 @@ namespace howdah::test {
 namespace {
 
 const Error noMemory{ErrorKind::RemoteExit,
-                     "Start Patroni as replica on pg2: “systemctl start patroni_prod” ended with status 1: PostgreSQL "
+                     "Start Patroni as replica on pg2: “systemctl start patroni_prod” exited with code 1: PostgreSQL "
                      "could not reserve its shared "
                      "memory, 8,412 huge pages were needed and 6,208 are free",
-                     "lower vm.nr_hugepages' other users or set huge_pages to try, then resume",
+                     "Free some huge pages or set huge_pages to try, then resume.",
                      "FATAL:  could not map anonymous shared memory: Cannot allocate memory\n"
                      "HINT:  This error usually means that PostgreSQL's request for a shared memory segment exceeded "
                      "available memory, swap space, or "
@@ -22,7 +22,7 @@ const Error noMemory{ErrorKind::RemoteExit,
 
 const Error noPackage{
     ErrorKind::RemoteExit,
-    "Install packages on lb1: “apt-get install haproxy” ended with status 100: no repository offers haproxy", "",
+    "Install packages on lb1: “apt-get install haproxy” exited with code 100: no repository offers haproxy", "",
     "E: Unable to locate package haproxy"};
 
 using Prepare = std::function<void(ui::Workspace &, ui::DeployPage &)>;
@@ -69,7 +69,7 @@ std::vector<Scene> deployScenes()
                   run.startNext();
                   workspace.deployment.replay(run.compared, run.events, {});
                   for (QPushButton *button : page.findChildren<QPushButton *>()) {
-                      if (button->text().contains("Stop here"))
+                      if (button->text().contains("Stop"))
                           button->click();
                   }
               }),
@@ -123,7 +123,7 @@ std::vector<Scene> deployScenes()
                   end.status->backups.clear();
                   end.error = Error{ErrorKind::NotConverged,
                                     "The write through 192.0.2.20:5000 was not read back from a replica in 30 s",
-                                    "look at the lag of the replicas",
+                                    "Check the replication lag.",
                                     {}};
                   workspace.deployment.replay(run.compared, run.events, end);
               }),

@@ -35,7 +35,7 @@ Scene connectScene(const QString &name, bool asking)
     return {name, [asking](std::shared_ptr<void> &keep) -> QWidget * {
                 ui::Access access;
                 access.connect = [](const HostAddress &host, std::stop_token) -> Result<std::unique_ptr<Transport>> {
-                    return fail(ErrorKind::Connect, QStringLiteral("No answer from %1").arg(host.name));
+                    return fail(ErrorKind::Connect, QStringLiteral("No response from %1").arg(host.name));
                 };
                 auto workspace = std::make_shared<ui::Workspace>(access);
                 auto *dialog = new ui::ConnectDialog(*workspace);
@@ -123,11 +123,12 @@ std::vector<Scene> startDialogScenes()
          }},
         {"connect-found-twelve",
          [](std::shared_ptr<void> &) -> QWidget * {
-             auto *view = new ui::SummaryView("What was found", "What to know");
-             view->setContent(twelveHosts(),
-                              {"vars.yml:12: \"a_secret_of_the_playbook_with_a_very_long_name_indeed\" is a "
-                               "secret and stays out of the project file",
-                               "Patroni knows no load balancers and no backups: add them on their pages."});
+             auto *view = new ui::SummaryView("Findings", "Notes");
+             view->setContent(
+                 twelveHosts(),
+                 {"vars.yml:12: \"a_secret_of_the_playbook_with_a_very_long_name_indeed\" is a secret and is not "
+                  "stored in the project file",
+                  "No load balancers were found in the Patroni configuration. Add them on the Hosts page."});
              return view;
          }},
         {"try-absent",

@@ -66,7 +66,7 @@ protected:
         dialog_.show();
         dialog_.setFiles(files);
     }
-    [[nodiscard]] bool canMake() const { return buttonOf(dialog_, "Make the project")->isEnabled(); }
+    [[nodiscard]] bool canMake() const { return buttonOf(dialog_, "Create project")->isEnabled(); }
 
     QTemporaryDir folder_;
     ui::ImportDialog dialog_;
@@ -76,7 +76,7 @@ TEST_F(ImportDialogTest, NothingIsMadeOfVariablesAlone)
 {
     writeFile(folder_.filePath("vars.yml"), "postgresql_cluster: {name: prod}\n");
     choose({folder_.filePath("vars.yml")});
-    ASSERT_TRUE(waitUntil([this] { return wordsOf(dialog_).contains("no hosts were found in vars.yml"); }))
+    ASSERT_TRUE(waitUntil([this] { return wordsOf(dialog_).contains("No hosts were found in vars.yml"); }))
         << wordsOf(dialog_).toStdString();
     EXPECT_FALSE(canMake());
 }
@@ -102,7 +102,7 @@ TEST_F(ImportDialogTest, ShowsWhatWasTakenAndMakesTheProject)
     EXPECT_TRUE(wordsOf(dialog_).contains("etcd"));
     EXPECT_TRUE(wordsOf(dialog_).contains("client_networks")) << "the notes";
     QSignalSpy imported(&dialog_, &ui::ImportDialog::imported);
-    QTest::mouseClick(buttonOf(dialog_, "Make the project"), Qt::LeftButton);
+    QTest::mouseClick(buttonOf(dialog_, "Create project"), Qt::LeftButton);
     ASSERT_EQ(imported.count(), 1);
     EXPECT_FALSE(imported.first().first().value<Project>().hosts.empty());
     EXPECT_FALSE(dialog_.isVisible());
@@ -139,10 +139,10 @@ TEST_F(ImportDialogTest, AMistakeIsShownWithFileAndLine)
 TEST_F(ImportDialogTest, AFileThatIsGoneOrHugeIsSaid)
 {
     choose({folder_.filePath("no-such.cfg"), importCase("playbook/vars.yml")});
-    ASSERT_TRUE(waitUntil([this] { return wordsOf(dialog_).contains("cannot be read"); }));
+    ASSERT_TRUE(waitUntil([this] { return wordsOf(dialog_).contains("Could not read"); }));
     writeFile(folder_.filePath("huge.cfg"), QByteArray(5 * 1024 * 1024, 'x'));
     dialog_.setFiles({folder_.filePath("huge.cfg")});
-    ASSERT_TRUE(waitUntil([this] { return wordsOf(dialog_).contains("larger than the limit"); }));
+    ASSERT_TRUE(waitUntil([this] { return wordsOf(dialog_).contains("exceeds the size limit"); }));
     EXPECT_FALSE(canMake());
 }
 
@@ -173,7 +173,7 @@ protected:
             if (!workspace_->interaction->acceptHostKey({host.name, host.address, "ssh-ed25519", "SHA256:abc"}, stop))
                 return fail(ErrorKind::HostKey, QStringLiteral("The host key of %1 was not accepted.").arg(host.name));
             if (recorded.isEmpty())
-                return fail(ErrorKind::Connect, QStringLiteral("No answer from %1").arg(host.name));
+                return fail(ErrorKind::Connect, QStringLiteral("No response from %1").arg(host.name));
             return std::make_unique<RecordedMember>(recorded);
         };
         workspace_ = std::make_unique<ui::Workspace>(access);
@@ -221,12 +221,12 @@ TEST_F(ConnectDialogTest, WhatAMemberTellsBecomesAProjectInBothVersions)
 
 TEST_F(ConnectDialogTest, APossibleBalancerIsAskedOnlyWhenSomebodySaysSo)
 {
-    for (const auto &[answer, told] : {std::pair{"Trust this key", "192.0.2.20 is no load balancer"},
-                                       std::pair{"Skip for now", "192.0.2.20 did not tell"}}) {
+    for (const auto &[answer, told] : {std::pair{"Trust this key", "192.0.2.20 is not a load balancer"},
+                                       std::pair{"Skip for now", "Could not determine whether 192.0.2.20"}}) {
         dialog("debian13-leader.out");
         start();
         QTest::mouseClick(buttonOf(*card(), "Trust this key"), Qt::LeftButton);
-        QPushButton *look = buttonOf(*dialog_, "Look there, too");
+        QPushButton *look = buttonOf(*dialog_, "Check for load balancers");
         ASSERT_TRUE(waitUntil([look] { return look->isVisible(); }));
         EXPECT_EQ(asked_.address, "192.0.2.11");
         QTest::mouseClick(look, Qt::LeftButton);
@@ -243,14 +243,14 @@ TEST_F(ConnectDialogTest, ALookThatWasStoppedIsToldSoAndOfferedAgain)
     dialog("debian13-leader.out");
     start();
     QTest::mouseClick(buttonOf(*card(), "Trust this key"), Qt::LeftButton);
-    QPushButton *look = buttonOf(*dialog_, "Look there, too");
+    QPushButton *look = buttonOf(*dialog_, "Check for load balancers");
     ASSERT_TRUE(waitUntil([look] { return look->isVisible(); }));
     QTest::mouseClick(look, Qt::LeftButton);
     ASSERT_TRUE(waitUntil([this] { return card()->isVisible(); }));
     QTest::mouseClick(buttonOf(*dialog_, "Stop"), Qt::LeftButton);
     ASSERT_TRUE(waitUntil([this] { return buttonOf(*dialog_, "Open read-only") != nullptr; }));
-    EXPECT_TRUE(wordsOf(*dialog_).contains("The look was stopped"));
-    EXPECT_FALSE(wordsOf(*dialog_).contains("did not tell"));
+    EXPECT_TRUE(wordsOf(*dialog_).contains("The check was stopped"));
+    EXPECT_FALSE(wordsOf(*dialog_).contains("Could not determine whether"));
     EXPECT_TRUE(look->isVisible());
 }
 
@@ -262,7 +262,7 @@ TEST_F(ConnectDialogTest, ARefusedKeyAndASilentHostAreSaid)
     ASSERT_TRUE(waitUntil([this] { return wordsOf(*dialog_).contains("was not accepted"); }));
     start();
     QTest::mouseClick(buttonOf(*card(), "Trust this key"), Qt::LeftButton);
-    ASSERT_TRUE(waitUntil([this] { return wordsOf(*dialog_).contains("No answer from 192.0.2.11"); }));
+    ASSERT_TRUE(waitUntil([this] { return wordsOf(*dialog_).contains("No response from 192.0.2.11"); }));
     EXPECT_NE(buttonOf(*dialog_, "Connect"), nullptr);
 }
 
@@ -317,8 +317,8 @@ protected:
 TEST_F(TryDialogTest, WithoutALabItSaysHowToGetIt)
 {
     const ui::TryDialog dialog({}, folder_.path());
-    EXPECT_TRUE(wordsOf(dialog).contains("not on this computer"));
-    EXPECT_TRUE(wordsOf(dialog).contains("needs Debian 12 or 13"));
+    EXPECT_TRUE(wordsOf(dialog).contains("not installed on this computer"));
+    EXPECT_TRUE(wordsOf(dialog).contains("requires Debian 12 or 13"));
     EXPECT_FALSE(buttonOf(dialog, "Start the lab")->isVisibleTo(&dialog));
 }
 
@@ -328,7 +328,7 @@ TEST_F(TryDialogTest, WithALabOrWithoutItAsksForTheRoomThatTheLabChecks)
     ASSERT_TRUE(check.open(QIODevice::ReadOnly));
     EXPECT_TRUE(check.readAll().contains("less than 4 GB free"));
     for (const QString &lab : {QString(), folder_.path()})
-        EXPECT_TRUE(wordsOf(ui::TryDialog(lab, folder_.path())).contains("4 GB of free disk and 2 GB of memory"));
+        EXPECT_TRUE(wordsOf(ui::TryDialog(lab, folder_.path())).contains("4 GB of free disk space and 2 GB of memory"));
 }
 
 TEST_F(TryDialogTest, ALabThatIsUpIsReadyWithItsFiles)
@@ -348,7 +348,7 @@ TEST_F(TryDialogTest, ALabThatIsUpIsReadyWithItsFiles)
 TEST_F(TryDialogTest, AFailureIsSaidWithItsLinesAndCanBeRepeated)
 {
     start("echo no space left >&2; exit 1");
-    ASSERT_TRUE(waitUntil([this] { return wordsOf(*dialog_).contains("it did not work"); }));
+    ASSERT_TRUE(waitUntil([this] { return wordsOf(*dialog_).contains("Step failed"); }));
     EXPECT_TRUE(dialog_->findChild<QPlainTextEdit *>()->toPlainText().contains("no space left"));
     EXPECT_TRUE(buttonOf(*dialog_, "Start the lab")->isEnabled());
 }

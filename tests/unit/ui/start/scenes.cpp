@@ -85,7 +85,7 @@ void RecentFixture::addSamples()
     seen("legacy-orders", State::Ok, "Healthy", ago(86400 * 7), WhenWord::Seen);
     recent.update(recent.all().front().path, [](RecentProject &entry) { entry.tags << "Monitor only"; });
     seen("orders-staging", State::Waiting, "Not deployed", ago(86400 * 4), WhenWord::Edited);
-    seen("archive-dc2", State::Unknown, "Unknown: not reached", ago(86400 * 12), WhenWord::Tried);
+    seen("archive-dc2", State::Unknown, "Unknown: unreachable", ago(86400 * 12), WhenWord::Tried);
     seen("crm-test", State::NeedsYou, "Ready to resume", ago(86400), WhenWord::Ended);
     seen("telemetry-eu", State::Warning, "Last backup 3 days old", ago(86400), WhenWord::Seen);
     seen("billing-prod", State::Problem, "etcd 1 of 3 members", ago(7300), WhenWord::Seen);
@@ -94,7 +94,7 @@ void RecentFixture::addSamples()
         entry.seen = sampleSeen();
         entry.history = sampleHistory();
         entry.reachedThrough = "bastion.example.net";
-        entry.secrets = "sealed with a passphrase";
+        entry.secrets = "encrypted with a passphrase";
     });
 }
 
@@ -103,7 +103,7 @@ void RecentFixture::addLongNames()
     const RecentProject added = add("telemetry-archive-frankfurt-with-a-name-that-never-ends", twelveHosts());
     recent.update(added.path, [](RecentProject &entry) {
         entry.state = State::Problem;
-        entry.stateText = "telemetry-archive-database-07 does not follow the leader any more";
+        entry.stateText = "telemetry-archive-database-07 is no longer replicating from the leader";
         entry.when = ago(3000);
         entry.whenWord = WhenWord::Seen;
         entry.tags << "Local lab"

@@ -316,9 +316,9 @@ TEST_F(StartPageTest, SaysWhoLeadsAndWhatAnAlertKnowsUntilNothingIsSeen)
         ui::observe(entry, status, {{"pg2", HostFacts()}}, now, {full});
     });
     const auto row = [&] { return list()->model()->index(0, 0).data(Qt::AccessibleTextRole).toString(); };
-    EXPECT_TRUE(row().contains("/data1 is full") && row().contains("pg2 leads")) << row().toStdString();
+    EXPECT_TRUE(row().contains("/data1 is full") && row().contains("pg2 is the leader")) << row().toStdString();
     fixture_.recent.update(path, [&](RecentProject &entry) { ui::observeNothing(entry, {}, now); });
-    EXPECT_FALSE(row().contains("leads"));
+    EXPECT_FALSE(row().contains("is the leader"));
 }
 
 } // namespace

@@ -75,7 +75,7 @@ TEST_F(CurrentState, ARunningClusterStaysMonitoredInSetUp)
     window_.showMonitor();
     window_.goTo(ui::Step::Hosts);
     EXPECT_TRUE(window_.workspace().monitor.isWatching());
-    EXPECT_TRUE(waitUntil([&] { return statusBar().find("not reached") != std::string::npos; })) << statusBar();
+    EXPECT_TRUE(waitUntil([&] { return statusBar().find("unreachable") != std::string::npos; })) << statusBar();
     deploy();
     EXPECT_FALSE(window_.workspace().monitor.isWatching());
     EXPECT_THAT(statusBar(), HasSubstr("not monitored since"));

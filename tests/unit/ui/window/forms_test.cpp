@@ -53,7 +53,7 @@ TEST_F(Forms, WhatAScreenReaderTicksIsInTheProject)
 TEST_F(Forms, ANoteOfAnImportNamesAFieldAsTheWindowDoes)
 {
     ui::SummaryView summary({}, {});
-    summary.setContent(sampleProject(), {"On EC2 set cluster_address to the private ones."});
+    summary.setContent(sampleProject(), {"On EC2, set cluster_address to each host's private address."});
     const auto labels = summary.findChildren<QLabel *>();
     EXPECT_TRUE(std::any_of(labels.begin(), labels.end(),
                             [](const QLabel *label) { return label->text().contains("Cluster address"); }));

@@ -32,7 +32,7 @@ QStringList englishIn(const QWidget &window)
     const auto look = [&](const QWidget *widget, const QString &text) {
         // noAccess() says in English that no host answers, as soon as one is asked.
         if (widget->isVisibleTo(&window) && english.match(text).hasMatch()
-            && !text.contains(QLatin1String("No answer from")))
+            && !text.contains(QLatin1String("No response from")))
             found << text;
     };
     for (const QLabel *label : window.findChildren<QLabel *>())

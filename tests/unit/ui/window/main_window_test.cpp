@@ -233,7 +233,7 @@ TEST_F(MainWindowTest, AnOperationIsInSightForAsLongAsItGoesOn)
     const auto *work = window_.findChild<QLabel *>("work");
     window_.workspace().operations.add("Restart pg2");
     EXPECT_TRUE(work->isVisible());
-    EXPECT_EQ(work->text(), "Under way: Restart pg2");
+    EXPECT_EQ(work->text(), "In progress: Restart pg2");
     window_.workspace().operations.remove("Restart pg2");
     EXPECT_TRUE(work->text().isEmpty());
 }
@@ -295,7 +295,7 @@ TEST_F(MainWindowTest, AProjectWhoseHostsAreStillBeingCheckedClosesWithoutAQuest
     silent.connect = [](const HostAddress &host, std::stop_token stop) -> Result<std::unique_ptr<Transport>> {
         while (!stop.stop_requested())
             std::this_thread::sleep_for(std::chrono::milliseconds(1));
-        return fail(ErrorKind::Cancelled, QStringLiteral("No answer from %1").arg(host.name));
+        return fail(ErrorKind::Cancelled, QStringLiteral("No response from %1").arg(host.name));
     };
     MainWindow window(silent, recent_);
     window.show();
@@ -397,7 +397,7 @@ TEST_F(MainWindowTest, AFileOpenedReadOnlyIsNotDeployed)
     EXPECT_EQ(window_.workspace().deployment.compared(), nullptr);
     const auto notices = window_.findChildren<ui::InlineQuestion *>();
     EXPECT_TRUE(std::any_of(notices.begin(), notices.end(), [](const ui::InlineQuestion *notice) {
-        return notice->accessibleName().contains("Read-only mode is on");
+        return notice->accessibleName().contains("Cannot deploy in read-only mode");
     }));
 }
 
@@ -421,7 +421,7 @@ TEST_F(MainWindowTest, QuestionsOfWorkersAreAnsweredOnEveryPage)
 {
     window_.begin(sampleProject());
     AskedQuestions questions(window_.workspace());
-    questions.secret("pg1", "sudo password of deploy");
+    questions.secret("pg1", "sudo password for deploy");
     for (const ui::Step step : ui::allSteps) {
         window_.goTo(step);
         EXPECT_TRUE(waitUntil([&] { return visibleQuestions() == 1; })) << ui::title(step).toStdString();
@@ -463,7 +463,7 @@ TEST_F(MainWindowTest, ClosingWhileAWorkerAsksHangsNowhere)
         MainWindow window(noAccess(), recent_);
         window.begin(sampleProject());
         questions.emplace(window.workspace());
-        questions->secret("pg1", "sudo password of deploy");
+        questions->secret("pg1", "sudo password for deploy");
     }
     EXPECT_EQ(questions->given(0), std::nullopt);
 }

@@ -225,11 +225,17 @@ TEST_F(HelpKey, TheNearestTopicWinsAndThePageIsTheFallback)
 TEST_F(HelpKey, WorksInTheDialogsOfTheMenusAndTheManualStaysUsable)
 {
     window.showMonitor();
-    const std::pair<const char *, const char *> expected[] = {
-        {"Switchover", "high-availability"}, {"Pause", "maintenance"},  {"Add replica", "scaling"},
-        {"Replace host", "scaling"},         {"Restore", "restore"},    {"Recover", "recovery"},
-        {"Backup now", "backups"},           {"Connect", "connecting"}, {"Update packages", "updates"},
-        {"Rotate passwords", "secrets"},     {"Settings", "index"}};
+    const std::pair<const char *, const char *> expected[] = {{"Switchover", "high-availability"},
+                                                              {"Pause", "maintenance"},
+                                                              {"Add replica", "scaling"},
+                                                              {"Replace host", "scaling"},
+                                                              {"Point-in-time recovery", "restore"},
+                                                              {"Recover", "recovery"},
+                                                              {"Back up now", "backups"},
+                                                              {"Connect", "connecting"},
+                                                              {"Update packages", "updates"},
+                                                              {"Rotate passwords", "secrets"},
+                                                              {"Settings", "index"}};
     for (const auto &[text, page] : expected) {
         SCOPED_TRACE(text);
         LiveSample(sampleProject()).showIn(window.workspace());

@@ -77,7 +77,7 @@ TEST(LabelKeys, LeadIntoAFieldThatHasAButtonBesideIt)
     auto *first = new QLineEdit;
     auto *file = new ui::FileField(QStringLiteral("A certificate"), QStringLiteral("*"));
     form.addField(QStringLiteral("name"), QStringLiteral("&Name"), first);
-    form.addField(QStringLiteral("ca"), QStringLiteral("&Own CA"), file);
+    form.addField(QStringLiteral("ca"), QStringLiteral("Cust&om CA"), file);
     form.show();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&form));
     QTest::keyClick(first, Qt::Key_O, Qt::AltModifier);

@@ -61,7 +61,7 @@ TEST(Step, HostsAreGoodWhenAllAnswered)
     answerAll(*workspace);
     const ui::StepStatus status = ui::statusOf(WizardStep::Hosts, *workspace);
     EXPECT_EQ(status.state, State::Ok) << status.line.toStdString();
-    failOne(*workspace, "pg2", Error{ErrorKind::Connect, "No answer from pg2", {}, {}});
+    failOne(*workspace, "pg2", Error{ErrorKind::Connect, "No response from pg2", {}, {}});
     EXPECT_EQ(ui::statusOf(WizardStep::Hosts, *workspace).state, State::Problem);
 }
 
@@ -104,7 +104,7 @@ TEST(Step, AHostThatIsNotReachedIsSaidOnEveryPage)
 {
     const auto workspace = workspaceFor(sampleProject());
     answerAll(*workspace);
-    failOne(*workspace, "pg2", Error{ErrorKind::Connect, "No answer from pg2", {}, {}});
+    failOne(*workspace, "pg2", Error{ErrorKind::Connect, "No response from pg2", {}, {}});
     EXPECT_EQ(ui::overall(*workspace).state, State::Problem);
 }
 

@@ -89,7 +89,7 @@ TEST(BackupsPage, FieldsAreSeenWithTheirRepository)
     shown.workspace->document.edit("Type", {}, [](Project &project) { project.backup.type = RepositoryType::None; });
     EXPECT_FALSE(bucket->isVisible());
     EXPECT_FALSE(shown.editor("backup.path")->isVisible());
-    EXPECT_TRUE(shown.says("No way back"));
+    EXPECT_TRUE(shown.says("No recovery"));
 }
 
 TEST(BackupsPage, ThePassphraseOfOldBackupsIsAskedFor)
@@ -108,7 +108,7 @@ TEST(BackupsPage, FindingsStandAtTheirFields)
 {
     const Shown shown(brokenProject());
     EXPECT_TRUE(shown.says("\"Prod Backups\" is not a valid bucket name"));
-    EXPECT_TRUE(shown.says("Backups cannot be kept for 0 days"));
+    EXPECT_TRUE(shown.says("Invalid backup retention period: 0 days"));
 }
 
 TEST(BackupsPage, KeysGoToTheVaultAndLeaveTheField)
@@ -149,7 +149,7 @@ TEST(BucketTrial, AHostThatIsNotReachedIsSaid)
     card->trial().start();
     ASSERT_TRUE(waitUntil([&] { return !card->trial().isRunning(); }));
     EXPECT_TRUE(shown.says("The test could not start."));
-    EXPECT_TRUE(shown.says("No answer from pg1"));
+    EXPECT_TRUE(shown.says("No response from pg1"));
 }
 
 TEST(BucketTrial, AQuestionIsSaidAndHangsNothing)
@@ -157,7 +157,7 @@ TEST(BucketTrial, AQuestionIsSaidAndHangsNothing)
     Shown shown(askingWorkspace());
     auto *card = shown.page->findChild<BucketCard *>();
     card->trial().start();
-    ASSERT_TRUE(waitUntil([&] { return shown.says("Waits for you"); }));
+    ASSERT_TRUE(waitUntil([&] { return shown.says("Waiting for you"); }));
     card->trial().stop();
     EXPECT_TRUE(waitUntil([&] { return !card->trial().isRunning(); }));
     EXPECT_TRUE(shown.workspace->interaction->questions().empty());
@@ -248,7 +248,7 @@ TEST(BucketTrial, IsNotRepeatedWithAHalfTypedEntry)
     QWidget *bucket = shown.editor("backup.s3.bucket");
     bucket->setFocus();
     QTest::keyClicks(bucket, "2");
-    EXPECT_FALSE(shown.says("No answer from pg1"));
+    EXPECT_FALSE(shown.says("No response from pg1"));
     EXPECT_FALSE(QTest::qWaitFor([&] { return !trial.willRepeat(); }, 1000));
     QTest::keyClick(bucket, Qt::Key_Return);
     ASSERT_TRUE(waitUntil([&] { return trial.result().has_value(); }));
@@ -310,7 +310,7 @@ TEST(BackupsMeaning, TheWindowFollowsFromTheRetention)
 {
     Project project = sampleProject();
     project.backup.retainDays = 30;
-    EXPECT_TRUE(ui::backupsMeanings(project)[0].text.contains("last 30 days"));
+    EXPECT_TRUE(ui::backupsMeanings(project)[0].text.contains("last 30 day(s)"));
     project.backup.fullSchedule.clear();
     EXPECT_EQ(ui::backupsMeanings(project)[0].state, ui::State::Warning);
 }

@@ -17,7 +17,7 @@ public:
 
     Result<CommandOutput> run(const Command &command, std::stop_token, const OutputSink &) override
     {
-        if (command.display() != FactsText::tr("gather facts"))
+        if (command.display() != FactsText::tr("collect host information"))
             return CommandOutput{0, answer_, {}};
         QFile recorded(sourcePath("/tests/cases/facts/hosts/debian12-fresh.out"));
         EXPECT_TRUE(recorded.open(QIODevice::ReadOnly));

@@ -80,9 +80,9 @@ TEST(InsideSection, SaysWhatADiskHoldsAndWhenItLooked)
 {
     const Shown shown(diskProject(), oldDataAccess());
     shown.page->select("pg2", "/dev/nvme2n1");
-    ASSERT_NE(shown.button("Look inside"), nullptr);
-    shown.button("Look inside")->click();
-    ASSERT_TRUE(waitUntil([&] { return shown.says("Looked inside at"); }));
+    ASSERT_NE(shown.button("Inspect"), nullptr);
+    shown.button("Inspect")->click();
+    ASSERT_TRUE(waitUntil([&] { return shown.says("Inspected at"); }));
     EXPECT_TRUE(shown.says("a PostgreSQL 15 data directory"));
     EXPECT_TRUE(shown.says("orders"));
     const QDateTime lastUsed(QDate(2026, 11, 23), QTime(5, 35, 48), Qt::UTC);
@@ -99,7 +99,7 @@ TEST(InsideSection, IsOfferedForFilesystemsThatNobodyHasMounted)
     const Shown shown;
     for (const char *path : {"/dev/nvme1n1", "/dev/sda", "/dev/nvme0n1"}) {
         shown.page->select("pg2", path);
-        EXPECT_EQ(shown.button("Look inside"), nullptr) << path;
+        EXPECT_EQ(shown.button("Inspect"), nullptr) << path;
     }
 }
 
@@ -107,9 +107,9 @@ TEST(InsideSection, AHostThatIsNotReachedIsSaid)
 {
     const Shown shown;
     shown.page->select("pg2", "/dev/nvme2n1");
-    shown.button("Look inside")->click();
-    ASSERT_TRUE(waitUntil([&] { return shown.button("Look inside again") != nullptr; }));
-    EXPECT_FALSE(shown.says("Looked inside at"));
+    shown.button("Inspect")->click();
+    ASSERT_TRUE(waitUntil([&] { return shown.button("Inspect again") != nullptr; }));
+    EXPECT_FALSE(shown.says("Inspected at"));
 }
 
 TEST(DeviceClass, TellsWhatMayBeFormatted)
@@ -194,8 +194,8 @@ TEST(DeviceModel, HoldsThroughChanges)
     EXPECT_EQ(model.devices(), 12);
     EXPECT_TRUE(model.indexOf("pg2", "/dev/mapper/vg-root").isValid());
     const QModelIndex wal = model.indexOf("pg2", "/dev/nvme2n1");
-    EXPECT_EQ(wal.siblingAtColumn(ui::DeviceModel::Becomes).data().toString(), "not decided");
-    failOne(*shown.workspace, "pg3", {ErrorKind::Connect, "No answer", {}, {}});
+    EXPECT_EQ(wal.siblingAtColumn(ui::DeviceModel::Becomes).data().toString(), "undecided");
+    failOne(*shown.workspace, "pg3", {ErrorKind::Connect, "No response", {}, {}});
     EXPECT_TRUE(model.indexOf("pg3", "/dev/sda").isValid()); // what it said before is still known
 }
 
@@ -234,7 +234,7 @@ TEST(DiskGuard, TheSerialIsNotAskedForBelowTheWayOut)
     shown.page->select("pg2", "/dev/nvme2n1");
     QCoreApplication::processEvents();
     EXPECT_TRUE(shown.says("Type the serial number to allow erasing:"));
-    EXPECT_LT(shown.guard()->mapToGlobal(QPoint()).y(), shown.button("Leave it alone")->mapToGlobal(QPoint()).y());
+    EXPECT_LT(shown.guard()->mapToGlobal(QPoint()).y(), shown.button("Leave unused")->mapToGlobal(QPoint()).y());
 }
 
 TEST(MountTables, AnEditorIsReportedToItsOwnTableAlone)
@@ -267,8 +267,8 @@ TEST(DiskGuard, WithdrawingIsOneClick)
     project.disks.allowWipe = {secondDisk};
     const Shown shown(project);
     shown.page->select("pg2", "/dev/nvme2n1");
-    EXPECT_TRUE(shown.says("It will be erased in Deploy."));
-    QTest::mouseClick(shown.button("Withdraw the permission"), Qt::LeftButton);
+    EXPECT_TRUE(shown.says("Deployment will erase this disk."));
+    QTest::mouseClick(shown.button("Disallow erasing"), Qt::LeftButton);
     EXPECT_TRUE(shown.project().disks.allowWipe.empty());
 }
 
@@ -312,7 +312,7 @@ TEST(DiskGuard, TheSystemDiskOffersNothing)
     shown.page->select("pg1", "/dev/nvme0n1");
     EXPECT_TRUE(shown.says("This is the system disk"));
     EXPECT_EQ(shown.guard(), nullptr);
-    EXPECT_EQ(shown.button("Leave it alone"), nullptr);
+    EXPECT_EQ(shown.button("Leave unused"), nullptr);
 }
 
 TEST(ChooseAlike, FillsByModelAndSizeAndTakesBlankOnesAlone)
@@ -352,7 +352,7 @@ TEST(DisksPage, AWrongMountPointIsToldBeforeWhatFollowsFromIt)
 {
     Project project = diskProject();
     project.disks.mountPoints = {"data1"};
-    EXPECT_TRUE(Shown(project).says("is not a plain absolute path"));
+    EXPECT_TRUE(Shown(project).says("is not a valid absolute path"));
 }
 
 TEST(DisksPage, SelectionOutlivesAnotherReading)

@@ -55,7 +55,7 @@ Project asMounted()
 void failing(ui::Workspace &workspace)
 {
     answerDisks(workspace);
-    failOne(workspace, "pg3", {ErrorKind::Auth, "sudo on pg3 asks for a password", "Enter it on the page Hosts.", {}});
+    failOne(workspace, "pg3", {ErrorKind::Auth, "sudo on pg3 requires a password", "Enter it on the Hosts page.", {}});
     workspace.knowledge.setAsking({"pg1"});
 }
 

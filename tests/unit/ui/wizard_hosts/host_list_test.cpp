@@ -77,7 +77,7 @@ TEST(HostListText, RefusesWhatNoHostCanBe)
 {
     EXPECT_TRUE(errorOf("pg1 not/an/address").contains("not/an/address"));
     EXPECT_TRUE(errorOf("-oProxyCommand=x@pg1").contains("user name"));
-    EXPECT_TRUE(errorOf("deploy@").contains("no address"));
+    EXPECT_TRUE(errorOf("deploy@").contains("missing address"));
     EXPECT_TRUE(errorOf("pg1:").contains("port"));
     EXPECT_FALSE(errorOf("pg1 192.0.2.11 and more words").isEmpty());
     EXPECT_FALSE(errorOf("pg_1! 192.0.2.11").isEmpty());

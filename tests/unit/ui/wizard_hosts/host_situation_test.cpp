@@ -27,7 +27,7 @@ TEST_F(HostSituationTest, ReportsClockSkewBusyPortsAndLostHosts)
     answerMixed(*workspace);
     EXPECT_EQ(of(1).text, "1 warning");
     EXPECT_TRUE(of(1).reason.contains("clock", Qt::CaseInsensitive));
-    EXPECT_EQ(of(2).text, "Not reached");
+    EXPECT_EQ(of(2).text, "Unreachable");
     for (const HostItem &item : of(2).items)
         EXPECT_NE(item.state, State::Ok) << "an old result is not known to be good";
     EXPECT_EQ(of(3).state, State::Problem);
@@ -43,7 +43,7 @@ TEST_F(HostSituationTest, NamesTheKindOfFailure)
     EXPECT_EQ(stateAfter(ErrorKind::Auth), "Cannot log in");
     EXPECT_EQ(stateAfter(ErrorKind::Auth, ErrorCode::SudoRefused), "No sudo");
     EXPECT_EQ(stateAfter(ErrorKind::KeyChanged), "Host key");
-    EXPECT_EQ(stateAfter(ErrorKind::Connect), "Not reached");
+    EXPECT_EQ(stateAfter(ErrorKind::Connect), "Unreachable");
     EXPECT_EQ(stateAfter(ErrorKind::Cancelled), "Stopped");
     EXPECT_NE(of(0).state, State::Problem) << "stopping is no failure";
 }

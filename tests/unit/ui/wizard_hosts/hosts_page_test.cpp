@@ -227,7 +227,7 @@ TEST_F(HostsPageTest, SshOfOneHostIsTypedAndUndoneInOneStep)
     openOptions("pg2");
     QLineEdit *user = option("ssh.user");
     EXPECT_EQ(QApplication::focusWidget(), user);
-    EXPECT_EQ(user->placeholderText(), "admin, as all hosts");
+    EXPECT_EQ(user->placeholderText(), "admin (default)");
     EXPECT_EQ(option("cluster_address")->placeholderText(), "10.1.0.12");
     QTest::keyClicks(user, "deploy");
     QTest::keyClicks(option("ssh.port"), "2222");
@@ -257,8 +257,8 @@ TEST_F(HostsPageTest, CheckFillsInWhatComesAndTurnsBack)
     EXPECT_TRUE(child<QPushButton>("check")->text().contains("St"));
     ASSERT_TRUE(waitUntil([&] { return finished.count() == 1; }));
     EXPECT_TRUE(child<QPushButton>("check")->text().contains("Check"));
-    EXPECT_TRUE(named("Status of pg1: Not reached")->isVisible());
-    EXPECT_TRUE(child<DetailsCard>("details")->details().items.front().text.contains("No answer from pg1"));
+    EXPECT_TRUE(named("Status of pg1: Unreachable")->isVisible());
+    EXPECT_TRUE(child<DetailsCard>("details")->details().items.front().text.contains("No response from pg1"));
 }
 
 TEST_F(HostsPageTest, ImportIsTheWindowsToDo)

@@ -73,7 +73,7 @@ TEST_F(QuestionsTest, LeavingOutIsNoAlarm)
     askHostKey();
     child<QPushButton>("leaveOut")->click();
     EXPECT_EQ(questions.trusted(0), false);
-    failOne(*workspace, "pg3", {ErrorKind::HostKey, "The host key of pg3 is not known and was not accepted", {}, {}});
+    failOne(*workspace, "pg3", {ErrorKind::HostKey, "The host key of pg3 is unknown and was not accepted", {}, {}});
     QTest::qWait(10);
     EXPECT_FALSE(changedKey->isVisible());
 }
@@ -83,7 +83,7 @@ TEST_F(QuestionsTest, StoppingTheCheckIsNoAlarm)
     askHostKey();
     workspace->interaction->refuseAll();
     EXPECT_EQ(questions.trusted(0), false);
-    failOne(*workspace, "pg3", {ErrorKind::HostKey, "The host key of pg3 is not known and was not accepted", {}, {}});
+    failOne(*workspace, "pg3", {ErrorKind::HostKey, "The host key of pg3 is unknown and was not accepted", {}, {}});
     QTest::qWait(10);
     EXPECT_FALSE(changedKey->isVisible());
 }
@@ -116,7 +116,7 @@ TEST_F(QuestionsTest, AnotherFingerprintIsAProblemAndNoAnswer)
     paste(QString(sampleFingerprint).replace("rT3", "rT4"));
     const auto *verdict = child<QLabel>("verdict");
     EXPECT_TRUE(verdict->isVisible());
-    EXPECT_TRUE(verdict->text().contains("another one"));
+    EXPECT_TRUE(verdict->text().contains("do not match"));
     EXPECT_EQ(workspace->interaction->questions().size(), 1U);
 }
 
@@ -124,7 +124,7 @@ TEST_F(QuestionsTest, SomethingElseIsSaidToBeNoFingerprint)
 {
     askHostKey();
     paste("yes");
-    EXPECT_TRUE(child<QLabel>("verdict")->text().contains("no SHA256"));
+    EXPECT_TRUE(child<QLabel>("verdict")->text().contains("not a SHA256"));
     EXPECT_EQ(workspace->interaction->questions().size(), 1U);
 }
 
@@ -133,14 +133,14 @@ TEST_F(QuestionsTest, ASecondQuestionDoesNotWipeWhatIsBeingPasted)
     askHostKey();
     child<QPushButton>("compare")->click();
     QTest::keyClicks(child<QLineEdit>("pasted"), "SHA256:half");
-    questions.secret("pg1", "sudo password of deploy");
+    questions.secret("pg1", "sudo password for deploy");
     QTest::qWait(10);
     EXPECT_EQ(child<QLineEdit>("pasted")->text(), "SHA256:half");
 }
 
 TEST_F(QuestionsTest, SecretsAreDotsAndGoToTheWorkerAlone)
 {
-    questions.secret("pg1", "sudo password of deploy");
+    questions.secret("pg1", "sudo password for deploy");
     ASSERT_TRUE(waitUntil([&] { return stack->isVisible(); }));
     auto *field = child<QLineEdit>("secret");
     EXPECT_EQ(field->echoMode(), QLineEdit::Password);
@@ -154,7 +154,7 @@ TEST_F(QuestionsTest, SecretsAreDotsAndGoToTheWorkerAlone)
 
 TEST_F(QuestionsTest, ASecretNeedNotBeGiven)
 {
-    questions.secret("pg1", "passphrase of ~/.ssh/id_ed25519");
+    questions.secret("pg1", "passphrase for ~/.ssh/id_ed25519");
     ASSERT_TRUE(waitUntil([&] { return stack->isVisible(); }));
     child<QPushButton>("refuse")->click();
     EXPECT_EQ(questions.given(0), std::nullopt);
@@ -165,8 +165,8 @@ TEST(AnotherUser, EndsTheCheckBlamesNoHostAndOpensTheForm)
     std::shared_ptr<WindowInteraction> person;
     Access access = noAccess();
     access.connect = [&](const HostAddress &host, const std::stop_token &stop) -> Result<std::unique_ptr<Transport>> {
-        static_cast<void>(person->askSecret({host.name, "password of root"}, stop));
-        return fail(stop.stop_requested() ? ErrorKind::Cancelled : ErrorKind::Auth, "no login");
+        static_cast<void>(person->askSecret({host.name, "password for root"}, stop));
+        return fail(stop.stop_requested() ? ErrorKind::Cancelled : ErrorKind::Auth, "login failed");
     };
     Workspace workspace(access);
     person = workspace.interaction;
@@ -194,7 +194,7 @@ TEST(AnotherUser, EndsTheCheckBlamesNoHostAndOpensTheForm)
 TEST_F(QuestionsTest, TheyComeOneAfterAnother)
 {
     askHostKey();
-    questions.secret("pg1", "sudo password of deploy");
+    questions.secret("pg1", "sudo password for deploy");
     child<QPushButton>("trust")->click();
     EXPECT_EQ(questions.trusted(0), true);
     EXPECT_TRUE(waitUntil([&] { return page->findChild<SecretCard *>()->isVisible(); }));
@@ -203,7 +203,8 @@ TEST_F(QuestionsTest, TheyComeOneAfterAnother)
 
 TEST_F(QuestionsTest, AChangedKeyCannotBeAccepted)
 {
-    failOne(*workspace, "pg3", {ErrorKind::KeyChanged, "pg3 shows another host key", "Compare it on the console.", {}});
+    failOne(*workspace, "pg3",
+            {ErrorKind::KeyChanged, "The host key of pg3 does not match", "Compare it on the console.", {}});
     ASSERT_TRUE(changedKey->isVisible());
     for (const QPushButton *button : changedKey->findChildren<QPushButton *>()) {
         const bool accepts = button->text().contains("rust") || button->text().contains("ccept");
@@ -248,7 +249,7 @@ TEST_F(QuestionsTest, TheTrustButtonStaysInPlaceAndADoubleClickTrustsOneKey)
 TEST_F(QuestionsTest, APasswordPromptNamesTheRejectedKey)
 {
     auto *card = page->findChild<SecretCard *>();
-    card->ask({"pg1", "password of admin", "pg1 rejected the SSH key ~/.ssh/old for user admin."}, {});
+    card->ask({"pg1", "password for admin", "pg1 rejected the SSH key ~/.ssh/old for user admin."}, {});
     EXPECT_TRUE(card->findChild<QFrame *>()->accessibleName().startsWith("pg1 rejected the SSH key ~/.ssh/old"));
 }
 

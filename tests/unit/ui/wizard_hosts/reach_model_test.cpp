@@ -54,7 +54,7 @@ TEST_F(ReachModelTest, ThisComputerReachesThoseWhoAnswered)
 {
     answerMixed(*workspace);
     EXPECT_EQ(text(0, 0), "1/1 open");
-    EXPECT_EQ(text(0, 2), "0/1 · not reached");
+    EXPECT_EQ(text(0, 2), "0/1 · unreachable");
 }
 
 TEST_F(ReachModelTest, APortThatCouldNotBeTriedIsUnknownNotOpen)
@@ -110,14 +110,15 @@ TEST_F(ReachModelTest, DetailsSayWhatIsBlockedAndWhatToDo)
     const Details details = reachDetails(*workspace, model.source(4), model.target(1));
     EXPECT_EQ(details.title, "lb1 → pg2: 1 of 2 ports blocked");
     ASSERT_EQ(details.items.size(), 1U);
-    EXPECT_TRUE(details.items[0].hint.contains("allow TCP 8008"));
+    EXPECT_TRUE(details.items[0].hint.contains("allow TCP port 8008"));
     EXPECT_TRUE(details.asText().contains("8008/tcp"));
 }
 
 TEST_F(ReachModelTest, DetailsOfAHostBeginWithTheWorst)
 {
     answerMixed(*workspace);
-    failOne(*workspace, "pg3", {ErrorKind::Auth, "pg3 does not let deploy in", "Add the key.", "Permission denied"});
+    failOne(*workspace, "pg3",
+            {ErrorKind::Auth, "SSH authentication failed for user deploy on pg3", "Add the key.", "Permission denied"});
     const Details details = hostDetails(*workspace, 2);
     EXPECT_EQ(details.title, "pg3: Cannot log in");
     EXPECT_EQ(details.items.front().evidence, "Permission denied");

@@ -100,7 +100,7 @@ std::vector<Scene> hostsScenes()
                   stage.questions->hostKey("lb1", "lb1.example.net");
               }),
         scene("secret", sample,
-              [](Stage &stage, ui::HostsPage &) { stage.questions->secret("pg1", "sudo password of deploy"); }),
+              [](Stage &stage, ui::HostsPage &) { stage.questions->secret("pg1", "sudo password for deploy"); }),
         scene("changedkey", sample,
               [](Stage &stage, ui::HostsPage &) {
                   answerMixed(*stage.workspace);

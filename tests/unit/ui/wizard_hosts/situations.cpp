@@ -31,8 +31,8 @@ void answerMixed(ui::Workspace &workspace)
     workspace.knowledge.setChecked(workspace.document.project(), report);
     failOne(workspace, "pg3",
             {ErrorKind::Connect,
-             "pg3 (10.1.0.13, port 22) gives no answer within 10 s.",
-             "Is the host up, and does a firewall let port 22 through?",
+             "pg3 (10.1.0.13, port 22) did not respond within 10 s.",
+             "Check that the host is up and that firewalls allow port 22.",
              {}});
 }
 

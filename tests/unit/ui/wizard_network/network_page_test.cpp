@@ -84,7 +84,7 @@ TEST(PortModel, TheLastCheckIsToldPerPort)
     HostFacts facts = *workspace->knowledge.facts("pg2");
     facts.listeners.push_back({"0.0.0.0", 5432, "mysqld"});
     workspace->knowledge.setAnswer("pg2", facts);
-    EXPECT_EQ(model.index(0, PortModel::Found).data().toString(), "taken on pg2");
+    EXPECT_EQ(model.index(0, PortModel::Found).data().toString(), "in use on pg2");
     EXPECT_EQ(model.index(0, PortModel::Found).data(ui::SubTextRole).toString(), "by mysqld");
 }
 
@@ -95,14 +95,14 @@ TEST(NetworkPage, AnEvenNumberOfVotersIsRefused)
     page.show();
     EXPECT_FALSE(workspace->document.hasProblems());
     ASSERT_TRUE(page.reveal("hosts.etcd"));
-    QCheckBox *pg3 = box(page, "pg3 votes in etcd");
+    QCheckBox *pg3 = box(page, "pg3 is an etcd member");
     ASSERT_NE(pg3, nullptr);
     QTest::mouseClick(pg3, Qt::LeftButton, {}, QPoint(8, pg3->height() / 2));
     EXPECT_TRUE(workspace->document.hasProblems());
-    EXPECT_TRUE(says(page, "2 etcd members survive no failure, just like a single one"));
+    EXPECT_TRUE(says(page, "2 etcd members tolerate no failures, the same as 1 member"));
     workspace->document.undoStack()->undo();
     EXPECT_TRUE(pg3->isChecked());
-    EXPECT_FALSE(says(page, "just like a single one"));
+    EXPECT_FALSE(says(page, "the same as 1 member"));
 }
 
 TEST(NetworkPage, BoxesFollowTheHosts)
@@ -110,9 +110,9 @@ TEST(NetworkPage, BoxesFollowTheHosts)
     const auto workspace = workspaceFor(sampleProject());
     const NetworkPage page(*workspace);
     workspace->document.edit("Rename", {}, [](Project &project) { project.hosts[0].name = "db-one"; });
-    EXPECT_EQ(box(page, "pg1 votes in etcd"), nullptr);
-    ASSERT_NE(box(page, "db-one votes in etcd"), nullptr);
-    EXPECT_TRUE(box(page, "db-one votes in etcd")->isChecked());
+    EXPECT_EQ(box(page, "pg1 is an etcd member"), nullptr);
+    ASSERT_NE(box(page, "db-one is an etcd member"), nullptr);
+    EXPECT_TRUE(box(page, "db-one is an etcd member")->isChecked());
     EXPECT_FALSE(box(page, "db-one is a load balancer")->isChecked());
 }
 
@@ -121,8 +121,8 @@ TEST(NetworkPage, FindingsStandAtTheirFields)
     const auto workspace = workspaceFor(brokenProject());
     NetworkPage page(*workspace);
     page.show();
-    EXPECT_TRUE(says(page, "PostgreSQL: 70000 is not a port"));
-    EXPECT_TRUE(says(page, "Port 5000 is already taken"));
+    EXPECT_TRUE(says(page, "PostgreSQL: 70000 is not a valid port number"));
+    EXPECT_TRUE(says(page, "Port 5000 is already used"));
 }
 
 const QString verified = QStringLiteral("sslmode=verify-full&sslrootcert=ca.pem");
@@ -174,10 +174,10 @@ TEST(ConnectionText, IsInSightToItsEndAndCopiedAsItIs)
 TEST(PlacementText, CountsWhatMayFail)
 {
     Project project = sampleProject();
-    EXPECT_TRUE(ui::placementText(Role::Etcd, project).contains("survives 1"));
+    EXPECT_TRUE(ui::placementText(Role::Etcd, project).contains("tolerates 1"));
     project.hosts[1].roles.erase(Role::Etcd);
     project.hosts[2].roles.erase(Role::Etcd);
-    EXPECT_TRUE(ui::placementText(Role::Etcd, project).contains("survives no failure"));
+    EXPECT_TRUE(ui::placementText(Role::Etcd, project).contains("tolerates no failures"));
 }
 
 TEST(NetworkPage, ALoneBalancerIsNotCalledTheOnlyWayIn)
@@ -185,8 +185,8 @@ TEST(NetworkPage, ALoneBalancerIsNotCalledTheOnlyWayIn)
     const auto workspace = workspaceFor(sampleProject());
     const NetworkPage page(*workspace);
     openAllFolds(page);
-    EXPECT_TRUE(says(page, "so does every connection through it"));
-    EXPECT_TRUE(says(page, "connect to a member directly"));
+    EXPECT_TRUE(says(page, "single point of failure"));
+    EXPECT_TRUE(says(page, "only direct connections"));
     EXPECT_FALSE(says(page, "only way in"));
 }
 

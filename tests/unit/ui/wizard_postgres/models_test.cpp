@@ -165,7 +165,7 @@ TEST(PostgresMeaning, TheGreatestLagIsNotAllThatAFailoverCanLose)
     QString all;
     for (const ui::Meaning &meaning : ui::postgresMeanings(project, std::nullopt))
         all += meaning.text;
-    EXPECT_TRUE(all.contains("up to 1 MiB, plus what it wrote since its last report")) << all.toStdString();
+    EXPECT_TRUE(all.contains("up to 1 MiB, plus WAL written since the leader last reported")) << all.toStdString();
 }
 
 } // namespace

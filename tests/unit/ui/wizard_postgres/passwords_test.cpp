@@ -53,7 +53,7 @@ TEST(PasswordsCard, ShowsAValueOnRequestAlone)
     PasswordsCard card(*workspace);
     card.show();
     EXPECT_FALSE(says(card, "sample"));
-    QPushButton *show = button(card, "Show: PostgreSQL’s superuser");
+    QPushButton *show = button(card, "Show: PostgreSQL superuser");
     ASSERT_NE(show, nullptr);
     QTest::mouseClick(show, Qt::LeftButton);
     EXPECT_TRUE(says(card, "sample"));
@@ -104,9 +104,9 @@ TEST(PasswordsCard, GenerateMakesThoseThatAreMissing)
     });
     PasswordsCard card(*workspace);
     card.show();
-    EXPECT_TRUE(says(card, "not made yet"));
+    EXPECT_TRUE(says(card, "not generated"));
     QTest::mouseClick(button(card, "Generate now"), Qt::LeftButton);
-    EXPECT_FALSE(says(card, "not made yet"));
+    EXPECT_FALSE(says(card, "not generated"));
     EXPECT_FALSE(workspace->vault.secrets().value(secret_name::databaseOwner("billing_owner")).isEmpty());
     EXPECT_FALSE(button(card, "Generate now")->isEnabled());
 }
@@ -124,7 +124,7 @@ TEST(PasswordsCard, AStoreThatRefusesIsTriedAgain)
     ASSERT_TRUE(waitUntil([&] { return says(card, "The keychain is locked."); }));
     store->refuse = false;
     QTest::mouseClick(button(card, "Retry"), Qt::LeftButton);
-    EXPECT_TRUE(waitUntil([&] { return says(card, "not made yet"); }));
+    EXPECT_TRUE(waitUntil([&] { return says(card, "not generated"); }));
 }
 
 } // namespace

@@ -112,18 +112,18 @@ TEST(PostgresPage, FindingsStandAtTheirFields)
 {
     const Shown shown(brokenProject());
     EXPECT_TRUE(shown.says("shared_buffers") && foldTitled(*shown.page, "Parameters")->isChecked());
-    EXPECT_TRUE(shown.says("\"10.2.0.0/33\" is not a network"));
+    EXPECT_TRUE(shown.says("\"10.2.0.0/33\" is not a valid network"));
     EXPECT_TRUE(shown.says("less than Patroni's minimum"));
 }
 
 TEST(PostgresPage, TheDataDirectoryFollowsFromWhatIsKnown)
 {
     const Shown shown(sampleProject());
-    EXPECT_TRUE(shown.says("Data directory: /data1/data_prod"));
+    EXPECT_TRUE(shown.says("Full path: /data1/data_prod"));
     shown.workspace->document.edit("Place", {}, [](Project &project) { project.postgres.dataParent.clear(); });
-    EXPECT_TRUE(shown.says("in the home of postgres"));
+    EXPECT_TRUE(shown.says("in the home directory of the postgres user"));
     answerAll(*shown.workspace);
-    EXPECT_TRUE(shown.says("Data directory: /var/lib/postgresql/data_prod"));
+    EXPECT_TRUE(shown.says("Full path: /var/lib/postgresql/data_prod"));
 }
 
 TEST(PostgresPage, TheRepositorysFieldsAreSeenWithTheirSource)
@@ -143,7 +143,7 @@ TEST(PostgresPage, AHostThatIsNoMemberStaysTheFirstLeaderUntilItIsChanged)
     const Shown shown(project);
     auto *leader = shown.editor<QComboBox>("postgres.first_leader");
     EXPECT_EQ(leader->currentData().toString(), "lb1");
-    EXPECT_TRUE(shown.says("does not have the role postgres"));
+    EXPECT_TRUE(shown.says("does not have the postgres role"));
 }
 
 TEST(PostgresPage, AFieldIsRevealedByItsName)
@@ -288,7 +288,7 @@ TEST(PostgresPage, EveryKeyIsEditable)
 
     shown.page->showParameter("work_mem");
     ASSERT_TRUE(shown.page->focusWidget()->isVisible());
-    EXPECT_NE(shown.button<QPushButton>("&Set this one"), nullptr);
+    EXPECT_NE(shown.button<QPushButton>("&Set value"), nullptr);
 }
 
 TEST(PostgresPage, ShowingAProjectChangesNothing)

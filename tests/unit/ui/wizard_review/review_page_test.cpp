@@ -77,11 +77,11 @@ TEST_F(ReviewPages, ASettingThatWillWaitForARestartIsNamedBeforehand)
     const ClusterFacts facts = converged(workspace->document.project()).facts;
     workspace->document.edit("Set", {}, [](Project &project) { project.postgres.parameters["work_mem"] = "48MB"; });
     workspace->comparison.show(comparedWith(*workspace, facts));
-    EXPECT_FALSE(says("only with a restart"));
+    EXPECT_FALSE(says("require a restart"));
     workspace->document.edit("Set", {},
                              [](Project &project) { project.postgres.parameters["max_connections"] = "321"; });
     workspace->comparison.show(comparedWith(*workspace, facts));
-    EXPECT_TRUE(says("takes effect only with a restart: max_connections"));
+    EXPECT_TRUE(says("require a restart: max_connections"));
 }
 
 TEST_F(ReviewPages, DeployWaitsUntilTheSecretsAreStored)
@@ -122,7 +122,7 @@ TEST_F(ReviewPages, ComparingReadsWhatAnotherProgramStored)
     ASSERT_TRUE(waitUntil(isSettled));
     ASSERT_TRUE(workspace->comparison.latest());
     EXPECT_TRUE(says("Compare again before you deploy."));
-    EXPECT_TRUE(says("Passwords or certificates were changed"));
+    EXPECT_TRUE(says("Passwords or certificates have been changed"));
     button("Compare again")->click();
     ASSERT_TRUE(waitUntil(isSettled));
     EXPECT_FALSE(says("Compare again before you deploy."));
@@ -164,7 +164,7 @@ TEST_F(ReviewPages, ErasingIsNeverTheDefault)
     facts["pg2"].devices[1].signature = "ext4";
     workspace->comparison.show(comparedWith(*workspace, facts));
     ASSERT_TRUE(page.canDeploy()) << page.deployReason().toStdString();
-    EXPECT_TRUE(says("Deploy erases everything on /dev/vdb"));
+    EXPECT_TRUE(says("Deployment erases all data on device /dev/vdb"));
     page.deploy();
     QPushButton *erase = button("Deploy and erase 1 disk");
     ASSERT_NE(erase, nullptr);
@@ -173,7 +173,7 @@ TEST_F(ReviewPages, ErasingIsNeverTheDefault)
     EXPECT_TRUE(button("Cancel")->isDefault());
     EXPECT_TRUE(button("Cancel")->hasFocus());
     EXPECT_TRUE(says("This cannot be undone"));
-    EXPECT_TRUE(says("Permitted as virtio-pg2-data"));
+    EXPECT_TRUE(says("Listed in allow_wipe as virtio-pg2-data"));
 
     const QSignalSpy deploy(&page, &ReviewPage::deployRequested);
     EXPECT_FALSE(erase->isEnabled()) << "nothing was typed";
@@ -192,8 +192,8 @@ TEST_F(ReviewPages, AnEmptyPlanIsProvedAgain)
     workspace->comparison.show(comparedWith(*workspace, converged(workspace->document.project()).facts));
     EXPECT_TRUE(says("Nothing to do: 4 hosts match the project."));
     const QSignalSpy deploy(&page, &ReviewPage::deployRequested);
-    ASSERT_NE(button("Prove again"), nullptr);
-    button("Prove again")->click();
+    ASSERT_NE(button("Repeat verification"), nullptr);
+    button("Repeat verification")->click();
     EXPECT_EQ(deploy.count(), 1);
 }
 
@@ -215,7 +215,7 @@ TEST_F(ReviewPages, AnOldComparisonIsNotDeployed)
     workspace->comparison.show(comparedWith(*workspace, bareFacts(workspace->document.project()),
                                             QDateTime::currentDateTimeUtc().addSecs(-16 * 60)));
     EXPECT_FALSE(page.canDeploy());
-    EXPECT_TRUE(says("more than 15 minutes ago"));
+    EXPECT_TRUE(says("more than 15 minutes old"));
     EXPECT_FALSE(says("No blockers or warnings"));
 }
 
@@ -224,10 +224,10 @@ TEST_F(ReviewPages, UnreachedHostsLockDeploy)
     auto compared = std::make_shared<ComparedPlan>();
     compared->project = workspace->document.project();
     compared->when = QDateTime::currentDateTimeUtc();
-    compared->failures.insert("pg3", {ErrorKind::Connect, "No answer", "look", {}});
+    compared->failures.insert("pg3", {ErrorKind::Connect, "No response", "look", {}});
     workspace->comparison.show(compared);
     EXPECT_FALSE(page.canDeploy());
-    EXPECT_TRUE(says("pg3 was not reached"));
+    EXPECT_TRUE(says("pg3 is unreachable"));
 }
 
 TEST_F(ReviewPages, APlanFromBeforeARunIsNotShownAgain)
@@ -246,7 +246,7 @@ TEST_F(ReviewPages, APlanFromBeforeARunIsNotShownAgain)
         EXPECT_EQ(plan->rowCount(), 0);
         EXPECT_FALSE(page.canDeploy());
         EXPECT_FALSE(button("Export")->isEnabled());
-        EXPECT_TRUE(says("Something was done on the hosts"));
+        EXPECT_TRUE(says("The hosts have been changed"));
     }
 }
 
@@ -309,7 +309,7 @@ TEST_F(ReviewPages, FailedChecksAreListedOnceAndWithTheirAge)
     EXPECT_EQ(problems(), 2);
 
     workspace->document.edit("Set", {}, [](Project &edited) { edited.postgres.port = 5433; });
-    EXPECT_TRUE(says("check again on the Hosts page"));
+    EXPECT_TRUE(says("Check again on the Hosts page"));
     EXPECT_EQ(problems(), 1);
 }
 
@@ -318,7 +318,7 @@ TEST_F(ReviewPages, AComparisonThatReachesNobodySaysWho)
     page.compare();
     EXPECT_TRUE(button("Stop")->isEnabled());
     ASSERT_TRUE(waitUntil([&] { return !workspace->comparison.isRunning() && workspace->comparison.latest(); }));
-    EXPECT_TRUE(says("lb1 was not reached"));
+    EXPECT_TRUE(says("lb1 is unreachable"));
     EXPECT_EQ(page.deployReason(), "Some hosts are unreachable.");
 }
 
@@ -416,7 +416,7 @@ protected:
 
 TEST_F(BrokenReview, ProblemsAreListedAndNothingIsCompared)
 {
-    EXPECT_TRUE(says("is not a cluster name"));
+    EXPECT_TRUE(says("is not a valid cluster name"));
     EXPECT_FALSE(button("Compare")->isEnabled());
     page.compare();
     EXPECT_FALSE(workspace->comparison.isRunning());

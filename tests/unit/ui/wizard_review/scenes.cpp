@@ -130,8 +130,8 @@ std::vector<Scene> reviewScenes()
                   compared->project = workspace.document.project();
                   compared->when = QDateTime::currentDateTimeUtc();
                   compared->failures.insert("pg3", {ErrorKind::Connect,
-                                                    "No answer from 192.0.2.13:22 within 10 s",
-                                                    "check the address and the firewall",
+                                                    "No response from 192.0.2.13:22 within 10 s",
+                                                    "Check the address and the firewall.",
                                                     {}});
                   workspace.comparison.show(compared);
               }),

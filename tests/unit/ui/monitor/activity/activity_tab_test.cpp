@@ -64,7 +64,7 @@ TEST_F(ActivityOfAHost, KeepsWhoWantedToCancelWhatHadEnded)
     tab_->showActivity(*parseActivity(oneSession));
     tree().setCurrentItem(tree().topLevelItem(0));
     press("Cancel &query…");
-    press("Cancel the &query");
+    press("Cancel &query");
     ASSERT_TRUE(waitUntil([&] { return tree().topLevelItemCount() == 0; }));
     const JournalEntry entry = workspace_.monitor.log().entries().at(0);
     EXPECT_EQ(entry.outcome, "Already ended");

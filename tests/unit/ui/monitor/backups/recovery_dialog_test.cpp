@@ -88,7 +88,7 @@ TEST_F(RecoveryDialogs, SaysWhatWasFoundAndWhatWouldBeDone)
 TEST_F(RecoveryDialogs, WhatMayBeLostWantsTheClustersName)
 {
     dialog_.setPicture(withoutPg3());
-    EXPECT_TRUE(says("This gives up what pg3 alone has committed"));
+    EXPECT_TRUE(says("You will lose any commits that exist only on pg3"));
     auto *confirm = dialog_.findChild<ui::TypeToConfirm *>();
     ASSERT_TRUE(confirm->isVisible());
     ASSERT_NE(button("Recover"), nullptr);
@@ -113,9 +113,9 @@ TEST_F(RecoveryDialogs, WhatIsRefusedSaysWhy)
 TEST_F(RecoveryDialogs, WhereNoHostAnswersItSaysSo)
 {
     dialog_.look(); // this workspace reaches nobody
-    EXPECT_TRUE(waitUntil([&] { return says("No host could be read"); }));
+    EXPECT_TRUE(waitUntil([&] { return says("Could not inspect any host"); }));
     EXPECT_FALSE(button("Recover")->isEnabled());
-    EXPECT_TRUE(button("Look again")->isEnabled());
+    EXPECT_TRUE(button("Check again")->isEnabled());
 }
 
 TEST_F(ReadOnlyRecovery, LooksAndRecoversNothing)

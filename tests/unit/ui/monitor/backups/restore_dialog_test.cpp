@@ -53,7 +53,7 @@ protected:
 
 TEST_F(RestoreDialogs, ACopyComesFirstAndLosesNothing)
 {
-    EXPECT_TRUE(says("Restore and verify a copy on"));
+    EXPECT_TRUE(says("and verify the result"));
     EXPECT_FALSE(says("Stop Patroni"));
     EXPECT_TRUE(canBegin());
     EXPECT_FALSE(dialog_->findChild<ui::TypeToConfirm *>()->isVisible());
@@ -63,7 +63,7 @@ TEST_F(RestoreDialogs, TheWholeClusterWantsItsName)
 {
     dialog_->findChild<QCheckBox *>()->click();
     EXPECT_TRUE(says("Stop Patroni"));
-    EXPECT_TRUE(says("everything that was written to"));
+    EXPECT_TRUE(says("all changes made to"));
     EXPECT_TRUE(dialog_->findChild<ui::TypeToConfirm *>()->isVisible());
     EXPECT_FALSE(canBegin());
 }
@@ -73,7 +73,7 @@ TEST_F(RestoreDialogs, WithoutRoomForACopyItSaysSo)
     sample_.host("pg2").mounts[1].available = 0;
     workspace_->monitor.replay(sample_.project, sample_.samples());
     dialog_->findChild<QCheckBox *>()->click();
-    EXPECT_TRUE(says("There is no room for another copy"));
+    EXPECT_TRUE(says("Not enough disk space for the restored data directory"));
     EXPECT_FALSE(canBegin());
 }
 
@@ -81,7 +81,7 @@ TEST_F(RestoreDialogs, AMomentWithoutABackupIsRefused)
 {
     auto *moment = dialog_->findChild<ui::MomentField *>();
     moment->setMoment(moment->moment()->addDays(-30));
-    EXPECT_TRUE(says("The oldest backup ended at"));
+    EXPECT_TRUE(says("The oldest backup finished at"));
     EXPECT_FALSE(canBegin());
 }
 
@@ -90,7 +90,7 @@ TEST_F(RestoreDialogs, WhatIsNoMomentRestoresNothing)
     auto *text = dialog_->findChild<ui::MomentField *>()->findChild<QLineEdit *>();
     const QString before = text->text();
     text->setText("five past two");
-    EXPECT_TRUE(says("Write a moment as"));
+    EXPECT_TRUE(says("Enter a time such as"));
     EXPECT_FALSE(canBegin());
     text->setText(before);
     EXPECT_TRUE(canBegin());

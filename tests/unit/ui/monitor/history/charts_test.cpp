@@ -41,7 +41,7 @@ TEST_F(Monitor, ChartsTellFiguresGapsAndEventsAndEndWithTheirProject)
     const auto ago = [&](qint64 seconds) { return disk->textAt(now.toSecsSinceEpoch() - seconds); };
     EXPECT_TRUE(ago(600).contains("pg1: 43 %\npg2: 45 %")) << ago(600).toStdString();
     EXPECT_TRUE(ago(600).contains("Restart pg2"));
-    EXPECT_TRUE(ago(1300).contains("pg1: not seen"));
+    EXPECT_TRUE(ago(1300).contains("pg1: no data"));
     charts->findChild<QListWidget *>()->item(0)->setCheckState(Qt::Unchecked);
     EXPECT_FALSE(ago(600).contains("pg1:"));
     workspace_->monitor.clear();

@@ -23,16 +23,17 @@ TEST_F(Monitor, TheReportIsSavedOrSaysWhyNot)
     QFile file(folder.filePath("report.html"));
     window->save(ui::ReportWindow::Form::Html, file.fileName());
     ASSERT_TRUE(waitUntil(isReady) && file.open(QIODevice::ReadOnly));
-    EXPECT_TRUE(file.readAll().contains("pg1 did not answer"));
+    EXPECT_TRUE(file.readAll().contains("pg1 did not respond"));
     window->save(ui::ReportWindow::Form::Html, folder.filePath("nowhere/report.html"));
     ASSERT_TRUE(waitUntil(isReady));
-    EXPECT_TRUE(window->findChild<QLabel *>()->text().contains("could not be written"));
+    EXPECT_TRUE(window->findChild<QLabel *>()->text().contains("Could not write"));
 }
 
 TEST(ReportPdf, HasAsManyPagesAsItsTablesNeed)
 {
     const auto pages = [](int rows) {
-        const ReportSection section{"Backups", {"Ended", "Type"}, {}, QList<QStringList>(rows, {"yesterday", "full"})};
+        const ReportSection section{
+            "Backups", {"Finished", "Type"}, {}, QList<QStringList>(rows, {"yesterday", "full"})};
         return ui::reportPdf({"Report", "today", {section}}).count("/Type /Page\n");
     };
     EXPECT_EQ(pages(3), 1);
@@ -41,7 +42,7 @@ TEST(ReportPdf, HasAsManyPagesAsItsTablesNeed)
 
 TEST(ReportPdf, LosesNoParagraphWhereAHeadingGoesToTheNextPage)
 {
-    const ReportSection section{"Restores tried", {}, "No entries in this computer’s event history for this period."};
+    const ReportSection section{"Restore attempts", {}, "No entries in this computer’s event history for this period."};
     QTextDocument document;
     document.setHtml(reportHtml({"Report", "today", std::vector(60, section)}));
     document.setPageSize({600, 900});

@@ -97,7 +97,8 @@ TEST_F(Operations, AHostThatAnotherHasIsToldAndNothingIsAsked)
     cluster_.lockAnswer = "busy\nf00\n4711\n4700\n2026-11-23T05:17:06Z\ndeploys cluster prod\nanna\nlaptop\nx\n99\n";
     const ui::OperationEnd end = run(Reload{"pg2"});
     EXPECT_EQ(end.kind, Kind::Refused);
-    EXPECT_TRUE(end.text.contains("is taken: anna@laptop deploys cluster prod there since 2026-11-23T05:17:06Z"))
+    EXPECT_TRUE(end.text.contains(
+        "has been locked by another run since 2026-11-23T05:17:06Z: anna@laptop deploys cluster prod"))
         << end.text.toStdString();
 }
 

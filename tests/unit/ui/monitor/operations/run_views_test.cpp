@@ -115,7 +115,7 @@ TEST_F(RunViews, ThePreviewOfARollingRestartIsInRunOrderAndHasTheWaits)
     EXPECT_TRUE(entries[2].startsWith("pg1: "));
     EXPECT_TRUE(entries[2].contains("POST /restart"));
     EXPECT_TRUE(entries[2].contains("wait until the cluster has a leader"));
-    EXPECT_TRUE(entries[2].contains("wait until the cluster shows the result"));
+    EXPECT_TRUE(entries[2].contains("wait until the cluster status confirms the change"));
     EXPECT_FALSE(entries.join(' ').contains(QByteArray("patroni:sample").toBase64()));
 }
 
@@ -178,7 +178,7 @@ TEST_F(RunViews, ARestoreThatWasPlannedFromTheMonitorRunsAndNamesTheStepThatFail
     run("Restore");
     EXPECT_TRUE(says("FATAL: no archive"));
     EXPECT_TRUE(logOf("pg1").contains("FATAL: no archive"));
-    EXPECT_TRUE(logOf("pg2").contains("is not run"));
+    EXPECT_TRUE(logOf("pg2").contains("skipped: it depends on"));
     EXPECT_TRUE(cluster_.workspace->monitor.log().entries().back().isRestore);
 }
 
@@ -210,7 +210,7 @@ TEST_F(RunViews, TheNoLeaderBannerGoesWhenTheFailoverStarts)
     monitor.replay(leaderless.project, leaderless.samples());
 
     for (QCheckBox *box : dialog_->findChildren<QCheckBox *>()) {
-        if (box->text().contains("switched off"))
+        if (box->text().contains("shut down or isolated"))
             box->click();
     }
     dialog_->findChild<ui::TypeToConfirm *>()->findChild<QLineEdit *>()->setText("prod");

@@ -124,7 +124,7 @@ TEST_F(Monitor, AFailoverToAMemberThatHadEverythingNamesNoAmount)
     dialog.show();
     const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
     EXPECT_TRUE(std::any_of(labels.begin(), labels.end(), [](const QLabel *label) {
-        return label->text().contains("Nothing up to the last sample of pg1");
+        return label->text().contains("None up to the last sample of pg1");
     }));
 }
 
@@ -217,7 +217,7 @@ TEST_F(Monitor, SeveralMembersAreRestartedInTheirOrder)
     EXPECT_EQ(dialog.findChild<ui::WhenField *>()->isVisible(), false);
     const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
     EXPECT_TRUE(std::any_of(labels.begin(), labels.end(), [](const QLabel *label) {
-        return label->text() == QLatin1String("In this order: pg2, pg3, pg1.");
+        return label->text() == QLatin1String("Restart order: pg2, pg3, pg1.");
     }));
 }
 
@@ -323,7 +323,7 @@ TEST_F(Monitor, ActivityShowsBlockersFirstAndEndsOnlyWhatIsSelected)
     EXPECT_TRUE(blocker->text(0).startsWith("4711"));
     ASSERT_EQ(blocker->childCount(), 1);
     EXPECT_TRUE(blocker->child(0)->child(0)->text(0).startsWith("4730"));
-    QPushButton *end = buttonOf(window, "End session…");
+    QPushButton *end = buttonOf(window, "Terminate session…");
     EXPECT_FALSE(end->isEnabled());
     sessions->setCurrentItem(blocker);
     EXPECT_TRUE(end->isEnabled());
@@ -339,7 +339,7 @@ TEST_F(Monitor, ActivityShowsBlockersFirstAndEndsOnlyWhatIsSelected)
     ui::ActivityTab readOnly(*workspace_, "pg1", true);
     readOnly.showActivity(sampleActivity());
     readOnly.findChild<QTreeWidget *>()->setCurrentItem(readOnly.findChild<QTreeWidget *>()->topLevelItem(0));
-    EXPECT_FALSE(buttonOf(readOnly, "End session…")->isEnabled());
+    EXPECT_FALSE(buttonOf(readOnly, "Terminate session…")->isEnabled());
 }
 
 TEST_F(Monitor, DriftCallsNoHostUnreadBeforeItHasTried)
@@ -353,8 +353,8 @@ TEST_F(Monitor, DriftCallsNoHostUnreadBeforeItHasTried)
         return std::any_of(labels.begin(), labels.end(),
                            [&](const QLabel *label) { return label->text().contains(text); });
     };
-    EXPECT_TRUE(says("Reading the hosts"));
-    EXPECT_TRUE(waitUntil([&] { return says("not every host was read"); })); // the workspace reaches nobody
+    EXPECT_TRUE(says("Reading host resources"));
+    EXPECT_TRUE(waitUntil([&] { return says("some hosts could not be read"); })); // the workspace reaches nobody
 }
 
 } // namespace

@@ -34,14 +34,14 @@ protected:
     {
         QFile facts(sourcePath(QStringLiteral("/tests/cases/facts/hosts/debian12-fresh.out")));
         EXPECT_TRUE(facts.open(QIODevice::ReadOnly));
-        fresh_->expect({.matches = [](const Command &command) { return command.label() == "gather facts"; },
+        fresh_->expect({.matches = [](const Command &command) { return command.label() == "collect host information"; },
                         .out = facts.readAll(),
                         .repeats = true});
         ui::Access access = noAccess();
         access.connect = [this](const HostAddress &host,
                                 const std::stop_token &stop) -> Result<std::unique_ptr<Transport>> {
             if (host.address != "10.1.0.14")
-                return fail(ErrorKind::Connect, QStringLiteral("No answer from %1").arg(host.address));
+                return fail(ErrorKind::Connect, QStringLiteral("No response from %1").arg(host.address));
             HostKeyQuestion question;
             question.host = host.name;
             if (!interaction_->acceptHostKey(question, stop))
@@ -170,7 +170,7 @@ TEST_F(NewHostDialogs, OnlyTheAddressThatWasCheckedIsAccepted)
     check("10.1.0.14");
     ASSERT_TRUE(awaitQuestion());
     check("10.1.0.15"); // while the first check waits
-    ASSERT_TRUE(waitUntil([&] { return shows("No answer from 10.1.0.15"); }));
+    ASSERT_TRUE(waitUntil([&] { return shows("No response from 10.1.0.15"); }));
     check("10.1.0.14");
     ASSERT_TRUE(waitUntil([&] { return !interaction_->questions().empty(); }));
     interaction_->answer(interaction_->questions().front().id, true);

@@ -38,8 +38,8 @@ TEST_F(Picture, OfAHealthyClusterHasNothingToSay)
     EXPECT_TRUE(picture.findings.empty()) << picture.findings.front().text.toStdString();
     EXPECT_EQ(picture.state(), State::Ok);
     EXPECT_EQ(picture.leader, "pg1");
-    EXPECT_TRUE(picture.whatIf.contains("pg2 takes over"));
-    EXPECT_EQ(picture.etcd.verdict, "survives 1 failure(s)");
+    EXPECT_TRUE(picture.whatIf.contains("pg2 is promoted in about"));
+    EXPECT_EQ(picture.etcd.verdict, "tolerates 1 failure(s)");
     EXPECT_EQ(picture.member("pg1")->age.text, "2 s old");
 }
 
@@ -50,11 +50,11 @@ TEST_F(Picture, WithoutAWordOfTheLeaderTheClusterIsUnsettled)
     EXPECT_TRUE(workspace_->monitor.isUnsettled(sample_.when
                                                 + 6000)); // its power may have been cut: no connection has failed yet
     LiveSample lost = sample_;
-    lost.lose("pg1", "no answer");
+    lost.lose("pg1", "no response");
     static_cast<void>(of(lost));
     EXPECT_TRUE(workspace_->monitor.isUnsettled(lost.when));
     LiveSample replica = sample_;
-    replica.lose("pg2", "no answer");
+    replica.lose("pg2", "no response");
     static_cast<void>(of(replica));
     EXPECT_FALSE(workspace_->monitor.isUnsettled(replica.when));
     sample_.noLeader();
@@ -106,14 +106,14 @@ TEST_F(Picture, WhileAnyHostIsStillAskedNothingIsCalledHealthyOrWithoutALeader)
         std::erase_if(samples, [&](const HostSample &sample) { return !first.contains(sample.host); });
         workspace_->monitor.replay(project_, samples);
         const ClusterPicture picture = pictureOf(workspace_->monitor, sample_.when);
-        EXPECT_EQ(picture.verdict(), "asking the hosts") << first.join(' ').toStdString();
+        EXPECT_EQ(picture.verdict(), "checking hosts") << first.join(' ').toStdString();
         EXPECT_EQ(picture.state(), State::Running);
     }
 }
 
 TEST_F(Picture, AFaultIsToldBeforeTheLastHostHasAnswered)
 {
-    sample_.lose("pg3", "no answer");
+    sample_.lose("pg3", "no response");
     auto samples = sample_.samples();
     std::erase_if(samples, [](const HostSample &sample) { return sample.host == "lb1"; });
     workspace_->monitor.replay(project_, samples);
@@ -127,12 +127,12 @@ TEST_F(Picture, AMemberThatIsNotListedStays)
     const ui::MemberView *lost = picture.member("pg1");
     ASSERT_NE(lost, nullptr);
     EXPECT_TRUE(lost->ledLast);
-    EXPECT_EQ(lost->chip.text, "leader, last seen");
+    EXPECT_EQ(lost->chip.text, "last known leader");
     EXPECT_EQ(lost->age.state, State::Unknown);
     EXPECT_TRUE(lost->age.text.startsWith("last seen"));
     EXPECT_TRUE(lost->position.has_value());
     EXPECT_EQ(picture.findings.front().state, State::Problem);
-    EXPECT_TRUE(picture.findings.front().text.contains("clients cannot write since"));
+    EXPECT_TRUE(picture.findings.front().text.contains("clients have been unable to write since"));
 }
 
 TEST_F(Picture, LagOverTheLimitIsAWarningWithItsNumber)
@@ -198,11 +198,11 @@ TEST_F(Picture, TheBalancerShowsItsOwnFigures)
     sample_.takeOut("pg3", "L4TOUT");
     const ClusterPicture picture = of(sample_);
     const ui::BalancerView &balancer = picture.balancers.front();
-    EXPECT_EQ(primaryWords(balancer, picture.leader), "goes to pg1, 84 session(s)");
+    EXPECT_EQ(primaryWords(balancer, picture.leader), "routes to pg1, 84 session(s)");
     EXPECT_EQ(replicaWords(balancer), "1 of 2 replicas, 41 session(s)");
     EXPECT_EQ(picture.member("pg3")->outOfRotation, "no response");
     EXPECT_TRUE(picture.member("pg2")->outOfRotation.isEmpty());
-    EXPECT_TRUE(sentenceOf(*picture.member("pg3")).contains("gets no readers: no response"));
+    EXPECT_TRUE(sentenceOf(*picture.member("pg3")).contains("out of rotation: no response"));
 }
 
 TEST_F(Picture, WithoutStatisticsNothingIsCalledZero)
@@ -210,8 +210,8 @@ TEST_F(Picture, WithoutStatisticsNothingIsCalledZero)
     sample_.withoutStatistics();
     const ClusterPicture picture = of(sample_);
     const ui::BalancerView &balancer = picture.balancers.front();
-    EXPECT_EQ(primaryWords(balancer, picture.leader), "goes to pg1");
-    EXPECT_EQ(replicaWords(balancer), "2 of 2 replicas serve");
+    EXPECT_EQ(primaryWords(balancer, picture.leader), "routes to pg1");
+    EXPECT_EQ(replicaWords(balancer), "2 of 2 replicas available");
     ui::MembersModel model;
     model.setPicture(picture);
     EXPECT_EQ(model.index(3, ui::MembersModel::Sessions).data().toString(), "unknown");
@@ -225,8 +225,8 @@ TEST_F(Picture, ALostQuorumSaysWhatItMeans)
     const ClusterPicture picture = of(sample_);
     EXPECT_EQ(picture.etcd.state, State::Problem);
     EXPECT_EQ(picture.etcd.verdict, "Patroni cannot elect a leader");
-    EXPECT_TRUE(picture.etcd.meaning.contains("read-only after ttl"));
-    EXPECT_EQ(picture.etcd.voters[1].text, "no answer");
+    EXPECT_TRUE(picture.etcd.meaning.contains("read-only when ttl"));
+    EXPECT_EQ(picture.etcd.voters[1].text, "no response");
     EXPECT_TRUE(std::any_of(picture.findings.begin(), picture.findings.end(), [](const ui::MonitorFinding &finding) {
         return finding.alert.kind == AlertKind::QuorumLost;
     }));
@@ -309,7 +309,7 @@ TEST_F(Picture, CandidatesThatCannotStayVisibleAndCannotBeChosen)
     ASSERT_EQ(model.rowCount(), 2);
     EXPECT_EQ(model.best(), "pg2");
     EXPECT_EQ(model.verdict("pg2"), "Yes, no data loss");
-    EXPECT_EQ(model.verdict("pg3"), "No: it is not synchronous");
+    EXPECT_EQ(model.verdict("pg3"), "No: it is not a synchronous standby");
     EXPECT_EQ(model.flags(model.index(model.rowOf("pg3"), 0)), Qt::NoItemFlags);
 }
 

@@ -33,7 +33,7 @@ TEST(DeployFlow, AnIncompleteComparisonNeverRuns)
     const auto workspace = workspaceFor(sampleProject());
     DeployFlow flow(*workspace);
     const auto lost = compared();
-    lost->failures.insert("pg1", Error{ErrorKind::Connect, "No answer from pg1", {}, {}});
+    lost->failures.insert("pg1", Error{ErrorKind::Connect, "No response from pg1", {}, {}});
     flow.deploy(lost, {});
     EXPECT_FALSE(workspace->deployment.isRunning());
     const auto unread = compared();
@@ -144,11 +144,13 @@ TEST(DeployFlow, TheLocatorOffersTheMaintenanceThatFitsTheProject)
     project.security.tls = false;
     window.begin(project);
     EXPECT_TRUE(offers("Rotate passwords…"));
-    EXPECT_FALSE(offers("Rotate the CA…") || offers("Renew certificates…") || offers("Give back adopted servers…"));
+    EXPECT_FALSE(offers("Rotate the CA…") || offers("Renew certificates…")
+                 || offers("Undo adoption of existing servers…"));
     project.security.tls = true;
     project.hosts.front().adopt = "/var/lib/postgresql/17/main";
     window.workspace().document.reset(project, {}, false);
-    EXPECT_TRUE(offers("Rotate the CA…") && offers("Renew certificates…") && offers("Give back adopted servers…"));
+    EXPECT_TRUE(offers("Rotate the CA…") && offers("Renew certificates…")
+                && offers("Undo adoption of existing servers…"));
 }
 
 TEST(DeployFlow, AnotherProjectKnowsNothingOfTheLastOnesRun)

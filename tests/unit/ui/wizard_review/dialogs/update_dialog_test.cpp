@@ -21,7 +21,7 @@ protected:
         QObject::connect(&dialog, &ui::UpdateDialog::agreed, [this](const auto &update) { begun = update; });
         dialog.show();
     }
-    [[nodiscard]] QAbstractButton *go() const { return buttonOf(dialog, "Update"); }
+    [[nodiscard]] QAbstractButton *go() const { return buttonOf(dialog, "Update now"); }
 
     std::unique_ptr<ui::Workspace> workspace = workspaceFor(plainProject());
     ui::UpdateDialog dialog{*workspace};
@@ -33,9 +33,9 @@ TEST_F(UpdateDialogTest, NamesVersionsAndOrderBeforeAnythingMoves)
     dialog.setPlan(offeringPostgres("17.10-1"));
     EXPECT_THAT(wordsOf(dialog), HasSubstr("Update order: pg2, pg3, pg1"));
     EXPECT_EQ(dialog.findChild<QTreeWidget *>()->topLevelItem(0)->text(2), "17.10-1");
-    typeInto(dialog, "No further host after", "dawn");
+    typeInto(dialog, "Start no host after", "dawn");
     EXPECT_FALSE(go()->isEnabled());
-    typeInto(dialog, "No further host after", "04:00");
+    typeInto(dialog, "Start no host after", "04:00");
     EXPECT_FALSE(begun);
     go()->click();
     ASSERT_TRUE(begun);
@@ -47,7 +47,7 @@ TEST_F(UpdateDialogTest, HostsThatDoNotAnswerAreNotUpToDate)
 {
     dialog.preview(dialog.makeWorkflow());
     ASSERT_TRUE(waitUntil([&] { return wordsOf(dialog).find("Querying the hosts") == std::string::npos; }));
-    EXPECT_THAT(wordsOf(dialog), HasSubstr("did not answer"));
+    EXPECT_THAT(wordsOf(dialog), HasSubstr("did not respond"));
     EXPECT_FALSE(go()->isEnabled());
 }
 
@@ -55,7 +55,7 @@ TEST_F(UpdateDialogTest, AScheduledUpdateWaitsAndCanBeCancelled)
 {
     dialog.setPlan(offeringPostgres("17.10-1"));
     typeInto(dialog, "Begin at", "2099-01-01 02:00");
-    go()->click();
+    buttonOf(dialog, "Schedule update")->click();
     ASSERT_TRUE(begun);
     ui::Deployment &deployment = workspace->deployment;
     deployment.start(begun, {});
@@ -71,7 +71,7 @@ TEST_F(UpdateDialogTest, AScheduledUpdateMayMeetAnotherLeaderButNoOtherVersion)
 {
     dialog.setPlan(offeringPostgres("17.10-1"));
     typeInto(dialog, "Begin at", "2099-01-01 02:00");
-    go()->click();
+    buttonOf(dialog, "Schedule update")->click();
     ASSERT_TRUE(begun);
     ui::ComparedPlan reordered = *begun;
     std::swap(reordered.plan.steps.at(0), reordered.plan.steps.at(1));
