@@ -105,8 +105,8 @@ int main(int argc, char **argv)
     const auto asForDeploy = [&](CLI::App *command) {
         command->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
         arguments.workflow(command, common);
-        arguments.text(command, "--confirm", common.confirm,
-                       "Cluster name, to confirm the plan and any disk wipe, as for deploy", clusterKind);
+        arguments.text(command, "--confirm", common.confirm, "Cluster name, to confirm the plan and any disk wipe",
+                       clusterKind);
     };
 
     std::vector<std::string> what;
@@ -155,7 +155,7 @@ int main(int argc, char **argv)
                    "Confirm now, then wait and start at this time (for example 02:00 or 2026-05-01T02:00+02:00)",
                    timeKind);
     arguments.text(update, "--until", updateOptions.until,
-                   "Do not start on another host after this time (exits with code 6 if hosts remain)", timeKind);
+                   "Do not start updating another host after this time (exits with code 6 if hosts remain)", timeKind);
     update->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     arguments.workflow(update, common);
     update->footer("Updates PostgreSQL, its extensions, Patroni, etcd, HAProxy and pgBackRest. The leader is updated "
@@ -238,7 +238,7 @@ int main(int argc, char **argv)
                      "Recovery target timeline, for example one abandoned by an earlier restore")
         ->check(CLI::PositiveNumber);
     restore->add_flag("--only-copy", order.onlyCopy,
-                      "Only restore to a separate directory on that member; do not change the cluster");
+                      "Only restore to a separate directory on one member (see --on); do not change the cluster");
     restore->add_flag("-y,--yes", common.assumeYes, "With --only-copy: do not ask for confirmation");
     arguments.text(restore, "--confirm", common.confirm,
                    "Cluster name, to confirm the loss of all changes after the recovery target", clusterKind);

@@ -99,15 +99,15 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
                    .arg(host.address),
                adoption);
         noteOf(host.server.pgbackrestFiles,
-               AdoptText::tr("pgBackRest is configured on %1. If you add a backup section, Howdah replaces "
-                             "/etc/pgbackrest.conf and keeps the original. Otherwise, archiving fails after the "
-                             "adoption until you set pg1-path to the new data directory in: %2.")
+               AdoptText::tr("pgBackRest is configured on %1. If you add a backup section to the project, Howdah "
+                             "replaces /etc/pgbackrest.conf and keeps the original. Otherwise, archiving fails after "
+                             "the adoption until you set pg1-path to the new data directory in these files: %2.")
                    .arg(host.address),
                adoption);
         noteOf(host.server.environment,
                AdoptText::tr(
-                   "PostgreSQL on %1 will start without its current environment variables. If archive_command or an "
-                   "extension needs them, set them on every member in a systemd drop-in for patroni_%2.service: %3.")
+                   "PostgreSQL on %1 will start without these environment variables: %3. If archive_command or an "
+                   "extension needs them, set them on every member in a systemd drop-in for patroni_%2.service.")
                    .arg(host.address, adoption.project.cluster),
                adoption);
         if (!host.server.walDirectory.isEmpty())

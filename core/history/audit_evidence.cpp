@@ -73,7 +73,7 @@ void addRuns(AuditEvidence &evidence, const QString &folder)
         if (!journal)
             evidence.journalLacks << journal.error().what;
         else if (const RunSummary run = summarize(journal->events); run.started == 0)
-            evidence.journalLacks << HistoryText::tr("Run log %1 does not contain a run").arg(path);
+            evidence.journalLacks << HistoryText::tr("Run log %1 has no record of a started run").arg(path);
         else
             evidence.journal.push_back(entryOfRun(run, file.owner()));
     }

@@ -111,8 +111,8 @@ ReportSection certificates(const AuditEvidence &evidence)
     }
     section.rows = rowsOf(spread, {});
     if (!evidence.failures.isEmpty())
-        section.lacks
-            << HistoryText::tr("Could not be read on %1.").arg(evidence.failures.keys().join(QStringLiteral(", ")));
+        section.lacks << HistoryText::tr("Could not read this information from %1.")
+                             .arg(evidence.failures.keys().join(QStringLiteral(", ")));
     return section;
 }
 
@@ -140,7 +140,8 @@ ReportSection settings(const AuditEvidence &evidence)
     }
     section.rows = rowsOf(spread, all);
     if (!unread.isEmpty())
-        section.lacks << HistoryText::tr("Could not be read on %1.").arg(unread.join(QStringLiteral(", ")));
+        section.lacks
+            << HistoryText::tr("Could not read this information from %1.").arg(unread.join(QStringLiteral(", ")));
     return section;
 }
 

@@ -72,8 +72,8 @@ QString takeDataDirectory(const ValueReader &reader, const QString &key, const Q
     const QString created =
         (parent.isEmpty() ? QStringLiteral("~postgres") : parent) + QLatin1String("/data_") + gathered.project.cluster;
     if (!path.isEmpty() && path != created)
-        gathered.notes
-            << ImportText::tr("%1 is %2; the data directory of the new cluster is %3.").arg(key, path, created);
+        gathered.notes << ImportText::tr("%1 is set to %2, but the data directory of the new cluster will be %3.")
+                              .arg(key, path, created);
     return path;
 }
 

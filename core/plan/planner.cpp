@@ -39,7 +39,7 @@ Result<QByteArray> readNamed(const QString &fileName, const char *field)
         return fail(
             ErrorKind::Io,
             PlanText::tr("could not read file %1 (%2): %3").arg(fileName, QLatin1String(field), file.errorString()),
-            PlanText::tr("correct %1, or put the file at that path").arg(QLatin1String(field)));
+            PlanText::tr("correct the path in %1, or put the file at that path").arg(QLatin1String(field)));
     return readWholeFile(file);
 }
 
@@ -88,7 +88,7 @@ void refuseMixedSorting(const PlanContext &context, PlanBuilder &builder)
         if (libc.isEmpty() || expected.isEmpty() || libc == expected || !isNewMember(context, *member))
             continue;
         builder.refuse(Error{ErrorKind::Blocked,
-                             PlanText::tr("%1 has %2 and %3 has %4, whose collations for %5 differ; after a "
+                             PlanText::tr("%1 has %2 and %3 has %4, which sort locale %5 differently; after a "
                                           "switchover, index scans could miss existing rows")
                                  .arg(model->name, expected, member->name, libc, context.project.postgres.locale),
                              PlanText::tr("use the same OS release on all members; for a new cluster, you can set "

@@ -30,9 +30,10 @@ void checkMachine(const HostFacts &facts, const HostFacts &other, PreflightItems
         return;
     const QSet<QString> ours = addressesOf(facts);
     if (!ours.isEmpty() && ours == addressesOf(other))
-        items.add({facts.host, other.host, QStringLiteral("machine"), Verdict::Problem,
-                   PreflightText::tr("%1 and %2 are the same machine").arg(other.host, facts.host),
-                   PreflightText::tr("correct the address of one of them; each host must be a separate machine")});
+        items.add(
+            {facts.host, other.host, QStringLiteral("machine"), Verdict::Problem,
+             PreflightText::tr("%1 and %2 are the same machine").arg(other.host, facts.host),
+             PreflightText::tr("correct the address of one of the two hosts; each host must be a separate machine")});
     else
         items.add(
             {facts.host, other.host, QStringLiteral("machine"), Verdict::Warning,

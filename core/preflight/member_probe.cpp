@@ -42,8 +42,9 @@ void probeMember(const PlanContext &context, const Host &host, Transport &transp
         return installsPackages && (one.kind == QLatin1String("library") || one.kind == QLatin1String("icu"));
     };
     if (std::erase_if(requirements, comesWithPackages) > 0)
-        items.notChecked(host.name, "member",
-                         PreflightText::tr("the leader's libraries are verified after the packages are installed"));
+        items.notChecked(
+            host.name, "member",
+            PreflightText::tr("the libraries that the leader uses will be checked after the packages are installed"));
     const Result<std::vector<Requirement>> probed =
         probeRequirements(requirements, context.platformOf(host).binDir, transport, stop);
     if (!probed) {

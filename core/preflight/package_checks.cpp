@@ -87,7 +87,8 @@ void checkHost(const PreflightInput &input, const Host &host, const HostFacts &f
     else if (!source.isEmpty() && facts.file(source).kind != FileKind::File)
         items.notChecked(
             host.name, "packages",
-            PreflightText::tr("not available until the deployment adds the package source: %1").arg(names));
+            PreflightText::tr("these packages are not available until the deployment adds their source: %1")
+                .arg(names));
     else
         items.problem(host.name, "packages", PreflightText::tr("no package source on the host provides %1").arg(names),
                       PreflightText::tr("run apt-get update on the host if its package lists are outdated; otherwise "

@@ -99,8 +99,9 @@ void fact_check::planned(const PreflightInput &input, PreflightItems &items)
     }
     for (const Step &step : wanted.steps) {
         for (const Loss &loss : step.losses())
-            items.warning(step.host, "wipe", PreflightText::tr("the deployment DESTROYS %1").arg(loss.what),
-                          PreflightText::tr("disks.allow_wipe permits this; remove the entry if this is not intended"));
+            items.warning(
+                step.host, "wipe", PreflightText::tr("the deployment DESTROYS %1").arg(loss.what),
+                PreflightText::tr("disks.allow_wipe permits erasing this disk; remove the entry to keep the data"));
     }
     tellOwnPasswords(input, wanted, items);
     for (const Step &step : wanted.steps) {

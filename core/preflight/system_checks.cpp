@@ -67,7 +67,7 @@ void checkPackageManager(const HostFacts &facts, PreflightItems &items)
                           .arg(facts.packageManager, facts.packageManagerHolder.isEmpty()
                                                          ? PreflightText::tr("another process")
                                                          : facts.packageManagerHolder),
-                      PreflightText::tr("the deployment waits up to 10 minutes for it to finish"));
+                      PreflightText::tr("the deployment waits up to 10 minutes for that process to finish"));
     else if (!facts.packageManager.isEmpty())
         items.ok(facts.host, "package-manager", PreflightText::tr("%1 is idle").arg(facts.packageManager));
 }
@@ -87,8 +87,8 @@ void checkSorting(const PreflightInput &input, PreflightItems &items)
         else if (facts->libc != first->libc)
             items.warning(
                 member->name, "sorting",
-                PreflightText::tr("has %1 but %2 has %3, and they sort text differently in locale %4: after a "
-                                  "switchover or failover, index scans can miss existing rows")
+                PreflightText::tr("this host has %1 but %2 has %3, and these versions sort text differently in locale "
+                                  "%4: after a switchover or failover, index scans can miss existing rows")
                     .arg(facts->libc, first->host, first->libc, locale),
                 PreflightText::tr(
                     "use the same operating system release on all members, then run REINDEX DATABASE on the leader"));

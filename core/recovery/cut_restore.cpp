@@ -56,16 +56,17 @@ std::vector<RecoveryStep> settleCutRestore(RecoveryLook &look)
         const bool getsBack = goesBack && member.data == DataFound::Renamed;
         if (member.patroniRuns && (getsBack || member.recovering)) {
             steps.push_back({RecoveryAct::StopPatroni, member.name, Words::tr("Stop Patroni on %1").arg(member.name),
-                             Words::tr("its data directory must be prepared first")});
+                             Words::tr("the member’s data directory must be prepared first")});
             member.patroniRuns = false;
         }
         if (!getsBack)
             continue;
         member.data = DataFound::Cluster;
-        steps.push_back({RecoveryAct::PutDataBack, member.name,
-                         Words::tr("Move the previous data directory back on %1").arg(member.name),
-                         Words::tr("a restore was interrupted before the restored data directory replaced it"),
-                         member.dataDirectory, member.renamedTo});
+        steps.push_back(
+            {RecoveryAct::PutDataBack, member.name,
+             Words::tr("Move the previous data directory back on %1").arg(member.name),
+             Words::tr("a restore was interrupted before the restored data directory replaced the previous one"),
+             member.dataDirectory, member.renamedTo});
     }
     return steps;
 }

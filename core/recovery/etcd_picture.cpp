@@ -109,14 +109,12 @@ void pictureServing(const RecoveryLook &look, EtcdPicture &picture)
         }
         // One that is listed without a name has been added and has not started yet.
         if (!members.isEmpty() && !members.contains(voter.host))
-            picture.later.push_back(rejoining(
-                voter,
-                Words::tr(
-                    "it is not a member of the running etcd cluster; any data it has belongs to an earlier cluster")));
+            picture.later.push_back(rejoining(voter, Words::tr("this host is not a member of the running etcd cluster; "
+                                                               "any etcd data it has belongs to an earlier cluster")));
         else if (!voter.hasData)
             picture.later.push_back(rejoining(voter, Words::tr("its data is missing")));
         else if (!voter.runs)
-            picture.later.push_back(starting(voter, Words::tr("it has its data but is not running")));
+            picture.later.push_back(starting(voter, Words::tr("this etcd member has its data but is not running")));
     }
     if (std::any_of(picture.later.begin(), picture.later.end(),
                     [](const RecoveryStep &step) { return step.act == RecoveryAct::RejoinEtcd; }))
@@ -146,7 +144,7 @@ void pictureEmpty(const RecoveryLook &look, EtcdPicture &picture)
         picture.verdict = EtcdVerdict::Undecidable;
         picture.refused =
             Error{ErrorKind::Blocked,
-                  Words::tr("no reachable etcd member has data; it may still exist on %1 (unreachable)")
+                  Words::tr("no reachable etcd member has data; the data may still exist on %1 (unreachable)")
                       .arg(joined(picture.unreached)),
                   Words::tr("bring %1 back online first; initializing etcd now would create a second etcd cluster")
                       .arg(joined(picture.unreached)),
@@ -190,8 +188,9 @@ void pictureLost(const RecoveryLook &look, EtcdPicture &picture)
     for (const VoterFound &voter : look.voters) {
         if (voter.answered() && voter.host != survivor.host)
             picture.later.push_back(rejoining(
-                voter, voter.hasData ? Words::tr("its data belongs to the etcd cluster that lost quorum")
-                                     : Words::tr("its data is missing and will be copied from %1").arg(survivor.host)));
+                voter, voter.hasData
+                           ? Words::tr("this member’s data belongs to the etcd cluster that lost quorum")
+                           : Words::tr("this etcd member has no data and will copy it from %1").arg(survivor.host)));
     }
 
     picture.meaning
@@ -200,8 +199,9 @@ void pictureLost(const RecoveryLook &look, EtcdPicture &picture)
                .arg(survivor.host);
     if (!picture.unreached.isEmpty()) {
         const QString gone = joined(picture.unreached);
-        picture.meaning << Words::tr("If you can bring %1 back online, do that instead and check again. With %2 "
-                                     "members, etcd regains quorum automatically and no keys are lost.")
+        picture.meaning << Words::tr(
+                               "If you can bring %1 back online, do that instead of this recovery and check again. "
+                               "With %2 members running, etcd regains quorum automatically and no keys are lost.")
                                .arg(gone)
                                .arg(look.neededVoters());
         picture.meaning << Words::tr("Do not let %1 start unattended with the old etcd data: if enough old etcd "

@@ -76,7 +76,8 @@ QStringList memberFaults(const RecoveryLook &look)
     QStringList faults;
     for (const MemberFound &member : look.members) {
         if (!member.unmounted.isEmpty())
-            faults << Words::tr("%1 is not started, because %2 is not mounted.").arg(member.name, member.unmounted);
+            faults
+                << Words::tr("%1 will not be started, because %2 is not mounted.").arg(member.name, member.unmounted);
         else if (!member.fullDisk.isEmpty())
             faults << Words::tr("%1 is full on %2.").arg(member.fullDisk, member.name);
         else if (!member.failure.isEmpty())

@@ -100,14 +100,14 @@ void addUnread(const RecoveryLook &look, const MemberFound &newest, QStringList 
 QString reasonFirst(const MemberFound &newest, const std::vector<const MemberFound *> &order)
 {
     if (newest.recovering)
-        return Words::tr("it has the restored data directory: %1").arg(text(*newest.position));
+        return Words::tr("this member has the restored data directory (%1)").arg(text(*newest.position));
     if (order.size() < 2)
-        return Words::tr("the only member with readable cluster data: %1").arg(text(*newest.position));
+        return Words::tr("this is the only member with readable cluster data (%1)").arg(text(*newest.position));
     const MemberFound &next = *order[1];
     if (*newest.position == *next.position)
-        return Words::tr("%1, the same position as %2; no member is further ahead")
+        return Words::tr("this member has the same WAL position as %2 (%1); no member is further ahead")
             .arg(text(*newest.position), next.name);
-    return Words::tr("has the newest data: %1; next is %2 at %3")
+    return Words::tr("this member has the newest data (%1); %2 has the next newest (%3)")
         .arg(text(*newest.position), next.name, text(*next.position));
 }
 
@@ -119,7 +119,7 @@ RecoveryStep starting(const MemberFound &member, const QString &reason)
 RecoveryStep awaiting(const MemberFound &member)
 {
     return {RecoveryAct::AwaitMember, member.name, Words::tr("Wait for %1 to rejoin as a replica").arg(member.name),
-            Words::tr("it catches up, is rewound, or is reinitialized from the leader")};
+            Words::tr("the member catches up, is rewound, or is reinitialized from the leader")};
 }
 
 bool hasNoData(const MemberFound &member)
@@ -154,10 +154,9 @@ void addFollowers(const RecoveryLook &look, const QString &first, const QString 
         if (member.holds(identifier))
             picture.steps.push_back(starting(member, Words::tr("it rejoins as a replica")));
         else if (hasNoData(member))
-            picture.steps.push_back(starting(
-                member,
-                Words::tr(
-                    "it has no data and is initialized from the leader, so it starts only after a leader is elected")));
+            picture.steps.push_back(
+                starting(member, Words::tr("this member has no data and must be initialized from the leader, so it "
+                                           "starts only after a leader is elected")));
         else
             continue;
         waits.push_back(awaiting(member));
@@ -176,7 +175,8 @@ QStringList addLeaderSteps(const RecoveryLook &look, const std::vector<const Mem
             if (member.answered() && member.patroniRuns && member.hasUnit) {
                 picture.steps.push_back(
                     {RecoveryAct::StopPatroni, member.name, Words::tr("Stop Patroni on %1").arg(member.name),
-                     Words::tr("it could be elected before %1, whose data is at least as recent").arg(newest.name)});
+                     Words::tr("this member could be elected before %1, whose data is at least as recent")
+                         .arg(newest.name)});
                 stopped << member.name;
             }
         }
@@ -193,7 +193,7 @@ QStringList addLeaderSteps(const RecoveryLook &look, const std::vector<const Mem
     if (!picture.steps.empty() || isCopied)
         picture.steps.push_back({RecoveryAct::AwaitLeader, newest.name,
                                  Words::tr("Wait for %1 to become the leader").arg(newest.name),
-                                 Words::tr("no other member is started until then")});
+                                 Words::tr("no other member is started until a leader is elected")});
     return stopped;
 }
 
@@ -242,7 +242,8 @@ QString summaryOf(const RecoveryLook &look, const RecoveryPicture &picture)
                    ? Words::tr("No etcd member has data, so etcd is recreated empty; %1 has the newest PostgreSQL data "
                                "and is started first.")
                          .arg(picture.newest)
-                   : Words::tr("etcd has lost quorum: %1 of %2 members remain. It can be rebuilt from %3.")
+                   : Words::tr(
+                         "etcd has lost quorum: %1 of %2 members remain. The etcd cluster can be rebuilt from %3.")
                          .arg(picture.etcd.surviving.size())
                          .arg(look.voters.size())
                          .arg(picture.etcd.survivor);
@@ -379,8 +380,8 @@ void addMeaning(const RecoveryLook &look, const std::vector<const MemberFound *>
         effects << Words::tr("etcd is healthy but has no keys for this cluster. Patroni recreates them from the first "
                              "member that starts.");
     for (const QString &name : picture.strangers)
-        effects << Words::tr("%1 is not started, because its data belongs to another cluster (system identifier %2, "
-                             "expected %3).")
+        effects << Words::tr("%1 will not be started, because its data belongs to another cluster (system identifier "
+                             "%2, expected %3).")
                        .arg(name, look.member(name)->systemIdentifier, identifier);
     if (etcdIsLost(picture))
         effects

@@ -148,12 +148,12 @@ std::optional<Error> Restoring::refusedMoment() const
         return refusal(Words::tr("recovery target %1 is in the future").arg(momentText(order_.to)),
                        Words::tr("the current time is %1").arg(momentText(now_)));
     if (const std::optional<LeftBranch> left = branchAt(branches_, order_.to); left && order_.timeline == 0)
-        return refusal(
-            Words::tr("at %1, the cluster was restored to %2; changes made between those times are on timeline %3")
-                .arg(momentText(left->until), momentText(left->from))
-                .arg(left->timeline),
-            Words::tr("specify that timeline to recover along it (howdahctl restore --timeline %1)")
-                .arg(left->timeline));
+        return refusal(Words::tr("at %1, the cluster was restored to its state as of %2; changes made between those "
+                                 "times are on timeline %3")
+                           .arg(momentText(left->until), momentText(left->from))
+                           .arg(left->timeline),
+                       Words::tr("specify that timeline to recover along it (howdahctl restore --timeline %1)")
+                           .arg(left->timeline));
     const QDateTime since = restorable(status_, facts_).since;
     if (!since.isValid())
         return refusal(
@@ -195,7 +195,7 @@ QStringList Restoring::found() const
         lines << line;
     }
     if (const BackupStatus *backup = startingBackup())
-        lines << Words::tr("backup %1 (%2), finished at %3, %4")
+        lines << Words::tr("backup %1 (%2), finished at %3, database size %4")
                      .arg(backup->label, backup->type,
                           momentText(QDateTime::fromSecsSinceEpoch(backup->stopped, Qt::UTC)),
                           bytesText(backup->databaseSize));
@@ -222,7 +222,7 @@ QStringList Restoring::effects() const
                      "%1 runs without replicas until a new backup is taken and the other members are reinitialized.")
                      .arg(order_.on);
     if (project_.patroni.synchronousMode == SynchronousMode::Strict && !others().isEmpty())
-        lines << Words::tr("Until then, writes are blocked, because synchronous mode is strict.");
+        lines << Words::tr("Writes are blocked until a replica is available, because synchronous mode is strict.");
     return lines << Words::tr(
                "The current data directories are renamed and kept on the members until you remove them.");
 }
@@ -232,10 +232,10 @@ std::vector<RecoveryStep> Restoring::steps() const
     const QString &on = order_.on;
     std::vector<RecoveryStep> steps{
         {RecoveryAct::ArchiveWal, status_.leader, Words::tr("Archive the current WAL on %1").arg(status_.leader),
-         Words::tr("recovery needs WAL written after the target to detect that it has reached it")},
+         Words::tr("recovery can detect the recovery target only if later WAL has been archived")},
         {RecoveryAct::RestoreCopy, on,
          Words::tr("Restore to %2 on %1 and verify the result").arg(on, momentText(order_.to)),
-         Words::tr("in a separate directory; the cluster stays available"), dataOf(on)}};
+         Words::tr("the restore uses a separate directory; the cluster stays available"), dataOf(on)}};
     if (order_.onlyCopy)
         return steps;
     const auto add = [&](RecoveryAct act, const QString &host, const QString &title, const QString &reason) {
@@ -257,7 +257,7 @@ std::vector<RecoveryStep> Restoring::steps() const
     }
     for (const QString &name : others)
         add(RecoveryAct::PutDataAside, name, Words::tr("Rename the data directory on %1").arg(name),
-            Words::tr("it contains changes after the recovery target, and is kept"));
+            Words::tr("the directory contains changes made after the recovery target, and is kept"));
     add(RecoveryAct::ForgetPosition, {}, Words::tr("Clear the last leader position from etcd"),
         Words::tr("Patroni does not promote a member that is behind that position"));
     add(RecoveryAct::TakeCopy, on, Words::tr("Swap in the restored data directory on %1").arg(on),
@@ -265,7 +265,7 @@ std::vector<RecoveryStep> Restoring::steps() const
     add(RecoveryAct::EndRecovery, on, Words::tr("Archive the new timeline on %1").arg(on),
         Words::tr("the repository is not changed before this step"));
     add(RecoveryAct::StartPatroni, on, Words::tr("Start Patroni on %1").arg(on),
-        Words::tr("it is the only member with data"));
+        Words::tr("this is the only member with data"));
     add(RecoveryAct::AwaitLeader, on, Words::tr("Wait for %1 to become the leader").arg(on),
         Words::tr("downtime ends here"));
     add(RecoveryAct::BackUp, on, Words::tr("Take a full backup"),
@@ -273,7 +273,7 @@ std::vector<RecoveryStep> Restoring::steps() const
                   "timeline"));
     for (const QString &name : others)
         add(RecoveryAct::StartPatroni, name, Words::tr("Start Patroni on %1").arg(name),
-            Words::tr("it is reinitialized with the restored data"));
+            Words::tr("the member is reinitialized with the restored data"));
     for (const QString &name : others)
         add(RecoveryAct::AwaitMember, name, Words::tr("Wait for %1 to rejoin as a replica").arg(name),
             Words::tr("restores the cluster’s redundancy"));

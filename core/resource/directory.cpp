@@ -45,7 +45,7 @@ Check Directory::check(const HostFacts &facts) const
     if (found.kind != FileKind::Absent && found.kind != FileKind::Directory)
         return Blocked{Error{ErrorKind::Blocked,
                              ResourceText::tr("%1 on %2 is a file, not a directory").arg(path, facts.host),
-                             ResourceText::tr("move it aside and plan again"),
+                             ResourceText::tr("move the file aside and plan again"),
                              {}}};
 
     const QString octal = QStringLiteral("%1").arg(mode, 4, 8, QLatin1Char('0'));

@@ -114,7 +114,7 @@ Check Files::check(const HostFacts &facts) const
             return Blocked{
                 Error{ErrorKind::Blocked,
                       ResourceText::tr("cannot write %1 on %2: not a regular file").arg(wanted.path, facts.host),
-                      ResourceText::tr("move it aside and plan again"),
+                      ResourceText::tr("move the file aside and plan again"),
                       {}}};
         differing.push_back(wanted);
         change.diffs.push_back(diffOf(wanted, found));

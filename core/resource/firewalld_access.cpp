@@ -55,8 +55,9 @@ Check FirewalldAccess::check(const HostFacts &facts) const
             ResourceText::tr("firewalld on %1 has runtime-only rules, which would be lost in the reload that the new "
                              "policy requires")
                 .arg(facts.host),
-            ResourceText::tr("keep them with firewall-cmd --runtime-to-permanent, or discard them with firewall-cmd "
-                             "--reload; or set security.firewall to leave and allow connections from %1")
+            ResourceText::tr(
+                "keep the rules with firewall-cmd --runtime-to-permanent, or discard them with firewall-cmd --reload; "
+                "or set security.firewall to \"leave\" and allow connections from %1")
                 .arg(describe(rules)),
             {}}};
     Change change;

@@ -230,7 +230,7 @@ Check MountedFilesystem::check(const HostFacts &facts) const
 {
     const BlockDevice *found = deviceFor(*this, facts);
     if (found == nullptr)
-        return refuse(ResourceText::tr("%1 has no block device %2 for %3").arg(facts.host, device, mountPoint),
+        return refuse(ResourceText::tr("%1 has no block device %2 to mount at %3").arg(facts.host, device, mountPoint),
                       blankDevicesOf(facts));
     if (const std::optional<Blocked> refused = refusedPlace(*this, facts, *found))
         return *refused;
@@ -238,7 +238,7 @@ Check MountedFilesystem::check(const HostFacts &facts) const
     if (fstab.kind != FileKind::Absent && !fstab.content)
         return refuse(
             ResourceText::tr("cannot add an entry to /etc/fstab on %1: not a readable regular file").arg(facts.host),
-            ResourceText::tr("make it a regular file, or mount %1 manually and set disks.mode to ownership")
+            ResourceText::tr("make /etc/fstab a regular file, or mount %1 manually and set disks.mode to ownership")
                 .arg(mountPoint));
 
     Change change;

@@ -18,7 +18,7 @@ QStringList RestoreReport::sentences() const
     lines << (lastCommit.isEmpty()
                   ? RunText::tr("Restored backup %1 on timeline %2. No later transaction was replayed.")
                         .arg(backup, QString::number(timeline))
-                  : RunText::tr("Restored backup %1 along timeline %2. Last replayed commit: %3.")
+                  : RunText::tr("Restored backup %1 and replayed WAL along timeline %2. Last replayed commit: %3.")
                         .arg(backup, QString::number(timeline),
                              momentText(QDateTime::fromString(lastCommit, Qt::ISODateWithMs))));
     lines << (unusable.isEmpty()

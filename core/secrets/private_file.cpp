@@ -21,7 +21,7 @@ Result<> writePrivateFile(const QString &path, const QByteArray &content)
     const auto failed = [&] {
         return fail(ErrorKind::Io,
                     SecretsText::tr("Could not write the secrets file %1: %2.").arg(path, file.errorString()),
-                    SecretsText::tr("Check that its directory exists and is writable."));
+                    SecretsText::tr("Check that the file's directory exists and is writable."));
     };
     // On the disk before the name points to it: after a power cut there is the old file or the new one, not an empty one.
     if (!file.open() || file.write(content) != content.size() || !file.flush() || fsync(file.handle()) != 0)

@@ -17,7 +17,7 @@ tl::unexpected<Error> passphraseMissing(bool isNew)
 {
     return isNew
                ? fail(ErrorKind::Auth, SecretsText::tr("The secrets have not been saved because no passphrase is set."),
-                      SecretsText::tr("Choose a passphrase to encrypt them with."))
+                      SecretsText::tr("Choose a passphrase to encrypt the secrets."))
                : fail(ErrorKind::Auth, SecretsText::tr("The secrets are encrypted with a passphrase."),
                       SecretsText::tr("Enter the passphrase, or continue without secrets."));
 }

@@ -20,7 +20,7 @@ Result<QByteArray> readNamed(const QString &fileName, const char *field)
         return fail(
             ErrorKind::Io,
             TlsText::tr("could not read file %1 (%2): %3").arg(fileName, QLatin1String(field), file.errorString()),
-            TlsText::tr("correct %1, or put the file at that path").arg(QLatin1String(field)));
+            TlsText::tr("correct the path in %1, or put the file at that path").arg(QLatin1String(field)));
     return readWholeFile(file);
 }
 
@@ -69,9 +69,10 @@ QDateTime beginning(const QDateTime &now)
 
 tl::unexpected<Error> withoutAuthorityKey(const QString &what)
 {
-    return fail(ErrorKind::Usage, TlsText::tr("%1: the CA key of the cluster is not in the secret store").arg(what),
-                TlsText::tr("add the key as secret \"%1\" and run this command again; you can remove the key afterward")
-                    .arg(QLatin1String(secret_name::authorityKey)));
+    return fail(
+        ErrorKind::Usage, TlsText::tr("%1: the CA key of the cluster is not in the secret store").arg(what),
+        TlsText::tr("add the CA key as secret \"%1\" and run this command again; you can remove the key afterward")
+            .arg(QLatin1String(secret_name::authorityKey)));
 }
 
 /// The CA that signs; made where there is none yet.

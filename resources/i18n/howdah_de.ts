@@ -921,6 +921,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
             <numerusform>%n Warnungen: beheben oder unter „Prüfen“ akzeptieren.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The project is deployed.</source>
+        <translation>Das Projekt ist ausgerollt.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Adoption</name>
@@ -1097,7 +1101,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni anhalten, damit niemand vom früheren Primary übernimmt</translation>
     </message>
     <message>
-        <source>the original server has its own backups</source>
+        <source>the original server uses its own backup method</source>
         <translation>der alte Server hat seine eigenen Backups</translation>
     </message>
     <message>
@@ -1149,11 +1153,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die Befehle restore und reinit sind für einen Cluster mit Tablespaces nicht verfügbar.</translation>
     </message>
     <message>
-        <source>pgBackRest is configured on %1. If you add a backup section, Howdah replaces /etc/pgbackrest.conf and keeps the original. Otherwise, archiving fails after the adoption until you set pg1-path to the new data directory in: %2.</source>
+        <source>pgBackRest is configured on %1. If you add a backup section to the project, Howdah replaces /etc/pgbackrest.conf and keeps the original. Otherwise, archiving fails after the adoption until you set pg1-path to the new data directory in these files: %2.</source>
         <translation>Auf %1 ist pgBackRest konfiguriert. Wenn Sie einen Abschnitt backup ergänzen, ersetzt Howdah /etc/pgbackrest.conf und bewahrt das Original auf. Andernfalls schlägt die Archivierung nach der Übernahme fehl, bis Sie pg1-path hier auf das neue Datenverzeichnis setzen: %2.</translation>
     </message>
     <message>
-        <source>PostgreSQL on %1 will start without its current environment variables. If archive_command or an extension needs them, set them on every member in a systemd drop-in for patroni_%2.service: %3.</source>
+        <source>PostgreSQL on %1 will start without these environment variables: %3. If archive_command or an extension needs them, set them on every member in a systemd drop-in for patroni_%2.service.</source>
         <translation>PostgreSQL auf %1 wird ohne seine bisherigen Umgebungsvariablen starten. Wenn archive_command oder eine Erweiterung sie braucht, setzen Sie sie auf jedem Mitglied in einem systemd-Drop-in für patroni_%2.service: %3.</translation>
     </message>
     <message>
@@ -1300,7 +1304,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die beste Replika</translation>
     </message>
     <message>
-        <source>You can cancel the switchover until then.</source>
+        <source>You can cancel the switchover before it starts.</source>
         <translation>Bis dahin lässt er sich absagen.</translation>
     </message>
     <message>
@@ -1368,7 +1372,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Prüfen, ob %1 den Port %2 der Mitglieder erreicht.</translation>
     </message>
     <message>
-        <source>%2 routes no clients to %1: its status in HAProxy is %3.</source>
+        <source>Load balancer %2 routes no clients to %1, whose status in HAProxy is %3.</source>
         <translation>%1 bekommt von %2 keine Clients: HAProxy führt es als %3.</translation>
     </message>
     <message>
@@ -1620,7 +1624,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Wenn dort niemand über ihn liest, löschen Sie ihn auf %1: SELECT pg_drop_replication_slot(&apos;%2&apos;).</translation>
     </message>
     <message>
-        <source>the cluster reached timeline %1, but no running member did; %2 is on timeline %3</source>
+        <source>the cluster reached timeline %1, but no running member is on that timeline; %2 is on timeline %3</source>
         <translation>der Cluster kam bis zur Zeitlinie %1, und kein laufendes Mitglied war dort: %2 ist auf %3</translation>
     </message>
     <message>
@@ -1676,7 +1680,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 nimmt keine neuen Verbindungen an: %2.</translation>
     </message>
     <message>
-        <source>Patroni does not detect this because it reuses an existing connection</source>
+        <source>Patroni does not detect the failure because it reuses an existing connection</source>
         <translation>Patroni merkt davon nichts, da es seine Verbindung behält</translation>
     </message>
     <message>
@@ -1943,7 +1947,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die Uhr dieses Computers geht gegenüber der von %2 um %1 s vor.</translation>
     </message>
     <message>
-        <source>Run timedatectl on both to find out which clock is wrong.</source>
+        <source>Run timedatectl on both machines to find out which clock is wrong.</source>
         <translation>Nachsehen, welche der beiden falsch geht: timedatectl.</translation>
     </message>
     <message>
@@ -1995,7 +1999,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>daneben liegen alte Kopien der Daten (%1): Entfernen Sie die, die niemand braucht</translation>
     </message>
     <message>
-        <source>Apply it with a rolling update: howdahctl update PROJECT.</source>
+        <source>Run a rolling update: howdahctl update PROJECT.</source>
         <translation>In Kraft setzen, ein Host nach dem anderen: howdahctl update PROJECT.</translation>
     </message>
     <message>
@@ -2107,7 +2111,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>an der Grenze schlagen Einfügungen fehl</translation>
     </message>
     <message>
-        <source>Roles with an MD5 password cannot log in with it: %1.</source>
+        <source>These roles cannot log in with their MD5 passwords: %1.</source>
         <translation>Rollen mit einem MD5-Passwort können sich damit nicht anmelden: %1.</translation>
     </message>
     <message>
@@ -2243,7 +2247,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Backups: Nur die neuesten 128 GiB WAL wurden auf Lücken geprüft.</translation>
     </message>
     <message>
-        <source>more WAL was written since backup %1</source>
+        <source>more than 128 GiB of WAL has been written since backup %1</source>
         <translation>seit Backup %1 wurde mehr WAL geschrieben</translation>
     </message>
     <message>
@@ -2973,10 +2977,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die WAL-Datei %1 konnte nicht aus dem Repository gelesen werden</translation>
     </message>
     <message>
-        <source>Check access to the repository (howdahctl check) and try again. If the file is damaged, replace it, or move it out of the repository to restore up to it.</source>
-        <translation>Prüfen Sie den Zugriff auf das Repository (howdahctl check) und versuchen Sie es erneut. Ist die Datei beschädigt, ersetzen Sie sie, oder entfernen Sie sie aus dem Repository, um bis zu ihr wiederherzustellen.</translation>
-    </message>
-    <message>
         <source>every suitable backup is damaged: %1</source>
         <translation>jedes geeignete Backup ist beschädigt: %1</translation>
     </message>
@@ -3067,10 +3067,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>could not connect to database %1 in the restored data directory: %2</source>
         <translation>die Datenbank %1 lässt sich in den wiederhergestellten Daten nicht öffnen: %2</translation>
-    </message>
-    <message>
-        <source>If the database was being dropped at the recovery target, choose an earlier target. Otherwise install its dependencies on this host.</source>
-        <translation>Wurde sie zum Recovery-Ziel gerade gelöscht, wählen Sie ein früheres Ziel. Installieren Sie andernfalls auf diesem Host, was sie benötigt.</translation>
     </message>
     <message>
         <source>Do not move or remove the directory. Check its owner and permissions, and check dmesg for disk errors. If SELinux denies access, run: sudo chcon -R -t postgresql_db_t %1. Then deploy again.</source>
@@ -3273,10 +3269,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die Paketquelle oder der Proxy davor antwortet mit %2</translation>
     </message>
     <message>
-        <source>Check the mirror or the proxy in the host&apos;s apt settings, and its response for %1.</source>
-        <translation>Prüfen Sie den Mirror oder den Proxy in den apt-Einstellungen des Hosts: Was sagt er zu %1?</translation>
-    </message>
-    <message>
         <source>a package list or file from the mirror is corrupt</source>
         <translation>eine Paketliste oder Paketdatei kam beschädigt vom Mirror</translation>
     </message>
@@ -3425,10 +3417,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Es antworten Mitglieder eines früheren Clusters: Vergleichen Sie etcdctl member list mit dem Projekt, und entfernen Sie veraltete Mitglieder.</translation>
     </message>
     <message>
-        <source>Its data directory comes from another etcd cluster. Inspect the directory before you move it aside.</source>
-        <translation>Sein Datenverzeichnis stammt von einem anderen Cluster. Sehen Sie es sich an, bevor Sie es verschieben.</translation>
-    </message>
-    <message>
         <source>Try again: if the other etcd members are healthy, this member is removed and added again.</source>
         <translation>Starten Sie den Vorgang erneut: Solange etcd mit den übrigen Stimmen arbeitet, wird es neu aufgenommen.</translation>
     </message>
@@ -3501,10 +3489,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Der Schlüssel muss im Bucket und unter dem Präfix auflisten, lesen, schreiben und löschen dürfen.</translation>
     </message>
     <message>
-        <source>the object store rejected the access key, the secret key or the key&apos;s permissions (HTTP 403)</source>
-        <translation>der Objektspeicher lehnt den Access Key, seinen Secret Key oder die Rechte des Schlüssels ab</translation>
-    </message>
-    <message>
         <source>Run howdahctl check to find the cause: the access key, the secret key, the host&apos;s clock or the bucket policy.</source>
         <translation>howdahctl check sagt, woran es liegt: am Access Key, am Secret Key, an der Uhr des Hosts oder an der Richtlinie des Buckets.</translation>
     </message>
@@ -3515,10 +3499,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>the server at %1 presented a certificate that is not valid for that address</source>
         <translation>was unter %1 antwortet, zeigt ein Zertifikat für andere Adressen</translation>
-    </message>
-    <message>
-        <source>If the server is Patroni, reload its certificate with systemctl reload of its unit on that host. Then try again.</source>
-        <translation>Ein Patroni liest sein Zertifikat mit systemctl reload seiner Unit auf jenem Host neu. Starten Sie den Lauf dann erneut.</translation>
     </message>
     <message>
         <source>the server&apos;s TLS certificate is not trusted</source>
@@ -3563,10 +3543,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Stop PostgreSQL through Patroni, then try again.</source>
         <translation>Halten Sie es an (über Patroni), und starten Sie den Vorgang erneut.</translation>
-    </message>
-    <message>
-        <source>Move the contents elsewhere; Howdah does not delete data.</source>
-        <translation>Verschieben Sie seinen Inhalt; Howdah löscht keine Daten.</translation>
     </message>
     <message>
         <source>%1 is missing from the stanza in the repository</source>
@@ -3869,7 +3845,35 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 darf nicht benutzt werden</translation>
     </message>
     <message>
-        <source>Check the owner and mode, and check dmesg for AppArmor or SELinux denials.</source>
+        <source>Check access to the repository (howdahctl check) and try again. If the WAL file is damaged, replace it, or move it out of the repository to restore only the WAL that precedes it.</source>
+        <translation>Prüfen Sie den Zugriff auf das Repository (howdahctl check) und versuchen Sie es erneut. Ist die Datei beschädigt, ersetzen Sie sie, oder entfernen Sie sie aus dem Repository, um bis zu ihr wiederherzustellen.</translation>
+    </message>
+    <message>
+        <source>If the database was being dropped at the recovery target, choose an earlier target. Otherwise install the database&apos;s dependencies on this host.</source>
+        <translation>Wurde sie zum Recovery-Ziel gerade gelöscht, wählen Sie ein früheres Ziel. Installieren Sie andernfalls auf diesem Host, was sie benötigt.</translation>
+    </message>
+    <message>
+        <source>Check the mirror or the proxy in the host&apos;s apt settings, and what it returns for %1.</source>
+        <translation>Prüfen Sie den Mirror oder den Proxy in den apt-Einstellungen des Hosts: Was sagt er zu %1?</translation>
+    </message>
+    <message>
+        <source>The member&apos;s data directory comes from another etcd cluster. Inspect the directory before you move it aside.</source>
+        <translation>Sein Datenverzeichnis stammt von einem anderen Cluster. Sehen Sie es sich an, bevor Sie es verschieben.</translation>
+    </message>
+    <message>
+        <source>the object store rejected the access key or the secret key, or the key lacks permissions (HTTP 403)</source>
+        <translation>der Objektspeicher lehnt den Access Key, seinen Secret Key oder die Rechte des Schlüssels ab</translation>
+    </message>
+    <message>
+        <source>If the server is Patroni, run systemctl reload for the Patroni unit on that host to reload the certificate. Then try again.</source>
+        <translation>Ein Patroni liest sein Zertifikat mit systemctl reload seiner Unit auf jenem Host neu. Starten Sie den Lauf dann erneut.</translation>
+    </message>
+    <message>
+        <source>Move the directory&apos;s contents elsewhere; Howdah does not delete data.</source>
+        <translation>Verschieben Sie seinen Inhalt; Howdah löscht keine Daten.</translation>
+    </message>
+    <message>
+        <source>Check the file&apos;s owner and mode, and check dmesg for AppArmor or SELinux denials.</source>
         <translation>Prüfen Sie Besitzer und Rechte, und ob AppArmor oder SELinux es verbietet (dmesg).</translation>
     </message>
 </context>
@@ -4083,7 +4087,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Verwenden Sie auf allen Mitgliedern dieselbe Betriebssystemversion, oder führen Sie nach einer Beförderung REINDEX aus.</translation>
     </message>
     <message>
-        <source>Install or create it on %1 to match %2.</source>
+        <source>Install or create the missing item on %1 to match %2.</source>
         <translation>Stellen Sie das auf %1 so bereit wie auf %2.</translation>
     </message>
     <message>
@@ -4115,7 +4119,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 und der Leader %2 haben verschiedene Werte für: %3.</translation>
     </message>
     <message>
-        <source>Set them in postgres.parameters and deploy, or make postgresql.base.conf in the data directory the same on both members and reload them.</source>
+        <source>Set these parameters in postgres.parameters and deploy, or make postgresql.base.conf in the data directory the same on both members and reload them.</source>
         <translation>Setzen Sie sie in postgres.parameters und rollen Sie aus, oder gleichen Sie postgresql.base.conf im Datenverzeichnis beider Mitglieder an und laden Sie deren Konfiguration neu.</translation>
     </message>
     <message>
@@ -4217,7 +4221,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>angehalten</translation>
     </message>
     <message>
-        <source>Run log %1 does not contain a run</source>
+        <source>Run log %1 has no record of a started run</source>
         <translation>Das Journal %1 berichtet von keinem Lauf</translation>
     </message>
     <message>
@@ -4433,7 +4437,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>fehlt oder ist nicht lesbar</translation>
     </message>
     <message>
-        <source>Could not be read on %1.</source>
+        <source>Could not read this information from %1.</source>
         <translation>Auf %1 nicht gelesen.</translation>
     </message>
     <message>
@@ -4620,7 +4624,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die Variable postgresql_cluster fehlt</translation>
     </message>
     <message>
-        <source>Define it with the keys name, primary_port, replica_port, patroni_port and datadir_parent, or specify --cluster NAME.</source>
+        <source>Define postgresql_cluster with the keys name, primary_port, replica_port, patroni_port and datadir_parent, or specify --cluster NAME.</source>
         <translation>Sie enthält name, primary_port, replica_port, patroni_port und datadir_parent. Oder nennen Sie den Cluster: --cluster NAME.</translation>
     </message>
     <message>
@@ -4692,7 +4696,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>das Inventory enthält mehrere Cluster: %1</translation>
     </message>
     <message>
-        <source>Select one, for example with --cluster %1.</source>
+        <source>Select one cluster, for example with --cluster %1.</source>
         <translation>Wählen Sie einen: --cluster %1.</translation>
     </message>
     <message>
@@ -4984,7 +4988,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Eine patroni.yml kennt nur ein Mitglied: Geben Sie für die anderen die Ausgabe von `patronictl list` als zweite Datei an, oder die patroni.yml eines jeden.</translation>
     </message>
     <message>
-        <source>The members&apos; addresses are also used for SSH. Set the SSH user, and change the address of any host that uses a different one for SSH.</source>
+        <source>The members&apos; addresses are also used for SSH. Set the SSH user. If a host has a separate SSH address, enter that as its address.</source>
         <translation>SSH benutzt die Adressen der Mitglieder; setzen Sie den Benutzer und, wo sie abweicht, die jeweilige Adresse.</translation>
     </message>
     <message>
@@ -5028,7 +5032,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>PgBouncer, zu dem dort die Ports 5433 und 5434 führen: Anwendungen kommen direkt zu PostgreSQL</translation>
     </message>
     <message>
-        <source>Its keys are name, primary_port, replica_port, patroni_port and datadir_parent.</source>
+        <source>The keys of postgresql_cluster are name, primary_port, replica_port, patroni_port and datadir_parent.</source>
         <translation>Sie enthält name, primary_port, replica_port, patroni_port und datadir_parent.</translation>
     </message>
     <message>
@@ -5052,7 +5056,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>postgresql_cluster hat keinen Namen</translation>
     </message>
     <message>
-        <source>Add a name, such as prod.</source>
+        <source>Add a cluster name, such as prod.</source>
         <translation>Geben Sie ihm einen, etwa prod.</translation>
     </message>
     <message>
@@ -5216,7 +5220,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Howdah unterstützt keine verzögerten Replikate (recovery_min_apply_delay). Das einzige Mitglied wurde als Leader importiert; Replikate, die Sie hinzufügen, sind nicht verzögert.</translation>
     </message>
     <message>
-        <source>%1 lists %2 at %3, port %4; the project uses %5, port %6.</source>
+        <source>%1 lists member %2 at address %3, port %4; the project uses address %5, port %6.</source>
         <translation>%1 nennt für %2 die Adresse %3, Port %4; das Projekt verwendet %5, Port %6.</translation>
     </message>
     <message>
@@ -5236,7 +5240,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Von pg_extensions wurden nur die importiert, die eine Datenbank verwendet. Tragen Sie weitere bei Bedarf in postgres.extensions ein: %1.</translation>
     </message>
     <message>
-        <source>%1 is %2; the data directory of the new cluster is %3.</source>
+        <source>%1 is set to %2, but the data directory of the new cluster will be %3.</source>
         <translation>%1 ist %2; das Datenverzeichnis des neuen Clusters ist %3.</translation>
     </message>
     <message>
@@ -5543,7 +5547,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni entfernt die Daten von %1 und kopiert sie neu, von %2.</translation>
     </message>
     <message>
-        <source>the backup repository, or from %1 if that fails</source>
+        <source>the backup repository (or from %1 if the restore fails)</source>
         <translation>dem Backup-Repository, sonst von %1</translation>
     </message>
     <message>
@@ -5727,7 +5731,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL auf %1, dem Leader, wird sauber heruntergefahren.</translation>
     </message>
     <message>
-        <source>%1 is promoted, and writes fail for a few seconds. Switching over first has the same effect, and can still be canceled.</source>
+        <source>%1 is promoted, and writes fail for a few seconds. A switchover beforehand has the same effect, but can be canceled.</source>
         <translation>%1 übernimmt; einige Sekunden lang scheitern Schreibzugriffe. Ein Switchover zuvor tut dasselbe, solange es sich noch abbrechen lässt.</translation>
     </message>
     <message>
@@ -5755,7 +5759,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 läuft weiter für alle, die davon wissen.</translation>
     </message>
     <message>
-        <source>the project does not define %1 on %2</source>
+        <source>the project does not assign service %1 to host %2</source>
         <translation>das Projekt hat kein %1 auf %2</translation>
     </message>
     <message>
@@ -5811,7 +5815,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Lassen Sie sie überschreiben, oder lassen Sie die Konfiguration die Quelle bestimmen</translation>
     </message>
     <message>
-        <source>%1 has no readable data directory to keep</source>
+        <source>cannot keep the old data of %1: no readable data directory was found</source>
         <translation>%1 hat keine lesbaren Daten, also ist nichts zu behalten</translation>
     </message>
     <message>
@@ -5843,7 +5847,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 wird gerade kopiert</translation>
     </message>
     <message>
-        <source>wait for it to finish, or start again with the option to overwrite the old data</source>
+        <source>wait for the initialization to finish, or reinitialize with the option to overwrite the old data</source>
         <translation>Warten Sie das ab, oder lassen Sie eine weitere Kopie überschreiben, was dort liegt</translation>
     </message>
     <message>
@@ -5867,7 +5871,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>es läuft nicht</translation>
     </message>
     <message>
-        <source>it is not a member of the running etcd cluster; any data it has belongs to an earlier cluster</source>
+        <source>this host is not a member of the running etcd cluster; any etcd data it has belongs to an earlier cluster</source>
         <translation>es gehört nicht zu dem etcd, das arbeitet; seine Daten stammen von einem früheren</translation>
     </message>
     <message>
@@ -5875,7 +5879,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>seine Daten sind weg</translation>
     </message>
     <message>
-        <source>it has its data but is not running</source>
+        <source>this etcd member has its data but is not running</source>
         <translation>es hat seine Daten und läuft nicht</translation>
     </message>
     <message>
@@ -5891,7 +5895,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>ohne es startet Patroni kein PostgreSQL</translation>
     </message>
     <message>
-        <source>no reachable etcd member has data; it may still exist on %1 (unreachable)</source>
+        <source>no reachable etcd member has data; the data may still exist on %1 (unreachable)</source>
         <translation>keine antwortende Stimme von etcd hat ihre Daten, %1 womöglich schon</translation>
     </message>
     <message>
@@ -5931,11 +5935,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 von %2 Stimmen sind übrig, %3 ergäben ein Quorum; es behält seine Schlüssel und vergisst die anderen</translation>
     </message>
     <message>
-        <source>its data belongs to the etcd cluster that lost quorum</source>
+        <source>this member’s data belongs to the etcd cluster that lost quorum</source>
         <translation>seine Daten sind von dem etcd, das sein Quorum verloren hat</translation>
     </message>
     <message>
-        <source>its data is missing and will be copied from %1</source>
+        <source>this etcd member has no data and will copy it from %1</source>
         <translation>seine Daten sind weg; es kopiert sie von %1</translation>
     </message>
     <message>
@@ -5943,7 +5947,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die Schlüssel von %1 bleiben: die Einstellungen des Clusters, sein System-Identifier, die Geschichte der Leader. Was die anderen vereinbart haben, nachdem %1 zuletzt von ihnen gehört hat, ist verloren.</translation>
     </message>
     <message>
-        <source>If you can bring %1 back online, do that instead and check again. With %2 members, etcd regains quorum automatically and no keys are lost.</source>
+        <source>If you can bring %1 back online, do that instead of this recovery and check again. With %2 members running, etcd regains quorum automatically and no keys are lost.</source>
         <translation>Lässt sich %1 wieder einschalten, tun Sie lieber das und sehen noch einmal nach: mit %2 Stimmen arbeitet etcd von selbst, und nichts ist verloren.</translation>
     </message>
     <message>
@@ -6059,15 +6063,15 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Das Write-Ahead-Log von %1 ließ sich nicht bis zum Ende lesen, also ist %1 womöglich neuer als %2. Sehen Sie noch einmal nach: die Platte ist dann vielleicht schneller. Fortfahren gibt auf, was %1 über %3 hinaus hat.</translation>
     </message>
     <message>
-        <source>the only member with readable cluster data: %1</source>
+        <source>this is the only member with readable cluster data (%1)</source>
         <translation>das einzige Mitglied, dessen Cluster-Daten lesbar waren: %1</translation>
     </message>
     <message>
-        <source>%1, the same position as %2; no member is further ahead</source>
+        <source>this member has the same WAL position as %2 (%1); no member is further ahead</source>
         <translation>%1, so weit wie %2; kein Mitglied reicht weiter</translation>
     </message>
     <message>
-        <source>has the newest data: %1; next is %2 at %3</source>
+        <source>this member has the newest data (%1); %2 has the next newest (%3)</source>
         <translation>am neuesten: %1; danach %2 bei %3</translation>
     </message>
     <message>
@@ -6079,7 +6083,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Warten, bis %1 folgt</translation>
     </message>
     <message>
-        <source>it catches up, is rewound, or is reinitialized from the leader</source>
+        <source>the member catches up, is rewound, or is reinitialized from the leader</source>
         <translation>es holt auf, wird zurückgespult oder kopiert die Daten des Leaders</translation>
     </message>
     <message>
@@ -6095,7 +6099,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>es folgt dem Leader</translation>
     </message>
     <message>
-        <source>it has no data and is initialized from the leader, so it starts only after a leader is elected</source>
+        <source>this member has no data and must be initialized from the leader, so it starts only after a leader is elected</source>
         <translation>es hat keine Daten und kopiert die des Leaders; nie, bevor es einen gibt</translation>
     </message>
     <message>
@@ -6103,7 +6107,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni auf %1 anhalten</translation>
     </message>
     <message>
-        <source>it could be elected before %1, whose data is at least as recent</source>
+        <source>this member could be elected before %1, whose data is at least as recent</source>
         <translation>es könnte vor %1 gewählt werden, das neuer oder ebenso neu ist</translation>
     </message>
     <message>
@@ -6111,7 +6115,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Warten, bis %1 Leader ist</translation>
     </message>
     <message>
-        <source>no other member is started until then</source>
+        <source>no other member is started until a leader is elected</source>
         <translation>vorher wird niemand sonst gestartet</translation>
     </message>
     <message>
@@ -6139,7 +6143,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Keine Stimme von etcd hat ihre Daten; etcd beginnt neu, und %1 ist am neuesten und startet zuerst.</translation>
     </message>
     <message>
-        <source>etcd has lost quorum: %1 of %2 members remain. It can be rebuilt from %3.</source>
+        <source>etcd has lost quorum: %1 of %2 members remain. The etcd cluster can be rebuilt from %3.</source>
         <translation>etcd hat sein Quorum verloren: %1 von %2 Stimmen sind übrig. Es lässt sich aus %3 neu aufbauen.</translation>
     </message>
     <message>
@@ -6183,7 +6187,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>etcd arbeitet und weiß nichts von diesem Cluster. Patroni schreibt dessen Schlüssel neu aus dem Mitglied, das zuerst startet.</translation>
     </message>
     <message>
-        <source>%1 is not started, because its data belongs to another cluster (system identifier %2, expected %3).</source>
+        <source>%1 will not be started, because its data belongs to another cluster (system identifier %2, expected %3).</source>
         <translation>%1 hat die Daten eines anderen Clusters (System-Identifier %2, nicht %3): es wird nicht gestartet.</translation>
     </message>
     <message>
@@ -6267,7 +6271,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>jetzt ist es %1</translation>
     </message>
     <message>
-        <source>at %1, the cluster was restored to %2; changes made between those times are on timeline %3</source>
+        <source>at %1, the cluster was restored to its state as of %2; changes made between those times are on timeline %3</source>
         <translation>am %1 kehrte der Cluster zu %2 zurück: was dazwischen geschrieben wurde, liegt auf Timeline %3</translation>
     </message>
     <message>
@@ -6311,7 +6315,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>; %1 frei neben seinen Daten</translation>
     </message>
     <message>
-        <source>backup %1 (%2), finished at %3, %4</source>
+        <source>backup %1 (%2), finished at %3, database size %4</source>
         <translation>Backup %1 (%2), beendet am %3, %4</translation>
     </message>
     <message>
@@ -6327,7 +6331,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Dann ist PostgreSQL auf allen Mitgliedern aus, bis %1 mit den wiederhergestellten Daten Leader ist: einige Minuten.</translation>
     </message>
     <message>
-        <source>Until then, writes are blocked, because synchronous mode is strict.</source>
+        <source>Writes are blocked until a replica is available, because synchronous mode is strict.</source>
         <translation>Bis dahin kann nichts geschrieben werden: der synchrone Modus ist strikt.</translation>
     </message>
     <message>
@@ -6339,11 +6343,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Archivieren, was %1 bisher geschrieben hat</translation>
     </message>
     <message>
-        <source>recovery needs WAL written after the target to detect that it has reached it</source>
+        <source>recovery can detect the recovery target only if later WAL has been archived</source>
         <translation>der Zeitpunkt wird an dem erkannt, was danach kommt</translation>
     </message>
     <message>
-        <source>in a separate directory; the cluster stays available</source>
+        <source>the restore uses a separate directory; the cluster stays available</source>
         <translation>neben seinen Daten; der Cluster arbeitet weiter</translation>
     </message>
     <message>
@@ -6367,7 +6371,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die Daten von %1 umbenennen</translation>
     </message>
     <message>
-        <source>it contains changes after the recovery target, and is kept</source>
+        <source>the directory contains changes made after the recovery target, and is kept</source>
         <translation>sie sind aus einer Zukunft, die nicht mehr kommt, und bleiben erhalten</translation>
     </message>
     <message>
@@ -6383,7 +6387,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Die Kopie an die Stelle der Daten von %1 setzen</translation>
     </message>
     <message>
-        <source>it is the only member with data</source>
+        <source>this is the only member with data</source>
         <translation>niemand sonst hat Daten</translation>
     </message>
     <message>
@@ -6395,7 +6399,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>die anderen werden daraus kopiert: ältere führen zu dem, was verlassen wurde</translation>
     </message>
     <message>
-        <source>it is reinitialized with the restored data</source>
+        <source>the member is reinitialized with the restored data</source>
         <translation>es kopiert die wiederhergestellten Daten</translation>
     </message>
     <message>
@@ -6427,7 +6431,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 arbeitet allein, bis ein Backup davon da ist und die anderen es kopiert haben.</translation>
     </message>
     <message>
-        <source>its data directory must be prepared first</source>
+        <source>the member’s data directory must be prepared first</source>
         <translation>zuerst kommen seine Daten an die Reihe</translation>
     </message>
     <message>
@@ -6435,7 +6439,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Den Daten von %1 ihren Namen zurückgeben</translation>
     </message>
     <message>
-        <source>a restore was interrupted before the restored data directory replaced it</source>
+        <source>a restore was interrupted before the restored data directory replaced the previous one</source>
         <translation>eine Wiederherstellung wurde abgebrochen, bevor ihre Kopie an deren Stelle kam</translation>
     </message>
     <message>
@@ -6475,7 +6479,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>diesen Host einschalten, seine Platte einhängen und noch einmal nachsehen. Ist er für immer verloren, die Daten aus dem Repository zurückholen (pgbackrest restore): Was die Mitglieder hatten, startet womöglich nicht, weil das Log ohne es weitergegangen ist</translation>
     </message>
     <message>
-        <source>it has the restored data directory: %1</source>
+        <source>this member has the restored data directory (%1)</source>
         <translation>es hat die wiederhergestellten Daten: %1</translation>
     </message>
     <message>
@@ -6675,7 +6679,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Beheben Sie den Fehler, zuerst auf %1: Dort liegen die neuesten Daten. Das ganze Log zeigt howdahctl logs PROJECT %1.</translation>
     </message>
     <message>
-        <source>%1 is not started, because %2 is not mounted.</source>
+        <source>%1 will not be started, because %2 is not mounted.</source>
         <translation>%1 wird nicht gestartet, weil %2 nicht eingehängt ist.</translation>
     </message>
     <message>
@@ -6774,7 +6778,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1, genannt in %2, ist nicht lesbar: %3</translation>
     </message>
     <message>
-        <source>correct %1, or put the file at that path</source>
+        <source>correct the path in %1, or put the file at that path</source>
         <translation>berichtigen Sie %1, oder legen Sie die Datei dort ab</translation>
     </message>
     <message>
@@ -6786,7 +6790,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>nehmen Sie Hosts mit demselben Release, oder setzen Sie packages.source auf pgdg und geben Sie postgres.version an</translation>
     </message>
     <message>
-        <source>%1 has %2 and %3 has %4, whose collations for %5 differ; after a switchover, index scans could miss existing rows</source>
+        <source>%1 has %2 and %3 has %4, which sort locale %5 differently; after a switchover, index scans could miss existing rows</source>
         <translation>%1 hat %2 und %3 hat %4, die Texte in %5 verschieden sortieren: Nach einem Switchover fänden Indizes vorhandene Zeilen nicht</translation>
     </message>
     <message>
@@ -6934,7 +6938,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>geben Sie die Rolle etcd anderen Hosts, oder halten Sie dieses etcd an und legen Sie %1 beiseite; sollen beide nebeneinander laufen, setzen Sie etcd.own_service und andere Ports</translation>
     </message>
     <message>
-        <source>%1 on %2 has etcd %3, which Patroni cannot use</source>
+        <source>the operating system of %2 (%1) provides etcd %3, which Patroni cannot use</source>
         <translation>%1 auf %2 hat etcd %3, mit dem Patroni nicht arbeiten kann</translation>
     </message>
     <message>
@@ -7030,7 +7034,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 von %2 Stimmen in etcd würden auf einmal ersetzt, entbehren kann es aber nur %3</translation>
     </message>
     <message>
-        <source>replace fewer members at a time (%1 would be added): give the etcd role back to some of the old hosts, deploy, then replace the rest</source>
+        <source>replace fewer members at a time (this deployment would add %1): give the etcd role back to some of the old hosts, deploy, then replace the rest</source>
         <translation>ersetzen Sie weniger auf einmal (neu kämen: %1): Geben Sie einigen ihre Rolle zurück, rollen Sie aus, und fahren Sie mit den nächsten fort</translation>
     </message>
     <message>
@@ -7442,11 +7446,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>rollen Sie mit den Geheimnissen aus, mit denen er angelegt wurde (--secrets DATEI, oder der Schlüsselbund jenes Desktops). Wollen Sie alle ändern, heben Sie das Passwort von Patronis REST-API (%1) für einen zweiten Rollout auf</translation>
     </message>
     <message>
-        <source>%1 is a running member of cluster %2, but is not a member in the project</source>
+        <source>%1 is a running member of cluster %2, but the project does not list it as a member</source>
         <translation>%1 ist ein laufendes Mitglied des Clusters %2, im Projekt aber nicht</translation>
     </message>
     <message>
-        <source>add it back to the project, or stop it first: switch over if it is the leader, run `systemctl disable --now %2` on %1, wait 30 seconds, and deploy again</source>
+        <source>add the member back to the project, or stop it first: switch over if it is the leader, run `systemctl disable --now %2` on %1, wait 30 seconds, and deploy again</source>
         <translation>nehmen Sie es wieder ins Projekt auf; oder beenden Sie es zuerst: Switchover, falls es führt, dann auf %1 `systemctl disable --now %2`, und eine halbe Minute später erneut ausrollen</translation>
     </message>
     <message>
@@ -7462,7 +7466,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>der Cluster %1 nutzt das etcd auf %2, und das Projekt hat keine dieser Stimmen</translation>
     </message>
     <message>
-        <source>keep one of them and deploy, so that the new etcd members can replicate its data. Then replace that member too</source>
+        <source>keep one old etcd member in the project and deploy, so that the new etcd members can replicate its data. Then replace that member too</source>
         <translation>behalten Sie zunächst eine davon und rollen Sie aus: Von ihr lernen die neuen Stimmen, was etcd weiß. Ersetzen Sie danach auch diese</translation>
     </message>
     <message>
@@ -7530,7 +7534,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>auf %1 fehlt %2; die Installation könnte den Server aktualisieren und neu starten</translation>
     </message>
     <message>
-        <source>install them manually, in the same version as the running server</source>
+        <source>install these packages manually, in the same version as the running server</source>
         <translation>installieren Sie das selbst, in der Version des laufenden Servers</translation>
     </message>
     <message>
@@ -7546,7 +7550,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>wurde howdahctl give-back unterbrochen, führen Sie es erneut aus. Sonst entscheiden Sie, welche Daten die richtigen sind; %1</translation>
     </message>
     <message>
-        <source>the server for %1 is not responding on port %2</source>
+        <source>the PostgreSQL server with data directory %1 is not responding on port %2</source>
         <translation>für %1 antwortet an Port %2 kein Server</translation>
     </message>
     <message>
@@ -7746,7 +7750,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni und PostgreSQL neu starten und warten, bis das Mitglied aufgeholt hat</translation>
     </message>
     <message>
-        <source>leaves clients without a server while %1 restarts</source>
+        <source>leaves clients without a database server while %1 restarts</source>
         <translation>lässt die Clients ohne Server, während %1 neu startet</translation>
     </message>
     <message>
@@ -7802,7 +7806,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>etcd auf %1 ginge von %2 auf %3, es verträgt aber nur eine Nebenversion auf einmal</translation>
     </message>
     <message>
-        <source>update to the intermediate version first, from your package source</source>
+        <source>first update etcd to the intermediate version, using your package source</source>
         <translation>bieten Sie ihm zuerst die Version dazwischen an</translation>
     </message>
     <message>
@@ -7810,7 +7814,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>etcd auf %1 kann nicht von %2 auf %3 gehen: Es hat vielleicht Mitglieder behalten, die 3.6 zurückbrächte</translation>
     </message>
     <message>
-        <source>update to 3.5.32 or a later 3.5 release first, from your package source</source>
+        <source>first update etcd to 3.5.32 or a later 3.5 release, using your package source</source>
         <translation>aktualisieren Sie zuerst aus Ihrer Paketquelle auf 3.5.32 oder eine spätere 3.5</translation>
     </message>
     <message>
@@ -7818,11 +7822,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Patroni auf %1 kann nicht Mitglied für Mitglied von %2 auf %3 gehen: Laufen beide nebeneinander, übernimmt womöglich niemand</translation>
     </message>
     <message>
-        <source>update to a version from 3.1 to 3.3 first, from your package source</source>
+        <source>first update Patroni to a version from 3.1 to 3.3, using your package source</source>
         <translation>bieten Sie ihm zuerst eine Version von 3.1 bis 3.3 an</translation>
     </message>
     <message>
-        <source>%1 would be version %2 on %3 but %4 on %5; all members need the same version</source>
+        <source>package %1 would have version %2 on %3 but version %4 on %5; all members need the same version</source>
         <translation>%1 hätte auf %3 die Version %2 und auf %5 die Version %4; die Mitglieder brauchen aber dieselbe</translation>
     </message>
     <message>
@@ -7964,7 +7968,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>die meisten Stimmen müssen derweil bleiben, wo sie sind: Setzen Sie die Adressen und etcd.peer_port zurück, ändern Sie dann einen Host, rollen Sie aus, und so fort</translation>
     </message>
     <message>
-        <source>etcd needs at least three members to move one: revert the address and etcd.peer_port, assign the etcd role to three hosts and deploy; then change the address and deploy again</source>
+        <source>changing an etcd member&apos;s address requires at least three members: revert the address and etcd.peer_port, assign the etcd role to three hosts and deploy; then change the address and deploy again</source>
         <translation>ein etcd mit weniger als drei Stimmen kann keine entbehren: Setzen Sie die Adresse und etcd.peer_port zurück, geben Sie drei Hosts die Rolle etcd und rollen Sie aus; ändern Sie dann die Adresse, und rollen Sie erneut aus</translation>
     </message>
     <message>
@@ -8008,7 +8012,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>pgBackRest auf %1 würde %2 statt Howdahs %3 lesen</translation>
     </message>
     <message>
-        <source>run &quot;mv --backup=numbered %1 %2&quot; on that host: pgBackRest also reads the file there, and Howdah keeps the original when it replaces it</source>
+        <source>run &quot;mv --backup=numbered %1 %2&quot; on that host: pgBackRest also reads %2, and Howdah keeps the original when it replaces that file</source>
         <translation>führen Sie auf diesem Host „mv --backup=numbered %1 %2“ aus: pgBackRest liest die Datei auch dort, und Howdah bewahrt das Original auf, wenn es sie ersetzt</translation>
     </message>
     <message>
@@ -8016,7 +8020,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>pgBackRest auf %1 würde die Dateien in %2 mit Howdahs %3 zusammenführen</translation>
     </message>
     <message>
-        <source>move their settings into %1 (Howdah keeps the original of that file), and rename the directory</source>
+        <source>move the settings from those files into %1 (Howdah keeps the original of that file), and rename the directory</source>
         <translation>übertragen Sie deren Einstellungen nach %1, dessen Original Howdah aufbewahrt, und benennen Sie das Verzeichnis um</translation>
     </message>
     <message>
@@ -8136,7 +8140,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Watchdog vorbereiten</translation>
     </message>
     <message>
-        <source>patroni.watchdog is required, but %1 is a container without %2, so it could not be the leader</source>
+        <source>patroni.watchdog is set to required, but %1 is a container without %2, so it cannot become the leader</source>
         <translation>patroni.watchdog ist required, aber %1 ist ein Container ohne %2 und könnte daher nicht Leader sein</translation>
     </message>
     <message>
@@ -8156,7 +8160,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>lässt diese logischen Replikationsslots auf %1 zurück: %2</translation>
     </message>
     <message>
-        <source>to move them with the leader, add them to postgres.slots and deploy first</source>
+        <source>to move the slots to the new leader, add them to postgres.slots and deploy first</source>
         <translation>damit sie dem Leader folgen, tragen Sie sie in postgres.slots ein und rollen Sie zuerst aus</translation>
     </message>
     <message>
@@ -8403,7 +8407,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Das Upgrade des Betriebssystems kann Verbindungen zu %1 unterbrechen</translation>
     </message>
     <message>
-        <source>Another PostgreSQL server is stopped on %1</source>
+        <source>Another PostgreSQL server will be stopped on %1</source>
         <translation>Auf %1 wird ein anderer PostgreSQL-Server gestoppt</translation>
     </message>
     <message>
@@ -8473,7 +8477,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 liegt auf %2, das schreibgeschützt eingehängt ist</translation>
     </message>
     <message>
-        <source>mount it read-write on every PostgreSQL host</source>
+        <source>mount the file system read-write on every PostgreSQL host</source>
         <translation>hängen Sie es für jeden PostgreSQL-Host beschreibbar ein</translation>
     </message>
     <message>
@@ -8605,7 +8609,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>das Zertifikat von %1 ist abgelaufen, oder die Uhr von %2 geht falsch</translation>
     </message>
     <message>
-        <source>renew the certificate, or correct the clock</source>
+        <source>renew the server&apos;s certificate, or correct the host&apos;s clock</source>
         <translation>erneuern Sie das Zertifikat; vergleichen Sie die Uhren</translation>
     </message>
     <message>
@@ -8845,11 +8849,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 lässt alle herein, die hereinmüssen</translation>
     </message>
     <message>
-        <source>%1 is active; the deployment will allow %2</source>
+        <source>firewall %1 is active; the deployment will allow %2</source>
         <translation>%1 ist aktiv; der Rollout lässt herein: %2</translation>
     </message>
     <message>
-        <source>%1 is active and will not be changed, because %2; this cluster has no rule that allows %3</source>
+        <source>firewall %1 is active and will not be changed, because %2; it has no rule for this cluster that allows %3</source>
         <translation>%1 ist aktiv und bleibt unverändert, weil %2; keine Regel dieses Clusters lässt herein: %3</translation>
     </message>
     <message>
@@ -8861,7 +8865,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 und %2 sind derselbe Rechner</translation>
     </message>
     <message>
-        <source>correct the address of one of them; each host must be a separate machine</source>
+        <source>correct the address of one of the two hosts; each host must be a separate machine</source>
         <translation>berichtigen Sie die Adresse eines der beiden; ein Mitglied braucht einen eigenen Rechner</translation>
     </message>
     <message>
@@ -8965,7 +8969,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>um es jetzt zu wissen: apt-get update auf %1, dann noch einmal prüfen</translation>
     </message>
     <message>
-        <source>not available until the deployment adds the package source: %1</source>
+        <source>these packages are not available until the deployment adds their source: %1</source>
         <translation>erst verfügbar, wenn der Rollout seine Paketquelle hinzugefügt hat: %1</translation>
     </message>
     <message>
@@ -9013,7 +9017,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>ein Rollout ZERSTÖRT: %1</translation>
     </message>
     <message>
-        <source>disks.allow_wipe permits this; remove the entry if this is not intended</source>
+        <source>disks.allow_wipe permits erasing this disk; remove the entry to keep the data</source>
         <translation>disks.allow_wipe erlaubt es; entfernen Sie die Erlaubnis, wenn das nicht gemeint ist</translation>
     </message>
     <message>
@@ -9245,7 +9249,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 wird von %2 benutzt</translation>
     </message>
     <message>
-        <source>the deployment waits up to 10 minutes for it to finish</source>
+        <source>the deployment waits up to 10 minutes for that process to finish</source>
         <translation>der Rollout wartet darauf bis zu zehn Minuten</translation>
     </message>
     <message>
@@ -9297,7 +9301,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>die Paketquellen des Hosts berichtigen (/etc/yum.repos.d), oder mit packages.source: custom eine andere nennen</translation>
     </message>
     <message>
-        <source>has %1 but %2 has %3, and they sort text differently in locale %4: after a switchover or failover, index scans can miss existing rows</source>
+        <source>this host has %1 but %2 has %3, and these versions sort text differently in locale %4: after a switchover or failover, index scans can miss existing rows</source>
         <translation>hat %1 und %2 hat %3; beide sortieren Texte in %4 verschieden: Führt das andere Mitglied, können Indizes vorhandene Zeilen übersehen</translation>
     </message>
     <message>
@@ -9345,7 +9349,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>die Lifecycle-Regel „%1“ löscht oder archiviert Backup-Dateien nach %2 Tagen; backup.retain_days ist %3</translation>
     </message>
     <message>
-        <source>exclude %1 from the rule, or limit it to noncurrent versions: pgBackRest expires backups itself and needs some files indefinitely</source>
+        <source>exclude %1 from the lifecycle rule, or limit the rule to noncurrent versions: pgBackRest expires backups itself and needs some files indefinitely</source>
         <translation>nehmen Sie %1 von der Regel aus, oder beschränken Sie sie auf nicht aktuelle Versionen: pgBackRest entfernt abgelaufene Backups selbst und braucht manche Dateien unbegrenzt</translation>
     </message>
     <message>
@@ -9353,11 +9357,11 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>die Lifecycle-Regeln des Buckets %1 lassen sich nicht lesen</translation>
     </message>
     <message>
-        <source>grant s3:GetLifecycleConfiguration to the key, or verify that no rule deletes current objects in %1</source>
+        <source>grant s3:GetLifecycleConfiguration to the access key, or verify that no lifecycle rule deletes current objects in %1</source>
         <translation>geben Sie dem Schlüssel s3:GetLifecycleConfiguration, oder prüfen Sie, dass keine Regel aktuelle Objekte in %1 löscht</translation>
     </message>
     <message>
-        <source>the leader&apos;s libraries are verified after the packages are installed</source>
+        <source>the libraries that the leader uses will be checked after the packages are installed</source>
         <translation>die Bibliotheken des Leaders werden geprüft, nachdem die Pakete installiert sind</translation>
     </message>
     <message>
@@ -9528,7 +9532,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>die Datei hat Format %1, und dieses Howdah liest Formate bis %2</translation>
     </message>
     <message>
-        <source>Open it with a newer version of Howdah.</source>
+        <source>Open the file with a newer version of Howdah.</source>
         <translation>Öffnen Sie sie mit einem neueren Howdah.</translation>
     </message>
     <message>
@@ -9548,7 +9552,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>ein Schlüssel muss ein Wort sein, keine Liste und keine Gruppe</translation>
     </message>
     <message>
-        <source>an alias refers to the value that contains it</source>
+        <source>a YAML alias refers to the value that contains it</source>
         <translation>ein Wert enthält sich selbst</translation>
     </message>
     <message>
@@ -9564,7 +9568,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Anker und Aliasse (&amp;name, *name) werden nicht unterstützt</translation>
     </message>
     <message>
-        <source>Repeat the value in both places.</source>
+        <source>Replace each alias with the value it refers to, and remove the anchor.</source>
         <translation>Schreiben Sie den Wert an beiden Stellen aus.</translation>
     </message>
     <message>
@@ -9580,7 +9584,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>der Schlüssel „%1“ steht zweimal in derselben Gruppe</translation>
     </message>
     <message>
-        <source>Remove one of the two keys.</source>
+        <source>Remove one of the duplicate keys.</source>
         <translation>Behalten Sie einen der beiden.</translation>
     </message>
     <message>
@@ -10168,7 +10172,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>%1 auf %2 ist eine Datei, kein Verzeichnis</translation>
     </message>
     <message>
-        <source>move it aside and plan again</source>
+        <source>move the file aside and plan again</source>
         <translation>legen Sie es beiseite, und planen Sie erneut</translation>
     </message>
     <message>
@@ -10214,7 +10218,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>firewalld auf %1 hat Regeln, die nicht permanent sind; beim Neuladen, das die neue Policy braucht, gingen sie verloren</translation>
     </message>
     <message>
-        <source>keep them with firewall-cmd --runtime-to-permanent, or discard them with firewall-cmd --reload; or set security.firewall to leave and allow connections from %1</source>
+        <source>keep the rules with firewall-cmd --runtime-to-permanent, or discard them with firewall-cmd --reload; or set security.firewall to &quot;leave&quot; and allow connections from %1</source>
         <translation>behalten Sie sie mit firewall-cmd --runtime-to-permanent, oder verwerfen Sie sie mit firewall-cmd --reload; oder setzen Sie security.firewall auf leave und lassen Sie selbst herein: %1</translation>
     </message>
     <message>
@@ -10322,7 +10326,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>erlaubt als</translation>
     </message>
     <message>
-        <source>%1 has no block device %2 for %3</source>
+        <source>%1 has no block device %2 to mount at %3</source>
         <translation>%1 hat kein Blockgerät %2 für %3</translation>
     </message>
     <message>
@@ -10330,7 +10334,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>/etc/fstab auf %1 ist keine lesbare reguläre Datei, daher lässt sich keine Zeile hinzufügen</translation>
     </message>
     <message>
-        <source>make it a regular file, or mount %1 manually and set disks.mode to ownership</source>
+        <source>make /etc/fstab a regular file, or mount %1 manually and set disks.mode to ownership</source>
         <translation>machen Sie eine reguläre Datei daraus, oder hängen Sie %1 selbst ein und setzen Sie disks.mode auf ownership</translation>
     </message>
     <message>
@@ -10477,7 +10481,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 führt seit %2 denselben Befehl aus; daran angehängt</translation>
     </message>
     <message>
-        <source>%1 disappeared from %2 %3 times while the connection was down</source>
+        <source>unit %1 on %2 disappeared %3 times while the connection was down</source>
         <translation>%1 ist %3-mal von %2 verschwunden, während niemand nachsehen konnte</translation>
     </message>
     <message>
@@ -10597,7 +10601,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Der Host braucht flock, tail und ein beschreibbares %1.</translation>
     </message>
     <message>
-        <source>acquired the stale lock of an interrupted run: %1@%2, started %3</source>
+        <source>acquired the stale lock of an interrupted run, started by %1@%2 at %3</source>
         <translation>übernommen von einem Lauf, der vorzeitig endete: %1@%2, seit %3</translation>
     </message>
     <message>
@@ -10761,7 +10765,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Backup %1 wurde auf Timeline %2 wiederhergestellt. Keine spätere Transaktion wurde nachgespielt.</translation>
     </message>
     <message>
-        <source>Restored backup %1 along timeline %2. Last replayed commit: %3.</source>
+        <source>Restored backup %1 and replayed WAL along timeline %2. Last replayed commit: %3.</source>
         <translation>Backup %1 wurde entlang Timeline %2 wiederhergestellt. Letzter nachgespielter Commit: %3.</translation>
     </message>
     <message>
@@ -10844,7 +10848,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Datei %1 mit den Geheimnissen lässt sich nicht schreiben: %2.</translation>
     </message>
     <message>
-        <source>Check that its directory exists and is writable.</source>
+        <source>Check that the file&apos;s directory exists and is writable.</source>
         <translation>Ihr Verzeichnis muss vorhanden und für Sie beschreibbar sein.</translation>
     </message>
     <message>
@@ -10888,7 +10892,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Geheimnisse sind noch nicht gespeichert: Es wurde keine Passphrase gewählt.</translation>
     </message>
     <message>
-        <source>Choose a passphrase to encrypt them with.</source>
+        <source>Choose a passphrase to encrypt the secrets.</source>
         <translation>Wählen Sie die Passphrase, mit der sie versiegelt werden.</translation>
     </message>
     <message>
@@ -10931,11 +10935,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 ist dem Server nicht bekannt</translation>
     </message>
     <message>
-        <source>%1 will be %2 after a restart instead of %3</source>
+        <source>after a restart, %1 will be set to %2 instead of %3</source>
         <translation>%1 wird nach einem Neustart %2 sein statt %3</translation>
     </message>
     <message>
-        <source>%1 is %2 instead of %3</source>
+        <source>%1 is set to %2 instead of %3</source>
         <translation>%1 ist %2 statt %3</translation>
     </message>
     <message>
@@ -10951,7 +10955,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Patroni hat es dem Server nicht so übergeben, wie es geschrieben steht</translation>
     </message>
     <message>
-        <source>%1 is %2 on this member only</source>
+        <source>%1 is set to %2 on this member only</source>
         <translation>%1 ist nur dort %2</translation>
     </message>
     <message>
@@ -11034,7 +11038,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1, in %2 genannt, ist nicht lesbar: %3</translation>
     </message>
     <message>
-        <source>correct %1, or put the file at that path</source>
+        <source>correct the path in %1, or put the file at that path</source>
         <translation>berichtigen Sie %1, oder legen Sie die Datei dorthin</translation>
     </message>
     <message>
@@ -11042,7 +11046,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1: der Schlüssel der Cluster-CA ist nicht unter den Geheimnissen</translation>
     </message>
     <message>
-        <source>add the key as secret &quot;%1&quot; and run this command again; you can remove the key afterward</source>
+        <source>add the CA key as secret &quot;%1&quot; and run this command again; you can remove the key afterward</source>
         <translation>legen Sie den Schlüssel für diesen Befehl wieder als „%1“ ab; danach darf er wieder weg</translation>
     </message>
     <message>
@@ -11165,7 +11169,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>er hat eigenes WAL, und ihm fehlt, was der Leader seither schrieb</translation>
     </message>
     <message>
-        <source>%1 is promoted because it has the highest WAL position, and the commits that it never received are lost. Reinitialize it to prevent this.</source>
+        <source>%1 is promoted because it has the highest WAL position, and the commits that it never received are lost. Reinitialize %1 to prevent this.</source>
         <translation>%1 übernimmt, weil sein WAL am weitesten reicht, und Zeilen, die er nie hatte, sind verloren. Kopieren Sie ihn vorher neu.</translation>
     </message>
     <message>
@@ -11339,11 +11343,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>rollen Sie zuerst aus</translation>
     </message>
     <message>
-        <source>Step 1 of 3: every host trusts the new CA and the old one. Copy %1 from any host to the clients that verify the server, then run this again.</source>
+        <source>Step 1 of 3: every host trusts the new CA and the old one. Copy %1 from any host to the clients that verify the server, then rotate the CA again.</source>
         <translation>Schritt 1 von 3: Alle Hosts vertrauen der neuen und der alten CA. Kopieren Sie %1 von einem der Hosts auf die Clients, die den Server prüfen, und führen Sie dies dann erneut aus.</translation>
     </message>
     <message>
-        <source>Step 2 of 3: all certificates are signed by the new CA. Run this again to stop trusting the old one.</source>
+        <source>Step 2 of 3: all certificates are signed by the new CA. Rotate the CA again to stop trusting the old one.</source>
         <translation>Schritt 2 von 3: Alle Zertifikate sind von der neuen CA signiert. Führen Sie dies erneut aus, um der alten das Vertrauen zu entziehen.</translation>
     </message>
     <message>
@@ -11443,7 +11447,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Prüfen Sie den Rückstand und die nofailover-Tags der Replikas mit howdahctl status.</translation>
     </message>
     <message>
-        <source>%1 has become the leader, and this operation would interrupt it</source>
+        <source>%1 has become the leader, and this operation would interrupt its service</source>
         <translation>%1 ist inzwischen der Leader und würde dadurch unterbrochen</translation>
     </message>
     <message>
@@ -11643,7 +11647,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Prüfen Sie das mit howdahctl status; howdahctl recover zeigt, was noch fehlt.</translation>
     </message>
     <message>
-        <source>%1 has no replicas yet; run howdahctl recover to take the backup and start them</source>
+        <source>%1 has no replicas yet; run howdahctl recover to take the backup and start the replicas</source>
         <translation>%1 hat noch keine Replikas; howdahctl recover erstellt das Backup und startet sie</translation>
     </message>
     <message>
@@ -11671,7 +11675,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Installieren Sie die neueren Pakete auf den Hosts, und führen Sie dann howdahctl restart --role any aus.</translation>
     </message>
     <message>
-        <source>%1 %2 has become available since the update was reviewed; nothing was changed</source>
+        <source>package %1 version %2 has become available since the update was reviewed; nothing was changed</source>
         <translation>%1 %2 ist seit der Prüfung des Updates erschienen; nichts wurde geändert</translation>
     </message>
     <message>
@@ -12014,7 +12018,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Einen der Hosts angeben oder die Erlaubnis entfernen.</translation>
     </message>
     <message>
-        <source>the wipe permission for %1 does not specify a device</source>
+        <source>the disks.allow_wipe entry for %1 does not specify a device</source>
         <translation>die Erlaubnis zum Löschen auf %1 nennt kein Gerät</translation>
     </message>
     <message>
@@ -12114,7 +12118,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>zwei Hosts heißen „%1“</translation>
     </message>
     <message>
-        <source>Rename one of them; host names are case-insensitive.</source>
+        <source>Rename one of the hosts; host names are case-insensitive.</source>
         <translation>Einen umbenennen; Groß- und Kleinschreibung gelten als gleich.</translation>
     </message>
     <message>
@@ -12122,7 +12126,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>„%1“ und „%2“ teilten sich den Replikations-Slot „%3“</translation>
     </message>
     <message>
-        <source>Rename one of them; dashes, dots and underscores are equivalent in slot names.</source>
+        <source>Rename one of the hosts; dashes, dots and underscores are equivalent in slot names.</source>
         <translation>Einen umbenennen: Striche, Punkte und Unterstriche gelten als gleich.</translation>
     </message>
     <message>
@@ -12162,7 +12166,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ihm postgres, etcd oder haproxy geben oder den Host entfernen.</translation>
     </message>
     <message>
-        <source>the custom repository has no definition</source>
+        <source>packages.source is custom, but packages.repository.definition is empty</source>
         <translation>das eigene Paket-Repository hat keine Definition</translation>
     </message>
     <message>
@@ -12170,11 +12174,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Den Text seiner .sources- (deb822) oder .repo-Datei einfügen.</translation>
     </message>
     <message>
-        <source>the repository definition contains a user name or password</source>
+        <source>the package repository definition contains a user name or password</source>
         <translation>die Definition enthält Benutzername oder Passwort des Paket-Repositorys</translation>
     </message>
     <message>
-        <source>the repository definition uses the old one-line format</source>
+        <source>the package repository definition uses the old one-line format</source>
         <translation>die Definition hat die alte einzeilige Form</translation>
     </message>
     <message>
@@ -12182,7 +12186,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Als deb822 schreiben: Types, URIs, Suites, Components, je auf eigener Zeile.</translation>
     </message>
     <message>
-        <source>the repository definition contains no URL</source>
+        <source>the package repository definition contains no URL</source>
         <translation>die Definition nennt keine Adresse eines Paket-Repositorys</translation>
     </message>
     <message>
@@ -12206,11 +12210,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Bekannt sind %1.</translation>
     </message>
     <message>
-        <source>the repository is ignored because packages.source is not custom</source>
+        <source>packages.repository is ignored because packages.source is not custom</source>
         <translation>das Paket-Repository ist beschrieben, und packages.source ist nicht custom</translation>
     </message>
     <message>
-        <source>Set packages.source to custom, or remove the repository.</source>
+        <source>Set packages.source to custom, or remove packages.repository.</source>
         <translation>packages.source auf custom setzen oder das Paket-Repository entfernen.</translation>
     </message>
     <message>
@@ -12322,7 +12326,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>In eine Zeile schreiben.</translation>
     </message>
     <message>
-        <source>%1 s is less than Patroni&apos;s minimum</source>
+        <source>%1 s is less than Patroni&apos;s minimum for this setting</source>
         <translation>%1 s ist weniger als Patronis Minimum</translation>
     </message>
     <message>
@@ -12342,7 +12346,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>strict mit einem PostgreSQL-Host: kein Schreiben würde je bestätigt</translation>
     </message>
     <message>
-        <source>Set the mode to off, or add hosts.</source>
+        <source>Set patroni.synchronous_mode to off, or add PostgreSQL hosts.</source>
         <translation>off nehmen oder Hosts hinzufügen.</translation>
     </message>
     <message>
@@ -12350,7 +12354,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>strict mit zwei PostgreSQL-Hosts: fällt einer aus, steht das Schreiben still</translation>
     </message>
     <message>
-        <source>Set the mode to on, or add a third host.</source>
+        <source>Set patroni.synchronous_mode to on, or add a third PostgreSQL host.</source>
         <translation>on nehmen oder einen dritten Host hinzufügen.</translation>
     </message>
     <message>
@@ -12358,7 +12362,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>on mit einem PostgreSQL-Host: es gibt keine Replika, auf die zu warten wäre</translation>
     </message>
     <message>
-        <source>Add hosts, or set the mode to off.</source>
+        <source>Add PostgreSQL hosts, or set patroni.synchronous_mode to off.</source>
         <translation>Hosts hinzufügen oder off nehmen.</translation>
     </message>
     <message>
@@ -12450,7 +12454,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>kein Host hat die Rolle etcd</translation>
     </message>
     <message>
-        <source>Assign the role to three hosts, such as the PostgreSQL hosts.</source>
+        <source>Assign the etcd role to three hosts, such as the PostgreSQL hosts.</source>
         <translation>Sie drei Hosts geben; die PostgreSQL-Hosts genügen.</translation>
     </message>
     <message>
@@ -12482,7 +12486,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>kein Host hat die Rolle postgres</translation>
     </message>
     <message>
-        <source>Assign the role to three hosts.</source>
+        <source>Assign the postgres role to three hosts.</source>
         <translation>Sie drei Hosts geben.</translation>
     </message>
     <message>
@@ -12514,7 +12518,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>kein Host hat die Rolle haproxy: Clients müssen den Leader selbst finden</translation>
     </message>
     <message>
-        <source>Assign the role to a host, or list all hosts in the client connection string with target_session_attrs=read-write.</source>
+        <source>Assign the haproxy role to a host, or list all hosts in the client connection string with target_session_attrs=read-write.</source>
         <translation>Die Rolle einem Host geben, oder im Verbindungstext der Clients alle Hosts nennen mit target_session_attrs=read-write.</translation>
     </message>
     <message>
@@ -12522,7 +12526,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>ob „%1“ ein Kalenderereignis ist, kann nur systemd sagen</translation>
     </message>
     <message>
-        <source>Test it on a host: systemd-analyze calendar &quot;%1&quot;.</source>
+        <source>Test the schedule on a host: systemd-analyze calendar &quot;%1&quot;.</source>
         <translation>Auf einem Host prüfen: systemd-analyze calendar &quot;%1&quot;.</translation>
     </message>
     <message>
@@ -12738,7 +12742,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>kein Mitglied darf führen: Alle haben nofailover</translation>
     </message>
     <message>
-        <source>Remove the tag from at least one member, preferably two.</source>
+        <source>Remove the nofailover tag from at least one member, preferably two.</source>
         <translation>Es einem von ihnen nehmen, besser zweien.</translation>
     </message>
     <message>
@@ -12786,7 +12790,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 ist installiert, und keine Datenbank hat es</translation>
     </message>
     <message>
-        <source>Add it to a database&apos;s extensions, or run CREATE EXTENSION yourself.</source>
+        <source>Add the extension to a database&apos;s extensions list, or run CREATE EXTENSION yourself.</source>
         <translation>Nehmen Sie es in die Extensions einer Datenbank auf, oder legen Sie es dort selbst an.</translation>
     </message>
     <message>
@@ -12798,7 +12802,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Geben Sie ihnen eine Platte (disks.mode) oder ein Verzeichnis auf einer (postgres.data_parent).</translation>
     </message>
     <message>
-        <source>no client network: only cluster members can connect</source>
+        <source>no client network is set, so only cluster members can connect</source>
         <translation>kein Netz von Clients: Außer den Mitgliedern kommt niemand hinein</translation>
     </message>
     <message>
@@ -12874,15 +12878,15 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Paketmanager nehmen Namen ohne Leerzeichen und Anführungszeichen.</translation>
     </message>
     <message>
-        <source>packages.folder is set, but packages.source specifies another source</source>
+        <source>packages.folder is set, but packages.source is not distribution</source>
         <translation>die Pakete kommen aus einem Ordner, und packages.source nennt einen anderen Ort</translation>
     </message>
     <message>
-        <source>the repository URL does not use TLS, so the password would be sent in clear text</source>
+        <source>the package repository URL does not use TLS, so the password would be sent in clear text</source>
         <translation>die Paketquelle wird ohne TLS gefragt; dabei sähe jeder unterwegs das Passwort</translation>
     </message>
     <message>
-        <source>Use an https URL, or remove the user.</source>
+        <source>Use an https URL, or remove packages.repository.user.</source>
         <translation>Ihre Adresse mit https angeben oder den Benutzer herausnehmen.</translation>
     </message>
     <message>
@@ -12914,11 +12918,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wählen Sie einen Bucket (s3) oder ein gemeinsames Verzeichnis (posix) als backup.type.</translation>
     </message>
     <message>
-        <source>2 etcd members tolerate no failures, the same as 1 member, and add a host that can fail</source>
+        <source>2 etcd members tolerate no failures, the same as 1 member; the second member is only one more point of failure</source>
         <translation>2 etcd-Mitglieder überstehen keinen Ausfall, genau wie ein einzelnes, und haben einen Host mehr, der ausfallen kann</translation>
     </message>
     <message>
-        <source>%1 etcd members tolerate the same number of failures (%3) as %2 members, and add a host that can fail</source>
+        <source>%1 etcd members tolerate the same number of failures (%3) as %2 members; the extra member is only one more point of failure</source>
         <translation>%1 etcd-Mitglieder überstehen nur so viele Ausfälle wie %2, nämlich %3, und haben einen Host mehr, der ausfallen kann</translation>
     </message>
     <message>
@@ -12930,11 +12934,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Geben Sie ttl in Sekunden an, nicht in Millisekunden; die Vorgabe ist 30.</translation>
     </message>
     <message>
-        <source>no client network: the load balancers reject all clients except the cluster&apos;s own hosts</source>
+        <source>no client network is set, so the load balancers reject all clients except the cluster&apos;s own hosts</source>
         <translation>kein Client-Netz: Die Load-Balancer weisen alle Clients außer den Hosts des Clusters ab</translation>
     </message>
     <message>
-        <source>Use a bucket without a dot, or set backup.s3.uri_style to path and use pgBackRest 2.58 or later.</source>
+        <source>Use a bucket name without a dot, or set backup.s3.uri_style to path and use pgBackRest 2.58 or later.</source>
         <translation>Verwenden Sie einen Bucket ohne Punkt, oder setzen Sie backup.s3.uri_style auf path und verwenden Sie pgBackRest 2.58 oder neuer.</translation>
     </message>
     <message>
@@ -13336,7 +13340,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Dieses Backup enthält Seiten mit falschen Prüfsummen: es zählt nicht zu den wiederherstellbaren.</translation>
     </message>
     <message>
-        <source>This backup can be recovered to any time from %1 onward for which WAL is archived. This list does not detect missing WAL files; run pgbackrest verify to check.</source>
+        <source>From this backup, you can restore to any time from %1 onward for which WAL is archived. This list does not detect missing WAL files; run pgbackrest verify to check.</source>
         <translation>Mit diesem Backup kann der Cluster ab %1 zu jedem Zeitpunkt zurückkehren, für den WAL im Repository liegt. Ob dazwischen eine WAL-Datei fehlt, zeigt die Liste nicht: das prüft pgbackrest verify.</translation>
     </message>
     <message>
@@ -13618,10 +13622,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>am %1. jedes Monats</translation>
     </message>
     <message>
-        <source>on day %1 of the month if it falls on: %2</source>
-        <translation>am %1. des Monats, sofern das passt: %2</translation>
-    </message>
-    <message>
         <source>%1, every hour at minute %2</source>
         <translation>%1, stündlich zur Minute %2</translation>
     </message>
@@ -13641,7 +13641,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation> Tage</translation>
     </message>
     <message>
-        <source>How far back you can restore. A full backup expires once the next one is older than this.</source>
+        <source>How far back you can restore. A full backup expires once the next one is older than this period.</source>
         <translation>So weit zurück reicht eine Wiederherstellung. Ein Vollbackup wird entfernt, wenn das nächste älter ist als das.</translation>
     </message>
     <message>
@@ -13708,6 +13708,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Optional PEM file</source>
         <translation>Optionale PEM-Datei</translation>
     </message>
+    <message>
+        <source>%2 that falls on day %1 of the month</source>
+        <translation>%2, der auf den %1. des Monats fällt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::BalancerCard</name>
@@ -13767,11 +13771,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Das Repository funktioniert von %1 aus.</translation>
     </message>
     <message>
-        <source>The repository does not work from %1.</source>
+        <source>The backup repository test failed on %1.</source>
         <translation>Das Repository funktioniert von %1 aus nicht.</translation>
     </message>
     <message>
-        <source>The repository could not be tested from %1.</source>
+        <source>The backup repository could not be tested from %1.</source>
         <translation>Das Repository ließ sich von %1 aus nicht testen.</translation>
     </message>
     <message>
@@ -14244,7 +14248,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Ein laufender Leader wird nach ttl (%1 s) schreibgeschützt. etcd auf den Hosts starten, die nicht abstimmen; mehr ist nicht nötig.</translation>
     </message>
     <message>
-        <source>has quorum; other members are unreachable from here</source>
+        <source>has quorum; other members are unreachable from this computer</source>
         <translation>hat sein Quorum; der Rest ist von hier aus nicht zu sehen</translation>
     </message>
     <message>
@@ -14268,7 +14272,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>noch nicht ausgerollt</translation>
     </message>
     <message>
-        <source>%1 s old, disks and sessions %2 s</source>
+        <source>%1 s old; disk and session data %2 s old</source>
         <translation>%1 s alt, Platten und Sitzungen %2 s</translation>
     </message>
     <message>
@@ -14485,7 +14489,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 hat nicht gesagt, ob er ein Load-Balancer ist; wenn ja, tragen Sie ihn auf der Seite Hosts ein. %2</translation>
     </message>
     <message>
-        <source>An address that the cluster allows could be a load balancer or a client. Howdah can check as root over SSH without changing anything.</source>
+        <source>An address in the cluster’s access rules could be a load balancer or a client. Howdah can check as root over SSH without changing anything.</source>
         <translation>Der Cluster lässt Load-Balancer und einzelne Clients gleichermaßen herein. Howdah kann nachsehen, als root über SSH; geändert wird nichts.</translation>
     </message>
     <message>
@@ -14580,7 +14584,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Mit Passwort kopieren</translation>
     </message>
     <message>
-        <source>psql prompts for the password. On a command line, it would be visible to other users of that computer</source>
+        <source>psql prompts for the password, because other users could see it on a command line</source>
         <translation>psql fragt danach: In einem Befehl sähe es jeder auf jenem Rechner</translation>
     </message>
     <message>
@@ -14660,7 +14664,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 wurde nicht erreicht</translation>
     </message>
     <message>
-        <source>You allowed this on the Disks page. It cannot be undone.</source>
+        <source>You allowed erasing on the Disks page. Erasing cannot be undone.</source>
         <translation>Auf der Seite „Platten“ erlaubt. Es lässt sich nicht rückgängig machen.</translation>
     </message>
     <message>
@@ -14758,7 +14762,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 wartet auf einen Neustart: %2</translation>
     </message>
     <message>
-        <source>Deployment does not restart it. Restart it from Monitor.</source>
+        <source>Deployment does not restart this member. Restart it from Monitor.</source>
         <translation>Das Ausrollen startet ihn nicht neu. Monitor tut es, wenn es passt.</translation>
     </message>
     <message>
@@ -14786,7 +14790,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>„Ausrollen“ fragt noch einmal und nennt, was gelöscht wird.</translation>
     </message>
     <message>
-        <source>Repair the repository and deploy again, or accept the loss.</source>
+        <source>Repair the backup repository and deploy again, or accept the data loss.</source>
         <translation>Reparieren Sie das Repository und rollen Sie erneut aus, oder akzeptieren Sie den Verlust.</translation>
     </message>
 </context>
@@ -15117,7 +15121,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Das ist die Systemplatte</translation>
     </message>
     <message>
-        <source>It contains the operating system and cannot be used.</source>
+        <source>This disk contains the operating system and cannot be used.</source>
         <translation>Das Betriebssystem liegt darauf. Sie ist nicht wählbar.</translation>
     </message>
     <message>
@@ -15149,7 +15153,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Diese Platte war nicht lesbar</translation>
     </message>
     <message>
-        <source>Its contents are unknown, so it will not be formatted. Check the kernel log on the host.</source>
+        <source>The disk’s contents are unknown, so it will not be formatted. Check the kernel log on the host.</source>
         <translation>Niemand weiß, was sie enthält, daher wird sie nicht formatiert. Das Kernel-Log des Hosts sagt mehr.</translation>
     </message>
     <message>
@@ -15193,7 +15197,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Diese Platte wird genutzt, wie sie ist</translation>
     </message>
     <message>
-        <source>It is mounted at %1. Howdah only sets the directory’s owner.</source>
+        <source>The disk is mounted at %1. Howdah only sets the directory’s owner.</source>
         <translation>Sie ist auf %1 eingehängt. Nur der Besitzer dieses Verzeichnisses wird gesetzt.</translation>
     </message>
     <message>
@@ -15209,7 +15213,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Sie wird beim Ausrollen gelöscht. Alles darauf geht verloren: %1, %2.</translation>
     </message>
     <message>
-        <source>Deployment will format it. No data will be lost.</source>
+        <source>Deployment will format this disk. No data will be lost.</source>
         <translation>Sie wird beim Ausrollen formatiert; nichts geht verloren.</translation>
     </message>
     <message>
@@ -15503,7 +15507,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>die Daten bleiben auf der Systemplatte</translation>
     </message>
     <message>
-        <source>the same on every database host</source>
+        <source>all database hosts use the same mount points</source>
         <translation>gleich auf jedem Datenbank-Host</translation>
     </message>
     <message numerus="yes">
@@ -15647,7 +15651,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Patronis Konfiguration</translation>
     </message>
     <message>
-        <source>Review shows the step that resets this setting</source>
+        <source>The Review page shows the step that resets this setting</source>
         <translation>„Prüfen“ zeigt den Schritt, der es zurücksetzt</translation>
     </message>
     <message>
@@ -15795,7 +15799,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wie viel, ist unbekannt: vom letzten Leader liegt keine Messung vor.</translation>
     </message>
     <message>
-        <source>At least %1 of WAL, based on the last sample of %2 (%3). Any later writes on %2 are unknown.</source>
+        <source>At least %1 of WAL is lost, based on the last sample of %2 (%3). Any later writes on %2 are unknown.</source>
         <translation>Mindestens %1 WAL, verglichen mit der letzten Messung von %2 (%3). Was %2 danach schrieb, ist unbekannt.</translation>
     </message>
     <message>
@@ -15811,7 +15815,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zuerst bestätigen, dass der alte Leader abgeschaltet ist.</translation>
     </message>
     <message>
-        <source>None up to the last sample of %1 (%2). Any later writes on %1 are unknown.</source>
+        <source>No data loss up to the last sample of %1 (%2). Any later writes on %1 are unknown.</source>
         <translation>Nichts bis zur letzten Messung von %1 (%2). Was %1 danach schrieb, ist unbekannt.</translation>
     </message>
     <message>
@@ -16026,7 +16030,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Verbindungen aller Clients werden getrennt</translation>
     </message>
     <message>
-        <source>Afterwards they must connect to the original primary directly. Howdah&apos;s load balancers and automatic failover no longer work.</source>
+        <source>Afterward, clients must connect directly to the original primary. Howdah&apos;s load balancers and automatic failover will no longer work.</source>
         <translation>Danach müssen sie sich direkt mit dem ursprünglichen Primary verbinden. Die Load-Balancer und der automatische Failover von Howdah funktionieren dann nicht mehr.</translation>
     </message>
 </context>
@@ -16131,7 +16135,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Das ist kein SHA256-Fingerabdruck. Einzufügen ist die Zeile, die der Befehl oben ausgibt.</translation>
     </message>
     <message>
-        <source>Howdah does not connect to %1 until you decide.</source>
+        <source>Howdah does not connect to %1 until you trust its host key.</source>
         <translation>%1 wird nicht gefragt, bis Sie entscheiden.</translation>
     </message>
 </context>
@@ -16334,7 +16338,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>C&amp;luster</translation>
     </message>
     <message>
-        <source>only if the files define several clusters</source>
+        <source>needed only if the files define several clusters</source>
         <translation>wenn die Dateien mehrere enthalten</translation>
     </message>
     <message>
@@ -16928,7 +16932,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Der automatische Failover ist bis %1 angehalten.</translation>
     </message>
     <message>
-        <source>Only this window resumes it automatically. Otherwise it stays paused until you resume it, and no replica is promoted if the leader fails.</source>
+        <source>Failover resumes automatically only while this window is open. Otherwise it stays paused until you resume it, and no replica is promoted if the leader fails.</source>
         <translation>Dieses Fenster würde ihn fortsetzen. Ohne es dauert die Pause, bis jemand sie beendet: Fällt der Leader aus, übernimmt niemand.</translation>
     </message>
     <message>
@@ -17324,7 +17328,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 gespeichert</translation>
     </message>
     <message>
-        <source>Check finished: %1 of %2 hosts in %3</source>
+        <source>Check finished in %3: %1 of %2 hosts responded</source>
         <translation>Prüfung fertig: %1 von %2 Hosts in %3</translation>
     </message>
     <message numerus="yes">
@@ -18025,7 +18029,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Das eine Mitglied wird gebraucht: ohne es gibt es keinen Leader, und die Datenbanken werden schreibgeschützt.</translation>
     </message>
     <message>
-        <source>Quorum requires %1 of %2. Without it, the cluster has no leader and is read-only after ttl.</source>
+        <source>Quorum requires %1 of %2 etcd members. Without quorum, the cluster has no leader and is read-only once ttl expires.</source>
         <translation>%1 von %2 werden gebraucht. Mit weniger gibt es keinen Leader: nach ttl werden die Datenbanken schreibgeschützt.</translation>
     </message>
     <message>
@@ -18049,11 +18053,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wer Zugang hat</translation>
     </message>
     <message>
-        <source>Only the cluster’s hosts. No client network is set on the PostgreSQL page.</source>
+        <source>Only the cluster’s hosts can connect. Add client networks on the PostgreSQL page.</source>
         <translation>Nur die Hosts des Clusters: auf der Seite „PostgreSQL“ ist kein Client-Netz genannt.</translation>
     </message>
     <message>
-        <source>Clients in %1, with a password.</source>
+        <source>Clients in %1 can connect with a password.</source>
         <translation>Clients aus %1, mit Passwort.</translation>
     </message>
     <message>
@@ -18097,7 +18101,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Benu&amp;tzer</translation>
     </message>
     <message>
-        <source>If set, Howdah generates a password (see the PostgreSQL page). If empty, there is no login.</source>
+        <source>If a user is set, Howdah generates a password (see the PostgreSQL page). Otherwise no login is required.</source>
         <translation>Leer: ohne Passwort. Für einen Benutzer erzeugt Howdah eines; es steht auf der Seite „PostgreSQL“.</translation>
     </message>
     <message>
@@ -18197,7 +18201,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die Datenbanken laufen weiter, aber es erreicht sie nur, wer sich aus einem Client-Netz direkt mit einem Mitglied verbindet. Ein zweiter Load-Balancer stünde in den Verbindungszeichenketten daneben.</translation>
     </message>
     <message>
-        <source>the same on every host; click a number to change it</source>
+        <source>all hosts use the same ports; click a port to change it</source>
         <translation>auf allen Hosts gleich; zum Ändern die Zahl anklicken</translation>
     </message>
     <message>
@@ -18272,7 +18276,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>IP-Adresse oder Hostname</translation>
     </message>
     <message>
-        <source>Used by the other hosts; default: the address</source>
+        <source>Used by other hosts (default: SSH address)</source>
         <translation>Für die anderen Hosts; Vorgabe: die Adresse</translation>
     </message>
     <message>
@@ -18468,7 +18472,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Parameter suchen</translation>
     </message>
     <message>
-        <source>no hosts checked yet; computed on deploy</source>
+        <source>no hosts checked yet; values are computed on deploy</source>
         <translation>noch kein Host geprüft: beim Ausrollen berechnet</translation>
     </message>
     <message numerus="yes">
@@ -18479,7 +18483,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         </translation>
     </message>
     <message numerus="yes">
-        <source>based on %1 of %n host(s), using the smallest</source>
+        <source>based on the smallest checked host (%1 of %n checked)</source>
         <translation>
             <numerusform>von %1 von %n Host; der kleinste entscheidet</numerusform>
             <numerusform>von %1 von %n Hosts; der kleinste entscheidet</numerusform>
@@ -18537,7 +18541,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Warten auf den Schlüsselbund oder die Datei der Geheimnisse.</translation>
     </message>
     <message>
-        <source>Stored in: %1. Missing ones are generated on deploy.</source>
+        <source>Stored in: %1. Missing secrets are generated on deploy.</source>
         <translation>Liegt in: %1. Was fehlt, wird beim Ausrollen erzeugt, oder jetzt.</translation>
     </message>
     <message>
@@ -18569,7 +18573,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Statistikseite, Benutzer %1</translation>
     </message>
     <message>
-        <source>Generated now or on deploy, and kept in the keychain or an encrypted file.</source>
+        <source>Secrets are generated now or on deploy, and kept in the keychain or an encrypted file.</source>
         <translation>Sie werden beim Ausrollen erzeugt, oder jetzt, und liegen dann im Schlüsselbund oder in einer versiegelten Datei.</translation>
     </message>
 </context>
@@ -18612,7 +18616,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Neue Werte für %1</translation>
     </message>
     <message>
-        <source>They are saved in the secret store when you start, before any host is changed.</source>
+        <source>The new values are saved in the secret store when you start, before any host is changed.</source>
         <translation>Sie werden beim Start gespeichert, bevor ein Host geändert wird.</translation>
     </message>
 </context>
@@ -18702,7 +18706,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         </translation>
     </message>
     <message>
-        <source>Howdah reminds you if failover stays paused for longer.</source>
+        <source>Howdah reminds you if failover stays paused past that time.</source>
         <translation>An eine längere Pause wird erinnert.</translation>
     </message>
 </context>
@@ -18906,7 +18910,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mitglieder, Load-Balancer</translation>
     </message>
     <message>
-        <source>at the host’s address, if it is local</source>
+        <source>at the host’s address, if an interface has it</source>
         <translation>an der Adresse des Hosts, wo er sie hat</translation>
     </message>
     <message>
@@ -19012,7 +19016,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Erster &amp;Leader</translation>
     </message>
     <message>
-        <source>Initializes the cluster. Patroni elects later leaders.</source>
+        <source>This host initializes the cluster. Patroni elects later leaders.</source>
         <translation>Wo der Cluster angelegt wird. Später bestimmt Patroni den Leader.</translation>
     </message>
     <message>
@@ -19164,7 +19168,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Paketnamen</translation>
     </message>
     <message>
-        <source>If the vendor’s names differ: component = packages, one per line.</source>
+        <source>If the vendor’s package names differ, enter one “component = packages” per line.</source>
         <translation>Wo der Anbieter andere Namen hat: Komponente = Pakete, eine je Zeile.</translation>
     </message>
     <message>
@@ -19336,11 +19340,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Was ein Failover verlieren kann</translation>
     </message>
     <message>
-        <source>None while a synchronous standby is available: every commit waits for it. Without one, commits are not protected.</source>
+        <source>No data is lost while a synchronous standby is available: every commit waits for it. Without one, commits are not protected.</source>
         <translation>Nichts, solange eine synchrone Replika da ist: jeder Commit wartet auf sie. Ganz ohne Replika macht der Leader allein weiter.</translation>
     </message>
     <message>
-        <source>None: every commit waits for a replica. Writes stop if no replica is available.</source>
+        <source>No data is lost: every commit waits for a replica. Writes stop if no replica is available.</source>
         <translation>Nichts, niemals: jeder Commit wartet auf eine Replika. Ohne Replika ruhen Schreibzugriffe.</translation>
     </message>
     <message>
@@ -19412,7 +19416,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Hauptversion</translation>
     </message>
     <message>
-        <source>Commits that no replica has received: up to %1, plus WAL written since the leader last reported to etcd. Commits do not wait for replicas.</source>
+        <source>Commits that no replica has received are lost: up to %1, plus WAL written since the leader last reported to etcd. Commits do not wait for replicas.</source>
         <translation>Was der Leader bestätigt und keine Replika empfangen hat: bis zu %1, dazu was er seit seiner letzten Meldung an etcd schrieb. Schreibzugriffe warten nie auf eine Replika.</translation>
     </message>
     <message>
@@ -19440,7 +19444,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Mit PostGIS anlegen</translation>
     </message>
     <message>
-        <source>Topology and the geocoder extend search_path. Existing extensions are never dropped.</source>
+        <source>The topology and geocoder extensions add to search_path. Existing extensions are never dropped.</source>
         <translation>Topologie und Geocoder erweitern search_path. Vorhandenes wird nie gelöscht.</translation>
     </message>
     <message>
@@ -19708,14 +19712,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>etcd</translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %2, tolerates %n failure(s)</source>
+        <source>%1 of %2 healthy, tolerates %n failure(s)</source>
         <translation>
             <numerusform>%1 von %2, übersteht %n Ausfall</numerusform>
             <numerusform>%1 von %2, übersteht %n Ausfälle</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 of %2, no fault tolerance</source>
+        <source>%1 of %2 healthy, no fault tolerance</source>
         <translation>%1 von %2, übersteht keinen Ausfall</translation>
     </message>
     <message>
@@ -19761,7 +19765,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>bei %1</translation>
     </message>
     <message>
-        <source>at %1, read back through %2 from %3</source>
+        <source>at LSN %1, read back through %2 from replica %3</source>
         <translation>bei %1, und über %2 von %3 gelesen</translation>
     </message>
     <message>
@@ -19999,7 +20003,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 war nicht gespeichert, als Howdah endete.</translation>
     </message>
     <message>
-        <source>It was never saved to a file.</source>
+        <source>The project was never saved to a file.</source>
         <translation>Er wurde nie in eine Datei gespeichert.</translation>
     </message>
     <message>
@@ -20007,7 +20011,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Seine Datei ist %1.</translation>
     </message>
     <message>
-        <source>A recovery copy from %1 is available. %2</source>
+        <source>An autosaved recovery copy from %1 is available. %2</source>
         <translation>Es gibt eine Kopie von %1. %2</translation>
     </message>
     <message>
@@ -20402,7 +20406,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Zum Erlauben %1 eintippen:</translation>
     </message>
     <message>
-        <source>Follow its progress or stop it on the Deploy page.</source>
+        <source>Follow or stop the deployment on the Deploy page.</source>
         <translation>Die Seite „Ausrollen“ zeigt, wie weit er ist, und kann ihn anhalten.</translation>
     </message>
     <message>
@@ -20491,11 +20495,11 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Load-Balancer wählen</translation>
     </message>
     <message>
-        <source>None: clients must find the leader themselves.</source>
+        <source>No load balancer: clients must find the leader themselves.</source>
         <translation>Keiner: Clients finden den Leader selbst.</translation>
     </message>
     <message numerus="yes">
-        <source>%n load balancer(s); clients should list all.</source>
+        <source>%n load balancer(s); clients should list them all.</source>
         <translation>
             <numerusform>%n Load-Balancer; Clients nennen ihn.</numerusform>
             <numerusform>%n Load-Balancer; Clients nennen alle.</numerusform>
@@ -20582,7 +20586,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>etcd kann ohne %1 nicht laufen</translation>
     </message>
     <message>
-        <source>Give three hosts the role etcd in Set up &gt; Hosts and deploy. Then replace %1.</source>
+        <source>Assign the etcd role to three hosts in Set up &gt; Hosts and deploy. Then replace %1.</source>
         <translation>Geben Sie unter Einrichten &gt; Hosts drei Hosts die Rolle etcd und rollen Sie aus. Ersetzen Sie dann %1.</translation>
     </message>
     <message>
@@ -20598,7 +20602,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Patroni führt %1 noch als Mitglied</translation>
     </message>
     <message>
-        <source>This message disappears up to %1 s after Patroni has stopped there.</source>
+        <source>This message disappears within %1 s after Patroni stops on that host.</source>
         <translation>Diese Meldung verschwindet spätestens %1 s, nachdem Patroni dort beendet wurde.</translation>
     </message>
     <message>
@@ -20634,7 +20638,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Auf %2 ist unter %1 nichts eingehängt</translation>
     </message>
     <message>
-        <source>Mount a file system there, and check the host again.</source>
+        <source>Mount a file system at that path, and check the host again.</source>
         <translation>Hängen Sie dort ein Dateisystem ein und prüfen Sie den Host erneut.</translation>
     </message>
     <message>
@@ -20766,7 +20770,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Der Speicher der Geheimnisse ist nicht beschreibbar; neue Geheimnisse gingen verloren</translation>
     </message>
     <message>
-        <source>Close this dialog, unlock or repair the store, then try again.</source>
+        <source>Close this dialog, unlock or repair the secret store, then try again.</source>
         <translation>Schließen Sie diesen Dialog, entsperren oder reparieren Sie den Speicher, und versuchen Sie es erneut.</translation>
     </message>
     <message>
@@ -20774,7 +20778,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Das Projekt enthält Fehler</translation>
     </message>
     <message>
-        <source>Review lists them. Fix them first.</source>
+        <source>Fix the problems listed on the Review page first.</source>
         <translation>Die Seite „Prüfen“ listet sie auf. Beheben Sie sie zuerst.</translation>
     </message>
 </context>
@@ -21011,7 +21015,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>&amp;Neuer Cluster…</translation>
     </message>
     <message>
-        <source>Configure it step by step. No host is changed until you click Deploy.</source>
+        <source>Configure a cluster step by step. No host is changed until you click Deploy.</source>
         <translation>Schritt für Schritt entwerfen. Vor „Ausrollen“ läuft nichts auf einem Host.</translation>
     </message>
     <message>
@@ -21059,7 +21063,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Post&amp;greSQL übernehmen…</translation>
     </message>
     <message>
-        <source>Existing PostgreSQL, with its data and one restart</source>
+        <source>Keeps the existing data. Needs one PostgreSQL restart.</source>
         <translation>Mit seinen Daten, in einem Neustart</translation>
     </message>
 </context>
@@ -21217,7 +21221,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Datenverlust</translation>
     </message>
     <message>
-        <source>none: %1 stops only after %2 has received all WAL</source>
+        <source>no data is lost: %1 stops only after %2 has received all WAL</source>
         <translation>keiner: %1 stoppt, wenn %2 dessen ganzes WAL hat</translation>
     </message>
     <message>
@@ -21711,7 +21715,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Von hier kein Ausweg</translation>
     </message>
     <message>
-        <source>leader changes are from Patroni’s history, backups from the repository</source>
+        <source>sources: Patroni’s history (leader changes), the repository (backups)</source>
         <translation>Leader-Wechsel aus Patronis History, Backups aus dem Repository</translation>
     </message>
     <message>

@@ -421,10 +421,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>based on %1 of %n host(s), using the smallest</source>
+        <source>based on the smallest checked host (%1 of %n checked)</source>
         <translation>
-            <numerusform>based on %1 of %n host</numerusform>
-            <numerusform>based on %1 of %n hosts, using the smallest</numerusform>
+            <numerusform>based on the smallest checked host (%1 of %n checked)</numerusform>
+            <numerusform>based on the smallest checked host (%1 of %n checked)</numerusform>
         </translation>
     </message>
 </context>
@@ -506,10 +506,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %2, tolerates %n failure(s)</source>
+        <source>%1 of %2 healthy, tolerates %n failure(s)</source>
         <translation>
-            <numerusform>%1 of %2, tolerates %n failure</numerusform>
-            <numerusform>%1 of %2, tolerates %n failures</numerusform>
+            <numerusform>%1 of %2 healthy, tolerates %n failure</numerusform>
+            <numerusform>%1 of %2 healthy, tolerates %n failures</numerusform>
         </translation>
     </message>
 </context>
@@ -550,10 +550,10 @@
 <context>
     <name>howdah::ui::RoleField</name>
     <message numerus="yes">
-        <source>%n load balancer(s); clients should list all.</source>
+        <source>%n load balancer(s); clients should list them all.</source>
         <translation>
             <numerusform>%n load balancer; clients should list it.</numerusform>
-            <numerusform>%n load balancers; clients should list all.</numerusform>
+            <numerusform>%n load balancers; clients should list them all.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -135,10 +135,9 @@ void ConnectionDialog::follow()
     password_->setEnabled(workspace_.vault.has(secret_name::databaseOwner(database().owner)));
     const bool isCommand = chosenForm() == ConnectionForm::Psql;
     whole_->setEnabled(password_->isEnabled() && !isCommand);
-    whole_->setToolTip(
-        isCommand ? tr(
-            "psql prompts for the password. On a command line, it would be visible to other users of that computer")
-                  : QString());
+    whole_->setToolTip(isCommand
+                           ? tr("psql prompts for the password, because other users could see it on a command line")
+                           : QString());
     certificate_->setVisible(project_.security.tls);
     note_->setText(project_.security.tls ? tr("The password is not shown. Clients need the CA certificate %1 to verify "
                                               "the servers. Copy it to each client host.")

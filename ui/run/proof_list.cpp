@@ -29,7 +29,7 @@ void addService(std::vector<ProofLine> &lines, const Project &project, const Dep
             {State::Ok,
              Words::tr("Test write through %1 reached the leader %2").arg(proof.writtenThrough, proof.leaderAddress),
              proof.readThrough.isEmpty() ? Words::tr("at %1").arg(proof.position)
-                                         : Words::tr("at %1, read back through %2 from %3")
+                                         : Words::tr("at LSN %1, read back through %2 from replica %3")
                                                .arg(proof.position, proof.readThrough, proof.replicaAddress)});
     }
     if (end.proofs.empty() && !project.withRole(Role::Haproxy).empty())

@@ -282,8 +282,8 @@ void ConnectDialog::showResult(const Result<RunningCluster> &result)
     found_ = *result;
     balancers_->setHeadline(
         tr("Is a load balancer running on %1?").arg(found_.possibleBalancers.join(QStringLiteral(", "))));
-    balancers_->setDetail(tr("An address that the cluster allows could be a load balancer or a client. Howdah can "
-                             "check as root over SSH without changing anything."));
+    balancers_->setDetail(tr("An address in the cluster’s access rules could be a load balancer or a client. Howdah "
+                             "can check as root over SSH without changing anything."));
     summary_->setContent(result->project, result->notes);
     result_->setCurrentIndex(2);
     setPhase(Phase::Found);

@@ -84,7 +84,7 @@ ImportDialog::ImportDialog(QWidget *parent)
     form->addField(QStringLiteral("files"), tr("&Files"), files_);
     form->addField(QStringLiteral("cluster"), tr("C&luster"), cluster_);
     files_->setSeveral();
-    cluster_->setPlaceholderText(tr("only if the files define several clusters"));
+    cluster_->setPlaceholderText(tr("needed only if the files define several clusters"));
     hint_->setAlignment(Qt::AlignCenter);
     hint_->setForegroundRole(QPalette::PlaceholderText);
     auto *failurePage = new QWidget;

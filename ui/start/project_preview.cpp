@@ -250,11 +250,12 @@ void ProjectPreview::addSeen(const RecentProject &entry, const QDateTime &now)
     addMembers(seen);
     if (seen.etcdVoters > 0) {
         const int spare = seen.etcdHealthy - (seen.etcdVoters / 2 + 1);
-        addText(tr("etcd"),
-                spare > 0
-                    ? tr("%1 of %2, tolerates %n failure(s)", nullptr, spare).arg(seen.etcdHealthy).arg(seen.etcdVoters)
-                : spare == 0 ? tr("%1 of %2, no fault tolerance").arg(seen.etcdHealthy).arg(seen.etcdVoters)
-                             : tr("%1 of %2, no quorum").arg(seen.etcdHealthy).arg(seen.etcdVoters));
+        addText(tr("etcd"), spare > 0 ? tr("%1 of %2 healthy, tolerates %n failure(s)", nullptr, spare)
+                                            .arg(seen.etcdHealthy)
+                                            .arg(seen.etcdVoters)
+                            : spare == 0
+                                ? tr("%1 of %2 healthy, no fault tolerance").arg(seen.etcdHealthy).arg(seen.etcdVoters)
+                                : tr("%1 of %2, no quorum").arg(seen.etcdHealthy).arg(seen.etcdVoters));
     }
     if (seen.backupEnded.isValid())
         addText(tr("Last backup"), QStringLiteral("%1, %2").arg(seen.backupType, seenAgoText(seen.backupEnded, now)));

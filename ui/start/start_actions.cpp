@@ -31,7 +31,7 @@ QFont largeFont()
 StartActions::StartActions(QWidget *parent)
     : QWidget(parent),
       new_(new CommandLink(QStringLiteral("document-new"), tr("&New cluster…"),
-                           tr("Configure it step by step. No host is changed until you click Deploy."))),
+                           tr("Configure a cluster step by step. No host is changed until you click Deploy."))),
       try_(new CommandLink(QStringLiteral("computer-laptop"), tr("Tr&y on this computer…"),
                            tr("Run a small, disposable cluster in a local lab")))
 {
@@ -55,7 +55,7 @@ StartActions::StartActions(QWidget *parent)
     auto *connectTo = new CommandLink(QStringLiteral("network-connect"), tr("Connect to a r&unning cluster…"),
                                       tr("Needs the address of one Patroni member. Opens read-only."));
     auto *takeOver = new CommandLink(QStringLiteral("server-database"), tr("Adop&t a server…"),
-                                     tr("Existing PostgreSQL, with its data and one restart"));
+                                     tr("Keeps the existing data. Needs one PostgreSQL restart."));
     new_->setShortcutText(QKeySequence(QKeySequence::New).toString(QKeySequence::NativeText));
     open->setShortcutText(QKeySequence(QKeySequence::Open).toString(QKeySequence::NativeText));
 

@@ -39,9 +39,11 @@ void MainWindow::connectWork()
     connect(&workspace_->operations, &Operations::changed, this,
             [this] { status_->setWork(workLine(workspace_->operations.titles())); });
     connect(&workspace_->check, &HostCheck::finished, this, [this](int answered, int hosts, qint64 milliseconds) {
-        status_->say(
-            answered == hosts ? State::Ok : State::Warning,
-            tr("Check finished: %1 of %2 hosts in %3").arg(answered).arg(hosts).arg(durationText(milliseconds)));
+        status_->say(answered == hosts ? State::Ok : State::Warning,
+                     tr("Check finished in %3: %1 of %2 hosts responded")
+                         .arg(answered)
+                         .arg(hosts)
+                         .arg(durationText(milliseconds)));
     });
     connect(&workspace_->comparison, &Comparison::changed, this, [this] {
         if (const auto compared = workspace_->comparison.latest())

@@ -16,9 +16,6 @@ public:
     void setWork(const QString &text);          ///< what goes on, beside that for as long as it does; "" = nothing
 
 private:
-    void showWhatHasWords();
-
-    QStatusBar &bar_;
     StateIcon *icon_;
     QLabel *text_;
     QLabel *work_;

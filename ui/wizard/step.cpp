@@ -251,6 +251,10 @@ StepStatus quietStatus(const Workspace &workspace, const StepStatus &review)
     if (workspace.deployment.isRunning())
         return {State::Running, workspace.deployment.isScheduled() ? Text::tr("A deployment is scheduled.")
                                                                    : Text::tr("A deployment is running.")};
+    if (const std::optional<DeploymentEnd> &end = workspace.deployment.end();
+        review.state != State::Ok && end && end->isProven()
+        && !workspace.hasChangedDesignSince(workspace.deployment.compared()->project))
+        return {State::Waiting, Text::tr("The project is deployed.")};
     if (review.state != State::Ok)
         return {State::Waiting, Text::tr("Review shows every change before it is made.")};
     return {State::Ok, workspace.comparison.latest()->plan.steps.empty() ? Text::tr("The hosts match the project.")

@@ -22,7 +22,7 @@ Result<Secret> askNewSecret(const Session &session, const RequiredSecret &requir
     if (value && !value->isEmpty())
         return *value;
     return fail(ErrorKind::Usage, QStringLiteral("no new %1 was entered").arg(required.label),
-                QStringLiteral("enter it at the prompt in a terminal, or store it in %1 and deploy")
+                QStringLiteral("enter the new value at the prompt in a terminal, or store it in %1 and deploy")
                     .arg(session.secrets()->name()));
 }
 

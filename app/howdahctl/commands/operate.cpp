@@ -129,7 +129,7 @@ int showHistory(const CommonOptions &common)
         return Success;
     }
     for (const TimelineEnd &end : timelineEnds(history->array())) {
-        print(QStringLiteral("timeline %1 ended at %2: %3  %4  %5")
+        print(QStringLiteral("timeline %1 ended at LSN %2: %3  %4  %5")
                   .arg(end.timeline)
                   .arg(lsnText(static_cast<quint64>(end.position)), end.reason, end.when.toString(Qt::ISODate),
                        end.newLeader.isEmpty() ? QString() : QStringLiteral("new leader: %1").arg(end.newLeader))

@@ -133,7 +133,12 @@ QString planText(const Plan &plan, bool withDiffs)
         if (withDiffs && !step.undo.empty())
             text += changeText({QStringLiteral("If the run fails, undo this step:"), {}, step.undo, {}, {}}, true);
     }
-    return text + QStringLiteral("%1 steps on %2 hosts.\n").arg(plan.steps.size()).arg(hosts.size());
+    return text
+           + QStringLiteral("%1 %2 on %3 %4.\n")
+                 .arg(plan.steps.size())
+                 .arg(QLatin1String(plan.steps.size() == 1 ? "step" : "steps"))
+                 .arg(hosts.size())
+                 .arg(QLatin1String(hosts.size() == 1 ? "host" : "hosts"));
 }
 
 QString notesText(const Plan &plan)

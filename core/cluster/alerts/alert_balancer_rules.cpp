@@ -102,7 +102,7 @@ void addOutOfRotation(const AlertSight &sight, const BalancerStatus &balancer, s
             continue;
         Alert alert =
             alertOn(balancer.host, AlertKind::OutOfRotation, AlertLevel::Warning,
-                    AlertText::tr("%2 routes no clients to %1: its status in HAProxy is %3.")
+                    AlertText::tr("Load balancer %2 routes no clients to %1, whose status in HAProxy is %3.")
                         .arg(member.name, balancer.host, server->status),
                     server->check.isEmpty() ? QString() : AlertText::tr("last health check: %1").arg(server->check),
                     AlertText::tr("Check that %1 can connect to port %2 on %3.")

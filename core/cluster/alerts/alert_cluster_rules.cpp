@@ -204,7 +204,7 @@ void addLeadership(const AlertSight &sight, std::vector<Alert> &found)
                   AlertText::tr("A switchover to %1 is scheduled for %2.")
                       .arg(status.scheduled->to.isEmpty() ? AlertText::tr("the best replica") : status.scheduled->to,
                            clockText(status.scheduled->at, sight.input.now)),
-                  {}, AlertText::tr("You can cancel the switchover until then.")));
+                  {}, AlertText::tr("You can cancel the switchover before it starts.")));
 }
 
 namespace {

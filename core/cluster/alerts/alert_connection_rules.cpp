@@ -21,7 +21,7 @@ Alert brokenServer(const QString &member, const LoginFault &fault)
         AlertText::tr("%1 is not accepting new connections: %2.").arg(member, fault.reason),
         lostMemory
             ? AlertText::tr("the server’s files in /dev/shm were removed, for example by systemd-logind (RemoveIPC)")
-            : AlertText::tr("Patroni does not detect this because it reuses an existing connection"),
+            : AlertText::tr("Patroni does not detect the failure because it reuses an existing connection"),
         (lostMemory
              ? AlertText::tr("Restart PostgreSQL: howdahctl restart PROJECT %1.")
              : AlertText::tr("Fix the error. If logins still fail, restart PostgreSQL: howdahctl restart PROJECT %1."))
@@ -42,7 +42,7 @@ void addLoginFault(const AlertSight &sight, const MemberStatus &member, std::vec
         found.push_back(alertOn(
             member.name, AlertKind::NoConnections, AlertLevel::Problem,
             AlertText::tr("%1 is not accepting new connections: %2.").arg(member.name, fault.reason),
-            AlertText::tr("Patroni does not detect this because it reuses an existing connection"),
+            AlertText::tr("Patroni does not detect the failure because it reuses an existing connection"),
             leads ? AlertText::tr("Check the load, memory and disks on %1. If the problem persists, power off the host "
                                   "to trigger a failover.")
                         .arg(member.name)

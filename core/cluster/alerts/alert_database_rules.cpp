@@ -36,7 +36,7 @@ void addHealthAlerts(const AlertLimits &limits, const HealthFacts &health, std::
     if (!health.md5Roles.isEmpty())
         found.push_back(alertOn(
             {}, AlertKind::Md5Password, AlertLevel::Warning,
-            AlertText::tr("Roles with an MD5 password cannot log in with it: %1.")
+            AlertText::tr("These roles cannot log in with their MD5 passwords: %1.")
                 .arg(health.md5Roles.mid(0, 10).join(QStringLiteral(", "))),
             AlertText::tr("pg_hba.conf requires SCRAM-SHA-256"),
             AlertText::tr("Set each password again in psql on the leader: SET password_encryption = 'scram-sha-256'; "

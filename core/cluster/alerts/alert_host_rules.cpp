@@ -79,7 +79,8 @@ void addClocks(const AlertSight &sight, std::vector<Alert> &found)
                                 (ours > 0 ? AlertText::tr("This computer’s clock is %1 s behind the clock on %2.")
                                           : AlertText::tr("This computer’s clock is %1 s ahead of the clock on %2."))
                                     .arg(seconds(ours), reference->host),
-                                {}, AlertText::tr("Run timedatectl on both to find out which clock is wrong.")));
+                                {},
+                                AlertText::tr("Run timedatectl on both machines to find out which clock is wrong.")));
 }
 
 void addCertificates(const AlertSight &sight, std::vector<Alert> &found)

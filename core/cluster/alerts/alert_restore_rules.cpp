@@ -29,10 +29,11 @@ void addMissingWal(const ArchiveCheck &archive, std::vector<Alert> &found)
                         .arg(archive.backup),
                     AlertText::tr("a restore stops at the gap and loses all later transactions"), takeFullBackup()));
     if (archive.partial) {
-        found.push_back(alertOn({}, AlertKind::CheckIncomplete, AlertLevel::Notice,
-                                AlertText::tr("Backups: only the newest 128 GiB of WAL were checked for gaps."),
-                                AlertText::tr("more WAL was written since backup %1").arg(archive.backup),
-                                AlertText::tr("Take backups more often; this also shortens a restore.")));
+        found.push_back(
+            alertOn({}, AlertKind::CheckIncomplete, AlertLevel::Notice,
+                    AlertText::tr("Backups: only the newest 128 GiB of WAL were checked for gaps."),
+                    AlertText::tr("more than 128 GiB of WAL has been written since backup %1").arg(archive.backup),
+                    AlertText::tr("Take backups more often; this also shortens a restore.")));
         found.back().subject = QStringLiteral("wal");
     }
 }

@@ -11,7 +11,7 @@ Alert notInForce(const Host &host, AlertKind kind, const QString &what)
 {
     return alertOn(host.name, kind, AlertLevel::Warning, what,
                    AlertText::tr("the updated software takes effect only after a restart"),
-                   AlertText::tr("Apply it with a rolling update: howdahctl update PROJECT."));
+                   AlertText::tr("Run a rolling update: howdahctl update PROJECT."));
 }
 
 void addOlderThanInstalled(const Host &host, const HostFacts &facts, std::vector<Alert> &found)

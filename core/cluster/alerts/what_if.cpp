@@ -188,7 +188,7 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
             loss.serviceGoesOn = false;
             loss.sentence = ifDies
                             + Words::tr("%1 is promoted because it has the highest WAL position, and the commits that "
-                                        "it never received are lost. Reinitialize it to prevent this.")
+                                        "it never received are lost. Reinitialize %1 to prevent this.")
                                   .arg(ahead->name);
             return loss;
         }

@@ -17,11 +17,11 @@ QString settingText(const UnmetSetting &setting)
     if (setting.inForce.isEmpty() && setting.why == UnmetSetting::Why::Refused)
         return SettingWords::tr("%1 is not recognized by the server").arg(setting.name);
     if (setting.why == UnmetSetting::Why::Alone)
-        return SettingWords::tr("%1 is %2 on this member only").arg(setting.name, setting.inForce);
+        return SettingWords::tr("%1 is set to %2 on this member only").arg(setting.name, setting.inForce);
     if (!setting.next.isEmpty())
-        return SettingWords::tr("%1 will be %2 after a restart instead of %3")
+        return SettingWords::tr("after a restart, %1 will be set to %2 instead of %3")
             .arg(setting.name, setting.next, setting.wanted);
-    return SettingWords::tr("%1 is %2 instead of %3").arg(setting.name, setting.inForce, setting.wanted);
+    return SettingWords::tr("%1 is set to %2 instead of %3").arg(setting.name, setting.inForce, setting.wanted);
 }
 
 QString causeOf(const UnmetSetting &setting)

@@ -326,12 +326,15 @@ std::optional<Error> refusedCopy(const Reinitialize &operation, const MemberStat
         return refusal(Words::tr("forcing a reinitialization from the leader requires overwriting the old data"),
                        Words::tr("choose to overwrite the old data, or use the configured source"));
     if (member.dataDirectory.isEmpty())
-        return refusal(Words::tr("%1 has no readable data directory to keep").arg(member.name),
-                       Words::tr("reinitialize with the option to overwrite the old data"));
+        return refusal(
+            Words::tr("cannot keep the old data of %1: no readable data directory was found").arg(member.name),
+            Words::tr("reinitialize with the option to overwrite the old data"));
     // A program that copies goes on without its Patroni, and would write into the next copy.
     if (member.state == QLatin1String("creating replica"))
-        return refusal(Words::tr("%1 is already being initialized").arg(member.name),
-                       Words::tr("wait for it to finish, or start again with the option to overwrite the old data"));
+        return refusal(
+            Words::tr("%1 is already being initialized").arg(member.name),
+            Words::tr(
+                "wait for the initialization to finish, or reinitialize with the option to overwrite the old data"));
     const qint64 needed = lastBackupSize(status);
     if (member.freeBesideData && *member.freeBesideData <= needed)
         return refusal(
@@ -370,8 +373,9 @@ OperationForecast forecastOf(const Reinitialize &operation, const Project &proje
         return f;
     const bool fromBackup =
         !operation.fromLeader && project.backup.type != RepositoryType::None && project.backup.replicasFromBackup;
-    const QString source =
-        fromBackup ? Words::tr("the backup repository, or from %1 if that fails").arg(status.leader) : status.leader;
+    const QString source = fromBackup
+                               ? Words::tr("the backup repository (or from %1 if the restore fails)").arg(status.leader)
+                               : status.leader;
     if (operation.overwrite) {
         f.effects << Words::tr("Patroni deletes the data directory of %1 and reinitializes it from %2.")
                          .arg(operation.member, source);

@@ -54,8 +54,8 @@ void stopPatroni(OperationForecast &f, const QString &host, const ClusterStatus 
     const std::vector<CandidateVerdict> next = candidateVerdicts(status, host);
     f.effects << Words::tr("PostgreSQL on %1, the leader, is shut down cleanly.").arg(host)
               << (!next.empty() && next.front().can
-                      ? Words::tr("%1 is promoted, and writes fail for a few seconds. Switching over first has the "
-                                  "same effect, and can still be canceled.")
+                      ? Words::tr("%1 is promoted, and writes fail for a few seconds. A switchover beforehand has the "
+                                  "same effect, but can be canceled.")
                             .arg(next.front().member)
                       : Words::tr("No replica can be promoted, so writes fail until this member is started again."));
 }
@@ -127,7 +127,7 @@ OperationForecast forecastOf(const ServiceOrder &order, const Project &project, 
     const Host *host = project.findHost(order.host);
     const QLatin1String service(serviceOf(order.role).name);
     if (host == nullptr || !host->has(order.role))
-        return refuse(Words::tr("the project does not define %1 on %2").arg(service, order.host), {});
+        return refuse(Words::tr("the project does not assign service %1 to host %2").arg(service, order.host), {});
     if (status.unreachable.contains(order.host))
         return refuse(Words::tr("%1 is not responding").arg(order.host), {});
     const bool serves = isServing(order, status);

@@ -57,7 +57,8 @@ std::optional<HeldElection> heldElection(const ClusterStatus &status, const Clus
 QString causeOf(const HeldElection &held)
 {
     if (held.lost != 0)
-        return HeldWords::tr("the cluster reached timeline %1, but no running member did; %2 is on timeline %3")
+        return HeldWords::tr(
+                   "the cluster reached timeline %1, but no running member is on that timeline; %2 is on timeline %3")
             .arg(held.lost)
             .arg(held.newest.name)
             .arg(held.newest.timeline);

@@ -94,7 +94,7 @@ Result<> addSignatures(const QByteArray &json, std::vector<BlockDevice> &devices
         const QString name = string(signature, "device");
         const QString type = string(signature, "type");
         if (name.isEmpty() || type.isEmpty())
-            return brokenSection("signatures", QStringLiteral("signature has no device or type"), json);
+            return brokenSection("signatures", QStringLiteral("a disk signature has no device or type"), json);
         const bool isTable =
             QStringList{QStringLiteral("dos"), QStringLiteral("gpt"), QStringLiteral("PMBR")}.contains(type);
         for (BlockDevice &device : devices) {

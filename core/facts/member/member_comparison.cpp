@@ -80,7 +80,8 @@ void compareRequirements(const HostFacts &member, const HostFacts &leader, Diffe
                                                               : otherVersionOn(member.host, own, leader.host, *same);
         if (same->found.isEmpty()) {
             difference.critical = own.kind != QLatin1String("file"); // the leader runs without it
-            difference.hint = FactsText::tr("Install or create it on %1 to match %2.").arg(leader.host, member.host);
+            difference.hint =
+                FactsText::tr("Install or create the missing item on %1 to match %2.").arg(leader.host, member.host);
         }
         if (!reported.contains(difference.subject))
             found.push_back(difference);
@@ -200,11 +201,12 @@ void compareSettings(const HostFacts &member, const HostFacts &leader, bool with
                || (custom.contains(name)
                    && member.member->customSettings.contains(name) != leader.member->customSettings.contains(name));
     });
-    found.push_back({DifferenceKind::Setting, names.join(separator), critical,
-                     FactsText::tr("%1 and the leader %2 have different values for: %3.")
-                         .arg(member.host, leader.host, names.join(separator)),
-                     FactsText::tr("Set them in postgres.parameters and deploy, or make postgresql.base.conf in the "
-                                   "data directory the same on both members and reload them.")});
+    found.push_back(
+        {DifferenceKind::Setting, names.join(separator), critical,
+         FactsText::tr("%1 and the leader %2 have different values for: %3.")
+             .arg(member.host, leader.host, names.join(separator)),
+         FactsText::tr("Set these parameters in postgres.parameters and deploy, or make postgresql.base.conf in the "
+                       "data directory the same on both members and reload them.")});
 }
 
 QSet<QString> identLinesOf(const QString &map, const Secret &file)

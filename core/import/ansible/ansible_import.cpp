@@ -161,9 +161,10 @@ Result<QString> importAnsible(const InventorySource &source, const QStringList &
         settings = takeAutobase(*variables, otherwise, gathered);
     } else {
         if (otherwise.isEmpty() && !variableFiles.isEmpty())
-            return fail(errorAt(variableFiles.front(), {}, ImportText::tr("the variable postgresql_cluster is missing"),
-                                ImportText::tr("Define it with the keys name, primary_port, replica_port, patroni_port "
-                                               "and datadir_parent, or specify --cluster NAME.")));
+            return fail(
+                errorAt(variableFiles.front(), {}, ImportText::tr("the variable postgresql_cluster is missing"),
+                        ImportText::tr("Define postgresql_cluster with the keys name, primary_port, replica_port, "
+                                       "patroni_port and datadir_parent, or specify --cluster NAME.")));
         if (otherwise.isEmpty())
             return fail(errorAt(source.inventory.file, {}, ImportText::tr("no cluster name was found"),
                                 ImportText::tr("Add the variables file as a second file, or specify --cluster NAME.")));

@@ -72,7 +72,7 @@ public:
             return fail(
                 errorAt(inventory_.file, {},
                         ImportText::tr("the inventory contains several clusters: %1").arg(fewOf(clusters.keys())),
-                        ImportText::tr("Select one, for example with --cluster %1.").arg(clusters.firstKey())));
+                        ImportText::tr("Select one cluster, for example with --cluster %1.").arg(clusters.firstKey())));
         return fail(nobody());
     }
 

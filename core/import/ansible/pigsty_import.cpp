@@ -58,8 +58,9 @@ Result<QString> chosenCluster(const Clusters &clusters, const InventorySource &s
     if (clusters.isEmpty())
         return fail(errorAt(file, {}, ImportText::tr("no host group defines pg_cluster")));
     if (source.cluster.isEmpty() && clusters.size() > 1)
-        return fail(errorAt(file, {}, ImportText::tr("the inventory contains several clusters: %1").arg(names),
-                            ImportText::tr("Select one, for example with --cluster %1.").arg(clusters.firstKey())));
+        return fail(
+            errorAt(file, {}, ImportText::tr("the inventory contains several clusters: %1").arg(names),
+                    ImportText::tr("Select one cluster, for example with --cluster %1.").arg(clusters.firstKey())));
     if (!source.cluster.isEmpty() && !clusters.contains(source.cluster))
         return fail(errorAt(file, {}, ImportText::tr("the inventory has no cluster \"%1\"").arg(source.cluster),
                             ImportText::tr("Available clusters: %1.").arg(names)));

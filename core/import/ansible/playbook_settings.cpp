@@ -13,7 +13,8 @@ const auto playbookKey = QStringLiteral("postgresql_cluster");
 /// postgresql_cluster is a map in some versions of the playbook, a list of one map or of one map a key in others.
 Result<YamlValue> clusterMap(const ValueReader::Found &found)
 {
-    const auto hint = ImportText::tr("Its keys are name, primary_port, replica_port, patroni_port and datadir_parent.");
+    const auto hint = ImportText::tr(
+        "The keys of postgresql_cluster are name, primary_port, replica_port, patroni_port and datadir_parent.");
     const YamlValue &value = *found.value;
     if (value.kind == YamlValue::Kind::Map)
         return value;
@@ -54,7 +55,7 @@ Result<> takeCluster(const VariableView &variables, ImportFaults &faults, Gather
         return fail(*faults.error());
     if (!name)
         return fail(errorAt(found.file, map->position, ImportText::tr("postgresql_cluster has no name"),
-                            ImportText::tr("Add a name, such as prod.")));
+                            ImportText::tr("Add a cluster name, such as prod.")));
     project.cluster = clusterNameOf(*name, gathered.notes);
     project.postgres.dataParent = withoutTrailingSlash(parent.value_or(QString()).trimmed());
     return {};

@@ -213,7 +213,8 @@ Result<> takeListed(const ListedMember &listed, ImportFaults &faults, Gathered &
         project.postgres.firstLeader = host.name;
     if ((listed.port != 0 && listed.port != project.postgres.port)
         || (!listed.address.isEmpty() && listed.address != host.address))
-        gathered.notes << ImportText::tr("%1 lists %2 at %3, port %4; the project uses %5, port %6.")
+        gathered.notes << ImportText::tr(
+                              "%1 lists member %2 at address %3, port %4; the project uses address %5, port %6.")
                               .arg(listed.file, listed.name, listed.address,
                                    QString::number(listed.port == 0 ? project.postgres.port : listed.port),
                                    host.address, QString::number(project.postgres.port));
@@ -306,8 +307,8 @@ Result<QString> importPatroni(const PatroniSource &source, Gathered &gathered)
             "A patroni.yml describes only one member. To import the others, add the output of `patronictl list` as a "
             "second file, or add each member's patroni.yml.");
     placeVoters(voters, gathered);
-    gathered.notes << ImportText::tr("The members' addresses are also used for SSH. Set the SSH user, and change the "
-                                     "address of any host that uses a different one for SSH.");
+    gathered.notes << ImportText::tr("The members' addresses are also used for SSH. Set the SSH user. If a host has a "
+                                     "separate SSH address, enter that as its address.");
     gathered.notes << ImportText::tr("A Patroni configuration does not include databases or load balancers. Fill in "
                                      "postgres.databases and assign the haproxy role to a host.");
     noteMissingBackups(gathered);

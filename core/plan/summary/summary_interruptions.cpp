@@ -53,7 +53,7 @@ QStringList downtimeLines(const PlanContext &context, const PlanSummary &summary
         lines << SummaryText::tr("The operating system upgrade may interrupt connections to %1")
                      .arg(commaList(hosts.upgraded));
     if (!hosts.otherServers.isEmpty())
-        lines << SummaryText::tr("Another PostgreSQL server is stopped on %1").arg(commaList(hosts.otherServers));
+        lines << SummaryText::tr("Another PostgreSQL server will be stopped on %1").arg(commaList(hosts.otherServers));
     if (lines.isEmpty())
         lines << (context.initialized ? SummaryText::tr("None expected") : SummaryText::tr("None: the cluster is new"));
     return lines;

@@ -26,7 +26,7 @@ void fact_check::backupPath(const PreflightInput &input, PreflightItems &items)
         else if (mount->options.split(QLatin1Char(',')).contains(QStringLiteral("ro")))
             items.problem(host->name, "backup-path",
                           PreflightText::tr("%1 is on %2, which is mounted read-only").arg(backup.path, mount->target),
-                          PreflightText::tr("mount it read-write on every PostgreSQL host"));
+                          PreflightText::tr("mount the file system read-write on every PostgreSQL host"));
         else if (members.size() > 1 && !isShared(*mount))
             items.warning(host->name, "backup-path",
                           PreflightText::tr("%1 is on the local file system %2 (%3): other members cannot read backups "

@@ -136,7 +136,7 @@ BucketFault connectionFault(const QString &said, const S3Settings &s3, const QSt
     const QString where = QStringLiteral("%1:%2").arg(server).arg(s3.port);
     if (contains("certificate.*(has )?expired|certificate is not yet valid"))
         return {PreflightText::tr("the certificate of %1 has expired, or the clock on %2 is wrong").arg(where, host),
-                PreflightText::tr("renew the certificate, or correct the clock")};
+                PreflightText::tr("renew the server's certificate, or correct the host's clock")};
     if (contains(
             "hostname mismatch|no alternative certificate|does not match target|not valid for|ip address mismatch"))
         return {

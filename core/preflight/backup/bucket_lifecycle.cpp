@@ -74,8 +74,8 @@ std::vector<PreflightItem> judgeLifecycle(const QString &xml, const Project &pro
                       "lifecycle rule \"%1\" deletes or archives backup files after %2 days; backup.retain_days is %3")
                       .arg(id, QString::number(*days), QString::number(project.backup.retainDays));
         const QString hint =
-            PreflightText::tr("exclude %1 from the rule, or limit it to noncurrent versions: pgBackRest "
-                              "expires backups itself and needs some files indefinitely")
+            PreflightText::tr("exclude %1 from the lifecycle rule, or limit the rule to noncurrent versions: "
+                              "pgBackRest expires backups itself and needs some files indefinitely")
                 .arg(project.backup.path);
         if (*days <= project.backup.retainDays)
             items.problem(host, "bucket", text, hint);

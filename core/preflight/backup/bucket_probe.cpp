@@ -237,8 +237,8 @@ std::vector<PreflightItem> probeLifecycle(const Project &project, const HostFact
         items.notChecked(
             facts.host, "bucket",
             PreflightText::tr("could not read the lifecycle rules of bucket %1").arg(project.backup.s3.bucket),
-            PreflightText::tr("grant s3:GetLifecycleConfiguration to the key, or verify that no rule deletes current "
-                              "objects in %1")
+            PreflightText::tr("grant s3:GetLifecycleConfiguration to the access key, or verify that no lifecycle rule "
+                              "deletes current objects in %1")
                 .arg(project.backup.path));
     return items.take();
 }

@@ -44,13 +44,13 @@ void checkClosed(const Project &project, const HostFacts &facts, const FirewallF
     }
     const bool isManaged = project.security.firewall == FirewallSetting::Open && canBeOpened(firewall, facts);
     if (isManaged)
-        items.ok(
-            facts.host, "firewall",
-            PreflightText::tr("%1 is active; the deployment will allow %2").arg(name(firewall), describe(missing)));
+        items.ok(facts.host, "firewall",
+                 PreflightText::tr("firewall %1 is active; the deployment will allow %2")
+                     .arg(name(firewall), describe(missing)));
     else
         items.warning(facts.host, "firewall",
-                      PreflightText::tr(
-                          "%1 is active and will not be changed, because %2; this cluster has no rule that allows %3")
+                      PreflightText::tr("firewall %1 is active and will not be changed, because %2; it has no rule for "
+                                        "this cluster that allows %3")
                           .arg(name(firewall), why(firewall, project.security.firewall), describe(missing)),
                       PreflightText::tr("unless other rules allow these connections, run: %1")
                           .arg(typed(firewall, project.cluster, missing)));

@@ -77,7 +77,7 @@ Result<ProjectReading> readProjectText(const QByteArray &text, const QString &fi
                     ReaderText::tr("the file has format version %1, but this version of Howdah supports only up to %2")
                         .arg(*format)
                         .arg(projectFormat),
-                    ReaderText::tr("Open it with a newer version of Howdah.")));
+                    ReaderText::tr("Open the file with a newer version of Howdah.")));
     }
 }
 

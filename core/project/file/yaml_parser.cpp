@@ -92,7 +92,7 @@ public:
         refuseAnchor(mark, anchor);
         const auto found = anchored_.constFind(anchor);
         if (found == anchored_.constEnd())
-            throw Refusal{mark, ReaderText::tr("an alias refers to the value that contains it"), {}};
+            throw Refusal{mark, ReaderText::tr("a YAML alias refers to the value that contains it"), {}};
         count(sizeOf(*found), mark); // before it is copied: a few lines can stand for millions of values
         deliver(*found, mark);
     }
@@ -157,7 +157,7 @@ private:
     {
         if (anchor != 0 && !isForeign_)
             throw Refusal{mark, ReaderText::tr("anchors and aliases (&name, *name) are not supported"),
-                          ReaderText::tr("Repeat the value in both places.")};
+                          ReaderText::tr("Replace each alias with the value it refers to, and remove the anchor.")};
     }
 
     void remember(YAML::anchor_t anchor, const YamlValue &value)
@@ -229,7 +229,7 @@ private:
                               .arg(parent.mark.line + 1)};
         if (parent.keys.contains(value.text))
             throw Refusal{mark, ReaderText::tr("duplicate key \"%1\"").arg(value.text),
-                          ReaderText::tr("Remove one of the two keys.")};
+                          ReaderText::tr("Remove one of the duplicate keys.")};
         parent.keys.insert(value.text);
         parent.entry = YamlEntry{value.text, value.position, {}};
     }

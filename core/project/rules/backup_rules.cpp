@@ -50,8 +50,8 @@ void checkS3(const S3Settings &s3, Findings &findings)
         findings.warning(
             "s3-bucket", field,
             Text::tr("the bucket name contains a dot, so certificates for *.%1 do not match it").arg(s3.endpoint),
-            Text::tr(
-                "Use a bucket without a dot, or set backup.s3.uri_style to path and use pgBackRest 2.58 or later."));
+            Text::tr("Use a bucket name without a dot, or set backup.s3.uri_style to path and use pgBackRest 2.58 or "
+                     "later."));
     checkEndpoint(s3, findings);
     if (!region.match(s3.region).hasMatch())
         findings.problem("s3-region", QStringLiteral("backup.s3.region"),
@@ -111,7 +111,7 @@ void checkSchedule(const QString &schedule, const QString &field, Findings &find
     else if (!parseCalendar(schedule))
         findings.warning("schedule-unusual", field,
                          Text::tr("could not verify that \"%1\" is a valid systemd calendar event").arg(schedule),
-                         Text::tr("Test it on a host: systemd-analyze calendar \"%1\".").arg(schedule));
+                         Text::tr("Test the schedule on a host: systemd-analyze calendar \"%1\".").arg(schedule));
 }
 
 void checkRetention(const BackupSettings &backup, Findings &findings)

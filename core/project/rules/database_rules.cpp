@@ -96,9 +96,10 @@ void checkUse(const PostgresSettings &postgres, Findings &findings)
                                    [&](const QString &used) { return listedAs(used) == extension; });
             });
         if (!isUsed && isExtensionName(extension) && extensionMeantBy(extension).isEmpty())
-            findings.warning("extension-unused", QStringLiteral("postgres.extensions"),
-                             Text::tr("extension %1 is installed but not enabled in any database").arg(extension),
-                             Text::tr("Add it to a database's extensions, or run CREATE EXTENSION yourself."));
+            findings.warning(
+                "extension-unused", QStringLiteral("postgres.extensions"),
+                Text::tr("extension %1 is installed but not enabled in any database").arg(extension),
+                Text::tr("Add the extension to a database's extensions list, or run CREATE EXTENSION yourself."));
     }
 }
 

@@ -79,7 +79,7 @@ void checkWipePermissions(const Project &project, Findings &findings)
         if (permission.deviceId.isEmpty())
             findings.problem(
                 "wipe-device", field + QStringLiteral(".device"),
-                Text::tr("the wipe permission for %1 does not specify a device").arg(permission.host),
+                Text::tr("the disks.allow_wipe entry for %1 does not specify a device").arg(permission.host),
                 Text::tr("Specify the device by its stable ID, as shown in the error from `howdahctl plan`."));
     }
 }

@@ -62,13 +62,13 @@ void checkNames(const Project &project, Findings &findings)
         const QString folded = host.name.toLower();
         if (names.contains(folded)) {
             findings.problem("host-name-unique", field, Text::tr("two hosts are named \"%1\"").arg(host.name),
-                             Text::tr("Rename one of them; host names are case-insensitive."));
+                             Text::tr("Rename one of the hosts; host names are case-insensitive."));
         } else if (host.has(Role::Postgres) && slotNames.contains(memberSlotName(host.name))) {
             findings.problem(
                 "member-slot", field,
                 Text::tr("\"%1\" and \"%2\" would share the replication slot \"%3\"")
                     .arg(slotNames.value(memberSlotName(host.name)), host.name, memberSlotName(host.name)),
-                Text::tr("Rename one of them; dashes, dots and underscores are equivalent in slot names."));
+                Text::tr("Rename one of the hosts; dashes, dots and underscores are equivalent in slot names."));
         }
         names.insert(folded, host.name);
         if (host.has(Role::Postgres))
@@ -143,7 +143,7 @@ void checkHosts(const Project &project, Findings &findings)
         && std::all_of(members.begin(), members.end(), [](const Host *member) { return member->tags.noFailover; }))
         findings.problem("no-leader", QStringLiteral("hosts"),
                          Text::tr("no member can become the leader: all are tagged nofailover"),
-                         Text::tr("Remove the tag from at least one member, preferably two."));
+                         Text::tr("Remove the nofailover tag from at least one member, preferably two."));
 }
 
 } // namespace howdah::rules

@@ -20,18 +20,20 @@ void checkDefinition(const QString &definition, Findings &findings)
                                                  | QRegularExpression::CaseInsensitiveOption);
     const auto field = QStringLiteral("packages.repository.definition");
     if (definition.trimmed().isEmpty())
-        findings.problem("repository", field, Text::tr("the custom repository has no definition"),
+        findings.problem("repository", field,
+                         Text::tr("packages.source is custom, but packages.repository.definition is empty"),
                          Text::tr("Paste the contents of the repository's .sources (deb822) or .repo file."));
     else if (login.match(definition).hasMatch() || password.match(definition).hasMatch())
         findings.problem("repository-login", field,
-                         Text::tr("the repository definition contains a user name or password"),
+                         Text::tr("the package repository definition contains a user name or password"),
                          Text::tr("Secrets must not be stored in the project file. Set the user in "
                                   "packages.repository.user; Howdah prompts for the password."));
     else if (oneLine.match(definition).hasMatch())
-        findings.problem("repository", field, Text::tr("the repository definition uses the old one-line format"),
+        findings.problem("repository", field,
+                         Text::tr("the package repository definition uses the old one-line format"),
                          Text::tr("Use the deb822 format, with Types, URIs, Suites and Components on separate lines."));
     else if (!source.match(definition).hasMatch())
-        findings.problem("repository", field, Text::tr("the repository definition contains no URL"),
+        findings.problem("repository", field, Text::tr("the package repository definition contains no URL"),
                          Text::tr("Add a \"URIs:\" line (deb822) or a \"baseurl=\" line (.repo file)."));
 }
 
@@ -65,8 +67,8 @@ void checkPackages(const Project &project, Findings &findings)
         checkDefinition(packages.repository.definition, findings);
     else if (packages.repository != CustomRepository())
         findings.warning("repository-unused", QStringLiteral("packages.repository"),
-                         Text::tr("the repository is ignored because packages.source is not custom"),
-                         Text::tr("Set packages.source to custom, or remove the repository."));
+                         Text::tr("packages.repository is ignored because packages.source is not custom"),
+                         Text::tr("Set packages.source to custom, or remove packages.repository."));
     if (!packages.repository.binDir.isEmpty() && !isPlainPath(packages.repository.binDir))
         findings.problem("bin-dir", QStringLiteral("packages.repository.bin_dir"),
                          Text::tr("\"%1\" is not a valid absolute path").arg(packages.repository.binDir),
@@ -84,12 +86,13 @@ void checkPackages(const Project &project, Findings &findings)
                          Text::tr("Use a name without spaces or quotes."));
     static const QRegularExpression plainAddress(QStringLiteral(R"(\bhttp://)"));
     if (!packages.repository.user.isEmpty() && plainAddress.match(packages.repository.definition).hasMatch())
-        findings.problem("repository-user", QStringLiteral("packages.repository.user"),
-                         Text::tr("the repository URL does not use TLS, so the password would be sent in clear text"),
-                         Text::tr("Use an https URL, or remove the user."));
+        findings.problem(
+            "repository-user", QStringLiteral("packages.repository.user"),
+            Text::tr("the package repository URL does not use TLS, so the password would be sent in clear text"),
+            Text::tr("Use an https URL, or remove packages.repository.user."));
     if (!packages.folder.isEmpty() && packages.source != PackageSource::Distribution)
         findings.problem("package-folder", QStringLiteral("packages.folder"),
-                         Text::tr("packages.folder is set, but packages.source specifies another source"),
+                         Text::tr("packages.folder is set, but packages.source is not distribution"),
                          Text::tr("Remove one of the two."));
     for (qsizetype i = 0; i < packages.extra.size(); ++i) {
         if (!isPackageName(packages.extra[i]))

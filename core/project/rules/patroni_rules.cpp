@@ -21,7 +21,7 @@ void checkTiming(const PatroniSettings &patroni, Findings &findings)
             continue;
         sane = false;
         findings.problem("patroni-timing", bound.field,
-                         Text::tr("%1 s is less than Patroni's minimum").arg(bound.value),
+                         Text::tr("%1 s is less than Patroni's minimum for this setting").arg(bound.value),
                          Text::tr("Use %1 or more.").arg(bound.least));
     }
     const qint64 needed = qint64(patroni.loopWait) + 2 * qint64(patroni.retryTimeout);
@@ -49,17 +49,17 @@ void checkSynchronous(SynchronousMode mode, std::size_t members, Findings &findi
     if (mode == SynchronousMode::Strict && members == 1)
         findings.problem("synchronous-members", field,
                          Text::tr("strict synchronous mode with one PostgreSQL host: no write could ever commit"),
-                         Text::tr("Set the mode to off, or add hosts."));
+                         Text::tr("Set patroni.synchronous_mode to off, or add PostgreSQL hosts."));
     else if (mode == SynchronousMode::Strict && members == 2)
         findings.warning(
             "synchronous-members", field,
             Text::tr("strict synchronous mode with two PostgreSQL hosts: writes stop when either host is down"),
-            Text::tr("Set the mode to on, or add a third host."));
+            Text::tr("Set patroni.synchronous_mode to on, or add a third PostgreSQL host."));
     else if (mode == SynchronousMode::On && members == 1)
         findings.warning(
             "synchronous-members", field,
             Text::tr("synchronous mode with one PostgreSQL host: there is no replica to act as synchronous standby"),
-            Text::tr("Add hosts, or set the mode to off."));
+            Text::tr("Add PostgreSQL hosts, or set patroni.synchronous_mode to off."));
 }
 
 void checkForeign(const ForeignPatroni &foreign, Findings &findings)

@@ -51,12 +51,13 @@ constexpr FailurePattern ofHost[] = {
     {u"^howdah-error restore-fetch (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "WAL file %1 could not be read from the repository"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Check access to the repository (howdahctl check) and try again. If the file is damaged, "
-                       "replace it, or move it out of the repository to restore up to it.")},
+                       "Check access to the repository (howdahctl check) and try again. If the WAL file is damaged, "
+                       "replace it, or move it out of the repository to restore only the WAL that precedes it.")},
     {u"^howdah-error restore-database (\".*?\") (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "could not connect to database %1 in the restored data directory: %2"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "If the database was being dropped at the recovery target, choose an "
-                                            "earlier target. Otherwise install its dependencies on this host.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "If the database was being dropped at the recovery target, choose an earlier target. Otherwise "
+                       "install the database's dependencies on this host.")},
     {u"^howdah-error restore-damaged (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "every suitable backup is damaged: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Put the missing files back, for example from older versions in the "

@@ -65,7 +65,7 @@ constexpr FailurePattern ofPackages[] = {
     {u"Failed to fetch (\\S+)\\s+([45]\\d\\d\\s+[^\\[]+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the package repository or its proxy returned %2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Check the mirror or the proxy in the host's apt settings, and its response for %1.")},
+                       "Check the mirror or the proxy in the host's apt settings, and what it returns for %1.")},
     {u"Hash Sum mismatch", QT_TRANSLATE_NOOP("howdah::Diagnosis", "a package list or file from the mirror is corrupt"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "A caching proxy is a common cause. Clear its cache or use another mirror, then try again.")},

@@ -35,9 +35,8 @@ constexpr FailurePattern ofServices[] = {
                                             "list with the project, and remove stale members.")},
     {u"cluster ID mismatch|clusterID mismatch|cluster-id mismatch",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "an etcd member belongs to another cluster"),
-     QT_TRANSLATE_NOOP(
-         "howdah::Diagnosis",
-         "Its data directory comes from another etcd cluster. Inspect the directory before you move it aside.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "The member's data directory comes from another etcd cluster. Inspect the "
+                                            "directory before you move it aside.")},
     {u"has already been bootstrapped",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the etcd member was part of this cluster and lost its data directory"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
@@ -89,8 +88,9 @@ constexpr FailurePattern ofServices[] = {
                        "The access key needs list, read, write and delete permissions on the bucket and prefix.")},
     // A HEAD request's answer has no body, so the reason is not in it.
     {u"HTTP request failed with 403",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "the object store rejected the access key, the secret key or the key's permissions (HTTP 403)"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "the object store rejected the access key or the secret key, or the key lacks permissions (HTTP 403)"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Run howdahctl check to find the cause: the access key, the secret key, "
                                             "the host's clock or the bucket policy.")},
     {u"unable to verify certificate presented by '([^']+)': \\[\\d+\\] certificate has expired",
@@ -99,8 +99,8 @@ constexpr FailurePattern ofServices[] = {
     {u"certificate verify failed: .*certificate is not valid for '([^']+)'",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the server at %1 presented a certificate that is not valid for that address"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "If the server is Patroni, reload its certificate with systemctl reload of "
-                                            "its unit on that host. Then try again.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "If the server is Patroni, run systemctl reload for the Patroni unit on "
+                                            "that host to reload the certificate. Then try again.")},
     {u"certificate verify failed|unable to verify certificate presented by '([^']+)'|unable to get local issuer",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the server's TLS certificate is not trusted"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
@@ -139,7 +139,7 @@ constexpr FailurePattern ofServices[] = {
                        "pgBackRest cannot restore while PostgreSQL is running in the target directory"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Stop PostgreSQL through Patroni, then try again.")},
     {u"\\[040\\]: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the directory is not empty: %1"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Move the contents elsewhere; Howdah does not delete data.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Move the directory's contents elsewhere; Howdah does not delete data.")},
     {u"^howdah-error stanza-incomplete (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the creation of stanza %1 was interrupted, and this pgBackRest version cannot complete it"),
@@ -327,7 +327,7 @@ constexpr FailurePattern ofServices[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check that the package that provides the command is installed.")},
     {u"([^\\s:]+): Permission denied", QT_TRANSLATE_NOOP("howdah::Diagnosis", "permission denied for %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Check the owner and mode, and check dmesg for AppArmor or SELinux denials.")},
+                       "Check the file's owner and mode, and check dmesg for AppArmor or SELinux denials.")},
 };
 
 } // namespace

@@ -122,7 +122,7 @@ public:
                 }
                 if (header->state == UnitHeader::State::Started && ++starts > 1 + run_.options.repeats)
                     return ended(fail(ErrorKind::Connect,
-                                      RunText::tr("%1 disappeared from %2 %3 times while the connection was down")
+                                      RunText::tr("unit %1 on %2 disappeared %3 times while the connection was down")
                                           .arg(unit_.service(), run_.host)
                                           .arg(starts - 1),
                                       RunText::tr("Find out what restarts the host or stops the unit: journalctl -u %1")

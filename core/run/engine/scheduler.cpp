@@ -66,10 +66,11 @@ Result<> Scheduler::addDemands(const Plan &plan, std::size_t step)
     for (StepQuorum &quorum : wanted) {
         quorum.of.removeDuplicates();
         if (quorum.atLeast > quorum.of.size()) {
-            return fail(ErrorKind::Usage, QStringLiteral("Step %1 requires %2 completed steps, but depends on only %3.")
-                                              .arg(self.id)
-                                              .arg(quorum.atLeast)
-                                              .arg(quorum.of.size()));
+            return fail(ErrorKind::Usage,
+                        QStringLiteral("Step %1 requires %2 of its dependencies to complete, but it has only %3.")
+                            .arg(self.id)
+                            .arg(quorum.atLeast)
+                            .arg(quorum.of.size()));
         }
         for (const QString &id : quorum.of) {
             const auto found = index_.constFind(id);

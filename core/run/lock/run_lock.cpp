@@ -120,7 +120,7 @@ struct RunLock::Run {
         if (again)
             return {};
         if (const auto &left = answer->holder)
-            say(host, RunText::tr("acquired the stale lock of an interrupted run: %1@%2, started %3")
+            say(host, RunText::tr("acquired the stale lock of an interrupted run, started by %1@%2 at %3")
                           .arg(left->run.user, left->run.computer, left->since));
         for (const QString &unit : answer->units)
             say(host, RunText::tr("%1 from an earlier run is still running on this host").arg(unit));

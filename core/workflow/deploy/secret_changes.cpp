@@ -46,11 +46,11 @@ Result<QString> advanceAuthority(Snapshot &snapshot)
     switch (*change) {
     case AuthorityChange::Announced:
         return WorkflowText::tr("Step 1 of 3: every host trusts the new CA and the old one. Copy %1 from any host to "
-                                "the clients that verify the server, then run this again.")
+                                "the clients that verify the server, then rotate the CA again.")
             .arg(tlsAuthorityFile(snapshot.project.cluster));
     case AuthorityChange::Changed:
-        return WorkflowText::tr(
-            "Step 2 of 3: all certificates are signed by the new CA. Run this again to stop trusting the old one.");
+        return WorkflowText::tr("Step 2 of 3: all certificates are signed by the new CA. Rotate the CA again to stop "
+                                "trusting the old one.");
     case AuthorityChange::Ended: break;
     }
     return WorkflowText::tr("Step 3 of 3: the old CA is no longer trusted.");

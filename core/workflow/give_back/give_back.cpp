@@ -42,7 +42,7 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
             {QStringLiteral("PostgreSQL")}));
     for (const char *type : {"full", "diff"})
         step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
-                                AdoptText::tr("the original server has its own backups")});
+                                AdoptText::tr("the original server uses its own backup method")});
     plan.add(std::move(step));
 }
 

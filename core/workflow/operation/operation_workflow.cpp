@@ -48,8 +48,9 @@ std::optional<Error> interruptsNewLeader(const Operation &operation, const QStri
 {
     if (leader.isEmpty() || leader == reviewed || interruptedMember(operation, leader) != leader)
         return std::nullopt;
-    return refusal(WorkflowText::tr("%1 has become the leader, and this operation would interrupt it").arg(leader),
-                   WorkflowText::tr("Check the cluster, then try again."));
+    return refusal(
+        WorkflowText::tr("%1 has become the leader, and this operation would interrupt its service").arg(leader),
+        WorkflowText::tr("Check the cluster, then try again."));
 }
 
 /// Between the restarts of a rolling restart.

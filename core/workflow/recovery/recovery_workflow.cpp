@@ -176,7 +176,7 @@ Outcome RecoveryWorkflow::verify(const Prepared &prepared, const RunReport &repo
             return {withClusterState(*failure, step, planned, report, result.kept, wasDown)};
         result.open << describe(*failure)
                     << WorkflowText::tr(
-                           "%1 has no replicas yet; run howdahctl recover to take the backup and start them")
+                           "%1 has no replicas yet; run howdahctl recover to take the backup and start the replicas")
                            .arg(step.host);
     }
     const Result<Survey> found = session.survey({.live = true}, stop);

@@ -41,7 +41,7 @@ std::vector<Note> slotsLeftBehind(const PlanContext &context)
         return {};
     return {{PlanText::tr("leaves these logical replication slots behind on %1: %2")
                  .arg(context.leader->name, names.join(QStringLiteral(", "))),
-             PlanText::tr("to move them with the leader, add them to postgres.slots and deploy first")}};
+             PlanText::tr("to move the slots to the new leader, add them to postgres.slots and deploy first")}};
 }
 
 } // namespace
@@ -211,7 +211,8 @@ void HostUpdate::addRestarts(StepBuilder &step) const
                          awaitMember(context_, host_, MemberStart::Election, false), awaitCaughtUp(context_, host_)},
                         {QStringLiteral("PostgreSQL")}));
         if (isOnlyOneWith(Role::Postgres))
-            step.note({{PlanText::tr("leaves clients without a server while %1 restarts").arg(host_.name), choose}});
+            step.note(
+                {{PlanText::tr("leaves clients without a database server while %1 restarts").arg(host_.name), choose}});
     }
     if (restartsHaproxy())
         step.add(Act::always(PlanText::tr("Reload HAProxy"),

@@ -56,13 +56,13 @@ void refuseEtcdsLeap(const PlanContext &context, PlanBuilder &plan)
                 blocked(PlanText::tr(
                             "cannot update etcd on %1 from %2 to %3: etcd must be upgraded one minor version at a time")
                             .arg(voter->name, from.toString(), to.toString()),
-                        PlanText::tr("update to the intermediate version first, from your package source")));
+                        PlanText::tr("first update etcd to the intermediate version, using your package source")));
         else if (to >= QVersionNumber(3, 6) && from < QVersionNumber(3, 5, 32))
             plan.refuse(blocked(
                 PlanText::tr(
                     "cannot update etcd on %1 from %2 to %3: version 3.6 could bring back members that were removed")
                     .arg(voter->name, from.toString(), to.toString()),
-                PlanText::tr("update to 3.5.32 or a later 3.5 release first, from your package source")));
+                PlanText::tr("first update etcd to 3.5.32 or a later 3.5 release, using your package source")));
         else
             continue;
         return; // the others will say the same
@@ -79,10 +79,11 @@ void refusePatronisLeap(const PlanContext &context, PlanBuilder &plan)
         const QVersionNumber to = upstreamVersion(newerPackages(context, *member).value(package));
         if (from.isNull() || to.isNull() || to.majorVersion() < 4 || from >= QVersionNumber(3, 1))
             continue;
-        plan.refuse(blocked(PlanText::tr("cannot run a rolling update of Patroni on %1 from %2 to %3: failover may not "
-                                         "work while these versions are mixed")
-                                .arg(member->name, from.toString(), to.toString()),
-                            PlanText::tr("update to a version from 3.1 to 3.3 first, from your package source")));
+        plan.refuse(
+            blocked(PlanText::tr("cannot run a rolling update of Patroni on %1 from %2 to %3: failover may not "
+                                 "work while these versions are mixed")
+                        .arg(member->name, from.toString(), to.toString()),
+                    PlanText::tr("first update Patroni to a version from 3.1 to 3.3, using your package source")));
         return; // the others will say the same
     }
 }
@@ -108,11 +109,12 @@ void refuseUnequalMembers(const PlanContext &context, PlanBuilder &plan)
             first.insert(it.key(), {other, version});
             if (version == own)
                 continue;
-            plan.refuse(
-                blocked(PlanText::tr("%1 would be version %2 on %3 but %4 on %5; all members need the same version")
-                            .arg(it.key(), version.toString(), other, own.toString(), member->name),
-                        PlanText::tr("use the same package source on both hosts, or wait for the outdated mirror to "
-                                     "catch up; a held package must be held on all members")));
+            plan.refuse(blocked(
+                PlanText::tr(
+                    "package %1 would have version %2 on %3 but version %4 on %5; all members need the same version")
+                    .arg(it.key(), version.toString(), other, own.toString(), member->name),
+                PlanText::tr("use the same package source on both hosts, or wait for the outdated mirror to "
+                             "catch up; a held package must be held on all members")));
             return;
         }
     }

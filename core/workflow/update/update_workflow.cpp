@@ -100,7 +100,8 @@ Result<> UpdateWorkflow::confirm(const Prepared &reviewed, const Prepared &curre
         if (std::ranges::none_of(seen, isIt))
             return fail(
                 ErrorKind::Blocked,
-                WorkflowText::tr("%1 %2 has become available since the update was reviewed; nothing was changed")
+                WorkflowText::tr(
+                    "package %1 version %2 has become available since the update was reviewed; nothing was changed")
                     .arg(update.package, update.to),
                 WorkflowText::tr("Review the new plan, then try again."));
     }

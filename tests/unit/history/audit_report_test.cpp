@@ -69,7 +69,7 @@ TEST_F(Audit, HasNoSecretAndNoMarkupOfAHost)
     evidence_.journal = {askedHere(cluster_.now, "Reload", "refused: password=hunter2")};
     EXPECT_THAT(html(), Not(HasSubstr("hunter2")));
     EXPECT_THAT(html(), HasSubstr("&lt;script&gt;%1"));
-    EXPECT_THAT(html(), HasSubstr("Could not be read on pg2, pg3."));
+    EXPECT_THAT(html(), HasSubstr("Could not read this information from pg2, pg3."));
 }
 
 TEST_F(Audit, HasRestoresAndRunsAmongWhatWasDone)
@@ -85,7 +85,7 @@ TEST_F(Audit, HasRestoresAndRunsAmongWhatWasDone)
     const std::string restore = "2026-11-22 12:00:00|dba@desk|Make a copy|done\n";
     EXPECT_EQ(rows("Restore attempts"), restore);
     EXPECT_THAT(rows("Operations"), HasSubstr("0 of 7 steps|no result in the run log\n" + restore));
-    EXPECT_THAT(html(), HasSubstr("does not contain a run"));
+    EXPECT_THAT(html(), HasSubstr("has no record of a started run"));
 }
 
 } // namespace

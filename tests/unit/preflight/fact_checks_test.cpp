@@ -210,7 +210,7 @@ const std::vector<Case> cases = {
          w.project.packages.source = PackageSource::Pgdg;
          of(w, "pg1").candidates.remove(QStringLiteral("patroni"));
      },
-     "pg1", "packages", unknown, "adds the package source: patroni"},
+     "pg1", "packages", unknown, "adds their source: patroni"},
     {"SourceIsThereAndLacksIt",
      [](World &w) {
          w.project.packages.source = PackageSource::Pgdg;

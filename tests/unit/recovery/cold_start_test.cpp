@@ -138,10 +138,8 @@ TEST(ColdStart, AnotherClustersDataAreNamedAndNeverStarted)
     EXPECT_EQ(picture.strangers, QStringList{"pg3"});
     EXPECT_EQ(picture.newest, "pg1");
     EXPECT_FALSE(stepsOf(picture).join(' ').contains("patroni pg3"));
-    EXPECT_THAT(
-        effectsOf(picture),
-        HasSubstr(
-            "pg3 is not started, because its data belongs to another cluster (system identifier 9999, expected 7711)"));
+    EXPECT_THAT(effectsOf(picture), HasSubstr("pg3 will not be started, because its data belongs to another cluster "
+                                              "(system identifier 9999, expected 7711)"));
 }
 
 TEST(ColdStart, WhatEtcdSaysOfTheIdentifierOutweighsTheMajority)

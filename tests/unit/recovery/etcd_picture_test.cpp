@@ -122,7 +122,7 @@ TEST(EtcdPicture, OfTwoSurvivorsOfFiveTheOneThatGotFarther)
     picture = found.picture();
     EXPECT_EQ(picture.etcd.survivor, "pg1");
     EXPECT_TRUE(stepsOf(picture).contains("rejoin-etcd pg2"))
-        << "its data belongs to the etcd cluster that lost quorum";
+        << "this member’s data belongs to the etcd cluster that lost quorum";
     found.voter(2).index = 200;
     found.voter(2).revision = 9;
     EXPECT_EQ(found.picture().etcd.survivor, "pg2");

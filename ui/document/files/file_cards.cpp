@@ -74,9 +74,10 @@ RecoveryCard::RecoveryCard(const RecoveredProject &recovered, QWidget *parent) :
     InlineQuestion *question = fill(this, Tone::Accent);
     const QString name = recovered.project.cluster.isEmpty() ? tr("A new cluster") : recovered.project.cluster;
     question->setHeadline(tr("%1 had unsaved changes when Howdah exited.").arg(name));
-    const QString where = recovered.path.isEmpty() ? tr("It was never saved to a file.")
+    const QString where = recovered.path.isEmpty() ? tr("The project was never saved to a file.")
                                                    : tr("The project file is %1.").arg(recovered.path);
-    question->setDetail(tr("A recovery copy from %1 is available. %2").arg(momentText(recovered.when), where));
+    question->setDetail(
+        tr("An autosaved recovery copy from %1 is available. %2").arg(momentText(recovered.when), where));
     connect(question->addButton(tr("Open recovery copy")), &QPushButton::clicked, this, &RecoveryCard::openRequested);
     QPushButton *discard = question->addButton(tr("Discard"));
     discard->setProperty("tone", QStringLiteral("danger"));

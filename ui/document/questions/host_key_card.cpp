@@ -155,7 +155,7 @@ void HostKeyCard::ask(const HostKeyQuestion &question, const QString &place)
     fingerprint_->setFixedWidth(fingerprint_->fontMetrics().horizontalAdvance(question.fingerprint) + 20);
     fingerprint_->setAccessibleName(tr("Fingerprint %1").arg(question.fingerprint));
     command_->setText(QStringLiteral("ssh-keygen -lf %1").arg(keyFile(question.keyType)));
-    leaveOut_->setToolTip(tr("Howdah does not connect to %1 until you decide.").arg(question.host));
+    leaveOut_->setToolTip(tr("Howdah does not connect to %1 until you trust its host key.").arg(question.host));
     pasted_->clear();
     verdict_->hide();
     compareRow_->hide();

@@ -261,7 +261,7 @@ void WatchPanel::followAlert()
         button->setVisible(view() == Alerts && !isEmpty);
     help_->setProperty("helpTopic", topic);
     note_->setText(view() == Alerts ? QString()
-                                    : tr("leader changes are from Patroni’s history, backups from the repository"));
+                                    : tr("sources: Patroni’s history (leader changes), the repository (backups)"));
     note_->setVisible(width() > 760 && !note_->text().isEmpty());
 }
 

@@ -205,8 +205,8 @@ void BackupView::showChosen()
     const QString end = momentText(QDateTime::fromSecsSinceEpoch(backup->stopped));
     chosen_->setText(backup->failed
                          ? tr("This backup contains pages with checksum errors and is not counted as restorable.")
-                         : tr("This backup can be recovered to any time from %1 onward for which WAL is archived. This "
-                              "list does not detect missing WAL files; run pgbackrest verify to check.")
+                         : tr("From this backup, you can restore to any time from %1 onward for which WAL is archived. "
+                              "This list does not detect missing WAL files; run pgbackrest verify to check.")
                                .arg(end));
 }
 

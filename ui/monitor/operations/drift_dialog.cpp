@@ -156,9 +156,10 @@ void DriftDialog::choose()
     adopt_->setToolTip(item != nullptr && !item->adopt ? tr("This value cannot be stored in a project") : QString());
     const bool helps = item != nullptr && (item->isResetByDeploy || !item->apply.changes.isEmpty());
     apply_->setEnabled(helps && !readOnly_);
-    apply_->setToolTip(readOnly_                                  ? tr("Read-only mode is on")
-                       : item != nullptr && item->isResetByDeploy ? tr("Review shows the step that resets this setting")
-                                                                  : QString());
+    apply_->setToolTip(readOnly_ ? tr("Read-only mode is on")
+                       : item != nullptr && item->isResetByDeploy
+                           ? tr("The Review page shows the step that resets this setting")
+                           : QString());
 }
 
 void DriftDialog::adopt()

@@ -76,9 +76,9 @@ QString FailoverDialog::lossText() const
     if (old == nullptr || !old->position || !next->position || old == next)
         return tr("Unknown: no WAL position was recorded for the previous leader.");
     if (*old->position <= *next->position)
-        return tr("None up to the last sample of %1 (%2). Any later writes on %1 are unknown.")
+        return tr("No data loss up to the last sample of %1 (%2). Any later writes on %1 are unknown.")
             .arg(old->name, old->age.text);
-    return tr("At least %1 of WAL, based on the last sample of %2 (%3). Any later writes on %2 are unknown.")
+    return tr("At least %1 of WAL is lost, based on the last sample of %2 (%3). Any later writes on %2 are unknown.")
         .arg(sizeText(*old->position - *next->position), old->name, old->age.text);
 }
 

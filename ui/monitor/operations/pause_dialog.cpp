@@ -13,7 +13,7 @@ PauseDialog::PauseDialog(Workspace &workspace, QWidget *parent)
     setWindowTitle(workspace.monitor.project().cluster);
     resume_->setChecked(true);
     below()->addWidget(resume_);
-    setNote(tr("Howdah reminds you if failover stays paused for longer."));
+    setNote(tr("Howdah reminds you if failover stays paused past that time."));
     connect(&run(), &OperationRun::endChanged, this, [this] {
         if (run().end() && run().end()->kind == OperationEnd::Kind::Done)
             Q_EMIT paused(resume_->isChecked());

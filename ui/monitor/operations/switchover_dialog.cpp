@@ -63,7 +63,7 @@ void SwitchoverDialog::showFacts()
         {{tr("Write downtime"), tr("about %1 to %2 s").arg(2).arg(workspace().monitor.status().patroni.loopWait)},
          {tr("Data loss"),
           !isLeaderChecked ? tr("unknown")
-                           : tr("none: %1 stops only after %2 has received all WAL")
+                           : tr("no data is lost: %1 stops only after %2 has received all WAL")
                                  .arg(workspace().monitor.status().leader, to.isEmpty() ? tr("the new leader") : to)},
          {tr("Backups"),
           project.backup.type == RepositoryType::None ? tr("not configured") : tr("continue on the new timeline")}});

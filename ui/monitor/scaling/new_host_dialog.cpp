@@ -151,7 +151,7 @@ void NewHostDialog::fillForm(Task task, const QString &selected)
     address_->setPlaceholderText(tr("IP address or host name"));
     if (std::ranges::any_of(project().hosts, [](const Host &host) { return !host.clusterAddress.isEmpty(); })) {
         clusterAddress_ = new QLineEdit;
-        clusterAddress_->setPlaceholderText(tr("Used by the other hosts; default: the address"));
+        clusterAddress_->setPlaceholderText(tr("Used by other hosts (default: SSH address)"));
         addRow(tr("&Address"), address_);
         addRow(tr("&Cluster address"), clusterAddress_, check_);
     } else {

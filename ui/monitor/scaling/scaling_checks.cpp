@@ -39,7 +39,7 @@ std::optional<ScalingBlocker> etcdBlocker(const Project &project, const ClusterS
     if (project.withRole(Role::Etcd).size() < 3)
         return ScalingBlocker{
             ScalingText::tr("etcd cannot run without %1").arg(old.name),
-            ScalingText::tr("Give three hosts the role etcd in Set up > Hosts and deploy. Then replace %1.")
+            ScalingText::tr("Assign the etcd role to three hosts in Set up > Hosts and deploy. Then replace %1.")
                 .arg(old.name)};
     const auto others = std::ranges::count_if(
         status.etcd.voters, [&](const EtcdVoterStatus &member) { return member.healthy && member.host != old.name; });
@@ -57,8 +57,8 @@ std::optional<ScalingBlocker> memberBlocker(const Project &project, const Cluste
     if (member == status.members.end() || !member->isListed())
         return std::nullopt;
     const QString what = ScalingText::tr("Patroni still lists %1 as a member").arg(old.name);
-    const QString wait =
-        ScalingText::tr("This message disappears up to %1 s after Patroni has stopped there.").arg(status.patroni.ttl);
+    const QString wait = ScalingText::tr("This message disappears within %1 s after Patroni stops on that host.")
+                             .arg(status.patroni.ttl);
     return ScalingBlocker{what,
                           ScalingText::tr("If %1 is still running, run this command on it.").arg(old.name)
                               + QLatin1Char(' ') + wait,
@@ -131,7 +131,7 @@ std::optional<Error> unsuitableHost(const Project &project, const Host &host, co
         if (facts.mountAt(point) == nullptr)
             return Error{ErrorKind::Blocked,
                          ScalingText::tr("Nothing is mounted at %1 on %2").arg(point, host.name),
-                         ScalingText::tr("Mount a file system there, and check the host again."),
+                         ScalingText::tr("Mount a file system at that path, and check the host again."),
                          {}};
     }
     return std::nullopt;

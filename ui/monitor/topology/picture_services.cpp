@@ -160,7 +160,7 @@ EtcdView etcdOf(const ClusterMonitor &monitor, qint64 now)
     }
     if (healthy > 0 && healthy < needed && known < all) {
         view.state = State::Warning;
-        view.verdict = Words::tr("has quorum; other members are unreachable from here");
+        view.verdict = Words::tr("has quorum; other members are unreachable from this computer");
         return view;
     }
     const int spare = healthy - needed;

@@ -98,8 +98,8 @@ bool LeaveFlow::askAboutPause(const std::function<void()> &then)
     if (!end.isValid() || end <= now)
         return false;
     QMessageBox *question = ask(tr("Automatic failover is paused until %1.").arg(clockText(end, now)),
-                                tr("Only this window resumes it automatically. Otherwise it stays paused until you "
-                                   "resume it, and no replica is promoted if the leader fails."),
+                                tr("Failover resumes automatically only while this window is open. Otherwise it stays "
+                                   "paused until you resume it, and no replica is promoted if the leader fails."),
                                 tr("Cancel"), tr("Leave paused"), true, [this, then] {
                                     pause_.forget();
                                     then();

@@ -206,8 +206,9 @@ void BackupsPage::addScheduleFields(Form *form)
                  tr("Change the differential backup schedule"), &BackupSettings::differentialSchedule);
 
     QSpinBox *keepDays = countField(tr(" days"));
-    form->addField(field("retain_days"), tr("Retention"), keepDays,
-                   tr("How far back you can restore. A full backup expires once the next one is older than this."));
+    form->addField(
+        field("retain_days"), tr("Retention"), keepDays,
+        tr("How far back you can restore. A full backup expires once the next one is older than this period."));
     bindings_->bind(
         keepDays, field("retain_days"), tr("Change the retention"),
         [](auto &project) -> auto & { return project.backup.retainDays; });

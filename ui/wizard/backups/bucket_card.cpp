@@ -103,9 +103,10 @@ void BucketCard::follow()
         for (const PreflightItem &item : result->items)
             worst = worse(worst, stateOf(item.verdict));
         const bool works = worst == State::Ok || worst == State::Warning;
-        say(worst, works                     ? tr("The repository works from %1.").arg(result->host)
-                   : worst == State::Problem ? tr("The repository does not work from %1.").arg(result->host)
-                                             : tr("The repository could not be tested from %1.").arg(result->host));
+        say(worst, works ? tr("The repository works from %1.").arg(result->host)
+                   : worst == State::Problem
+                       ? tr("The backup repository test failed on %1.").arg(result->host)
+                       : tr("The backup repository could not be tested from %1.").arg(result->host));
     }
 }
 

@@ -79,7 +79,7 @@ std::optional<QString> readable(const QString &onCalendar)
     QString days = BackupsPage::tr("every day");
     if (event->dayOfMonth != 0)
         days = event->days.empty() ? BackupsPage::tr("on day %1 of every month").arg(event->dayOfMonth)
-                                   : BackupsPage::tr("on day %1 of the month if it falls on: %2")
+                                   : BackupsPage::tr("%2 that falls on day %1 of the month")
                                          .arg(event->dayOfMonth)
                                          .arg(daysText(event->days));
     else if (!event->days.empty() && event->days.size() < 7)

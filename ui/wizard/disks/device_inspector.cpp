@@ -235,12 +235,12 @@ void DeviceInspector::showDecision(const BlockDevice &device, DeviceClass device
     case DeviceClass::System:
         state = point.isEmpty() ? State::Off : State::Problem;
         title = tr("This is the system disk");
-        verdict = tr("It contains the operating system and cannot be used.");
+        verdict = tr("This disk contains the operating system and cannot be used.");
         break;
     case DeviceClass::InUse:
         if (const QString used = usedAsMounted(device, project, facts); !used.isEmpty()) {
             title = tr("This disk is used as is");
-            verdict = tr("It is mounted at %1. Howdah only sets the directory’s owner.").arg(used);
+            verdict = tr("The disk is mounted at %1. Howdah only sets the directory’s owner.").arg(used);
             break;
         }
         state = point.isEmpty() ? State::Off : State::Problem;
@@ -259,7 +259,7 @@ void DeviceInspector::showDecision(const BlockDevice &device, DeviceClass device
     case DeviceClass::Unreadable:
         state = State::Problem;
         title = tr("This disk could not be read");
-        verdict = tr("Its contents are unknown, so it will not be formatted. Check the kernel log on the host.");
+        verdict = tr("The disk’s contents are unknown, so it will not be formatted. Check the kernel log on the host.");
         break;
     case DeviceClass::HoldsData:
         state = guarded ? State::Problem : allowed ? State::Warning : State::Off;
@@ -275,7 +275,8 @@ void DeviceInspector::showDecision(const BlockDevice &device, DeviceClass device
     case DeviceClass::Blank:
         state = point.isEmpty() ? State::Off : State::Ok;
         title = tr("This disk is blank");
-        verdict = point.isEmpty() ? tr("It will not be used.") : tr("Deployment will format it. No data will be lost.");
+        verdict = point.isEmpty() ? tr("It will not be used.")
+                                  : tr("Deployment will format this disk. No data will be lost.");
         break;
     }
     if (state == State::Problem)

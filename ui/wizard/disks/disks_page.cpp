@@ -268,7 +268,7 @@ void DisksPage::follow()
     remove_->setVisible(!project.disks.mountPoints.isEmpty());
     mounts_->setVisible(!project.disks.mountPoints.isEmpty());
     mountCard_->setNote(project.disks.mode == DiskMode::None ? tr("data is stored on the system disk")
-                                                             : tr("the same on every database host"));
+                                                             : tr("all database hosts use the same mount points"));
     std::vector<std::pair<QString, FieldMessage>> messages;
     std::vector<std::pair<QString, FieldMessage>> ofHosts;
     for (const auto &[field, message] : messagesOf(workspace_.document.project(), workspace_.document.openFindings())) {

@@ -17,12 +17,12 @@ Meaning quorum(const Project &project)
         return {title,
                 NetworkPage::tr("If the only etcd member fails, the cluster has no leader and becomes read-only."),
                 State::Warning};
-    return {
-        title,
-        NetworkPage::tr("Quorum requires %1 of %2. Without it, the cluster has no leader and is read-only after ttl.")
-            .arg(needed)
-            .arg(voters),
-        voters % 2 == 0 ? std::optional(State::Problem) : std::nullopt};
+    return {title,
+            NetworkPage::tr("Quorum requires %1 of %2 etcd members. Without quorum, the cluster has no leader and is "
+                            "read-only once ttl expires.")
+                .arg(needed)
+                .arg(voters),
+            voters % 2 == 0 ? std::optional(State::Problem) : std::nullopt};
 }
 
 Meaning balancer(const Project &project)
@@ -47,11 +47,12 @@ Meaning balancer(const Project &project)
 Meaning clients(const Project &project)
 {
     const QStringList &networks = project.postgres.clientNetworks;
-    return {NetworkPage::tr("Allowed clients"),
-            networks.isEmpty()
-                ? NetworkPage::tr("Only the cluster’s hosts. No client network is set on the PostgreSQL page.")
-                : NetworkPage::tr("Clients in %1, with a password.").arg(networks.join(QStringLiteral(", "))),
-            networks.isEmpty() ? std::optional(State::Warning) : std::nullopt};
+    return {
+        NetworkPage::tr("Allowed clients"),
+        networks.isEmpty()
+            ? NetworkPage::tr("Only the cluster’s hosts can connect. Add client networks on the PostgreSQL page.")
+            : NetworkPage::tr("Clients in %1 can connect with a password.").arg(networks.join(QStringLiteral(", "))),
+        networks.isEmpty() ? std::optional(State::Warning) : std::nullopt};
 }
 
 } // namespace

@@ -105,7 +105,8 @@ void NetworkPage::addPorts()
     header->resizeSection(PortModel::Port, 84);
     header->resizeSection(PortModel::Found, 156);
     table_->setFixedHeight(28 + ports_->rowCount() * 44 + 2 * table_->frameWidth());
-    addForm(tr("Ports"), tr("the same on every host; click a number to change it"))->addWideField(portsField, table_);
+    addForm(tr("Ports"), tr("all hosts use the same ports; click a port to change it"))
+        ->addWideField(portsField, table_);
 }
 
 void NetworkPage::addPlaces()
@@ -172,8 +173,9 @@ void NetworkPage::addStatistics()
         [](auto &project) -> auto & { return project.haproxy.statsBind; });
     auto *user = new QLineEdit;
     user->setMaximumWidth(220);
-    form->addField(QStringLiteral("haproxy.stats_user"), tr("&User"), user,
-                   tr("If set, Howdah generates a password (see the PostgreSQL page). If empty, there is no login."));
+    form->addField(
+        QStringLiteral("haproxy.stats_user"), tr("&User"), user,
+        tr("If a user is set, Howdah generates a password (see the PostgreSQL page). Otherwise no login is required."));
     bindings_->bind(
         user, QStringLiteral("haproxy.stats_user"), tr("Change the statistics page user"),
         [](auto &project) -> auto & { return project.haproxy.statsUser; });

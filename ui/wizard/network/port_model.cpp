@@ -64,7 +64,7 @@ QString boundText(const NeededPort &port, const Host &host, bool known)
 {
     const auto loopback = QStringLiteral("127.0.0.1");
     if (port.user == PortUser::Postgres && !known)
-        return PortModel::tr("at the host’s address, if it is local");
+        return PortModel::tr("at the host’s address, if an interface has it");
     if (port.bound.isEmpty())
         return PortModel::tr("at all addresses");
     if (port.bound.contains(host.memberAddress()) && port.user != PortUser::HaproxyStats)

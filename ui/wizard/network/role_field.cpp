@@ -89,9 +89,9 @@ QString placementText(Role role, const Project &project)
     const int hosts = static_cast<int>(project.withRole(role).size());
     if (role == Role::Haproxy) {
         if (hosts == 0)
-            return RoleField::tr("None: clients must find the leader themselves.");
+            return RoleField::tr("No load balancer: clients must find the leader themselves.");
         return hosts == 1 ? RoleField::tr("One load balancer is a single point of failure.")
-                          : RoleField::tr("%n load balancer(s); clients should list all.", nullptr, hosts);
+                          : RoleField::tr("%n load balancer(s); clients should list them all.", nullptr, hosts);
     }
     if (hosts == 0)
         return RoleField::tr("No etcd members.");

@@ -30,7 +30,7 @@ void addInitializationFields(Form *form, FieldBindings &bindings)
     leader->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     leader->setMinimumContentsLength(24);
     form->addField(QStringLiteral("postgres.first_leader"), PostgresPage::tr("First &leader"), leader,
-                   PostgresPage::tr("Initializes the cluster. Patroni elects later leaders."));
+                   PostgresPage::tr("This host initializes the cluster. Patroni elects later leaders."));
     bindings.follow(leader, [leader](const Project &project) { fillLeaders(leader, project); });
     QObject::connect(leader, &QComboBox::activated, &bindings, [leader, &bindings] {
         const QString chosen = leader->currentData().toString();

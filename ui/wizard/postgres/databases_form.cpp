@@ -205,7 +205,8 @@ void addExtensionFields(Form *form, FieldBindings &bindings)
     const auto companions = QStringLiteral("postgres.postgis_exclude");
     form->addField(
         companions, PostgresPage::tr("Create with PostGIS"), postgisCompanionBoxes(bindings),
-        PostgresPage::tr("Topology and the geocoder extend search_path. Existing extensions are never dropped."));
+        PostgresPage::tr(
+            "The topology and geocoder extensions add to search_path. Existing extensions are never dropped."));
     bindings.follow([form, companions](const Project &project) {
         form->setFieldVisible(companions, project.postgres.extensions.contains(QLatin1String("postgis"))
                                               || !project.postgres.postgisExclude.isEmpty());

@@ -96,8 +96,9 @@ void addRepositoryFields(Form *form, FieldBindings &bindings)
     QPlainTextEdit *names = smallText(3);
     const auto namesField = QStringLiteral("packages.repository.names");
     names->setPlaceholderText(QStringLiteral("postgresql = vendor-postgresql-17"));
-    form->addField(namesField, PostgresPage::tr("Package names"), names,
-                   PostgresPage::tr("If the vendor’s names differ: component = packages, one per line."));
+    form->addField(
+        namesField, PostgresPage::tr("Package names"), names,
+        PostgresPage::tr("If the vendor’s package names differ, enter one “component = packages” per line."));
     bindings.bindText(
         names, namesField, PostgresPage::tr("Change the package names"), &namesText,
         [](Project &project, const QString &text) { project.packages.repository.packageNames = namesOf(text); },

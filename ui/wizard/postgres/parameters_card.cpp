@@ -87,13 +87,14 @@ void ParametersCard::showSource()
 {
     const std::optional<MemberSize> size = memberSize(workspace_.document.project(), workspace_.knowledge);
     if (!size) {
-        source_->setText(tr("no hosts checked yet; computed on deploy"));
+        source_->setText(tr("no hosts checked yet; values are computed on deploy"));
         return;
     }
     const int checked = static_cast<int>(size->checked.size());
-    source_->setText(checked == size->members
-                         ? tr("based on %n checked host(s)", nullptr, checked)
-                         : tr("based on %1 of %n host(s), using the smallest", nullptr, size->members).arg(checked));
+    source_->setText(
+        checked == size->members
+            ? tr("based on %n checked host(s)", nullptr, checked)
+            : tr("based on the smallest checked host (%1 of %n checked)", nullptr, size->members).arg(checked));
 }
 
 void ParametersCard::showCurrent()

@@ -186,9 +186,10 @@ void PasswordsCard::followStore()
         break;
     case SecretVault::Status::Open:
         state_->setState(State::Ok);
-        sentence_->setText(vault.secrets().isEmpty()
-                               ? tr("Generated now or on deploy, and kept in the keychain or an encrypted file.")
-                               : tr("Stored in: %1. Missing ones are generated on deploy.").arg(store));
+        sentence_->setText(
+            vault.secrets().isEmpty()
+                ? tr("Secrets are generated now or on deploy, and kept in the keychain or an encrypted file.")
+                : tr("Stored in: %1. Missing secrets are generated on deploy.").arg(store));
         break;
     case SecretVault::Status::Refused: {
         const Error &error = vault.error();

@@ -69,18 +69,19 @@ Meaning lostWrites(const Project &project)
     switch (patroni.synchronousMode) {
     case SynchronousMode::Off:
         return {title,
-                PostgresPage::tr("Commits that no replica has received: up to %1, plus WAL written since the leader "
-                                 "last reported to etcd. Commits do not wait for replicas.")
+                PostgresPage::tr("Commits that no replica has received are lost: up to %1, plus WAL written since the "
+                                 "leader last reported to etcd. Commits do not wait for replicas.")
                     .arg(sizeText(std::max<qint64>(0, patroni.maximumLagOnFailover))),
                 {}};
     case SynchronousMode::On:
         return {title,
-                PostgresPage::tr("None while a synchronous standby is available: every commit waits for it. Without "
-                                 "one, commits are not protected."),
+                PostgresPage::tr("No data is lost while a synchronous standby is available: every commit waits for it. "
+                                 "Without one, commits are not protected."),
                 {}};
     case SynchronousMode::Strict:
         return {title,
-                PostgresPage::tr("None: every commit waits for a replica. Writes stop if no replica is available."),
+                PostgresPage::tr(
+                    "No data is lost: every commit waits for a replica. Writes stop if no replica is available."),
                 {}};
     }
     return {};

@@ -44,7 +44,7 @@ void addPendingRestarts(DeployGate &gate, const ClusterFacts &facts)
         if (setting.why == UnmetSetting::Why::AwaitsRestart)
             gate.items.push_back({State::Warning,
                                   Words::tr("%1 has a pending restart: %2").arg(setting.member, settingText(setting)),
-                                  Words::tr("Deployment does not restart it. Restart it from Monitor."),
+                                  Words::tr("Deployment does not restart this member. Restart it from Monitor."),
                                   {},
                                   false});
     }
@@ -66,13 +66,14 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
         gate.items.push_back({State::Problem, blocked.what, withFieldLabels(blocked.hint), {}, false});
     for (const howdah::Step &step : compared.plan.steps) {
         for (const Loss &loss : step.losses())
-            gate.items.push_back({State::Problem,
-                                  Words::tr("Deployment erases %1").arg(loss.what),
-                                  restoresFromBackup(step)
-                                      ? Words::tr("Repair the repository and deploy again, or accept the loss.")
-                                      : Words::tr("You allowed this on the Disks page. It cannot be undone."),
-                                  {},
-                                  false});
+            gate.items.push_back(
+                {State::Problem,
+                 Words::tr("Deployment erases %1").arg(loss.what),
+                 restoresFromBackup(step)
+                     ? Words::tr("Repair the backup repository and deploy again, or accept the data loss.")
+                     : Words::tr("You allowed erasing on the Disks page. Erasing cannot be undone."),
+                 {},
+                 false});
     }
     for (const PlanWarning &warning : planWarnings(compared.project, compared.plan))
         gate.items.push_back({State::Warning, warning.text, withFieldLabels(warning.hint), {}, false});

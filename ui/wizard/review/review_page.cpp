@@ -56,7 +56,7 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
     tabs_->addTab(makeSummaryTab(), tr("S&ummary"));
     tabs_->addTab(makeFilesTab(), tr("F&iles and commands"));
     running_->setHeadline(tr("A deployment is running."));
-    running_->setDetail(tr("Follow its progress or stop it on the Deploy page."));
+    running_->setDetail(tr("Follow or stop the deployment on the Deploy page."));
     connect(running_->addButton(tr("Go to Deploy")), &QPushButton::clicked, this, &ReviewPage::runRequested);
     body()->addWidget(running_);
     body()->addWidget(notice_);

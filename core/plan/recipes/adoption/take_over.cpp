@@ -66,7 +66,7 @@ void refuseOldData(const PlanContext &context, const Host &host, const ControlDa
         decline(plan,
                 PlanText::tr("%1 is missing packages whose installation could update and restart the server: %2")
                     .arg(host.name, lacking.join(QStringLiteral(", "))),
-                PlanText::tr("install them manually, in the same version as the running server"));
+                PlanText::tr("install these packages manually, in the same version as the running server"));
     else if (data.systemIdentifier.isEmpty() || data.systemIdentifier != cluster)
         decline(plan,
                 PlanText::tr("%1 is not a replica of %2: system identifiers %3 and %4 differ")
@@ -83,7 +83,7 @@ void refuseOldData(const PlanContext &context, const Host &host, const ControlDa
              && !context.initialized) // afterwards the step sees to it: a paused Patroni starts no standby
         decline(
             plan,
-            PlanText::tr("the server for %1 is not responding on port %2")
+            PlanText::tr("the PostgreSQL server with data directory %1 is not responding on port %2")
                 .arg(where)
                 .arg(context.project.postgres.port),
             facts.file(take_over::open).kind == FileKind::File

@@ -217,7 +217,7 @@ void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step
         && ((installed.isEmpty() && context.project.packages.folder.isEmpty())
             || installed.startsWith(platform.oldEtcd)))
         step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("%1 on %2 has etcd %3, which Patroni cannot use")
+                          PlanText::tr("the operating system of %2 (%1) provides etcd %3, which Patroni cannot use")
                               .arg(facts.os.prettyName, host.name, platform.oldEtcd),
                           PlanText::tr("assign the etcd role to hosts with a newer OS release, or set packages.source "
                                        "to custom with a repository that provides etcd 3.4 or later"),

@@ -198,11 +198,11 @@ EtcdVoters listedVoters(const PlanContext &context)
 bool refuseToMove(const PlanContext &context, const EtcdVoters &voters, qsizetype spare, PlanBuilder &plan)
 {
     const QString hint =
-        spare > 0
-            ? PlanText::tr("a majority of etcd members must keep their addresses: revert the addresses and "
-                           "etcd.peer_port, then change and deploy one host at a time")
-            : PlanText::tr("etcd needs at least three members to move one: revert the address and etcd.peer_port, "
-                           "assign the etcd role to three hosts and deploy; then change the address and deploy again");
+        spare > 0 ? PlanText::tr("a majority of etcd members must keep their addresses: revert the addresses and "
+                                 "etcd.peer_port, then change and deploy one host at a time")
+                  : PlanText::tr("changing an etcd member's address requires at least three members: revert the "
+                                 "address and etcd.peer_port, assign the etcd role to three hosts and deploy; then "
+                                 "change the address and deploy again");
     bool refused = false;
     for (const Host *host : context.project.withRole(Role::Etcd)) {
         const QString known = formerPlace(context, voters.running, *host);
@@ -316,8 +316,8 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
                 .arg(leaving)
                 .arg(votes)
                 .arg(spare),
-            PlanText::tr("replace fewer members at a time (%1 would be added): give the etcd role back to some of the "
-                         "old hosts, deploy, then replace the rest")
+            PlanText::tr("replace fewer members at a time (this deployment would add %1): give the etcd role back to "
+                         "some of the old hosts, deploy, then replace the rest")
                 .arg(namesOf(voters.joining)),
             {}});
 }

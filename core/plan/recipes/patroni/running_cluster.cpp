@@ -110,13 +110,14 @@ void refuseForgottenMembers(const PlanContext &context, PlanBuilder &plan)
         const Host *known = context.project.findHost(name);
         if (name.isEmpty() || (known != nullptr && known->has(Role::Postgres)))
             continue;
-        plan.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("%1 is a running member of cluster %2, but is not a member in the project")
-                              .arg(name, context.project.cluster),
-                          PlanText::tr("add it back to the project, or stop it first: switch over if it is the leader, "
-                                       "run `systemctl disable --now %2` on %1, wait 30 seconds, and deploy again")
-                              .arg(name, context.paths.patroniUnit()),
-                          {}});
+        plan.refuse(
+            Error{ErrorKind::Blocked,
+                  PlanText::tr("%1 is a running member of cluster %2, but the project does not list it as a member")
+                      .arg(name, context.project.cluster),
+                  PlanText::tr("add the member back to the project, or stop it first: switch over if it is the leader, "
+                               "run `systemctl disable --now %2` on %1, wait 30 seconds, and deploy again")
+                      .arg(name, context.paths.patroniUnit()),
+                  {}});
     }
 }
 
@@ -173,8 +174,8 @@ void refuseAnotherEtcd(const PlanContext &context, PlanBuilder &plan)
     plan.refuse(Error{ErrorKind::Blocked,
                       PlanText::tr("cluster %1 uses etcd on %2, but none of these etcd members is in the project")
                           .arg(context.project.cluster, known.join(QStringLiteral(", "))),
-                      PlanText::tr("keep one of them and deploy, so that the new etcd members can replicate its data. "
-                                   "Then replace that member too"),
+                      PlanText::tr("keep one old etcd member in the project and deploy, so that the new etcd members "
+                                   "can replicate its data. Then replace that member too"),
                       {}});
 }
 

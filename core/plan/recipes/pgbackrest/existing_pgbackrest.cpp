@@ -79,8 +79,8 @@ void refuseExistingPgbackrest(const PlanContext &context, const Host &host, Plan
     if (preferred.kind != FileKind::Absent && !leadsToOwn)
         refuse(PlanText::tr("pgBackRest on %1 would read %2 instead of Howdah's %3")
                    .arg(host.name, preferredConfig, ownConfig),
-               PlanText::tr("run \"mv --backup=numbered %1 %2\" on that host: pgBackRest also reads the file there, "
-                            "and Howdah keeps the original when it replaces it")
+               PlanText::tr("run \"mv --backup=numbered %1 %2\" on that host: pgBackRest also reads %2, and Howdah "
+                            "keeps the original when it replaces that file")
                    .arg(preferredConfig, ownConfig));
 
     // Files that were added to a running cluster extend Howdah's configuration on purpose.
@@ -89,8 +89,8 @@ void refuseExistingPgbackrest(const PlanContext &context, const Host &host, Plan
         && (!context.initialized || oldDataOf(context, host) != nullptr))
         refuse(PlanText::tr("pgBackRest on %1 would merge the files in %2 into Howdah's %3")
                    .arg(host.name, includedConfigs, ownConfig),
-               PlanText::tr(
-                   "move their settings into %1 (Howdah keeps the original of that file), and rename the directory")
+               PlanText::tr("move the settings from those files into %1 (Howdah keeps the original of that file), and "
+                            "rename the directory")
                    .arg(ownConfig));
 }
 

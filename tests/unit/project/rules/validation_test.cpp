@@ -58,8 +58,8 @@ TEST(ValidationTexts, EvenVotersAreExplained)
 {
     Project project = saneProject();
     project.hosts[3].roles.insert(Role::Etcd);
-    EXPECT_EQ(validate(project).front().text,
-              q("4 etcd members tolerate the same number of failures (1) as 3 members, and add a host that can fail"));
+    EXPECT_EQ(validate(project).front().text, q("4 etcd members tolerate the same number of failures (1) as 3 members; "
+                                                "the extra member is only one more point of failure"));
 }
 
 TEST(ValidationTexts, StrictWithFewMembers)

@@ -5,9 +5,11 @@
 #include "core/secrets/memory_secret_store.h"
 #include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/support/ui/samples.h"
+#include "tests/support/ui/scene.h"
 #include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/window/main_window.h"
+#include "ui/window/status_line.h"
 #include "ui/wizard/review/review_page.h"
 
 #include <gmock/gmock.h>
@@ -158,6 +160,21 @@ TEST_F(InterruptedRotation, StaysFinishedIfAnotherProgramHasFinishedIt)
     settle();
     EXPECT_FALSE(isPending());
     EXPECT_FALSE(isBeingReplaced(workspace_->vault.secrets(), "postgres/rewind"));
+}
+
+TEST(StatusLine, KeepsItsHeightSoThatNoButtonMoves)
+{
+    QMainWindow window;
+    window.setCentralWidget(new QWidget);
+    ui::StatusLine line(*window.statusBar());
+    line.say(ui::State::Ok, {});
+    window.resize(600, 400);
+    window.show();
+    settle();
+    const QRect before = window.centralWidget()->geometry();
+    line.say(ui::State::Ok, "Check finished");
+    settle();
+    EXPECT_TRUE(window.centralWidget()->geometry() == before);
 }
 
 } // namespace

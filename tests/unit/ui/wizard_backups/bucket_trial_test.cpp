@@ -56,7 +56,7 @@ struct Tried {
 TEST(BucketTrial, ASkewedClockIsNamed)
 {
     const Tried tried(refusal("RequestTimeTooSkewed"));
-    EXPECT_TRUE(says(tried.card, "The repository does not work from pg1."));
+    EXPECT_TRUE(says(tried.card, "The backup repository test failed on pg1."));
     EXPECT_TRUE(says(tried.card, "clock"));
 }
 
@@ -97,7 +97,7 @@ TEST(BucketTrial, ACorrectedSecretClearsTheFailureAndRepeatsTheTest)
     ASSERT_TRUE(tried.workspace->knowledge.isRefused(backup));
     tried.workspace->vault.set(QLatin1String(secret_name::s3KeySecret), Secret(QByteArray("corrected")));
     EXPECT_FALSE(tried.workspace->knowledge.isRefused(backup));
-    EXPECT_FALSE(says(tried.card, "does not work"));
+    EXPECT_FALSE(says(tried.card, "repository test failed"));
     EXPECT_TRUE(waitUntil([&] { return tried.card.trial().result().has_value(); }));
     EXPECT_FALSE(tried.card.trial().willRepeat());
 }

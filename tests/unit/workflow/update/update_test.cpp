@@ -170,7 +170,7 @@ TEST_F(Update, leaves_no_member_behind_whose_mirror_is)
 {
     offers("postgresql-17", "17.10-1");
     simulation_.facts["pg3"].candidates["postgresql-17"] = "17.9-1";
-    EXPECT_THAT(refusal(), HasSubstr("postgresql-17 would be version 17.10 on pg1 but 17.9 on pg3"));
+    EXPECT_THAT(refusal(), HasSubstr("postgresql-17 would have version 17.10 on pg1 but version 17.9 on pg3"));
 }
 
 TEST_F(Update, goes_on_first_with_a_member_that_it_has_left_down)

@@ -24,8 +24,8 @@ std::shared_ptr<Workflow> GiveBackDialog::makeWorkflow() const
 GiveBackDialog::Summary GiveBackDialog::summary(const ComparedPlan & /*plan*/) const
 {
     return {tr("All clients will be disconnected"),
-            tr("Afterwards they must connect to the original primary directly. Howdah's load balancers and automatic "
-               "failover no longer work.")};
+            tr("Afterward, clients must connect directly to the original primary. Howdah's load balancers and "
+               "automatic failover will no longer work.")};
 }
 
 } // namespace howdah::ui

@@ -42,9 +42,12 @@ std::optional<Error> SecretsDialog::obstacle() const
             ErrorKind::Blocked, tr("The secret store is busy"), tr("Wait, or answer the keychain's prompt."), {}};
     if (vault.status() != SecretVault::Status::Open)
         return Error{ErrorKind::Blocked, tr("The secret store cannot be written, so new secrets would be lost"),
-                     tr("Close this dialog, unlock or repair the store, then try again."), vault.error().what};
+                     tr("Close this dialog, unlock or repair the secret store, then try again."), vault.error().what};
     if (workspace().document.hasProblems())
-        return Error{ErrorKind::Blocked, tr("The project has problems"), tr("Review lists them. Fix them first."), {}};
+        return Error{ErrorKind::Blocked,
+                     tr("The project has problems"),
+                     tr("Fix the problems listed on the Review page first."),
+                     {}};
     return std::nullopt;
 }
 
@@ -116,7 +119,7 @@ bool PasswordsDialog::hasValidInput() const
 PasswordsDialog::Summary PasswordsDialog::summary(const ComparedPlan & /*plan*/) const
 {
     return {tr("New values for %1").arg(changes().rotate.join(QStringLiteral(", "))),
-            tr("They are saved in the secret store when you start, before any host is changed.")};
+            tr("The new values are saved in the secret store when you start, before any host is changed.")};
 }
 
 CertificatesDialog::CertificatesDialog(Workspace &workspace, QWidget *parent)

@@ -124,7 +124,7 @@ TEST_F(Monitor, AFailoverToAMemberThatHadEverythingNamesNoAmount)
     dialog.show();
     const QList<QLabel *> labels = dialog.findChildren<QLabel *>();
     EXPECT_TRUE(std::any_of(labels.begin(), labels.end(), [](const QLabel *label) {
-        return label->text().contains("None up to the last sample of pg1");
+        return label->text().contains("No data loss up to the last sample of pg1");
     }));
 }
 
