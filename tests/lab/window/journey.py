@@ -57,7 +57,7 @@ class Journey:
         p.press("Check hosts")
         trusted = 0
         limit = time.monotonic() + 90
-        while not p.sees("Check finished: 4 of 4 hosts"):
+        while not p.sees("4 of 4 hosts responded"):
             if p.look((), "Trust this key"):
                 question = p.look((), "Trust the host key of", exact=False)
                 p.press("Trust this key")
@@ -66,7 +66,7 @@ class Journey:
                 while question and p.look((), question.name) and time.monotonic() < gone:
                     time.sleep(0.1)
             if time.monotonic() > limit:
-                p.await_text("Check finished: 4 of 4 hosts", 1)
+                p.await_text("4 of 4 hosts responded", 1)
             time.sleep(0.1)
         if trusted != 4:
             raise Lost(f"{trusted} host keys were asked about instead of 4")

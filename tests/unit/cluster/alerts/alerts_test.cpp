@@ -28,7 +28,7 @@ TEST(Alerts, AServerThatGoesByOtherSettingsIsNamedWithItsValueAndTheFile)
     const auto alert = cluster.alert(Kind::Setting);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->host, "pg2");
-    EXPECT_TRUE(alert->what.contains("work_mem is 1GB instead of 64MB")) << alert->what.toStdString();
+    EXPECT_TRUE(alert->what.contains("work_mem is set to 1GB instead of 64MB")) << alert->what.toStdString();
     EXPECT_TRUE(alert->cause.contains("/data/postgresql.auto.conf")) << alert->cause.toStdString();
     member.settings->inForce["work_mem"].value = "65536";
     EXPECT_FALSE(cluster.alert(Kind::Setting));

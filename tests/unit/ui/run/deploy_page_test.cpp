@@ -444,7 +444,7 @@ TEST(ProofList, EvidenceIsATextToKeep)
     run.end(RunOutcome::Succeeded);
     const QString text = evidenceText(run.compared->project, run.proven(), summarize(run.events));
     EXPECT_TRUE(text.contains("Deployment of prod"));
-    EXPECT_TRUE(text.contains("read back through 192.0.2.20:5001 from 192.0.2.12"));
+    EXPECT_TRUE(text.contains("read back through 192.0.2.20:5001 from replica 192.0.2.12"));
     EXPECT_TRUE(text.contains("Install packages"));
     EXPECT_FALSE(text.contains(secretMarker));
 }
