@@ -88,7 +88,7 @@ CASES = [
     Case("S3: unknown key", lambda scene: scene.secret("backup/s3-key", "NOBODYSACCESSKEY0000"), CHECK, FAILED, ("access key",)),
     Case("S3: no such bucket", state.s3(bucket="not-there"), CHECK, FAILED, ("bucket not-there does not exist", "create the bucket|correct")),
     Case("S3: wrong region", state.s3(region="us-west-2"), CHECK, FAILED, ("bucket howdah is in region eu-central-1, not us-west-2", "set backup.s3.region to eu-central-1")),
-    Case("S3: expired certificate", state.expired_certificate, CHECK, FAILED, ("certificate of s3.howdah.test:443 has expired", "renew the certificate")),
+    Case("S3: expired certificate", state.expired_certificate, CHECK, FAILED, ("certificate of s3.howdah.test:443 has expired", "renew the server's certificate")),
     Case("S3: certificate of a stranger", state.not_the_authority, CHECK, FAILED, ("certificate", "not issued by the CA")),
     Case("S3: name not known", state.nameless, CHECK, FAILED, ("pg[123] could not resolve the host name", "DNS|endpoint")),
     Case("S3: wrong port", state.s3(port=444), CHECK, FAILED, ("refused the connection|444",)),
