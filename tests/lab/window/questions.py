@@ -34,13 +34,13 @@ class Questions:
     def monitor(self):
         p = self.person
         p.find((), "Read-only: off")
-        p.menu("View", "Monitor")
+        p.press("Monitor")
         p.await_text("4 of 4 hosts responding", 60)
         p.act(p.find((), f"{self.leader}, Leader", exact=False))
 
     def activity(self):
         p = self.person
-        p.menu("Member", "Activity")
+        p.press("Activity")
         p.await_text(f"Oldest transaction: session {self.blocker},", 40)
         p.select(f"{self.blocker} ")
         p.picture(self.work / "activity.png")
@@ -53,7 +53,7 @@ class Questions:
 
     def logs(self):
         p = self.person
-        p.menu("Cluster", "Logs of all hosts")
+        p.press("Logs")
         p.await_text("following", 60)
         subprocess.run([LAB, "exec", self.leader, "runuser", "-u", "postgres", "--", "psql", "-Xqc", "do $$begin raise log 'a new line'; end$$"], check=True)
         p.search(lambda node: node.name == "systemd journal" and "a new line" in p.value(node), "a line that was just logged")
