@@ -163,10 +163,11 @@ Result<Survey> requireAllHosts(const Project &project, Result<Survey> found)
     QStringList all;
     for (const Error &error : std::as_const(found->failures))
         all << error.what;
-    return fail(
-        first.kind,
-        WorkflowText::tr("%1 of %2 hosts did not respond").arg(found->failures.size()).arg(project.hosts.size()),
-        first.hint, all.join(QLatin1Char('\n')));
+    return fail(first.kind,
+                WorkflowText::tr("could not read the state of %1 of %2 hosts")
+                    .arg(found->failures.size())
+                    .arg(project.hosts.size()),
+                first.hint, all.join(QLatin1Char('\n')));
 }
 
 Result<Survey> requireAnyHost(const Project &project, Result<Survey> found)

@@ -11271,7 +11271,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>wartet auf %1</translation>
     </message>
     <message>
-        <source>%1 of %2 hosts did not respond</source>
+        <source>could not read the state of %1 of %2 hosts</source>
         <translation>%1 von %2 Hosts haben nicht geantwortet</translation>
     </message>
     <message>

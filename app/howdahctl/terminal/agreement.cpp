@@ -27,7 +27,7 @@ std::optional<Consent> agreed(const CommonOptions &common, const Peril &peril, c
         return std::nullopt;
     }
     for (const Loss &loss : peril.losses) {
-        tell(QStringLiteral("Will be permanently lost: %1.").arg(loss.what));
+        tell(QStringLiteral("Data loss: %1.").arg(loss.what));
         if (!loss.facts.isEmpty())
             tell(joined(loss.facts));
     }

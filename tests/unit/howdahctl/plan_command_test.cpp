@@ -258,7 +258,7 @@ TEST_F(PlanCommand, ends_with_the_host_that_does_not_answer)
     sshd.stop();
     const Ended ended = plan({});
     EXPECT_EQ(ended.code, unreachable) << ended.said;
-    EXPECT_TRUE(QString::fromStdString(ended.said).contains("hosts did not respond")) << ended.said;
+    EXPECT_TRUE(QString::fromStdString(ended.said).contains("could not read the state of")) << ended.said;
 }
 
 } // namespace
