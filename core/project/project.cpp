@@ -49,6 +49,11 @@ SshAccess Project::sshOf(const Host &host) const
     return access;
 }
 
+bool Project::hasAdoptedHost() const
+{
+    return std::ranges::any_of(hosts, [](const Host &host) { return !host.adopt.isEmpty(); });
+}
+
 const Host *Project::firstLeader() const
 {
     if (const Host *named = findHost(postgres.firstLeader); named != nullptr && named->has(Role::Postgres))

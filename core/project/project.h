@@ -143,6 +143,8 @@ struct PostgresSettings {
     QString firstLeader; ///< name of the host that is bootstrapped first; "" = first PostgreSQL host that may lead
     std::vector<ServerToStop> stopOtherServers; ///< that run and hold data; others are stopped without being named
     QStringList postgisExclude{};               ///< extensions of the PostGIS set that are not created
+    /// The data comes from an adopted server, even if no host has Host::adopt any more (see isAdopted() in take_over.h).
+    bool adopted = false;
     [[nodiscard]] bool mayStop(const QString &host, const QString &cluster) const;
     bool operator==(const PostgresSettings &) const = default;
 };
@@ -256,6 +258,7 @@ struct Project {
     [[nodiscard]] std::vector<const Host *> withRole(Role role) const; ///< in the project's order
     [[nodiscard]] SshAccess sshOf(const Host &host) const;             ///< the host's own, filled up from Project::ssh
     [[nodiscard]] const Host *firstLeader() const;                     ///< null without PostgreSQL hosts
+    [[nodiscard]] bool hasAdoptedHost() const;                         ///< a host has Host::adopt
     [[nodiscard]] bool isForeign() const { return !patroni.foreign.unit.isEmpty(); }
     [[nodiscard]] QString patroniUnit() const; ///< "patroni_prod.service"
     [[nodiscard]] QString etcdService() const; ///< "etcd", or "etcd_prod"

@@ -159,8 +159,7 @@ void MainMenu::fillMaintenance(QMenu &menu, const ProjectDocument &document)
             action->setEnabled(project.security.tls);
             action->setToolTip(project.security.tls ? QString() : tr("TLS is not enabled for this cluster"));
         }
-        giveBack->setVisible(
-            std::ranges::any_of(project.hosts, [](const Host &host) { return !host.adopt.isEmpty(); }));
+        giveBack->setVisible(project.hasAdoptedHost());
     };
     connect(&document, &ProjectDocument::changed, this, follow);
     follow();

@@ -204,6 +204,7 @@ MapWriter postgresMap(const PostgresSettings &postgres)
     map.addSwitch(QStringLiteral("data_checksums"), postgres.dataChecksums, standard.dataChecksums);
     map.add(QStringLiteral("locale"), postgres.locale, standard.locale);
     map.add(QStringLiteral("first_leader"), postgres.firstLeader);
+    map.addSwitch(QStringLiteral("adopted"), postgres.adopted, standard.adopted);
     std::vector<YamlValue> servers;
     for (const ServerToStop &server : postgres.stopOtherServers) {
         MapWriter item;

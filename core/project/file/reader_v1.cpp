@@ -115,6 +115,7 @@ void readPostgres(MapReader &map, PostgresSettings &postgres)
     map.boolean(QStringLiteral("data_checksums"), postgres.dataChecksums);
     map.text(QStringLiteral("locale"), postgres.locale);
     map.text(QStringLiteral("first_leader"), postgres.firstLeader);
+    map.boolean(QStringLiteral("adopted"), postgres.adopted);
     map.maps(QStringLiteral("stop_other_servers"), [&](MapReader &item) {
         ServerToStop server;
         item.text(QStringLiteral("host"), server.host);

@@ -103,6 +103,17 @@ Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanI
 {
     PlanBuilder builder;
     const Redactor redactor(inputs.secrets);
+    if (project.postgres.adopted && !project.hasAdoptedHost()) {
+        builder.refuse(
+            {ErrorKind::Blocked,
+             AdoptText::tr(
+                 "the adoption of cluster %1 cannot be undone: the adopted hosts have been removed from the project")
+                 .arg(project.cluster),
+             AdoptText::tr("only the original primary has the original configuration; if it is still a member, restore "
+                           "its \"adopt\" key in the project file"),
+             {}});
+        return builder.finish(redactor);
+    }
     const std::optional<PlanContext> context = learnContext(project, facts, inputs, builder);
     if (!context)
         return builder.finish(redactor);

@@ -55,7 +55,10 @@ Project withNewHost(Project project, const Host &host, const QString &replaced)
         project.hosts.push_back(host);
         return project;
     }
+    const bool hadAdoptedHost = project.hasAdoptedHost();
     *old = host;
+    if (hadAdoptedHost && !project.hasAdoptedHost())
+        project.postgres.adopted = true;
     std::erase_if(project.disks.allowWipe, [&](const WipePermission &wipe) { return wipe.host == replaced; });
     std::erase_if(project.postgres.stopOtherServers,
                   [&](const ServerToStop &server) { return server.host == replaced; });

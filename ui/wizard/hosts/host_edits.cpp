@@ -127,6 +127,7 @@ int firstEmptyRow(const Project &project)
 
 void removeHosts(Project &project, const QList<int> &rows)
 {
+    const bool hadAdoptedHost = project.hasAdoptedHost();
     QList<int> fromBelow = rows;
     std::sort(fromBelow.begin(), fromBelow.end(), std::greater<>());
     for (const int row : fromBelow) {
@@ -140,6 +141,8 @@ void removeHosts(Project &project, const QList<int> &rows)
         if (project.postgres.firstLeader == name)
             project.postgres.firstLeader.clear();
     }
+    if (hadAdoptedHost && !project.hasAdoptedHost())
+        project.postgres.adopted = true;
 }
 
 void renameHost(Project &project, int row, const QString &name)

@@ -162,12 +162,25 @@ void refuseOtherBeginnings(const PlanContext &context, const Host &primary, Plan
     }
 }
 
+void refuseEmptyStart(const Project &project, PlanBuilder &plan)
+{
+    if (project.hasAdoptedHost())
+        decline(plan,
+                PlanText::tr(
+                    "no host has a primary's data directory at its \"adopt\" path, so the cluster would start empty"),
+                PlanText::tr("check that all disks are mounted and the primary's host is in the project; howdahctl "
+                             "adopt --check HOST… shows the existing servers"));
+    else
+        decline(plan, PlanText::tr("no host has the data of the adopted server, so the cluster would start empty"),
+                PlanText::tr("add the host that has the data to the project; to create an empty cluster, remove "
+                             "\"adopted: true\" from the project file"));
+}
+
 } // namespace
 
 bool isAdopted(const Project &project)
 {
-    return std::any_of(project.hosts.begin(), project.hosts.end(),
-                       [](const Host &host) { return !host.adopt.isEmpty(); });
+    return project.postgres.adopted || project.hasAdoptedHost();
 }
 
 const ControlData *oldDataOf(const PlanContext &context, const Host &host)
@@ -249,7 +262,7 @@ QString widerListenAddresses(const Project &project, const Host &host, const Hos
 
 void askForTakeOver(const Project &project, const Host &host, FactRequest &request)
 {
-    if (isAdopted(project))
+    if (project.hasAdoptedHost())
         request.directories << originals::pending;
     if (host.adopt.isEmpty())
         return;
@@ -266,11 +279,7 @@ void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan)
         return;
     const Host *primary = oldPrimary(context);
     if (primary == nullptr && !context.initialized && !startsFromBackup(context)) {
-        decline(plan,
-                PlanText::tr(
-                    "no host has a primary's data directory at its \"adopt\" path, so the cluster would start empty"),
-                PlanText::tr("check that all disks are mounted and the primary's host is in the project; howdahctl "
-                             "adopt --check HOST… shows the existing servers"));
+        refuseEmptyStart(context.project, plan);
         return;
     }
     for (const Host *host : context.project.withRole(Role::Postgres)) {

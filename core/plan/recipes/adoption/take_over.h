@@ -22,7 +22,8 @@ inline constexpr QLatin1String unverified("/var/lib/howdah/archiving-unverified"
 inline constexpr QLatin1String stagedBackupConfig("/etc/pgbackrest.conf.howdah-next");
 } // namespace take_over
 
-/// Was this cluster somebody's server before? Then its rules, passwords and archive stay theirs.
+/// Whether the cluster's data comes from an adopted server, whose access rules, passwords and archiving are then preserved. This outlasts the
+/// adopted hosts. For the adoption itself and for give-back, use Project::hasAdoptedHost().
 [[nodiscard]] bool isAdopted(const Project &project);
 /// Of data that still have their old name; null = there are none.
 [[nodiscard]] const ControlData *oldDataOf(const PlanContext &context, const Host &host);

@@ -150,7 +150,7 @@ void planRename(const PlanContext &context, const Host &host, const QStringList 
 // is not joined, because it may be Consul, shared, or without TLS. The new etcd runs next to it (Project::etcdUnit), and the old one is the rollback.
 void planTakeOver(const PlanContext &context, PlanBuilder &plan)
 {
-    if (!isAdopted(context.project) || context.leader == nullptr)
+    if (!context.project.hasAdoptedHost() || context.leader == nullptr)
         return;
     const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
     QStringList checks;

@@ -157,7 +157,7 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
 QStringList firstBackupWords(const PlanContext &context)
 {
     QStringList words{QStringLiteral("--type=full"), QStringLiteral("backup")};
-    const bool isEmpty = !context.initialized && !isAdopted(context.project) && !startsFromBackup(context);
+    const bool isEmpty = !context.initialized && !context.project.hasAdoptedHost() && !startsFromBackup(context);
     if (context.project.backup.type == RepositoryType::S3 && isEmpty)
         words = QStringList{QStringLiteral("--io-timeout=15"), QStringLiteral("--job-retry=0")} + words;
     return words;

@@ -117,5 +117,15 @@ TEST(HostEdits, AFourthMemberDoesNotTakeTheRowOfTheLoadBalancer)
     EXPECT_EQ(firstEmptyRow(project), 3);
 }
 
+TEST(HostEdits, RemovingTheLastAdoptedHostKeepsTheClusterAdopted)
+{
+    Project project = sampleProject();
+    project.hosts[0].adopt = project.hosts[1].adopt = "/var/lib/postgresql/17/main";
+    removeHosts(project, {0, 3});
+    EXPECT_FALSE(project.postgres.adopted);
+    removeHosts(project, {0});
+    EXPECT_TRUE(project.postgres.adopted);
+}
+
 } // namespace
 } // namespace howdah::test

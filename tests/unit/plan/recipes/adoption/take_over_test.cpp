@@ -461,5 +461,30 @@ TEST_F(MoveOfPatroni, is_what_a_deployment_to_a_watched_cluster_points_to)
     EXPECT_TRUE(planned().steps.empty());
 }
 
+TEST_F(TakeOver, TheProtectionsOutlastTheAdoptedHosts)
+{
+    const QStringList rules = hbaRules(project, facts);
+    for (Host &host : project.hosts)
+        host.adopt.clear();
+    ASSERT_NE(hbaRules(project, facts), rules);
+    project.postgres.adopted = true;
+    EXPECT_TRUE(isAdopted(project));
+    EXPECT_EQ(hbaRules(project, facts), rules);
+    EXPECT_THAT(first(planGiveBack(project, facts, markedInputs(project)).blocked),
+                HasSubstr("the adopted hosts have been removed"));
+}
+
+TEST(AdoptedCluster, DeploysWithoutAnAdoptedHostButIsNeverCreatedEmpty)
+{
+    Simulation fresh(plainProject());
+    fresh.project.postgres.adopted = true;
+    const Plan refused = fresh.plan();
+    ASSERT_FALSE(refused.blocked.empty());
+    EXPECT_THAT(refused.blocked.front().what.toStdString(), HasSubstr("would start empty"));
+    Simulation running = converged(plainProject());
+    running.project.postgres.adopted = true;
+    EXPECT_TRUE(running.plan().blocked.empty());
+}
+
 } // namespace
 } // namespace howdah::test::take_over_test

@@ -190,5 +190,14 @@ TEST_F(ScalingChecks, AnUnsupportedSystemOrAMissingMountIsReported)
     EXPECT_TRUE(unsuitableHost(plainProject(), host, facts));
 }
 
+TEST(ScalingEdits, ReplacingTheLastAdoptedHostKeepsTheClusterAdopted)
+{
+    Project project = plainProject();
+    EXPECT_FALSE(withNewHost(project, newHost(project, "pg2"), "pg2").postgres.adopted);
+    project.hosts[1].adopt = "/var/lib/postgresql/17/main";
+    EXPECT_FALSE(withNewHost(project, newHost(project, "pg3"), "pg3").postgres.adopted);
+    EXPECT_TRUE(withNewHost(project, newHost(project, "pg2"), "pg2").postgres.adopted);
+}
+
 } // namespace
 } // namespace howdah::test::scaling_edits_test
