@@ -11,22 +11,14 @@ namespace howdah {
 
 namespace {
 
-/// A member is stopped before it is removed, so Patroni no longer lists it. The load balancers still do.
-QStringList removedMembers(const PlanContext &context)
-{
-    QStringList names;
-    for (const Host *balancer : context.project.withRole(Role::Haproxy))
-        names += configuredServers(context, *balancer);
-    names.removeDuplicates();
-    for (const Host *member : context.project.withRole(Role::Postgres))
-        names.removeAll(member->name);
-    return names;
-}
-
 void addHostChanges(const PlanContext &context, const Plan &plan, PlanSummary &summary)
 {
     for (const QString &name : removedMembers(context))
         summary.changes << SummaryText::tr("Remove member %1").arg(name);
+    for (const RemovedBalancer &balancer : removedBalancers(context))
+        summary.changes << (balancer.host.isEmpty()
+                                ? SummaryText::tr("Remove the load balancer or client at %1").arg(balancer.address)
+                                : SummaryText::tr("Remove load balancer %1").arg(balancer.host));
     for (const Host &host : context.project.hosts) {
         const bool hasData = context.factsOf(host).control.contains(context.dataDirectory(host));
         if (plan.find(stepId(host, "take-over")) != nullptr) {

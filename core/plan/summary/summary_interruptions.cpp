@@ -1,3 +1,4 @@
+#include "core/plan/recipes/haproxy/configured_haproxy.h"
 #include "core/plan/summary/summary_parts.h"
 
 namespace howdah {
@@ -35,6 +36,28 @@ InterruptedHosts interruptedHosts(const Plan &plan)
     return hosts;
 }
 
+/// The addresses and ports that clients can no longer use.
+QStringList lostEndpointLines(const PlanContext &context)
+{
+    QStringList lines;
+    for (const RemovedBalancer &balancer : removedBalancers(context))
+        lines << (balancer.host.isEmpty()
+                      ? SummaryText::tr("Clients can no longer connect through or from %1").arg(balancer.address)
+                      : SummaryText::tr("Clients can no longer connect through %1").arg(balancer.host));
+    LinesByHost ports;
+    const HaproxySettings &wanted = context.project.haproxy;
+    for (const Host *balancer : context.project.withRole(Role::Haproxy)) {
+        for (const auto &[section, port] :
+             {std::pair{"primary", wanted.primaryPort}, std::pair{"replicas", wanted.replicaPort}}) {
+            const int present = configuredPort(context, *balancer, QLatin1String(section));
+            if (present != 0 && present != port)
+                ports.add(SummaryText::tr("Clients of port %1 must change to port %2").arg(present).arg(port),
+                          balancer->name);
+        }
+    }
+    return lines + ports.lines(QStringLiteral("%1 (%2)"));
+}
+
 QStringList downtimeLines(const PlanContext &context, const PlanSummary &summary, InterruptedHosts hosts)
 {
     QStringList lines;
@@ -54,6 +77,7 @@ QStringList downtimeLines(const PlanContext &context, const PlanSummary &summary
                      .arg(commaList(hosts.upgraded));
     if (!hosts.otherServers.isEmpty())
         lines << SummaryText::tr("Another PostgreSQL server will be stopped on %1").arg(commaList(hosts.otherServers));
+    lines += lostEndpointLines(context);
     if (lines.isEmpty())
         lines << (context.initialized ? SummaryText::tr("None expected") : SummaryText::tr("None: the cluster is new"));
     return lines;

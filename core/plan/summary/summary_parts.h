@@ -48,6 +48,17 @@ private:
     QMap<QString, QStringList> hosts_;
 };
 
+/// The names of the members that the project no longer has; an address where the name is unknown.
+[[nodiscard]] QStringList removedMembers(const PlanContext &context);
+
+struct RemovedBalancer {
+    QString host; ///< "" = not in the project; the address may then also be that of a single client
+    QString address;
+};
+
+/// The load balancers that the present pg_hba.conf allows and the new one does not.
+[[nodiscard]] std::vector<RemovedBalancer> removedBalancers(const PlanContext &context);
+
 /// Sets `changes` and `addedHosts`.
 void summarizeChanges(const PlanContext &context, const Plan &plan, PlanSummary &summary);
 

@@ -6,19 +6,32 @@
 
 namespace howdah {
 
+namespace {
+
+QString ownHaproxyConfig(const PlanContext &context, const Host &host)
+{
+    const FileFact &file = context.factsOf(host).file(context.platformOf(host).haproxyConfig);
+    const QByteArray text = file.content ? file.content->reveal() : QByteArray();
+    return text.contains(haproxyMark(context.project.cluster)) ? QString::fromUtf8(text) : QString();
+}
+
+} // namespace
+
 QStringList configuredServers(const PlanContext &context, const Host &host)
 {
     static const QRegularExpression server(QStringLiteral(R"(^\s*server (\S+) )"), QRegularExpression::MultilineOption);
-    const FileFact &file = context.factsOf(host).file(context.platformOf(host).haproxyConfig);
-    const QByteArray text = file.content ? file.content->reveal() : QByteArray();
+    const QString config = ownHaproxyConfig(context, host);
     QStringList names;
-    if (!text.contains(haproxyMark(context.project.cluster)))
-        return names;
-    const QString config = QString::fromUtf8(text);
     for (auto found = server.globalMatch(config); found.hasNext();)
         names << found.next().captured(1);
     names.removeDuplicates();
     return names;
+}
+
+int configuredPort(const PlanContext &context, const Host &host, const QString &section)
+{
+    const QRegularExpression bind(QStringLiteral(R"(\nlisten %1\s+bind \S*:(\d+))").arg(section));
+    return bind.match(ownHaproxyConfig(context, host)).captured(1).toInt();
 }
 
 } // namespace howdah

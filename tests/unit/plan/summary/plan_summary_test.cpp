@@ -161,5 +161,58 @@ TEST(PlanSummary, ListsTheDisksThatThePlanFormatsAndNoSecret)
     }
 }
 
+void removeHost(Simulation &simulation, const QString &name)
+{
+    std::erase_if(simulation.project.hosts, [&](const Host &host) { return host.name == name; });
+    simulation.facts.remove(name);
+    for (HostFacts &facts : simulation.facts)
+        facts.patroniCluster.reset();
+}
+
+TEST(PlanSummary, AReplacedLoadBalancerIsDowntime)
+{
+    Simulation simulation = converged(plainProject());
+    removeHost(simulation, "lb1");
+    addHost(simulation, planHost("lb2", "10.1.0.21", {Role::Haproxy}));
+    const PlanSummary summary = summaryOf(simulation);
+    EXPECT_EQ(joined(summary.changes.mid(0, 2)),
+              "Remove the load balancer or client at 10.1.0.20\nAdd load balancer lb2");
+    EXPECT_EQ(joined(summary.downtime), "Clients can no longer connect through or from 10.1.0.20");
+}
+
+TEST(PlanSummary, NamesAMemberThatLosesTheLoadBalancerRole)
+{
+    Project project = plainProject();
+    project.hosts[2].roles.insert(Role::Haproxy);
+    Simulation simulation = converged(project);
+    simulation.project.hosts[2].roles.erase(Role::Haproxy);
+    const PlanSummary summary = summaryOf(simulation);
+    EXPECT_EQ(summary.changes.value(0), "Remove load balancer pg3");
+    EXPECT_EQ(joined(summary.downtime), "Clients can no longer connect through pg3");
+}
+
+TEST(PlanSummary, ANewLoadBalancerPortIsDowntime)
+{
+    Simulation simulation = converged(plainProject());
+    simulation.project.haproxy.statsPort = 7001;
+    EXPECT_EQ(joined(summaryOf(simulation).downtime), "None expected");
+    simulation.project.haproxy.primaryPort = 6000;
+    simulation.project.haproxy.replicaPort = 6001;
+    EXPECT_EQ(joined(summaryOf(simulation).downtime), "Clients of port 5000 must change to port 6000 (lb1)\n"
+                                                      "Clients of port 5001 must change to port 6001 (lb1)");
+}
+
+TEST(PlanSummary, FindsARemovedMemberWithoutALoadBalancer)
+{
+    Project project = plainProject();
+    project.hosts.back() = planHost("pg4", "10.1.0.14", {Role::Postgres});
+    Simulation simulation = converged(project);
+    removeHost(simulation, "pg4");
+    EXPECT_EQ(summaryOf(simulation).changes.value(0), "Remove member 10.1.0.14");
+    removeHost(simulation, "pg2");
+    addHost(simulation, planHost("pg5", "10.1.0.15", {Role::Postgres, Role::Etcd}));
+    EXPECT_EQ(summaryOf(simulation).changes.value(0), "Remove member pg2");
+}
+
 } // namespace
 } // namespace howdah::test::plan_summary_test
