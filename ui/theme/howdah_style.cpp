@@ -211,6 +211,8 @@ void HowdahStyle::drawControl(ControlElement element, const QStyleOption *option
             const bool enabled = (option->state & State_Enabled) != 0;
             if (enabled && (button->features & QStyleOptionButton::DefaultButton) != 0) {
                 copy.palette.setColor(QPalette::ButtonText, tokens.onAccent);
+                if (const QIcon onAccent = iconOnAccent(copy.icon.name()); !onAccent.isNull())
+                    copy.icon = onAccent;
                 QFont bold = painter->font();
                 bold.setBold(true);
                 painter->setFont(bold);

@@ -232,9 +232,7 @@ void ReviewPage::refreshButtons()
     // One primary button: what comes next.
     const bool first = !gate_.open && why.isEmpty();
     compare_->setDefault(first && !comparing);
-    compare_->setIcon(comparing               ? icon(QStringLiteral("media-playback-stop"))
-                      : compare_->isDefault() ? iconOnAccent(QStringLiteral("view-refresh"))
-                                              : icon(QStringLiteral("view-refresh")));
+    compare_->setIcon(icon(comparing ? QStringLiteral("media-playback-stop") : QStringLiteral("view-refresh")));
     deploy_->setDefault(gate_.open && gate_.losses == 0);
     reason_->setText(gate_.reason);
     const bool isBlocked =
