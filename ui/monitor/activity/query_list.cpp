@@ -4,7 +4,6 @@
 #include "ui/widgets/text.h"
 
 #include <QScrollBar>
-#include <QTextDocument>
 
 namespace howdah::ui {
 
@@ -38,7 +37,7 @@ void QueryList::setQueries(const std::vector<KnownQuery> &queries)
         for (int column = 0; column < figureColumns; ++column)
             item->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
         item->setFont(queryColumn, codeFont());
-        item->setToolTip(queryColumn, Qt::convertFromPlainText(query.query, Qt::WhiteSpaceNormal));
+        item->setToolTip(queryColumn, query.query);
     }
     for (int column = 0; column < queryColumn; ++column) {
         resizeColumnToContents(column);

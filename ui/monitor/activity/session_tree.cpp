@@ -5,7 +5,6 @@
 
 #include <QScrollBar>
 #include <QSet>
-#include <QTextDocument>
 
 #include <utility>
 
@@ -47,7 +46,7 @@ private:
     [[nodiscard]] QString tip(int column) const
     {
         if (column == Query)
-            return Qt::convertFromPlainText(session_.query, Qt::WhiteSpaceNormal);
+            return session_.query;
         if (column != Who)
             return words(column);
         QStringList more;
@@ -58,7 +57,7 @@ private:
         if (session_.heldBack > 0)
             more << SessionTree::tr("vacuum cannot remove rows deleted in the last %1 transactions")
                         .arg(session_.heldBack);
-        return Qt::convertFromPlainText(more.join(QLatin1Char('\n')));
+        return more.join(QLatin1Char('\n'));
     }
 
     ServerSession session_;

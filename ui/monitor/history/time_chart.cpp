@@ -7,7 +7,6 @@
 
 #include <QMouseEvent>
 #include <QPainter>
-#include <QTextDocument>
 #include <QToolTip>
 
 #include <algorithm>
@@ -79,7 +78,7 @@ void TimeChart::mouseMoveEvent(QMouseEvent *event)
 {
     const double share = std::clamp((event->position().x() - area().left()) / area().width(), 0.0, 1.0);
     const qint64 when = frame_.from + qRound64(share * static_cast<double>(frame_.to - frame_.from));
-    QToolTip::showText(event->globalPosition().toPoint(), Qt::convertFromPlainText(textAt(when)), this);
+    QToolTip::showText(event->globalPosition().toPoint(), textAt(when), this);
 }
 
 QRectF TimeChart::area() const
