@@ -3,7 +3,6 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/forms/field_labels.h"
-#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/text.h"
 
 #include <QEvent>
@@ -82,20 +81,6 @@ Form::Form(const QString &page, QWidget *parent) : QWidget(parent), page_(page),
     grid_->setColumnStretch(1, 1);
 }
 
-void Form::addSection(const QString &title, const QString &note)
-{
-    const int row = grid_->rowCount();
-    if (!rows_.isEmpty())
-        grid_->setRowMinimumHeight(row, 12);
-    QLabel *label = boldLabel(title);
-    grid_->addWidget(label, row + 1, 0, 1, 2);
-    if (!note.isEmpty()) {
-        QLabel *text = mutedLabel(note);
-        text->setWordWrap(true);
-        grid_->addWidget(text, row + 2, 0, 1, 2);
-    }
-}
-
 void Form::addField(const QString &field, const QString &label, QWidget *editor, const QString &help)
 {
     auto *title = new QLabel(label);
@@ -129,7 +114,6 @@ void Form::addRow(const QString &field, QLabel *label, QWidget *editor, const QS
     }
     row.message = new MessageLabel;
     grid_->addWidget(row.message, line + 2, column, 1, 2 - column);
-    row.fold = fold_;
     typedInto(editor)->installEventFilter(this);
     rows_.insert(field, row);
     showRow(field);
@@ -138,24 +122,6 @@ void Form::addRow(const QString &field, QLabel *label, QWidget *editor, const QS
 void Form::addWide(QWidget *widget)
 {
     grid_->addWidget(widget, grid_->rowCount(), 0, 1, 2);
-}
-
-void Form::addFold(const QString &title)
-{
-    fold_ = new Fold(title);
-    grid_->addWidget(fold_, grid_->rowCount(), 0, 1, 2, Qt::AlignLeft);
-    connect(fold_, &QToolButton::toggled, this, [this, fold = fold_] {
-        for (auto row = rows_.cbegin(); row != rows_.cend(); ++row) {
-            if (row->fold == fold)
-                showRow(row.key());
-        }
-    });
-}
-
-void Form::unfold(const QString &field)
-{
-    if (QToolButton *fold = rows_.value(field).fold)
-        fold->setChecked(true);
 }
 
 void Form::setFieldVisible(const QString &field, bool visible)
@@ -173,11 +139,9 @@ void Form::showRow(const QString &field)
     const bool isNew = (hasValue && !row.announcedValue) || (!message.isEmpty() && message != row.announcedMessage);
     row.announcedValue = hasValue;
     row.announcedMessage = message;
-    if (isNew) {
-        unfold(field);
+    if (isNew)
         Q_EMIT attentionNeeded();
-    }
-    const bool visible = row.visible && (row.fold == nullptr || row.fold->isChecked());
+    const bool visible = row.visible;
     if (row.label != nullptr)
         row.label->setVisible(visible);
     row.editor->setVisible(visible);

@@ -7,7 +7,6 @@
 
 class QGridLayout;
 class QLabel;
-class QToolButton;
 
 namespace howdah::ui {
 
@@ -27,14 +26,11 @@ public:
     /// `page`: on which it is, for texts that name one of its fields (field_labels.h); "" = they cannot.
     explicit Form(const QString &page = {}, QWidget *parent = nullptr);
 
-    void addSection(const QString &title, const QString &note = {});
     /// `help` is a muted line below the editor, "" = none. The editor becomes the label's buddy and takes its accessible name.
     void addField(const QString &field, const QString &label, QWidget *editor, const QString &help = {});
     void addWide(QWidget *widget); ///< over both columns
     /// A field without a label, over both columns: a table.
     void addWideField(const QString &field, QWidget *editor);
-    /// The fields that follow are hidden behind this title until it is clicked, or one of them gets a message or a non-default value.
-    void addFold(const QString &title);
     void setFieldVisible(const QString &field, bool visible);
     /// Shows the messages of each field; a message belongs to the longest field name that it begins with. Returns those that found none.
     std::vector<std::pair<QString, FieldMessage>> setMessages(
@@ -44,7 +40,6 @@ public:
     [[nodiscard]] bool needsAttention() const;                     ///< a field has a message or a non-default value
     [[nodiscard]] bool isFieldVisible(const QString &field) const; ///< as set by setFieldVisible(); it may be folded
     [[nodiscard]] QWidget *editor(const QString &field) const;
-    void unfold(const QString &field); ///< makes it seen, wherever it is
 
 Q_SIGNALS:
     /// A field got a new message or a non-default value, so a fold around the form should open.
@@ -68,13 +63,11 @@ private:
         bool announcedValue = false; ///< the fold has opened for the non-default value
         QString announcedMessage;    ///< the message for which the fold has opened
         bool left = false;           ///< somebody was in it
-        QToolButton *fold = nullptr; ///< behind which it is
     };
 
     const QString page_;
     QGridLayout *grid_;
     QMap<QString, Row> rows_;
-    QToolButton *fold_ = nullptr; ///< of the fields that are added now
 };
 
 } // namespace howdah::ui

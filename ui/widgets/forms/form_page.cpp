@@ -187,7 +187,6 @@ bool FormPage::reveal(const QString &field)
     for (QString name = field; !name.isEmpty(); name.chop(1)) {
         for (Form *form : allForms()) {
             if (form->isFieldVisible(name)) {
-                form->unfold(name);
                 reveal(form->editor(name));
                 return true;
             }

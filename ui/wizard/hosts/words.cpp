@@ -29,11 +29,6 @@ QString warningsText(int count)
     return counted(count, Tr::tr("1 warning"), Tr::tr("%n warnings", nullptr, count));
 }
 
-QString portsText(int count)
-{
-    return counted(count, Tr::tr("1 port"), Tr::tr("%n ports", nullptr, count));
-}
-
 QStringList shortNames(const QStringList &names)
 {
     if (names.size() < 2)

@@ -11,7 +11,6 @@ namespace howdah::ui {
 
 [[nodiscard]] QString problemsText(int count);
 [[nodiscard]] QString warningsText(int count);
-[[nodiscard]] QString portsText(int count);
 
 /// Names without what all of them begin with, for narrow columns: "…-01". Unchanged where that would not help.
 [[nodiscard]] QStringList shortNames(const QStringList &names);

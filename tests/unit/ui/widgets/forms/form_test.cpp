@@ -8,7 +8,6 @@
 #include <QFocusEvent>
 #include <QLabel>
 #include <QLineEdit>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace howdah::test {
@@ -57,22 +56,6 @@ TEST(Form, AMessageThatWrapsIsCutAtNoWidth)
         QCoreApplication::processEvents();
         ASSERT_GE(message->height(), message->heightForWidth(message->width())) << width;
     }
-}
-
-TEST(Form, WhatIsFoldedOpensForAMessage)
-{
-    ui::Form form;
-    form.addField("a", "A", new QLineEdit);
-    form.addFold("More");
-    auto *rare = new QLineEdit;
-    form.addField("b", "B", rare);
-    form.show();
-    EXPECT_FALSE(rare->isVisible());
-    form.findChild<QToolButton *>()->click();
-    EXPECT_TRUE(rare->isVisible());
-    form.findChild<QToolButton *>()->click();
-    static_cast<void>(form.setMessages({{"b", {true, "too long", {}}}}));
-    EXPECT_TRUE(rare->isVisible());
 }
 
 TEST(FieldLabels, NameAFieldAsTheWindowDoes)
