@@ -84,6 +84,9 @@ public:
     void setSeenFault(std::optional<SeenFault> fault);
     [[nodiscard]] const BucketTest &bucketTest() const { return bucketTest_; }
     void setBucketTest(BucketTest test) { bucketTest_ = std::move(test); }
+    /// In read-only mode, nothing that writes starts automatically.
+    [[nodiscard]] bool isReadOnly() const { return readOnly_; }
+    void setReadOnly(bool readOnly) { readOnly_ = readOnly; }
     /// Is any work under way that a closing window would end, or would no longer look at?
     [[nodiscard]] bool isBusy() const;
 
@@ -98,6 +101,7 @@ private:
     QDateTime changedHosts_;
     QDateTime deployed_;
     bool served_ = false;
+    bool readOnly_ = false;
 };
 
 } // namespace howdah::ui

@@ -154,6 +154,7 @@ void MainWindow::showMode(int mode)
 
 void MainWindow::setReadOnly(bool readOnly)
 {
+    workspace_->setReadOnly(readOnly);
     modeBar_->setReadOnly(readOnly);
     monitor_->setReadOnly(readOnly);
     backups_->setReadOnly(readOnly);

@@ -1,6 +1,7 @@
 #include "ui/document/secrets/secret_field.h"
 
 #include "ui/theme/icons.h"
+#include "ui/widgets/forms/finished_entry.h"
 #include "ui/widgets/state_icon.h"
 
 #include <QAction>
@@ -33,7 +34,8 @@ SecretField::SecretField(SecretVault &vault, QString name, Typing typing, QWidge
     connect(&hideTimer_, &QTimer::timeout, this, &SecretField::hideStoredValue);
     connect(eye_, &QAction::toggled, this, &SecretField::setRevealed);
     connect(edit_, &QLineEdit::textEdited, this, [this] { showsStored_ = false; });
-    connect(edit_, &QLineEdit::editingFinished, this, &SecretField::keep);
+    // A member owns the filter, because the focus can still leave the field after this object has been destroyed.
+    onEntryFinished(*edit_, hideTimer_, [this] { keep(); });
     connect(edit_, &QLineEdit::textChanged, this, &SecretField::follow);
     connect(&vault_, &SecretVault::changed, this, &SecretField::hideStoredValue);
     connect(&vault_, &SecretVault::changed, this, &SecretField::follow);

@@ -87,10 +87,11 @@ void BackupsPage::addRepositoryField()
 void BackupsPage::chooseRepository()
 {
     const auto choice = static_cast<RepositoryChoice>(type_->currentIndex());
+    rememberOtherS3();
     otherS3Project_.reset();
     if (choice == RepositoryChoice::OtherS3)
         otherS3Project_ = workspace_.document.project().id;
-    workspace_.document.edit(tr("Choose the repository"), field("type"), [choice](Project &project) {
+    workspace_.document.edit(tr("Choose the repository"), field("type"), [this, choice](Project &project) {
         BackupSettings &backup = project.backup;
         backup.type = choice == RepositoryChoice::None        ? RepositoryType::None
                       : choice == RepositoryChoice::Directory ? RepositoryType::Posix
@@ -99,8 +100,33 @@ void BackupsPage::chooseRepository()
             backup.s3 = asAwsS3(backup.s3);
         else if (backup.s3.region.isEmpty() && isAwsS3(backup.s3))
             backup.s3.endpoint.clear(); // the user never entered it
+        if (choice == RepositoryChoice::OtherS3)
+            restoreOtherS3(project);
     });
     follow(); // "Other" may change no setting
+}
+
+/// The arrow keys and the wheel choose every entry that they pass, and "AWS S3" overwrites these settings.
+void BackupsPage::rememberOtherS3()
+{
+    const Project &project = workspace_.document.project();
+    const S3Settings &s3 = project.backup.s3;
+    if (otherS3Project_ == project.id)
+        otherS3Settings_.remove(project.id);
+    if (!isAwsS3(s3) && (otherS3Project_ == project.id || !s3.endpoint.isEmpty()))
+        otherS3Settings_.insert(project.id, s3);
+}
+
+void BackupsPage::restoreOtherS3(Project &project) const
+{
+    const auto remembered = otherS3Settings_.constFind(project.id);
+    if (remembered == otherS3Settings_.cend())
+        return;
+    S3Settings &s3 = project.backup.s3;
+    s3.endpoint = remembered->endpoint;
+    s3.port = remembered->port;
+    s3.uriStyle = remembered->uriStyle;
+    s3.caFile = remembered->caFile;
 }
 
 void BackupsPage::setRegion(Project &project, const QString &region) const

@@ -27,6 +27,8 @@ private:
     void addScheduleFields(Form *form);
     void addRestoreFields(Form *form);
     void chooseRepository();
+    void rememberOtherS3();
+    void restoreOtherS3(Project &project) const;
     void setRegion(Project &project, const QString &region) const;
     void follow();
 
@@ -40,6 +42,8 @@ private:
     AwsProfileField *profile_ = nullptr;
     /// The id of the project while "Other S3-compatible storage" is shown. The fields stay even if their values come to match AWS S3.
     std::optional<QString> otherS3Project_;
+    /// By project id: the settings of "Other S3-compatible storage" when another entry of the list was chosen.
+    QMap<QString, S3Settings> otherS3Settings_;
 };
 
 } // namespace howdah::ui

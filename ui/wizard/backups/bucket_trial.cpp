@@ -2,7 +2,9 @@
 
 #include "core/facts/gather.h"
 #include "core/preflight/backup/bucket_probe.h"
+#include "core/project/aws_s3.h"
 #include "core/project/required_secrets.h"
+#include "ui/widgets/forms/finished_entry.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>
@@ -55,7 +57,8 @@ bool works(const std::vector<PreflightItem> &items)
 
 } // namespace
 
-BucketTrial::BucketTrial(Workspace &workspace, QObject *parent) : QObject(parent), workspace_(workspace)
+BucketTrial::BucketTrial(Workspace &workspace, QObject *parent)
+    : QObject(parent), workspace_(workspace), repeatTimer_(this)
 {
     connect(workspace_.interaction.get(), &WindowInteraction::questionsChanged, this, &BucketTrial::changed,
             Qt::QueuedConnection);
@@ -154,8 +157,9 @@ void BucketTrial::followInputs()
         if (workspace_.knowledge.isRefused(tried))
             workspace_.knowledge.setRepositoryTried(tried, true); // withdraws the refusal
     }
-    // Only a correction repeats the test. Another project or host is not contacted unasked.
-    if (inputs.projectId != tested_.projectId || inputs.host != tested_.host || inputs.type != RepositoryType::S3)
+    // Only a correction repeats the test. Another project or host is not contacted unasked, and one provider's key is not sent to another.
+    if (inputs.projectId != tested_.projectId || inputs.host != tested_.host || inputs.type != RepositoryType::S3
+        || isAwsS3(inputs.s3) != isAwsS3(tested_.s3) || workspace_.isReadOnly())
         willRepeat_ = false;
     if (willRepeat_)
         repeatTimer_.start();
@@ -166,26 +170,26 @@ void BucketTrial::followInputs()
 void BucketTrial::followTyping()
 {
     QWidget *focused = QApplication::focusWidget();
-    const auto finish = [this] {
+    const bool isField =
+        qobject_cast<QLineEdit *>(focused) != nullptr || qobject_cast<QAbstractSpinBox *>(focused) != nullptr;
+    if (!isField)
+        return;
+    typedInto_ = focused;
+    delete entryFilter_;
+    entryFilter_ = onEntryFinished(*focused, *this, [this] {
         typedInto_.clear();
         repeatTimer_.start();
-    };
-    disconnect(entryFinished_);
-    typedInto_ = focused;
-    if (const auto *line = qobject_cast<QLineEdit *>(focused))
-        entryFinished_ = connect(line, &QLineEdit::editingFinished, this, finish);
-    else if (const auto *number = qobject_cast<QAbstractSpinBox *>(focused))
-        entryFinished_ = connect(number, &QAbstractSpinBox::editingFinished, this, finish);
-    else
-        typedInto_.clear();
+    });
 }
 
 void BucketTrial::repeat()
 {
     if (!willRepeat_ || !hasCompleteInputs())
         return;
-    if (typedInto_ && typedInto_->hasFocus())
-        repeatTimer_.start(); // after Undo, leaving the field sends no editingFinished
+    if (workspace_.isReadOnly())
+        followInputs(); // cancels the repetition
+    else if (workspace_.isBusy() || (typedInto_ && isBeingEdited(*typedInto_)))
+        repeatTimer_.start();
     else
         start();
 }

@@ -19,7 +19,8 @@ struct TrialResult {
 };
 
 /// Tries the S3 repository from a PostgreSQL host, in the background: writes, reads, lists and deletes one small object.
-/// A result is discarded when an input changes. After a failure, the test is then repeated as soon as the new input is complete.
+/// A result is discarded when an input changes. After a failure, the test is then repeated as soon as the new input is complete and the
+/// window is idle, but not in read-only mode or for another provider.
 class BucketTrial final : public QObject {
     Q_OBJECT
 
@@ -62,7 +63,7 @@ private:
     std::optional<TrialResult> result_;
     bool willRepeat_ = false;
     QPointer<QWidget> typedInto_; ///< the field whose entry is not finished
-    QMetaObject::Connection entryFinished_;
+    QObject *entryFilter_ = nullptr;
     QTimer repeatTimer_;
     Background work_; // last: its thread ends first
 };

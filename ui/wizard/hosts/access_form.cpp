@@ -2,6 +2,7 @@
 
 #include "ui/document/field_bindings.h"
 #include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/forms/finished_entry.h"
 #include "ui/widgets/forms/fold.h"
 #include "ui/wizard/hosts/ssh_form.h"
 
@@ -63,7 +64,7 @@ AccessForm::AccessForm(ProjectDocument &document, QWidget *parent)
             fold_->setChecked(true);
     });
     for (QLineEdit *line : findChildren<QLineEdit *>())
-        connect(line, &QLineEdit::editingFinished, line, [line] { line->setModified(false); }); // see AutomaticCheck
+        onEntryFinished(*line, *line, [line] { line->setModified(false); }); // see AutomaticCheck
 }
 
 void AccessForm::addColumn(const QString &field, const QString &label, QLineEdit *line, QWidget *editor, int stretch)

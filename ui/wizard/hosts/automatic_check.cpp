@@ -103,7 +103,8 @@ void AutomaticCheck::followProject()
             refused << host.name;
         if (!sameLogin)
             changedHosts_.insert(host.name);
-        else if (old->roles != host.roles || old->clusterAddress != host.clusterAddress)
+        if (old == nullptr ? page_.isVisible()
+                           : !sameLogin || old->roles != host.roles || old->clusterAddress != host.clusterAddress)
             corrected_ = true;
     }
     if (!refused.isEmpty())

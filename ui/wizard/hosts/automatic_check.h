@@ -36,7 +36,7 @@ private:
     Project previous_;
     QString checkedId_;          ///< of the project whose hosts the user has checked
     QSet<QString> changedHosts_; ///< added, or given another address or SSH settings, since the last check began
-    bool corrected_ = false;     ///< roles, or the input of a reported problem, have changed
+    bool corrected_ = false;     ///< a host was edited or added on the page, or the input of a problem has changed
 };
 
 } // namespace howdah::ui

@@ -4,6 +4,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/chip.h"
+#include "ui/widgets/forms/finished_entry.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/hosts/host_edits.h"
 #include "ui/wizard/hosts/host_situation.h"
@@ -192,12 +193,8 @@ bool HostRow::eventFilter(QObject *watched, QEvent *event)
     auto *line = qobject_cast<QLineEdit *>(watched);
     if (event->type() == QEvent::FocusIn || event->type() == QEvent::MouseButtonPress)
         Q_EMIT selected();
-    if (line != nullptr && event->type() == QEvent::FocusOut) {
-        // The user may be looking up the rest of the address in another window.
-        const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
-        if (reason != Qt::ActiveWindowFocusReason && reason != Qt::PopupFocusReason)
-            store();
-    }
+    if (line != nullptr && leavesField(*event))
+        store();
     return line != nullptr && event->type() == QEvent::KeyPress && handleKey(line, *static_cast<QKeyEvent *>(event));
 }
 

@@ -2,6 +2,7 @@
 
 #include "ui/document/finding_messages.h"
 #include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/forms/finished_entry.h"
 #include "ui/widgets/forms/form.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/hosts/leader_form.h"
@@ -106,7 +107,7 @@ QLineEdit *SshForm::addLine(const QString &field, const QString &label,
         const QString key = QStringLiteral("%1 %2").arg(row_).arg(field);
         document_.edit(tr("Change SSH access"), key, [&](Project &project) { change(project, text.trimmed()); });
     });
-    connect(line, &QLineEdit::editingFinished, line, [line] { line->setModified(false); }); // see AutomaticCheck
+    onEntryFinished(*line, *line, [line] { line->setModified(false); }); // see AutomaticCheck
     lines_.push_back({field, line, value});
     return line;
 }

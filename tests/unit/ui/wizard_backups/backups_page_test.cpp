@@ -315,5 +315,17 @@ TEST(BackupsMeaning, TheWindowFollowsFromTheRetention)
     EXPECT_EQ(ui::backupsMeanings(project)[0].state, ui::State::Warning);
 }
 
+TEST(BackupsPage, PassingOverOtherRepositoriesKeepsTheEndpoint)
+{
+    Project project = sampleProject();
+    project.backup.s3 = {"backups", "s3.example.net", 9000, {}, S3UriStyle::Path, S3Credentials::Keys, "/tmp/ca.pem"};
+    const Shown shown(project);
+    for (const char *entry : {"AWS S3", "None: no backups", "AWS S3"})
+        shown.choose(entry);
+    EXPECT_EQ(shown.project().backup.s3.port, 443);
+    shown.choose("Other S3-compatible storage");
+    EXPECT_EQ(shown.project().backup, project.backup);
+}
+
 } // namespace
 } // namespace howdah::test

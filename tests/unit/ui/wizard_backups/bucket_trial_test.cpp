@@ -1,5 +1,6 @@
 #include "ui/wizard/backups/bucket_trial.h"
 
+#include "core/project/aws_s3.h"
 #include "core/project/required_secrets.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/wizard_backups/recorded_host.h"
@@ -8,6 +9,13 @@
 #include <gtest/gtest.h>
 
 #include <QLabel>
+#include <QLineEdit>
+#include <QSignalSpy>
+#include <QTest>
+#include <QTimer>
+
+#include <condition_variable>
+#include <mutex>
 
 namespace howdah::test {
 namespace {
@@ -122,6 +130,81 @@ TEST(BucketTrial, AnotherProjectIsNotTestedUnasked)
     other.id = newProject().id;
     tried.workspace->document.reset(other, {});
     EXPECT_FALSE(tried.card.trial().result() || tried.card.trial().willRepeat());
+}
+
+TEST(BucketTrial, AnotherProviderIsNotTestedUnasked)
+{
+    Tried tried(refusal("SignatureDoesNotMatch"));
+    tried.workspace->document.edit("Provider", {}, [](Project &project) {
+        S3Settings &s3 = project.backup.s3;
+        if (isAwsS3(s3))
+            s3.endpoint = "s3.example.net";
+        else
+            s3 = asAwsS3(s3);
+    });
+    EXPECT_FALSE(tried.card.trial().result() || tried.card.trial().willRepeat());
+}
+
+TEST(BucketTrial, IsNotRepeatedInReadOnlyMode)
+{
+    Tried tried(refusal("SignatureDoesNotMatch"));
+    tried.workspace->vault.set(QLatin1String(secret_name::s3KeySecret), Secret(QByteArray("corrected")));
+    tried.workspace->setReadOnly(true);
+    ASSERT_TRUE(waitUntil([&] { return !tried.card.trial().willRepeat(); }));
+    EXPECT_FALSE(tried.card.trial().isRunning() || tried.card.trial().result());
+}
+
+/// Returns once the trial has decided whether to repeat the test.
+void awaitDecision(const ui::BucketTrial &trial)
+{
+    const QSignalSpy due(trial.findChild<QTimer *>(), &QTimer::timeout);
+    ASSERT_TRUE(waitUntil([&] { return !due.isEmpty(); }));
+}
+
+TEST(BucketTrial, WaitsWhileTheWindowWorksOnTheHosts)
+{
+    ui::Access access;
+    access.connect = [](const HostAddress &host, const std::stop_token &stop) -> Result<std::unique_ptr<Transport>> {
+        if (host.name == "pg1")
+            return std::make_unique<RecordedHost>(refusal("SignatureDoesNotMatch"));
+        std::mutex mutex;
+        std::unique_lock lock(mutex);
+        std::condition_variable_any().wait_for(lock, stop, std::chrono::seconds(60), [] { return false; });
+        return fail(ErrorKind::Cancelled, "stopped");
+    };
+    ui::Workspace workspace(access);
+    workspace.document.reset(sampleProject(), {});
+    for (const char *name : {secret_name::s3Key, secret_name::s3KeySecret})
+        workspace.vault.set(QLatin1String(name), Secret(QByteArray("example")));
+    ui::BucketTrial trial(workspace);
+    trial.start();
+    ASSERT_TRUE(waitUntil([&] { return trial.result().has_value(); }));
+    workspace.check.startFacts(workspace.document.project());
+    workspace.vault.set(QLatin1String(secret_name::s3KeySecret), Secret(QByteArray("corrected")));
+    awaitDecision(trial);
+    EXPECT_TRUE(trial.willRepeat());
+    workspace.check.requestStop();
+    EXPECT_TRUE(waitUntil([&] { return trial.result().has_value(); }));
+}
+
+TEST(BucketTrial, AnotherWindowDoesNotFinishTheEntry)
+{
+    Tried tried(refusal("NoSuchBucket"));
+    QLineEdit field;
+    field.show();
+    field.activateWindow();
+    field.setFocus();
+    ASSERT_TRUE(waitUntil([&] { return field.hasFocus(); }));
+    QTest::keyClicks(&field, "half");
+    tried.workspace->document.edit("Bucket", {}, [](Project &project) { project.backup.s3.bucket = "half"; });
+    QWidget other;
+    other.show();
+    other.activateWindow();
+    ASSERT_TRUE(waitUntil([&] { return !field.hasFocus(); }));
+    awaitDecision(tried.card.trial());
+    EXPECT_TRUE(tried.card.trial().willRepeat());
+    QTest::keyClick(&field, Qt::Key_Return);
+    EXPECT_TRUE(waitUntil([&] { return tried.card.trial().result().has_value(); }));
 }
 
 } // namespace

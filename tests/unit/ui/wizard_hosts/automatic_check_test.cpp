@@ -107,5 +107,36 @@ TEST_F(AutomaticCheckTest, ChoosingADiskClearsItsErrorAndKeepsTheOthers)
     EXPECT_TRUE(isScheduled());
 }
 
+TEST_F(AutomaticCheckTest, AnotherWindowDoesNotFinishTheField)
+{
+    page->toggleCheck();
+    ASSERT_EQ(awaitCheck().size(), 4);
+    auto *user = page->findChild<QLineEdit *>("ssh.user");
+    user->setFocus();
+    QTest::keyClicks(user, "adm");
+    QWidget other;
+    other.show();
+    other.activateWindow();
+    ASSERT_TRUE(waitUntil([&] { return !user->hasFocus(); }));
+    const QSignalSpy due(page->findChild<AutomaticCheck *>()->findChild<QTimer *>(), &QTimer::timeout);
+    ASSERT_TRUE(waitUntil([&] { return !due.isEmpty(); }));
+    EXPECT_FALSE(workspace.check.isRunning());
+    EXPECT_TRUE(finished.isEmpty());
+}
+
+TEST_F(AutomaticCheckTest, ACorrectedAddressIsCheckedFromTheNextStep)
+{
+    QWidget wizard;
+    page->setParent(&wizard);
+    wizard.show();
+    page->show();
+    page->toggleCheck();
+    EXPECT_EQ(awaitCheck().size(), 4);
+    edit([](Project &project) { project.hosts[1].address = "127.0.0.9"; });
+    page->hide();
+    EXPECT_EQ(awaitCheck(), QStringList{"pg2"});
+    page.reset();
+}
+
 } // namespace
 } // namespace howdah::test
