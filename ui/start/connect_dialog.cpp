@@ -6,6 +6,7 @@
 #include "core/plan/context.h"
 #include "core/platform/platform.h"
 #include "ui/document/questions/question_stack.h"
+#include "ui/document/sentence.h"
 #include "ui/start/path_field.h"
 #include "ui/start/summary_view.h"
 #include "ui/widgets/forms/form.h"
@@ -86,11 +87,16 @@ Result<RunningCluster> askPossibleBalancers(RunningCluster running, const Transp
     return running;
 }
 
+QStringList splitAddresses(const QString &text)
+{
+    return text.split(QRegularExpression(QStringLiteral("[\\s,;]+")), Qt::SkipEmptyParts);
+}
+
 /// `hosts` has all addresses, as they were typed.
 Result<RunningCluster> askServers(const TransportFactory &connect, const HostAddress &hosts, int port,
                                   const std::stop_token &stop)
 {
-    AdoptionWish wish{hosts.address.split(QRegularExpression(QStringLiteral("[\\s,;]+")), Qt::SkipEmptyParts)};
+    AdoptionWish wish{splitAddresses(hosts.address)};
     wish.ssh = {hosts.user, hosts.port, hosts.keyFile, hosts.jumpHost};
     wish.port = port;
     const Result<Adoption> found = readForAdoption(wish, connect, hosts.knownHostsFile, stop);
@@ -272,7 +278,10 @@ void ConnectDialog::showResult(const Result<RunningCluster> &result)
     if (!result) {
         if (result.error().kind == ErrorKind::Cancelled)
             return;
-        failure_->setHeadline(result.error().what);
+        Project typed; // the hosts are named by their addresses, which keep their case
+        for (const QString &address : splitAddresses(address_->text()))
+            typed.hosts.emplace_back().name = address;
+        failure_->setHeadline(sentence(typed, result.error().what));
         failure_->setDetail(result.error().hint);
         failure_->setEvidence(result.error().evidence);
         result_->setCurrentIndex(1);

@@ -44,7 +44,7 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     : QMainWindow(parent),
       workspace_(std::make_unique<Workspace>(std::move(access))),
       recent_(recent),
-      notices_(new NoticeArea),
+      notices_(new NoticeArea(workspace_->document)),
       files_(new ProjectFiles(*workspace_, recent, *notices_, this)),
       monitor_(new MonitorPage(*workspace_)),
       leave_(new LeaveFlow(*workspace_, *files_, monitor_->actions().pauseKeeper(), this)),

@@ -1,5 +1,7 @@
 #include "ui/window/notice_area.h"
 
+#include "ui/document/project_document.h"
+#include "ui/document/sentence.h"
 #include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/inline_question.h"
 
@@ -8,7 +10,8 @@
 
 namespace howdah::ui {
 
-NoticeArea::NoticeArea(QWidget *parent) : QWidget(parent), layout_(new QVBoxLayout(this))
+NoticeArea::NoticeArea(const ProjectDocument &document, QWidget *parent)
+    : QWidget(parent), document_(document), layout_(new QVBoxLayout(this))
 {
     layout_->setContentsMargins(0, 0, 0, 0);
     layout_->setSpacing(0);
@@ -29,7 +32,7 @@ void NoticeArea::addPassing(QWidget *card)
 QWidget *NoticeArea::showError(const Error &error)
 {
     auto *card = new InlineQuestion(Tone::Problem);
-    card->setHeadline(error.what);
+    card->setHeadline(sentence(document_.project(), error.what));
     card->setDetail(withFieldLabels(error.hint));
     card->setEvidence(error.evidence);
     connect(card->addButton(tr("Close")), &QPushButton::clicked, card, &QObject::deleteLater);

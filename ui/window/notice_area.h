@@ -9,13 +9,15 @@ class QVBoxLayout;
 
 namespace howdah::ui {
 
+class ProjectDocument;
+
 /// Cards at the top of the window, above whatever it shows: what went wrong, what a person has to decide about the project's file.
 /// No letter is free on every page, so their buttons have no Alt keys.
 class NoticeArea final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit NoticeArea(QWidget *parent = nullptr);
+    explicit NoticeArea(const ProjectDocument &document, QWidget *parent = nullptr);
 
     void addCard(
         QWidget *card); ///< takes it; stays as long as the window does, and shows itself when it wants something
@@ -25,6 +27,7 @@ public:
     void clear();
 
 private:
+    const ProjectDocument &document_;
     QVBoxLayout *layout_;
     QList<QPointer<QWidget>> passing_;
 };

@@ -1,5 +1,6 @@
 #include "ui/document/secrets/vault_card.h"
 
+#include "ui/document/sentence.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/inline_question.h"
 #include "ui/widgets/text.h"
@@ -146,7 +147,7 @@ void VaultCard::say(Case which)
         without = tr("Not now");
         break;
     case Case::Failed:
-        question_->setHeadline(vault_.error().what);
+        question_->setHeadline(sentence({}, vault_.error().what));
         question_->setDetail(vault_.error().hint);
         go = tr("Try again");
         break;

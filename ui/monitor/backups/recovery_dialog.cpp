@@ -151,7 +151,7 @@ void RecoveryDialog::setPlan(std::shared_ptr<RecoveryWorkflow> workflow, Prepare
 void RecoveryDialog::showFailure(const Error &error)
 {
     summary_->setText(tr("Could not inspect any host."));
-    refused_->setHeadline(error.what);
+    refused_->setHeadline(sentence(workspace_.monitor.project(), error.what));
     refused_->setDetail(error.hint);
     refused_->show();
 }
