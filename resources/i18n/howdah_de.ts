@@ -231,17 +231,6 @@
         </translation>
     </message>
     <message>
-        <source>1 port</source>
-        <translation>1 Port</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n ports</source>
-        <translation>
-            <numerusform>%n Port</numerusform>
-            <numerusform>%n Ports</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Load balancer</source>
         <translation>Load-Balancer</translation>
     </message>
@@ -1207,6 +1196,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>The load balancers will reject these clients of %1 until you add their networks to postgres.client_networks: %2.</source>
         <translation>Die Load-Balancer werden diese Clients von %1 abweisen, bis Sie ihre Netze in postgres.client_networks eintragen: %2.</translation>
+    </message>
+    <message>
+        <source>the adoption of cluster %1 cannot be undone: the adopted hosts have been removed from the project</source>
+        <translation>die Übernahme von Cluster %1 kann nicht rückgängig gemacht werden: Die übernommenen Hosts wurden aus dem Projekt entfernt</translation>
+    </message>
+    <message>
+        <source>only the original primary has the original configuration; if it is still a member, restore its &quot;adopt&quot; key in the project file</source>
+        <translation>nur der ursprüngliche Primary hat die ursprüngliche Konfiguration; wenn er noch Mitglied ist, tragen Sie seinen Schlüssel „adopt“ wieder in die Projektdatei ein</translation>
     </message>
 </context>
 <context>
@@ -8191,6 +8188,14 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <source>delete the etcd keys under /service/%1/ on %2 (use etcdctl&apos;s del --prefix command)</source>
         <translation>entfernen Sie auf %2 die Schlüssel unter /service/%1/ (del --prefix von etcdctl)</translation>
     </message>
+    <message>
+        <source>no host has the data of the adopted server, so the cluster would start empty</source>
+        <translation>kein Host hat die Daten des übernommenen Servers, daher würde der Cluster leer starten</translation>
+    </message>
+    <message>
+        <source>add the host that has the data to the project; to create an empty cluster, remove &quot;adopted: true&quot; from the project file</source>
+        <translation>fügen Sie den Host mit den Daten zum Projekt hinzu; um einen leeren Cluster zu erstellen, entfernen Sie „adopted: true“ aus der Projektdatei</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -8425,6 +8430,26 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>reboot, if the upgrade requires it</source>
         <translation>Neustart des Hosts, falls das Upgrade ihn erfordert</translation>
+    </message>
+    <message>
+        <source>Remove the load balancer or client at %1</source>
+        <translation>Load Balancer oder Client mit der Adresse %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Remove load balancer %1</source>
+        <translation>Load Balancer %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Clients can no longer connect through or from %1</source>
+        <translation>Clients können sich nicht mehr über oder von %1 verbinden</translation>
+    </message>
+    <message>
+        <source>Clients can no longer connect through %1</source>
+        <translation>Clients können sich nicht mehr über %1 verbinden</translation>
+    </message>
+    <message>
+        <source>Clients of port %1 must change to port %2</source>
+        <translation>Clients von Port %1 müssen auf Port %2 wechseln</translation>
     </message>
 </context>
 <context>

@@ -41,13 +41,6 @@
             <numerusform>%n warnings</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n ports</source>
-        <translation>
-            <numerusform>%n port</numerusform>
-            <numerusform>%n ports</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>RecentProject</name>
