@@ -132,7 +132,7 @@ TEST_F(AutomaticCheckTest, ACorrectedAddressIsCheckedFromTheNextStep)
     page->show();
     page->toggleCheck();
     EXPECT_EQ(awaitCheck().size(), 4);
-    edit([](Project &project) { project.hosts[1].address = "127.0.0.9"; });
+    edit([](Project &project) { project.hosts[1].address = "pg2.example.net"; });
     page->hide();
     EXPECT_EQ(awaitCheck(), QStringList{"pg2"});
     page.reset();
