@@ -85,12 +85,12 @@ TEST_F(StartPageTest, OpenStaysInPlaceWhateverThePreviewShows)
 {
     fixture_.addSamples();
     const QPushButton *open = button("Open");
-    QTest::qWait(0);
+    settle();
     const QPoint place = open->mapTo(&page(), QPoint());
     ASSERT_GT(list()->model()->rowCount(), 1);
     for (int row = 0; row < list()->model()->rowCount(); ++row) {
         list()->setCurrentIndex(list()->model()->index(row, 0));
-        QTest::qWait(0);
+        settle();
         EXPECT_EQ(open->mapTo(&page(), QPoint()), place) << row;
     }
 }
