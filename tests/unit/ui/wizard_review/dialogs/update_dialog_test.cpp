@@ -47,7 +47,7 @@ TEST_F(UpdateDialogTest, HostsThatDoNotAnswerAreNotUpToDate)
 {
     dialog.preview(dialog.makeWorkflow());
     ASSERT_TRUE(waitUntil([&] { return wordsOf(dialog).find("Querying the hosts") == std::string::npos; }));
-    EXPECT_THAT(wordsOf(dialog), HasSubstr("did not respond"));
+    EXPECT_THAT(wordsOf(dialog), HasSubstr("Could not read the state of 4 of 4 hosts"));
     EXPECT_FALSE(go()->isEnabled());
 }
 
