@@ -204,33 +204,50 @@ class Journey:
         p.await_text(HEALTHY, 60)
         self.tell(f"switched over from {old} to {new}")
 
-    def add_replica(self):
+    def deploy_new_host(self, name, *changes):
+        """From the open Add replica or Replace host dialog to a healthy cluster."""
         p = self.person
-        p.press("Add replica", exact=False)
-        p.write("Address", self.hosts["pg4"] + "\n")
+        p.write("Address", self.hosts[name] + "\n")
         p.press("Trust this key")
-        p.await_text("pg4 is reachable", 60)
-        p.picture(self.work / "add-replica.png")
-        p.press("Review changes")
-        p.await_text("Changes: Add replica pg4", 90)
-        p.picture(self.work / "review-replica.png")
+        p.await_text(f"{name} is reachable", 60)
+        p.picture(self.work / f"{name}-dialog.png")
+        p.press("Review changes", patience=90)  # a lost member blocks this until its key in etcd expires
+        for change in changes:
+            p.await_text(change, 90)
+        p.picture(self.work / f"{name}-review.png")
         p.press("Deploy…")
         p.press("Deploy now")
         p.await_text("Deploy, running", 15)
         p.await_text(DEPLOYED, 300)
-        self.witness.members.append("pg4")
-        self.witness.await_list("pg4 streams", lambda rows: rows.get("pg4", {}).get("State") == "streaming")
+        self.witness.members.append(name)
+        self.witness.await_list(f"{name} streams", lambda rows: rows.get(name, {}).get("State") == "streaming")
         counts = {host: self.sql(host, "select count(*) from orders") for host in self.witness.members}
         if set(counts.values()) != {"1000"}:
             raise Lost(f"the members have these row counts instead of 1000: {counts}")
-        if "pg4" not in self.project.read_text():
-            raise Lost("the project file does not have pg4")
+        if name not in self.project.read_text():
+            raise Lost(f"the project file does not have {name}")
         p.press("Monitor")
         p.await_text(HEALTHY, 60)
-        Board(p).await_card("pg4", "streaming", 30)
-        p.picture(self.work / "monitor.png")
-        p.press("Set up")
+        Board(p).await_card(name, "streaming", 30)
+
+    def add_replica(self):
+        self.person.press("Add replica", exact=False)
+        self.deploy_new_host("pg4", "Changes: Add replica pg4")
+        self.person.picture(self.work / "monitor.png")
         self.tell("pg4 was added as a replica, and every member has all rows")
+
+    def replace_host(self):
+        p = self.person
+        lost = next(name for name in ("pg1", "pg3") if name != self.witness.leader())
+        self.witness.lab("kill", lost)
+        self.witness.members.remove(lost)
+        p.await_text(f"{lost} is unreachable", 90)
+        p.menu("Cluster", "Replace host…")
+        self.deploy_new_host("pg5", "Add replica pg5", f"Remove member {lost}")
+        if "pg5" not in self.witness.etcd():
+            raise Lost("etcd does not run on pg5")
+        p.press("Set up")
+        self.tell(f"pg5 replaced the lost host {lost}, also in etcd, and every member has all rows")
 
     def rotate(self):
         p = self.person
@@ -262,7 +279,8 @@ def main():
     steps = [journey.name_hosts, journey.check_hosts, journey.choose_disks, journey.describe_postgres, journey.test_bucket, journey.save,
              journey.review, journey.deploy]
     if not secrets:
-        steps += [journey.close, journey.reopen, journey.switch_over, journey.add_replica, journey.rotate]
+        steps += [journey.close, journey.reopen, journey.switch_over, journey.add_replica, journey.replace_host,
+                  journey.rotate]
     try:
         journey.program.start(*(["--secrets", *secrets] if secrets else []))
         for step in steps:
