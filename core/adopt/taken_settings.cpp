@@ -25,8 +25,8 @@ void takePrograms(const FoundHost &primary, Adoption &adoption)
         adoption.notes << describe(platform.error());
     else if (platform->binDir != server.programs)
         adoption.notes << AdoptText::tr("The server uses the binaries in %1, but the cluster’s packages install theirs "
-                                        "in %2. Before you deploy, specify a vendor’s build in packages.repository, or "
-                                        "restart a server that was built from source with the packaged binaries.")
+                                        "in %2. If it is a vendor’s build, set packages.repository before you deploy. "
+                                        "If it was built from source, first restart it with the packaged binaries.")
                               .arg(server.programs, platform->binDir);
     if (server.liesByHome)
         return;
@@ -82,10 +82,9 @@ void takeParameters(const FoundServer &server, Adoption &adoption)
             changes << it.key();
     }
     if (!changes.isEmpty())
-        adoption.notes
-            << AdoptText::tr(
-                   "Settings are preserved, except for paths, certificates and these, which the cluster requires: %1.")
-                   .arg(changes.join(QStringLiteral(", ")));
+        adoption.notes << AdoptText::tr("Settings are preserved, except for paths, certificates and the following "
+                                        "settings that the cluster requires: %1.")
+                              .arg(changes.join(QStringLiteral(", ")));
     if (!server.settings.value(QStringLiteral("synchronous_standby_names")).isEmpty()) {
         project.patroni.synchronousMode = SynchronousMode::On;
         adoption.notes << AdoptText::tr(

@@ -111,7 +111,8 @@ void fact_check::planned(const PreflightInput &input, PreflightItems &items)
     addOtherServers(project, input.facts, items);
     for (const Host &host : project.hosts) {
         if (!refused.contains(host.name) && !refused.contains(QString()))
-            items.ok(host.name, "plan", PreflightText::tr("no existing data, server or disk blocks the deployment"));
+            items.ok(host.name, "plan",
+                     PreflightText::tr("the deployment does not conflict with existing data, servers or disks"));
     }
 }
 

@@ -1026,11 +1026,11 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Es muss Version 14 oder neuer sein und den Benutzer postgres in jede Datenbank lassen.</translation>
     </message>
     <message>
-        <source>The server uses the binaries in %1, but the cluster’s packages install theirs in %2. Before you deploy, specify a vendor’s build in packages.repository, or restart a server that was built from source with the packaged binaries.</source>
+        <source>The server uses the binaries in %1, but the cluster’s packages install theirs in %2. If it is a vendor’s build, set packages.repository before you deploy. If it was built from source, first restart it with the packaged binaries.</source>
         <translation>Es läuft mit den Programmen aus %1, und die Pakete des Clusters haben ihre in %2. Nennen Sie vor dem Ausrollen den Build eines Herstellers in packages.repository, oder starten Sie einen selbst übersetzten Server mit den Programmen der Pakete.</translation>
     </message>
     <message>
-        <source>Settings are preserved, except for paths, certificates and these, which the cluster requires: %1.</source>
+        <source>Settings are preserved, except for paths, certificates and the following settings that the cluster requires: %1.</source>
         <translation>Die Einstellungen bleiben, bis auf Pfade, Zertifikate und diese, die ein Cluster braucht: %1.</translation>
     </message>
     <message>
@@ -5680,7 +5680,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 auf den Platten belegt</translation>
     </message>
     <message>
-        <source>Patroni %1 on %2 can reinitialize only from the configured source</source>
+        <source>Patroni %1 on %2 does not support reinitializing from the leader; it always uses create_replica_methods</source>
         <translation>Patroni %1 auf %2 kopiert von dort, wo die Konfiguration es sagt</translation>
     </message>
     <message>
@@ -8013,7 +8013,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>führen Sie auf diesem Host „mv --backup=numbered %1 %2“ aus: pgBackRest liest die Datei auch dort, und Howdah bewahrt das Original auf, wenn es sie ersetzt</translation>
     </message>
     <message>
-        <source>pgBackRest on %1 would merge the files in %2 into Howdah&apos;s %3</source>
+        <source>pgBackRest on %1 would read the configuration files in %2 in addition to Howdah&apos;s %3</source>
         <translation>pgBackRest auf %1 würde die Dateien in %2 mit Howdahs %3 zusammenführen</translation>
     </message>
     <message>
@@ -9046,7 +9046,7 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>disks.allow_wipe erlaubt es; entfernen Sie die Erlaubnis, wenn das nicht gemeint ist</translation>
     </message>
     <message>
-        <source>no existing data, server or disk blocks the deployment</source>
+        <source>the deployment does not conflict with existing data, servers or disks</source>
         <translation>keine fremden Daten, Server oder Platten sind im Weg</translation>
     </message>
     <message>
@@ -19261,7 +19261,7 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Aus: der Leader wartet nicht auf Replikas</translation>
     </message>
     <message>
-        <source>On: wait for one replica, if available</source>
+        <source>On: commits wait for a replica, if available</source>
         <translation>An: eine Replika bestätigt, wenn es eine gibt</translation>
     </message>
     <message>

@@ -52,7 +52,8 @@ QString etcdLine(const EtcdStatus &etcd)
         text += QStringLiteral(", out of space");
     text += etcd.spare() < 0 ? QStringLiteral(": quorum lost") : QStringLiteral(": can lose %1 more").arg(etcd.spare());
     if (!etcd.leader.isEmpty())
-        text += QStringLiteral("; leader %1, etcd %2, %3").arg(etcd.leader, etcd.version(), size(etcd.size()));
+        text += QStringLiteral("; leader %1, version %2, database size %3")
+                    .arg(etcd.leader, etcd.version(), size(etcd.size()));
     return text + QLatin1Char('\n');
 }
 

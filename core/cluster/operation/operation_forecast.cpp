@@ -317,7 +317,8 @@ Loss lossOf(const MemberStatus &member, const ClusterStatus &status)
 std::optional<Error> refusedCopy(const Reinitialize &operation, const MemberStatus &member, const ClusterStatus &status)
 {
     if (operation.fromLeader && !choosesSource(member))
-        return refusal(Words::tr("Patroni %1 on %2 can reinitialize only from the configured source")
+        return refusal(Words::tr("Patroni %1 on %2 does not support reinitializing from the leader; it always uses "
+                                 "create_replica_methods")
                            .arg(member.patroni, member.name),
                        Words::tr("reinitializing from the leader requires Patroni 4.1 or later"));
     if (operation.overwrite)

@@ -22,7 +22,8 @@ void addSynchronousModeField(Form *form, FieldBindings &bindings)
     auto *mode = new QComboBox;
     mode->addItem(PostgresPage::tr("Off: the leader does not wait for replicas"),
                   static_cast<int>(SynchronousMode::Off));
-    mode->addItem(PostgresPage::tr("On: wait for one replica, if available"), static_cast<int>(SynchronousMode::On));
+    mode->addItem(PostgresPage::tr("On: commits wait for a replica, if available"),
+                  static_cast<int>(SynchronousMode::On));
     mode->addItem(PostgresPage::tr("Strict: no writes without a replica"), static_cast<int>(SynchronousMode::Strict));
     form->addField(QStringLiteral("patroni.synchronous_mode"), PostgresPage::tr("S&ynchronous mode"), mode);
     bindings.bind(

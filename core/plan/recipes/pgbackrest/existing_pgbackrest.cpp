@@ -87,7 +87,7 @@ void refuseExistingPgbackrest(const PlanContext &context, const Host &host, Plan
     const FileFact &included = facts.file(includedConfigs);
     if (included.kind != FileKind::Absent && !included.empty
         && (!context.initialized || oldDataOf(context, host) != nullptr))
-        refuse(PlanText::tr("pgBackRest on %1 would merge the files in %2 into Howdah's %3")
+        refuse(PlanText::tr("pgBackRest on %1 would read the configuration files in %2 in addition to Howdah's %3")
                    .arg(host.name, includedConfigs, ownConfig),
                PlanText::tr("move the settings from those files into %1 (Howdah keeps the original of that file), and "
                             "rename the directory")
