@@ -179,7 +179,12 @@ class Person:
 
     def write(self, field, text):
         """Goes to the field, selects what is in it, and types."""
-        self.focus(self.find(FIELD, field))
+        node = self.find(FIELD, field)
+        try:
+            self.focus(node)
+        except Lost:  # without a window manager, only a click activates the window again after a dialog
+            self.click(node)
+            self.focus(node)
         self.key("ctrl+a")
         self.type(text)
 
