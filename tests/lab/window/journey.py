@@ -261,8 +261,8 @@ class Journey:
         p.press("Preview")
         p.await_text("New values for postgres/superuser", 60)
         p.picture(self.work / "rotation.png")
-        if is_on("pg1"):
-            raise Lost("the preview changed pg1")
+        if any(is_on(host) for host in witness.members):
+            raise Lost("the preview changed a member")
         p.press("Rotate now")
         p.await_text("Deploy, running", 15)
         p.await_text(DEPLOYED, 180)
