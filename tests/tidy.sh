@@ -115,7 +115,9 @@ else
 fi
 while IFS=$'\t' read -r file stamp; do
     [[ -z $fresh && -e $stamps/$stamp ]] || printf '%s\n' "$file"
-done <"$work/stamps" | { grep -xFf "$work/wanted" || true; } >"$work/unsorted"
+done <"$work/stamps" >"$work/unstamped"
+# Not a pipe: with an empty pattern file, grep exits without reading, and the writer fails with SIGPIPE.
+grep -xFf "$work/wanted" "$work/unstamped" >"$work/unsorted" || true
 {
     git -c safe.directory='*' diff --name-only HEAD --
     git -c safe.directory='*' log -n 300 --format= --name-only
