@@ -69,7 +69,8 @@ command_up() {
             *) die_usage "up does not know '$1'" ;;
         esac
     done
-    [[ $disk =~ ^[0-9]+[KMGT]?$ ]] || die_usage "disk size '$disk': a number with K, M, G or T"
+    [[ $disk =~ ^[0-9]+[KMGT]?(,[0-9]+[KMGT]?){0,7}$ ]] ||
+        die_usage "disk size '$disk': a number with K, M, G or T, or up to eight of them separated by commas"
     [ -n "$wanted" ] || [ -n "$(host_names)" ] || wanted=3
     list=$(parse_hosts "$wanted" "$suffix")
 

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# What a host is while it is off: its record, its layer above a tree, its disk.
-#   hosts/NAME/ conf  keys/  upper/ work/ root/  disk.img  udev/  console.log
+# What a host is while it is off: its record, its layer above a tree, its disks.
+#   hosts/NAME/ conf  keys/  upper/ work/ root/  disk1.img …  udev/  console.log
 # SPDX-License-Identifier: MIT
 
 HOSTS=$LAB_DIR/hosts
@@ -42,7 +42,7 @@ host_free_address() {
     die "no address is free in $LAB_SUBNET"
 }
 
-# host_create NAME OS DISK
+# host_create NAME OS SIZE[,SIZE…]
 host_create() {
     local name=$1 address kind dir=$HOSTS/$1
     # vb-NAME has to fit in the 15 characters of a network device.
@@ -56,7 +56,7 @@ host_create() {
     : >"$dir/udev/control"
     if [ "$name" = "$LAB_S3_HOST" ]; then address=$LAB_S3_ADDRESS; else address=$(host_free_address); fi
     host_detach "$name" # the disk may be of another size from now on
-    rm -f "$dir/disk.img"
+    rm -f "$dir"/disk*.img
     host_wipe "$name"
     printf 'os=%s\naddress=%s\ndisk=%s\n' "$2" "$address" "$3" >"$dir/conf.new"
     mv "$dir/conf.new" "$dir/conf"
@@ -68,8 +68,7 @@ host_create() {
 host_wipe() {
     local dir=$HOSTS/$1 loop
     host_unmount "$1"
-    loop=$(host_loop "$1")
-    [ -z "$loop" ] || blkdiscard --force "$loop"
+    for loop in $(host_loops "$1"); do blkdiscard --force "$loop"; done
     rm -rf --one-file-system "$dir/filled" "$dir/upper" "$dir/work" "$dir/console.log"
 }
 
@@ -78,9 +77,11 @@ host_is_filled() { [ -e "$HOSTS/$1/filled" ]; }
 
 # host_fill NAME: disk and personal files, once after a wipe.
 host_fill() {
-    local name=$1 dir=$HOSTS/$1 root=$HOSTS/$1/root generator
+    local name=$1 dir=$HOSTS/$1 root=$HOSTS/$1/root generator size number=0
     mkdir -p "$dir/upper" "$dir/work" "$root"
-    [ "$(host_get "$name" disk)" = 0 ] || truncate -s "$(host_get "$name" disk)" "$dir/disk.img"
+    for size in $(host_get "$name" disk | tr , ' '); do
+        [ "$size" = 0 ] || truncate -s "$size" "$dir/disk$((++number)).img"
+    done
     host_attach "$name"
     printf '%s\n' "$name" >"$root/etc/hostname"
     tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"
@@ -119,28 +120,30 @@ CONF
     : >"$dir/filled"
 }
 
-# host_attach NAME: mount the tree, give the disk a device. Repeatable.
+# host_attach NAME: mount the tree, give each disk a device. Repeatable.
 host_attach() {
-    local name=$1 dir=$HOSTS/$1
+    local name=$1 dir=$HOSTS/$1 image
     if ! mountpoint -q "$dir/root"; then
         mount -t overlay -o "lowerdir=$(tree_directories "$(host_get "$name" os)"),upperdir=$dir/upper,workdir=$dir/work" \
             overlay "$dir/root"
     fi
-    if [ -e "$dir/disk.img" ] && [ -z "$(host_loop "$name")" ]; then
+    for image in "$dir"/disk*.img; do
+        if [ ! -e "$image" ] || [ -n "$(losetup --associated "$image")" ]; then continue; fi
         # One at a time on the whole machine: two that look for a free one would find the same.
-        flock /dev/loop-control losetup --find "$dir/disk.img"
-    fi
+        flock /dev/loop-control losetup --find "$image"
+    done
 }
 
-# host_limit_udev NAME LOOP: at boot it looks at the host's own devices, not at some hundred of the machine.
+# host_limit_udev NAME LOOP…: at boot it looks at the host's own devices, not at some hundred of the machine.
 host_limit_udev() {
-    local dir=$HOSTS/$1/root/etc/systemd/system/systemd-udev-trigger.service.d
+    local dir=$HOSTS/$1/root/etc/systemd/system/systemd-udev-trigger.service.d loop matches=''
+    for loop in "${@:2}"; do matches+=" --sysname-match=${loop##*/}"; done
     mkdir -p "$dir"
     cat >"$dir/lab.conf" <<CONF
 [Service]
 ExecStart=
 ExecStart=udevadm trigger --action=add --subsystem-match=net
-${2:+ExecStart=udevadm trigger --action=add --sysname-match=${2##*/}}
+${matches:+ExecStart=udevadm trigger --action=add$matches}
 CONF
 }
 
@@ -152,12 +155,15 @@ host_unmount() {
 host_detach() {
     local loop
     host_unmount "$1"
-    for loop in $(host_loop "$1"); do losetup --detach "$loop"; done
+    for loop in $(host_loops "$1"); do losetup --detach "$loop"; done
 }
 
-host_loop() {
-    [ -e "$HOSTS/$1/disk.img" ] || return 0
-    losetup --noheadings --output NAME --associated "$HOSTS/$1/disk.img"
+# host_loops NAME: the device of each disk, one per line
+host_loops() {
+    local image
+    for image in "$HOSTS/$1"/disk*.img; do
+        [ ! -e "$image" ] || losetup --noheadings --output NAME --associated "$image"
+    done
 }
 
 # Every host knows every host by name; running ones learn of new ones too.

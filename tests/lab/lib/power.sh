@@ -19,13 +19,13 @@ host_state() {
 }
 
 host_boot() {
-    local name=$1 dir=$HOSTS/$1 loop
+    local name=$1 dir=$HOSTS/$1 loops
     host_attach "$name"
-    loop=$(host_loop "$name")
-    host_limit_udev "$name" "$loop"
+    mapfile -t loops < <(host_loops "$name")
+    host_limit_udev "$name" "${loops[@]}"
     rm -f "$dir/leader.record" "$dir/off"
     # A session of its own, and no inherited lock: it outlives the command that starts it.
-    setsid bash "$LAB_SOURCE/files/supervise" "$LAB_SOURCE" "$name" "$dir" "$LAB_BRIDGE" "$(network_device "$name")" "$loop" \
+    setsid bash "$LAB_SOURCE/files/supervise" "$LAB_SOURCE" "$name" "$dir" "$LAB_BRIDGE" "$(network_device "$name")" "${loops[@]}" \
         </dev/null >>"$dir/console.log" 2>&1 9>&- &
     process_record "$dir/supervisor.record" "$!" || die "$name: the supervisor did not start; see $dir/console.log"
 }
@@ -58,13 +58,11 @@ hosts_power_off() {
     for job in "${jobs[@]}"; do wait "$job"; done
 }
 
-# host_data_mount NAME: the path, seen from this machine, at which the host has mounted its own disk; nothing if it has not.
+# host_data_mount NAME LOOP: the path, seen from this machine, at which the host has mounted that disk; nothing if it has not.
 host_data_mount() {
-    local leader loop target
+    local leader target
     leader=$(host_leader "$1") || return 0
-    loop=$(host_loop "$1")
-    [ -n "$loop" ] || return 0
-    target=$(findmnt --task "$leader" --noheadings --first-only --output TARGET --source "$loop") || return 0
+    target=$(findmnt --task "$leader" --noheadings --first-only --output TARGET --source "$2") || return 0
     printf '/proc/%s/root%s' "$leader" "$target"
 }
 
@@ -72,17 +70,19 @@ host_data_mount() {
 # The kernel syncs a filesystem when its last user ends. An open directory postpones that until the filesystem (XFS or ext4) has been shut
 # down. The host is off by then, so none of its processes sees an I/O error.
 hosts_power_off_lossy() {
-    local option=$1 name path descriptor descriptors=()
+    local option=$1 name loop path descriptor descriptors=()
     shift
     command -v xfs_io >/dev/null || die "kill requires xfs_io; run tests/lab/install-deps"
     for name in "$@"; do
-        path=$(host_data_mount "$name")
-        [ -n "$path" ] || continue
-        exec {descriptor}<"$path"
-        # Never shut down any other filesystem.
-        [ "$(stat -L -c %d "/proc/self/fd/$descriptor")" = "$(stat -c %r "$(host_loop "$name")")" ] ||
-            die "$name: another filesystem is mounted over its data disk; no host was powered off"
-        descriptors+=("$descriptor")
+        for loop in $(host_loops "$name"); do
+            path=$(host_data_mount "$name" "$loop")
+            [ -n "$path" ] || continue
+            exec {descriptor}<"$path"
+            # Never shut down any other filesystem.
+            [ "$(stat -L -c %d "/proc/self/fd/$descriptor")" = "$(stat -c %r "$loop")" ] ||
+                die "$name: another filesystem is mounted over its data disk; no host was powered off"
+            descriptors+=("$descriptor")
+        done
     done
     hosts_power_off "$@"
     for descriptor in "${descriptors[@]}"; do

@@ -35,10 +35,12 @@ json_list() {
 }
 
 status_host_json() {
-    local name=$1
+    local name=$1 loops
+    mapfile -t loops < <(host_loops "$name")
     json_object name "$name" address "$(host_address "$name")" os "$(host_get "$name" os)" \
         state "$(host_state "$name")" port: 22 user "$LAB_USER" key "$ACCESS/id_ed25519" \
-        device "$(host_loop "$name")" disk "$(host_get "$name" disk)" console "$HOSTS/$name/console.log"
+        device "${loops[0]:-}" devices: "[$(printf '"%s"\n' "${loops[@]}" | grep -vxF '""' | paste -sd ,)]" \
+        disk "$(host_get "$name" disk)" console "$HOSTS/$name/console.log"
     printf '\n'
 }
 
@@ -72,7 +74,7 @@ status_text() {
     printf 'lab %s in %s, subnet %s\n' "$(lab_state)" "$LAB_DIR" "$LAB_SUBNET"
     for name in $(host_names_all); do
         printf '  %-12s %-14s %-12s %-9s %s\n' "$name" "$(host_address "$name")" "$(host_get "$name" os)" \
-            "$(host_state "$name")" "$(host_loop "$name")"
+            "$(host_state "$name")" "$(host_loops "$name" | paste -sd ' ')"
     done
     network_pairs | sed 's/^/  silent: /'
     printf '  cache %s\n' "$(cache_is_up && printf on || printf off)"
