@@ -118,6 +118,12 @@ struct ServerToStop {
     bool operator==(const ServerToStop &) const = default;
 };
 
+struct Tablespace {
+    QString name;
+    QString parent; ///< absolute; the files are in <parent>/tablespace_<cluster>_<name>
+    bool operator==(const Tablespace &) const = default;
+};
+
 enum class SynchronousMode { Off, On, Strict };
 
 /// Where PostgreSQL waits for clients.
@@ -145,6 +151,9 @@ struct PostgresSettings {
     QStringList postgisExclude{};               ///< extensions of the PostGIS set that are not created
     /// The data comes from an adopted server, even if no host has Host::adopt any more (see isAdopted() in take_over.h).
     bool adopted = false;
+    QString walParent{};  ///< absolute; pg_wal links to <walParent>/wal_<cluster>. "" = in the data directory
+    QString tempParent{}; ///< absolute; holds the tablespace for temporary files. "" = in the data directory
+    std::vector<Tablespace> tablespaces{};
     [[nodiscard]] bool mayStop(const QString &host, const QString &cluster) const;
     bool operator==(const PostgresSettings &) const = default;
 };
@@ -180,10 +189,11 @@ struct EtcdSettings {
     int clientPort = 2379;
     int peerPort = 2380;
     bool ownService = false; ///< beside an etcd of somebody else, which keeps the package's unit and settings
+    QString dataParent{};    ///< absolute; the directory that holds etcd's data directory. "" = /var/lib/etcd
     bool operator==(const EtcdSettings &) const = default;
 };
 
-enum class RepositoryType { None, S3, Posix };
+enum class RepositoryType { None, S3, Posix, Azure, Sftp };
 enum class S3UriStyle { Host, Path };
 enum class S3Credentials { Keys, InstanceRole };
 
@@ -198,17 +208,75 @@ struct S3Settings {
     bool operator==(const S3Settings &) const = default;
 };
 
-struct BackupSettings {
+enum class AzureKeyType { Shared, Sas };
+
+struct AzureSettings {
+    QString account;
+    QString container;
+    QString endpoint = QStringLiteral("blob.core.windows.net");
+    int port = 443;
+    S3UriStyle uriStyle = S3UriStyle::Host;
+    AzureKeyType keyType = AzureKeyType::Shared;
+    QString caFile; ///< as S3Settings::caFile
+    bool operator==(const AzureSettings &) const = default;
+};
+
+struct SftpSettings {
+    QString host;
+    int port = 22;
+    QString user;
+    QString hostKey; ///< the server's public key, "ssh-ed25519 AAAA…"
+    bool operator==(const SftpSettings &) const = default;
+};
+
+/// One pgBackRest repository.
+struct RepositorySettings {
     RepositoryType type = RepositoryType::None;
     S3Settings s3;
-    QString path = QStringLiteral("/pgbackrest"); ///< inside the bucket, or on every host (a shared mount)
+    AzureSettings azure;
+    SftpSettings sftp;
+    QString path = QStringLiteral("/pgbackrest"); ///< inside the store, or on every host (a shared mount)
     bool encrypt = false;                         ///< aes-256-cbc with a generated passphrase
     int retainDays = 7;                           ///< how far back a restore can go, once so many have passed
     int retainDifferential = 14;
     QString fullSchedule = QStringLiteral("Sun *-*-* 01:00:00"); ///< systemd OnCalendar; "" = none
     QString differentialSchedule = QStringLiteral("Mon..Sat *-*-* 01:00:00");
+    bool operator==(const RepositorySettings &) const = default;
+};
+
+enum class TargetKind { Latest, Time, Lsn, Xid, Name, Backup };
+
+/// Where a restore stops replaying WAL.
+struct RecoveryTarget {
+    TargetKind kind = TargetKind::Latest;
+    /// "2026-11-22T01:00:00.000Z", "0/5000148", a transaction ID, the name of a restore point, or the label of a backup.
+    QString value{};
+    bool operator==(const RecoveryTarget &) const = default;
+};
+
+struct RestoreTestSettings {
+    QString schedule;                              ///< systemd OnCalendar; "" = no timer. New projects get a weekly one
+    QString host;                                  ///< "" = a member that has enough space, preferably a replica
+    QString sql;                                   ///< run after pg_amcheck; an error fails the test
+    QString database = QStringLiteral("postgres"); ///< in which `sql` runs
+    bool operator==(const RestoreTestSettings &) const = default;
+};
+
+/// The backups of another cluster, from which a new cluster gets its data. They are only read.
+struct CloneSource {
+    QString cluster; ///< its stanza; "" = this is not a clone
+    RepositorySettings repository;
+    RecoveryTarget target;
+    bool operator==(const CloneSource &) const = default;
+};
+
+/// The inherited members are the first repository.
+struct BackupSettings : RepositorySettings {
     bool replicasFromBackup = true; ///< pgBackRest first, pg_basebackup as second
     bool startFromBackup = false;   ///< a new cluster gets the data of the newest backup in the repository
+    RepositorySettings second;
+    RestoreTestSettings test;
+    CloneSource source;
     bool operator==(const BackupSettings &) const = default;
 };
 
