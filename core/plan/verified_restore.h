@@ -6,7 +6,7 @@
 
 namespace howdah {
 
-/// The input of recipes/verified_restore.py, which both `restore` and `backup.start_from_backup` run.
+/// The input of restore_program/verified_restore.py, which both `restore` and `backup.start_from_backup` run.
 struct VerifiedRestore {
     QString directory; ///< receives the restored data
     QString binDir{};  ///< empty: the distribution's

@@ -22,30 +22,33 @@ QString expandScript(const QString &name, QStringList &included)
 {
     static const QRegularExpression comment(QStringLiteral(R"(^[ \t]*#.*\n)"), QRegularExpression::MultilineOption);
     static const QRegularExpression leadingBlankLines(QStringLiteral(R"(\A\n+)"));
-    static const QRegularExpression reference(
+    static const QRegularExpression shellReference(
         QStringLiteral(R"re(^\. core/\S+/([\w.]+)\n|"\$\(cat core/\S+/([\w.]+)\)")re"),
         QRegularExpression::MultilineOption);
+    static const QRegularExpression pythonImport(QStringLiteral(R"re(^from (restore_\w+) import (?:\([^)]*\)|.*)\n)re"),
+                                                 QRegularExpression::MultilineOption);
 
     QFile file(QStringLiteral(":/scripts/") + name);
     if (!file.open(QIODevice::ReadOnly))
         qFatal("script %s is not compiled in", qPrintable(name));
     QString text = QString::fromUtf8(file.readAll());
-    if (!name.endsWith(QLatin1String(".sh")))
-        return text;
-    text.remove(comment).remove(leadingBlankLines);
+    const bool isShell = name.endsWith(QLatin1String(".sh"));
+    if (isShell)
+        text.remove(comment).remove(leadingBlankLines);
     included << name;
 
     QString result;
     qsizetype from = 0;
-    for (auto it = reference.globalMatch(text); it.hasNext();) {
+    for (auto it = (isShell ? shellReference : pythonImport).globalMatch(text); it.hasNext();) {
         const QRegularExpressionMatch match = it.next();
         result += text.mid(from, match.capturedStart() - from);
         from = match.capturedEnd();
+        const QString other = isShell ? match.captured(1) : match.captured(1) + QLatin1String(".py");
         if (const QString word = match.captured(2); !word.isEmpty()) {
             QStringList includedInWord;
             result += shellQuoted(expandScript(word, includedInWord));
-        } else if (!included.contains(match.captured(1))) {
-            result += expandScript(match.captured(1), included);
+        } else if (!included.contains(other)) {
+            result += expandScript(other, included);
         }
     }
     return result + text.mid(from);

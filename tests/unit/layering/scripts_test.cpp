@@ -126,6 +126,20 @@ TEST(HostScripts, python_is_ascii)
         EXPECT_EQ(file->toUtf8().size(), file->size()) << file.key().toStdString();
 }
 
+// hostScript() joins the modules, so a second definition would replace the first.
+TEST(HostScripts, restore_modules_define_each_name_once)
+{
+    static const QRegularExpression definition(R"((?m)^(?:def |class )?(?!main\b)(\w+)(?:\(|:| =))");
+    QStringList names;
+    for (const QString &text : filesIn({"core"}, {"restore_*.py"})) {
+        for (const QRegularExpressionMatch &match : definition.globalMatch(text)) {
+            EXPECT_FALSE(names.contains(match.captured(1))) << match.captured(1).toStdString();
+            names << match.captured(1);
+        }
+    }
+    EXPECT_TRUE(names.contains("Archive"));
+}
+
 TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exists)
 {
     const QMap<QString, QString> scripts = scriptFiles();
@@ -142,6 +156,11 @@ TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exist
         EXPECT_TRUE(scripts.contains(path)) << path.toStdString();
         path = path.section('/', -1);
     }
+    for (const QString &text : scripts) {
+        static const QRegularExpression module(R"((?m)^from (restore_\w+) import)");
+        for (const QRegularExpressionMatch &match : module.globalMatch(text))
+            used << match.captured(1) + ".py";
+    }
     collect(filesIn({"core"}, {"*.cpp"}), R"re("(\w+\.(?:sh|py|pl))")re");
     used.removeDuplicates();
     used.sort();
@@ -156,15 +175,13 @@ TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exist
 // Files in templates/ run on a host without Howdah, and the restore is a Python program. They have their own calls.
 TEST(HostScripts, tools_are_called_from_one_place)
 {
-    const QMap<QString, QString> files = scriptsAndTemplates();
-    EXPECT_EQ(matching(files, R"((?<!\w)psql"?\)?,? +"?-)"), "core/plan/recipes/pgbackrest/verified_restore.py\n"
-                                                             "core/tools/scripts/psql.sh\n"
+    QMap<QString, QString> files = scriptsAndTemplates();
+    files.removeIf([](const auto &file) { return file.key().startsWith("core/plan/restore_program/"); });
+    EXPECT_EQ(matching(files, R"((?<!\w)psql"?\)?,? +"?-)"), "core/tools/scripts/psql.sh\n"
                                                              "templates/give-back\n"
                                                              "templates/leads-here\n");
-    EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"),
-              "core/plan/recipes/pgbackrest/verified_restore.py\n"
-              "core/tools/scripts/pgbackrest.sh\n"
-              "templates/pgbackrest_CLUSTER@.service\n");
+    EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"), "core/tools/scripts/pgbackrest.sh\n"
+                                                                        "templates/pgbackrest_CLUSTER@.service\n");
     EXPECT_EQ(matching(files, R"((?<!\w)patronictl"?,? +"?[a-z-])"), "core/tools/scripts/patronictl.sh\n"
                                                                      "templates/give-back\n"
                                                                      "templates/pc\n");

@@ -1,0 +1,139 @@
+"""Chooses a backup, replays WAL to the recovery target, and verifies the result."""
+
+import json
+import os
+import re
+import sys
+from typing import Any, Dict, List, Optional
+
+from restore_archive import Archive, fetch_command
+from restore_common import Backup, COPY, Damaged, ORDER, Stop, TIME, Unsuitable, output_of, parse_lsn, parse_time, program, psql, run, time_text, values_of, write_synced
+from restore_files import restore_files
+from restore_server import Server, apply_passwords, unusable_databases
+
+
+class Restore:
+    def __init__(self, scratch: str) -> None:
+        self.scratch = scratch
+        self.archive = Archive(scratch)
+        self.timeline: int = ORDER["timeline"]  # 0: to be found in the archive
+        self.target: Optional[float] = ORDER["target"] / 1000 if ORDER["target"] else None
+        self.auto_conf = b""
+        self.report: Dict[str, Any] = {"damaged": []}
+        self.last_commit: Optional[float] = None
+        self.end = 0  # the LSN of the last replayed record
+        self.unusable: Dict[str, str] = {}
+
+    def replay(self, backup: Backup, target: List[str]) -> bool:
+        """Restores, replays, promotes and inspects the copy. False: the WAL ends before the target."""
+        self.auto_conf = restore_files(backup, target)
+        archive = self.archive
+        control = output_of(run([program("pg_controldata"), COPY]))
+        archive.size = int(re.findall(r"Bytes per WAL segment: *(\d+)", control)[0])
+        self.timeline = self.timeline or archive.active_timeline()
+        gap = archive.first_gap(self.timeline, backup)
+        if gap and archive.number(gap) <= archive.number(backup["archive"]["stop"]):
+            raise Damaged()
+        # Before 2.59 an asynchronous archive-get can time out at a timeline switch.
+        version = [int(part) for part in re.findall(r"\d+", output_of(run(["pgbackrest", "version"])))]
+        is_own = int(backup["archive"]["start"][:8], 16) == self.timeline  # its history file may predate the archive
+        server = Server(self.scratch, archive_command="", restore_command=fetch_command(version >= [2, 59]),
+                        recovery_target_timeline="current" if is_own else str(self.timeline))
+        try:
+            is_open = server.opens()
+            if is_open:
+                self.inspect(server)
+        finally:
+            server.stop()
+        commit, end = server.logged("last completed transaction was at log time " + TIME), server.logged(r"redo done at (\w+/\w+)")
+        self.last_commit = parse_time(*commit.groups()) if commit else None
+        self.end = parse_lsn(end.group(1)) if end else 0
+        unread = server.logged(r'FATAL: .*could not restore file "(\S+)" from archive')
+        if unread:
+            raise Stop("restore-fetch", unread.group(1))
+        if server.logged("stop point is before consistent recovery point"):  # pgBackRest reports the end of a backup in whole seconds
+            raise Unsuitable()
+        if not is_open and not server.logged("recovery ended before configured recovery target"):
+            sys.exit(1)
+        return is_open
+
+    def inspect(self, server: Server) -> None:
+        subscriptions = output_of(psql(server.socket, "SELECT subname FROM pg_subscription ORDER BY 1"))
+        self.report["subscriptions"] = values_of(subscriptions) if self.target else []
+        self.unusable = unusable_databases(server.socket)
+        if not ORDER["only_copy"]:
+            apply_passwords(server)
+
+    def reached(self, backup: Backup) -> float:
+        return max(self.last_commit or 0, float(backup["timestamp"]["stop"]))
+
+    def recover_to_target(self, backup: Backup, target: float) -> None:
+        target_text = time_text(target).replace("T", " ").replace("Z", "+00")
+        is_open = self.replay(backup, ["--type=time", "--target=" + target_text])
+        gap, reached = self.archive.first_gap(self.timeline, backup), time_text(self.reached(backup))
+        if not is_open and reached < time_text(target):
+            raise Stop("restore-gap", "%s %s" % (gap, reached)) if gap else Stop("restore-short", reached)
+        if not is_open:  # the target is the last commit that can be reached, and PostgreSQL stops only at a later one
+            self.replay(backup, [])
+        elif gap and self.archive.number(gap) * self.archive.size <= self.end:  # PostgreSQL has read an ancestor's version of that segment
+            raise Stop("restore-gap", "%s %s" % (gap, time_text(backup["timestamp"]["stop"])))
+        if self.unusable:
+            # Recovery stops before the first commit after the target. DROP DATABASE removes the files before it commits.
+            commit = self.archive.last_commit(self.timeline, self.end) if self.last_commit else None
+            if abs((commit.time if commit else 0) - (self.last_commit or 0)) < 1e-5:
+                is_after_backup = commit and commit.lsn // self.archive.size > self.archive.number(backup["archive"]["stop"])
+                self.replay(backup, ["--type=lsn", "--target=%X/%X" % divmod(commit.lsn, 1 << 32)] if commit and is_after_backup else ["--type=immediate"])
+        # A database that the running cluster cannot open either does not prevent the restore.
+        tolerated = set(unusable_databases(ORDER["live_socket"])) if self.unusable else set()
+        for name in sorted(set(self.unusable) - tolerated):
+            raise Stop("restore-database", "%s %s" % (json.dumps(name), self.unusable[name]))
+        self.record_target(target_text)
+
+    def record_target(self, target_text: str) -> None:
+        """Howdah finds abandoned timelines by the time in the history file, which PostgreSQL writes only if a time target stopped the replay."""
+        path = max(COPY + "/pg_wal/" + name for name in os.listdir(COPY + "/pg_wal") if name.endswith(".history"))
+        with open(path, "rb") as file:
+            head, reason = file.read().rsplit(b"\t", 1)
+        if not re.match(rb"before \d{4}-", reason):
+            write_synced(path, head + b"\tbefore " + target_text.encode() + b"\n")
+
+    def recover_to_end(self, backup: Backup) -> None:
+        self.replay(backup, [])
+        reached = self.reached(backup)
+        gap = self.archive.first_gap(self.timeline, backup)
+        problems = ["WAL segment %s is missing" % gap] if gap else []
+        newest = self.archive.backups[0]
+        if self.archive.number(newest["archive"]["stop"]) > self.end // self.archive.size:
+            problems.append("the WAL ends before backup %s" % newest["label"])
+        problems += self.archive.later_timelines(self.timeline, backup, reached, self.end)
+        problems += ["database %s does not open: %s" % (json.dumps(name), error) for name, error in sorted(self.unusable.items())]
+        summary = "%s on timeline %d; %s" % (time_text(reached), self.timeline, "; ".join(problems))
+        if problems and summary != ORDER["accepted"]:
+            write_synced(ORDER["incomplete_file"], summary.encode("utf-8", "replace"))
+            raise Stop("restore-incomplete", summary)
+
+    def run(self) -> None:
+        for backup in self.archive.backups:
+            is_too_new = self.target is not None and backup["timestamp"]["stop"] > self.target
+            if is_too_new or (self.timeline and not self.archive.contains(self.timeline, backup)):
+                continue
+            if backup.get("error") and any(not other.get("error") for other in self.archive.backups[self.archive.backups.index(backup):]):
+                self.report["damaged"].append(backup["label"])  # pgBackRest found wrong page checksums
+                continue
+            try:
+                if self.target is None:
+                    self.recover_to_end(backup)
+                else:
+                    self.recover_to_target(backup, self.target)
+            except Unsuitable:
+                continue
+            except Damaged:
+                self.report["damaged"].append(backup["label"])
+                continue
+            if not ORDER["only_copy"]:
+                write_synced(COPY + "/postgresql.auto.conf", self.auto_conf)
+            self.report.update(backup=backup["label"], timeline=self.timeline, unusable=sorted(self.unusable),
+                               last_commit=time_text(self.last_commit) if self.last_commit else "")
+            print("howdah-restored " + json.dumps(self.report))
+            return
+        raise Stop("restore-damaged", ", ".join(self.report["damaged"])) if self.report["damaged"] else Stop("restore-no-backup", "timeline %d" % self.timeline)

@@ -1,0 +1,41 @@
+"""Restores a backup into a directory beside the data, replays WAL, and verifies the result. Runs as postgres, with Python 3.6 or later.
+
+The only argument is the JSON object that core/plan/verified_restore.cpp builds. The restored server has no TCP port and archives nothing until
+the mode "publish": its new timeline waits in pg_wal. An interrupted run can be repeated.
+
+The result is one line, "howdah-restored JSON" (core/run/restore_report.cpp) or "howdah-error CODE DETAIL" (core/run/diagnosis/diagnosis_patterns.cpp).
+"""
+
+import shlex
+import sys
+import tempfile
+
+from restore_archive import fetch_command
+from restore_common import COPY, ORDER, Stop, pgbackrest
+from restore_replay import Restore
+from restore_server import Server
+
+
+def publish(scratch: str) -> None:
+    """Starts the verified data once with archiving on. It also ends the recovery of a copy that an earlier release left in recovery."""
+    push = pgbackrest("--stanza=" + ORDER["stanza"], "--pg1-path=" + COPY, "archive-push")
+    server = Server(scratch, archive_command=" ".join(map(shlex.quote, push)) + " %p", restore_command=fetch_command(), recovery_target_action="promote")
+    try:
+        if not server.opens():
+            sys.exit(1)
+    finally:
+        server.stop()
+
+
+def main() -> None:
+    with tempfile.TemporaryDirectory(prefix="howdah-restore.") as scratch:
+        try:
+            if ORDER["mode"] == "publish":
+                publish(scratch)
+            else:
+                Restore(scratch).run()
+        except Stop as stop:
+            sys.exit("howdah-error %s %s" % stop.args)
+
+
+main()
