@@ -52,6 +52,9 @@ QString name(AlertKind kind)
     case AlertKind::BackupMissing: return QStringLiteral("backup-missing");
     case AlertKind::BackupOverdue: return QStringLiteral("backup-overdue");
     case AlertKind::BackupTimer: return QStringLiteral("backup-timer");
+    case AlertKind::RestoreTestFailed: return QStringLiteral("restore-test-failed");
+    case AlertKind::RestoreTestSkipped: return QStringLiteral("restore-test-skipped");
+    case AlertKind::RestoreTestOverdue: return QStringLiteral("restore-test-overdue");
     case AlertKind::RepositoryUnreadable: return QStringLiteral("repository-unreadable");
     case AlertKind::BackupDamaged: return QStringLiteral("backup-damaged");
     case AlertKind::BackupIncomplete: return QStringLiteral("backup-incomplete");

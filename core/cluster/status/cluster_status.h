@@ -105,6 +105,29 @@ struct BackupStatus {
     bool failed = false; ///< pgBackRest found page checksums that are wrong
 };
 
+enum class RestoreTestResult { Passed, Failed, Skipped };
+
+/// One finished restore test, as a member recorded it.
+struct RestoreTestRun {
+    RestoreTestResult result = RestoreTestResult::Failed;
+    QString host;
+    QDateTime finished;    ///< UTC
+    qint64 seconds = 0;    ///< its duration
+    QString backup;        ///< its label; "" = none was read
+    QDateTime recoveredTo; ///< the last replayed commit; invalid = none after the backup
+    QStringList checks;    ///< those that passed: "restore", "amcheck", "checksums", "sql", "repository"
+    QString reason;        ///< a code for why it did not pass
+    QString detail;        ///< one line from the host
+};
+
+/// The restore tests of one repository, over all members that answered.
+struct RestoreTestStatus {
+    int repository = 1;
+    std::optional<RestoreTestRun> last;
+    std::optional<RestoreTestRun> lastPassed;
+    QDateTime scheduledSince; ///< when the timer was first installed, UTC; invalid = unknown
+};
+
 /// A certificate on a host.
 struct CertificateStatus {
     QString host;
@@ -135,6 +158,8 @@ struct ClusterStatus {
     QString archivedTo;
     std::vector<CertificateStatus> certificates; ///< of those that were looked at; which ends first stands first
     QStringList unreachable;                     ///< hosts that did not answer
+
+    std::vector<RestoreTestStatus> restoreTests{}; ///< one for each repository; empty = the records were not read
 
     /// A leader, every member running and taking clients, none ahead, cut off or writing beside it, every voter healthy, every host answered. Alerts may
     /// tell more: see isHealthy() in alerts.h.
