@@ -102,6 +102,15 @@ struct Listener {
     QString replaced{};
 };
 
+/// A part of a data directory that is stored outside it.
+struct DataLink {
+    QString name;         ///< relative to the data directory: "pg_wal", "pg_tblspc/16385"
+    QString target;       ///< as the link has it
+    QString resolved{};   ///< without symbolic links
+    bool present = false; ///< the target is a directory that is not empty
+    [[nodiscard]] bool isWal() const { return name == QLatin1String("pg_wal"); }
+};
+
 /// pg_controldata of one data directory.
 struct ControlData {
     QString systemIdentifier;
@@ -112,6 +121,7 @@ struct ControlData {
     QString checkpointTime;    ///< UTC, as C's locale writes it: "Sun Nov 22 23:18:46 2026"
     QString minRecoveryEnd{};  ///< how far a standby must replay at least; "0/0" = it is none
     QString minRecoveryLine{}; ///< the timeline of that
+    std::vector<DataLink> links{};
 };
 
 struct DatabaseFact {
@@ -130,7 +140,9 @@ struct PostgresFacts {
     QString failedWal;                   ///< last_failed_wal when newer than archivedWal
     /// Role → what opensRole() compares with, of those asked for that have a password.
     QMap<QString, Secret> passwords{};
-    QStringList lostSlots{}; ///< invalidated physical replication slots
+    QStringList lostSlots{};              ///< invalidated physical replication slots
+    QMap<QString, QString> tablespaces{}; ///< name → location, without the built-in ones
+    QStringList publicTablespaces{};      ///< those in which every role may create objects
 };
 
 struct HostFacts {
