@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/plan/plan.h"
+#include "core/plan/recovery_target.h"
 #include "core/project/project.h"
 #include "core/remote/command.h"
 
@@ -10,10 +11,11 @@ namespace howdah {
 struct VerifiedRestore {
     QString directory; ///< receives the restored data
     QString binDir{};  ///< empty: the distribution's
-    qint64 target = 0; ///< milliseconds since the epoch; 0: the end of the archive
-    int timeline = 0;  ///< 0: the one that the archive shows to have been active last
+    RecoveryTarget target{};
+    int timeline = 0; ///< 0: the one that the archive shows to have been active last
     bool onlyCopy = false;
     QString accepted{}; ///< the text of incompleteRestoreFile(), if the DBA has accepted that loss
+    int repository = 1;
 };
 
 /// Restores the newest intact backup, replays WAL, and verifies the result. The repository is not changed.

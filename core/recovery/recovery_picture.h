@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/cluster/operation/operation.h"
+#include "core/plan/recovery_target.h"
 #include "core/recovery/etcd_picture.h"
 
 namespace howdah {
@@ -14,14 +15,15 @@ enum class RecoveryVerdict {
     Refused   ///< it cannot be decided, or must not be done
 };
 
-/// Back to which moment, and where.
+/// The recovery target, and where to restore.
 struct RestoreOrder {
-    QDateTime to{};        ///< UTC
+    RecoveryTarget target{};
     QString on{};          ///< the member that makes the copy; "" = whoever has most room
     int timeline = 0;      ///< along which one, where an earlier restore left a branch behind; 0 = the leader's
     bool onlyCopy = false; ///< beside the cluster, which stays as it is
     int leaderTimeline =
-        0; ///< set by restorePicture(); the repository may have a higher one that the cluster never used
+        0;              ///< set by restorePicture(); the repository may have a higher one that the cluster never used
+    int repository = 1; ///< the only one that is read
 };
 
 /// What a cluster that is down has left, which member is newest, and what brings it back in which order.

@@ -19,9 +19,9 @@ constexpr auto endName = "restore-end";
 
 QString restoredCopy(const QString &data, const RestoreOrder &order)
 {
-    const QString moment = order.to.toUTC().toString(QStringLiteral("yyyyMMddTHHmmss.zzz"));
     return QStringLiteral("%1.restored-%2%3")
-        .arg(data, moment, order.timeline > 0 ? QStringLiteral("-on-%1").arg(order.timeline) : QString());
+        .arg(data, fileNamePart(order.target),
+             order.timeline > 0 ? QStringLiteral("-on-%1").arg(order.timeline) : QString());
 }
 
 QString dataBeforeRestore(const QString &data, const QString &stamp)
@@ -47,12 +47,14 @@ Command refuseTablespaces(const QString &data)
 Command restoreCopy(const Project &project, const RestoreOrder &order, const QString &data)
 {
     const QString copy = restoredCopy(data, order);
-    const QString moment = order.to.toUTC().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")) + QStringLiteral("+00");
+    const QString moment =
+        order.target.time.toUTC().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")) + QStringLiteral("+00");
     return restoreAndVerify(project, {.directory = copy,
                                       .binDir = project.packages.repository.binDir,
-                                      .target = order.to.toMSecsSinceEpoch(),
+                                      .target = order.target,
                                       .timeline = order.timeline > 0 ? order.timeline : order.leaderTimeline,
-                                      .onlyCopy = order.onlyCopy})
+                                      .onlyCopy = order.onlyCopy,
+                                      .repository = order.repository})
         .detached(QStringLiteral("restore-copy"))
         .shownAs(RecoveryText::tr("pgbackrest --pg1-path=%1 --type=time --target='%2' restore, then replay WAL")
                      .arg(copy, moment));

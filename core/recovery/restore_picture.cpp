@@ -1,14 +1,12 @@
 #include "core/recovery/restore_picture.h"
 
 #include "core/base/amount.h"
-#include "core/base/moment.h"
 #include "core/cluster/operation/copy_estimate.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/member_detail.h"
-#include "core/cluster/status/restorable.h"
 #include "core/plan/context.h"
-#include "core/recovery/left_branch.h"
+#include "core/recovery/restore_target.h"
 
 namespace howdah {
 
@@ -18,13 +16,12 @@ namespace {
 class Restoring {
 public:
     Restoring(const Project &project, const ClusterFacts &facts, RestoreOrder order, const QDateTime &now)
-        : project_(project), facts_(facts), status_(clusterStatus(project, facts)), order_(std::move(order)), now_(now)
+        : project_(project), facts_(facts), status_(clusterStatus(project, facts)), order_(std::move(order))
     {
         if (order_.on.isEmpty())
             order_.on = roomiest();
         order_.leaderTimeline = leaderTimeline(status_, facts_);
-        if (const std::optional<QJsonArray> history = facts_.value(status_.leader).patroniHistory)
-            branches_ = leftBranches(*history);
+        target_ = assessTarget(project_, status_, facts_, order_, now);
     }
 
     RecoveryPicture picture();
@@ -35,9 +32,8 @@ private:
     [[nodiscard]] qint64 needed() const;
     [[nodiscard]] QString roomiest() const;
     [[nodiscard]] QStringList others() const;
-    [[nodiscard]] const BackupStatus *startingBackup() const;
     [[nodiscard]] std::optional<Error> refusedCluster() const;
-    [[nodiscard]] std::optional<Error> refusedMoment() const;
+    [[nodiscard]] std::optional<Error> refusedTarget() const { return target_.refused; }
     [[nodiscard]] std::optional<Error> refusedRoom() const;
     [[nodiscard]] QStringList found() const;
     [[nodiscard]] QStringList effects() const;
@@ -47,8 +43,7 @@ private:
     const ClusterFacts &facts_;
     const ClusterStatus status_;
     RestoreOrder order_;
-    const QDateTime now_;
-    std::vector<LeftBranch> branches_;
+    TargetAssessment target_;
 };
 
 QString Restoring::dataOf(const QString &member) const
@@ -96,18 +91,6 @@ QStringList Restoring::others() const
     return names;
 }
 
-const BackupStatus *Restoring::startingBackup() const
-{
-    const BackupStatus *newest = nullptr;
-    for (const BackupStatus &backup : status_.backups) {
-        const QDateTime end = QDateTime::fromSecsSinceEpoch(backup.stopped, Qt::UTC);
-        const bool isLeft = order_.timeline == 0 && branchAt(branches_, end);
-        if (!backup.failed && !isLeft && end <= order_.to)
-            newest = &backup;
-    }
-    return newest;
-}
-
 std::optional<Error> Restoring::refusedCluster() const
 {
     if (project_.backup.type == RepositoryType::None)
@@ -142,30 +125,6 @@ std::optional<Error> Restoring::refusedCluster() const
     return std::nullopt;
 }
 
-std::optional<Error> Restoring::refusedMoment() const
-{
-    if (order_.to > now_)
-        return refusal(Words::tr("recovery target %1 is in the future").arg(momentText(order_.to)),
-                       Words::tr("the current time is %1").arg(momentText(now_)));
-    if (const std::optional<LeftBranch> left = branchAt(branches_, order_.to); left && order_.timeline == 0)
-        return refusal(Words::tr("at %1, the cluster was restored to its state as of %2; changes made between those "
-                                 "times are on timeline %3")
-                           .arg(momentText(left->until), momentText(left->from))
-                           .arg(left->timeline),
-                       Words::tr("specify that timeline to recover along it (howdahctl restore --timeline %1)")
-                           .arg(left->timeline));
-    const QDateTime since = restorable(status_, facts_).since;
-    if (!since.isValid())
-        return refusal(
-            Words::tr("no backup was found in the repository"),
-            Words::tr("test access to the repository with howdahctl check, or take a backup with howdahctl backup"));
-    if (startingBackup() == nullptr)
-        return refusal(
-            Words::tr("no backup is available for recovery target %1").arg(momentText(order_.to)),
-            Words::tr("the oldest backup finished at %1; choose a later recovery target").arg(momentText(since)));
-    return std::nullopt;
-}
-
 std::optional<Error> Restoring::refusedRoom() const
 {
     QStringList tight;
@@ -194,12 +153,7 @@ QStringList Restoring::found() const
             line += Words::tr("; %1 free on its data disk").arg(bytesText(*room));
         lines << line;
     }
-    if (const BackupStatus *backup = startingBackup())
-        lines << Words::tr("backup %1 (%2), finished at %3, database size %4")
-                     .arg(backup->label, backup->type,
-                          momentText(QDateTime::fromSecsSinceEpoch(backup->stopped, Qt::UTC)),
-                          bytesText(backup->databaseSize));
-    return lines;
+    return lines + target_.found;
 }
 
 QStringList Restoring::effects() const
@@ -234,7 +188,7 @@ std::vector<RecoveryStep> Restoring::steps() const
         {RecoveryAct::ArchiveWal, status_.leader, Words::tr("Archive the current WAL on %1").arg(status_.leader),
          Words::tr("recovery can detect the recovery target only if later WAL has been archived")},
         {RecoveryAct::RestoreCopy, on,
-         Words::tr("Restore to %2 on %1 and verify the result").arg(on, momentText(order_.to)),
+         Words::tr("Restore to %2 on %1 and verify the result").arg(on, describe(order_.target)),
          Words::tr("the restore uses a separate directory; the cluster stays available"), dataOf(on)}};
     if (order_.onlyCopy)
         return steps;
@@ -286,11 +240,8 @@ RecoveryPicture Restoring::picture()
     picture.restore = order_;
     picture.found = found();
     OperationForecast &forecast = picture.forecast;
-    forecast.title =
-        order_.onlyCopy
-            ? Words::tr("Restore a copy of %1 as of %2").arg(project_.cluster, momentText(order_.to))
-            : Words::tr("Point-in-time recovery of cluster %1 to %2").arg(project_.cluster, momentText(order_.to));
-    for (const auto check : {&Restoring::refusedCluster, &Restoring::refusedMoment, &Restoring::refusedRoom}) {
+    forecast.title = target_.title;
+    for (const auto check : {&Restoring::refusedCluster, &Restoring::refusedTarget, &Restoring::refusedRoom}) {
         if (!forecast.refused)
             forecast.refused = (this->*check)();
     }
@@ -301,15 +252,16 @@ RecoveryPicture Restoring::picture()
     picture.verdict = RecoveryVerdict::Restore;
     picture.summary = forecast.title + QLatin1Char('.');
     picture.steps = steps();
-    forecast.effects = effects();
+    forecast.effects = target_.effects + effects();
     forecast.danger = order_.onlyCopy ? 1 : 3;
-    if (!order_.onlyCopy)
-        forecast.peril = {
-            project_.cluster,
-            {{Words::tr("all changes made to %1 after %2").arg(project_.cluster, momentText(order_.to)),
-              {Words::tr("covers the last %1").arg(spanText(order_.to.secsTo(now_))),
-               Words::tr("system identifier %1")
-                   .arg(facts_.value(status_.leader).control.value(dataOf(status_.leader)).systemIdentifier)}}}};
+    if (!order_.onlyCopy) {
+        QStringList details{
+            target_.lostSpan,
+            Words::tr("system identifier %1")
+                .arg(facts_.value(status_.leader).control.value(dataOf(status_.leader)).systemIdentifier)};
+        details.removeAll(QString());
+        forecast.peril = {project_.cluster, {{target_.lost, details}}};
+    }
     return picture;
 }
 

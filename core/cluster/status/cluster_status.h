@@ -103,6 +103,7 @@ struct BackupStatus {
     QString walFrom{};         ///< first and last WAL file that it needs to be consistent
     QString walTo{};
     bool failed = false; ///< pgBackRest found page checksums that are wrong
+    QString endLsn{};    ///< where it becomes consistent; older versions of pgBackRest do not report it
 };
 
 enum class RestoreTestResult { Passed, Failed, Skipped };

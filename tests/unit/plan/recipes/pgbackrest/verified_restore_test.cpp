@@ -81,11 +81,19 @@ protected:
     /// The output of a restore to the end of the archive.
     [[nodiscard]] std::string restore() const
     {
-        const QJsonObject order{{"mode", "restore"},     {"stanza", "prod"},
-                                {"port", 5432},          {"copy", folder_.filePath("copy")},
-                                {"bin", folder_.path()}, {"target", 0},
-                                {"timeline", 0},         {"only_copy", true},
-                                {"accepted", ""},        {"incomplete_file", folder_.filePath("incomplete")}};
+        const QJsonObject order{{"mode", "restore"},
+                                {"stanza", "prod"},
+                                {"port", 5432},
+                                {"copy", folder_.filePath("copy")},
+                                {"bin", folder_.path()},
+                                {"target", 0},
+                                {"timeline", 0},
+                                {"only_copy", true},
+                                {"target_kind", "latest"},
+                                {"target_value", ""},
+                                {"repository", 1},
+                                {"accepted", ""},
+                                {"incomplete_file", folder_.filePath("incomplete")}};
         const ScriptRun run = runHere(Command::program({"python3", "-I", "-c", hostScript("verified_restore.py"),
                                                         QString::fromUtf8(QJsonDocument(order).toJson())}),
                                       {}, folder_.path());
