@@ -250,7 +250,7 @@ int main(int argc, char **argv)
         "cluster accepts connections but problems remain, 6 not confirmed.");
     restore->callback([&] {
         const std::optional<QDateTime> to = timeOf(moment);
-        order.target = howdah::RecoveryTarget::at(to.value_or(QDateTime()));
+        order.target = howdah::timeTarget(to.value_or(QDateTime()));
         code = to ? runRestore(common, order) : UsageError;
     });
 

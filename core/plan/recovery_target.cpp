@@ -25,7 +25,7 @@ Result<RecoveryTarget> parseLsnTarget(const QString &text)
         return invalidTarget(PlanText::tr("invalid LSN \"%1\"").arg(text),
                              PlanText::tr("Enter two hexadecimal numbers with a slash, for example 0/3000060."));
     const auto half = [&](int part) { return QString::number(match.captured(part).toUInt(nullptr, 16), 16).toUpper(); };
-    return RecoveryTarget{RecoveryTarget::Kind::Lsn, {}, half(1) + QLatin1Char('/') + half(2)};
+    return RecoveryTarget{TargetKind::Lsn, half(1) + QLatin1Char('/') + half(2)};
 }
 
 /// WAL has only the low 32 bits of what pg_current_xact_id() returns. The IDs 0 to 2 are reserved.
@@ -36,7 +36,7 @@ Result<RecoveryTarget> parseXidTarget(const QString &text)
     if (static_cast<quint32>(xid) < 3)
         return invalidTarget(PlanText::tr("invalid transaction ID \"%1\"").arg(text),
                              PlanText::tr("Enter a number, as pg_current_xact_id() or pg_waldump shows it."));
-    return RecoveryTarget{RecoveryTarget::Kind::Xid, {}, QString::number(xid)};
+    return RecoveryTarget{TargetKind::Xid, QString::number(xid)};
 }
 
 Result<RecoveryTarget> parseNameTarget(const QString &text)
@@ -46,7 +46,7 @@ Result<RecoveryTarget> parseNameTarget(const QString &text)
         return invalidTarget(
             PlanText::tr("invalid restore point name"),
             PlanText::tr("Enter the name given to pg_create_restore_point(): 1 to 63 bytes, no control characters."));
-    return RecoveryTarget{RecoveryTarget::Kind::Name, {}, text};
+    return RecoveryTarget{TargetKind::Name, text};
 }
 
 Result<RecoveryTarget> parseBackupTarget(const QString &text)
@@ -55,23 +55,34 @@ Result<RecoveryTarget> parseBackupTarget(const QString &text)
     if (!form.match(text).hasMatch())
         return invalidTarget(PlanText::tr("invalid backup label \"%1\"").arg(text),
                              PlanText::tr("Enter a pgBackRest label, for example 20260501-020000F."));
-    return RecoveryTarget{RecoveryTarget::Kind::Backup, {}, text};
+    return RecoveryTarget{TargetKind::Backup, text};
 }
 
 } // namespace
 
-Result<RecoveryTarget> parseRecoveryTarget(RecoveryTarget::Kind kind, const QString &text, const QDateTime &now)
+RecoveryTarget timeTarget(const QDateTime &time)
+{
+    return {TargetKind::Time, time.toUTC().toString(Qt::ISODateWithMs)};
+}
+
+QDateTime targetTime(const RecoveryTarget &target)
+{
+    return target.kind == TargetKind::Time ? QDateTime::fromString(target.value, Qt::ISODateWithMs).toUTC()
+                                           : QDateTime();
+}
+
+Result<RecoveryTarget> parseRecoveryTarget(TargetKind kind, const QString &text, const QDateTime &now)
 {
     switch (kind) {
-    case RecoveryTarget::Kind::Latest: return RecoveryTarget{};
-    case RecoveryTarget::Kind::Lsn: return parseLsnTarget(text.trimmed());
-    case RecoveryTarget::Kind::Xid: return parseXidTarget(text.trimmed());
-    case RecoveryTarget::Kind::Name: return parseNameTarget(text);
-    case RecoveryTarget::Kind::Backup: return parseBackupTarget(text.trimmed());
-    case RecoveryTarget::Kind::Time: break;
+    case TargetKind::Latest: return RecoveryTarget{};
+    case TargetKind::Lsn: return parseLsnTarget(text.trimmed());
+    case TargetKind::Xid: return parseXidTarget(text.trimmed());
+    case TargetKind::Name: return parseNameTarget(text);
+    case TargetKind::Backup: return parseBackupTarget(text.trimmed());
+    case TargetKind::Time: break;
     }
     if (const std::optional<QDateTime> time = readMoment(text, now))
-        return RecoveryTarget::at(*time);
+        return timeTarget(*time);
     return invalidTarget(PlanText::tr("invalid time \"%1\"").arg(text),
                          PlanText::tr("Enter ISO 8601 with a time zone, for example 2026-05-01T04:00:00+02:00."));
 }
@@ -79,38 +90,38 @@ Result<RecoveryTarget> parseRecoveryTarget(RecoveryTarget::Kind kind, const QStr
 QString describe(const RecoveryTarget &target)
 {
     switch (target.kind) {
-    case RecoveryTarget::Kind::Latest: return PlanText::tr("the end of the WAL archive");
-    case RecoveryTarget::Kind::Lsn: return PlanText::tr("LSN %1").arg(target.value);
-    case RecoveryTarget::Kind::Xid: return PlanText::tr("transaction %1").arg(target.value);
-    case RecoveryTarget::Kind::Name: return PlanText::tr("restore point \"%1\"").arg(target.value);
-    case RecoveryTarget::Kind::Backup: return PlanText::tr("the end of backup %1").arg(target.value);
-    case RecoveryTarget::Kind::Time: break;
+    case TargetKind::Latest: return PlanText::tr("the end of the WAL archive");
+    case TargetKind::Lsn: return PlanText::tr("LSN %1").arg(target.value);
+    case TargetKind::Xid: return PlanText::tr("transaction %1").arg(target.value);
+    case TargetKind::Name: return PlanText::tr("restore point \"%1\"").arg(target.value);
+    case TargetKind::Backup: return PlanText::tr("the end of backup %1").arg(target.value);
+    case TargetKind::Time: break;
     }
-    return momentText(target.time);
+    return momentText(targetTime(target));
 }
 
-QString name(RecoveryTarget::Kind kind)
+QString name(TargetKind kind)
 {
     switch (kind) {
-    case RecoveryTarget::Kind::Latest: return QStringLiteral("latest");
-    case RecoveryTarget::Kind::Lsn: return QStringLiteral("lsn");
-    case RecoveryTarget::Kind::Xid: return QStringLiteral("xid");
-    case RecoveryTarget::Kind::Name: return QStringLiteral("name");
-    case RecoveryTarget::Kind::Backup: return QStringLiteral("backup");
-    case RecoveryTarget::Kind::Time: break;
+    case TargetKind::Latest: return QStringLiteral("latest");
+    case TargetKind::Lsn: return QStringLiteral("lsn");
+    case TargetKind::Xid: return QStringLiteral("xid");
+    case TargetKind::Name: return QStringLiteral("name");
+    case TargetKind::Backup: return QStringLiteral("backup");
+    case TargetKind::Time: break;
     }
     return QStringLiteral("time");
 }
 
 QString fileNamePart(const RecoveryTarget &target)
 {
-    if (target.kind == RecoveryTarget::Kind::Time)
-        return target.time.toUTC().toString(QStringLiteral("yyyyMMddTHHmmss.zzz"));
-    if (target.kind == RecoveryTarget::Kind::Latest)
+    if (target.kind == TargetKind::Time)
+        return targetTime(target).toUTC().toString(QStringLiteral("yyyyMMddTHHmmss.zzz"));
+    if (target.kind == TargetKind::Latest)
         return name(target.kind);
     static const QRegularExpression unsafe(QStringLiteral("[^A-Za-z0-9_-]"));
     QString part = QString(target.value).replace(unsafe, QStringLiteral("_"));
-    if (target.kind == RecoveryTarget::Kind::Name && (part != target.value || part.size() > 24)) {
+    if (target.kind == TargetKind::Name && (part != target.value || part.size() > 24)) {
         const QByteArray hash = QCryptographicHash::hash(target.value.toUtf8(), QCryptographicHash::Sha256);
         part = part.left(16) + QLatin1Char('-') + QString::fromLatin1(hash.toHex().left(8));
     }

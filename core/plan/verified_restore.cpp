@@ -17,23 +17,23 @@ Command verifiedRestoreCommand(const Project &project, const char *mode, const V
     QJsonArray roles;
     for (const PasswordRole &account : passwordRoles(project))
         roles.append(account.role);
-    const QJsonObject order{
-        {QStringLiteral("mode"), QLatin1String(mode)},
-        {QStringLiteral("stanza"), project.cluster},
-        {QStringLiteral("port"), project.postgres.port},
-        {QStringLiteral("copy"), restore.directory},
-        {QStringLiteral("bin"), restore.binDir},
-        {QStringLiteral("target"), restore.target.time.isValid() ? restore.target.time.toMSecsSinceEpoch() : 0},
-        {QStringLiteral("target_kind"), name(restore.target.kind)},
-        {QStringLiteral("target_value"), restore.target.value},
-        {QStringLiteral("repository"), restore.repository},
-        {QStringLiteral("timeline"), restore.timeline},
-        {QStringLiteral("only_copy"), restore.onlyCopy},
-        {QStringLiteral("accepted"), restore.accepted},
-        {QStringLiteral("incomplete_file"), incompleteRestoreFile(project)},
-        {QStringLiteral("live_socket"), QStringLiteral("/var/run/postgresql")},
-        {QStringLiteral("patroni_config"), ClusterPaths(project.cluster).patroniConfig()},
-        {QStringLiteral("roles"), roles}};
+    const QJsonObject order{{QStringLiteral("mode"), QLatin1String(mode)},
+                            {QStringLiteral("stanza"), project.cluster},
+                            {QStringLiteral("port"), project.postgres.port},
+                            {QStringLiteral("copy"), restore.directory},
+                            {QStringLiteral("bin"), restore.binDir},
+                            {QStringLiteral("target"),
+                             targetTime(restore.target).isValid() ? targetTime(restore.target).toMSecsSinceEpoch() : 0},
+                            {QStringLiteral("target_kind"), name(restore.target.kind)},
+                            {QStringLiteral("target_value"), restore.target.value},
+                            {QStringLiteral("repository"), restore.repository},
+                            {QStringLiteral("timeline"), restore.timeline},
+                            {QStringLiteral("only_copy"), restore.onlyCopy},
+                            {QStringLiteral("accepted"), restore.accepted},
+                            {QStringLiteral("incomplete_file"), incompleteRestoreFile(project)},
+                            {QStringLiteral("live_socket"), QStringLiteral("/var/run/postgresql")},
+                            {QStringLiteral("patroni_config"), ClusterPaths(project.cluster).patroniConfig()},
+                            {QStringLiteral("roles"), roles}};
     return Command::script(hostScript("run_restore_program.sh"),
                            {hostScript("verified_restore.py"),
                             QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact))})

@@ -48,7 +48,7 @@ Command restoreCopy(const Project &project, const RestoreOrder &order, const QSt
 {
     const QString copy = restoredCopy(data, order);
     const QString moment =
-        order.target.time.toUTC().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")) + QStringLiteral("+00");
+        targetTime(order.target).toUTC().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")) + QStringLiteral("+00");
     return restoreAndVerify(project, {.directory = copy,
                                       .binDir = project.packages.repository.binDir,
                                       .target = order.target,

@@ -30,7 +30,7 @@ const BackupStatus *TargetAssessor::startingBackup() const
     for (const BackupStatus &backup : status_.backups) {
         const QDateTime end = QDateTime::fromSecsSinceEpoch(backup.stopped, Qt::UTC);
         const bool isLeft = order_.timeline == 0 && branchAt(branches_, end);
-        if (!backup.failed && !isLeft && end <= order_.target.time)
+        if (!backup.failed && !isLeft && end <= targetTime(order_.target))
             newest = &backup;
     }
     return newest;
@@ -38,10 +38,11 @@ const BackupStatus *TargetAssessor::startingBackup() const
 
 std::optional<Error> TargetAssessor::refusedMoment() const
 {
-    if (order_.target.time > now_)
-        return refusal(Words::tr("recovery target %1 is in the future").arg(momentText(order_.target.time)),
+    if (targetTime(order_.target) > now_)
+        return refusal(Words::tr("recovery target %1 is in the future").arg(momentText(targetTime(order_.target))),
                        Words::tr("the current time is %1").arg(momentText(now_)));
-    if (const std::optional<LeftBranch> left = branchAt(branches_, order_.target.time); left && order_.timeline == 0)
+    if (const std::optional<LeftBranch> left = branchAt(branches_, targetTime(order_.target));
+        left && order_.timeline == 0)
         return refusal(Words::tr("at %1, the cluster was restored to its state as of %2; changes made between those "
                                  "times are on timeline %3")
                            .arg(momentText(left->until), momentText(left->from))
@@ -55,7 +56,7 @@ std::optional<Error> TargetAssessor::refusedMoment() const
             Words::tr("test access to the repository with howdahctl check, or take a backup with howdahctl backup"));
     if (startingBackup() == nullptr)
         return refusal(
-            Words::tr("no backup is available for recovery target %1").arg(momentText(order_.target.time)),
+            Words::tr("no backup is available for recovery target %1").arg(momentText(targetTime(order_.target))),
             Words::tr("the oldest backup finished at %1; choose a later recovery target").arg(momentText(since)));
     return std::nullopt;
 }
@@ -74,7 +75,7 @@ TargetAssessment assessTarget(const Project &project, const ClusterStatus &statu
                        ? Words::tr("Restore a copy of %1 as of %2").arg(project.cluster, target)
                        : Words::tr("Point-in-time recovery of cluster %1 to %2").arg(project.cluster, target);
     result.lost = Words::tr("all changes made to %1 after %2").arg(project.cluster, target);
-    result.lostSpan = Words::tr("covers the last %1").arg(spanText(order.target.time.secsTo(now)));
+    result.lostSpan = Words::tr("covers the last %1").arg(spanText(targetTime(order.target).secsTo(now)));
     if (const BackupStatus *backup = assessor.startingBackup()) {
         result.backup = *backup;
         result.found << Words::tr("backup %1 (%2), finished at %3, database size %4")

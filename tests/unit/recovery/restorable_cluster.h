@@ -15,7 +15,7 @@ struct RestorableCluster {
     {
         project.cluster = "demo";
         project.backup.type = RepositoryType::Posix;
-        order.target = RecoveryTarget::at(now.addSecs(-3600));
+        order.target = timeTarget(now.addSecs(-3600));
         QJsonArray members;
         for (const char *name : {"pg1", "pg2", "pg3"}) {
             Host host;

@@ -83,11 +83,11 @@ TEST_F(RestorePicture, TheLeaderCanMakeTheCopy)
 
 TEST_F(RestorePicture, AMomentWithoutABackupIsRefused)
 {
-    order.target = RecoveryTarget::at(now.addSecs(-11 * 3600));
+    order.target = timeTarget(now.addSecs(-11 * 3600));
     EXPECT_THAT(refused(), HasSubstr("the oldest backup finished at 2026-11-22 02:00:00 UTC"));
-    order.target = RecoveryTarget::at(now.addSecs(1));
+    order.target = timeTarget(now.addSecs(1));
     EXPECT_THAT(refused(), HasSubstr("is in the future"));
-    order.target = RecoveryTarget::at(now.addSecs(-3600));
+    order.target = timeTarget(now.addSecs(-3600));
     for (HostFacts &host : facts)
         host.backupInfo = QJsonArray();
     EXPECT_THAT(refused(), HasSubstr("no backup was found"));
@@ -105,13 +105,13 @@ TEST_F(RestorePicture, WhatAnEarlierRestoreLeftBehindWantsItsTimeline)
         facts["pg1"].patroniHistory =
             QJsonArray{QJsonArray{2, 83886080, zone},
                        QJsonArray{3, 83886500, "no recovery target specified", "2026-11-22T11:00:05.1+00:00", "pg1"}};
-        order.target = RecoveryTarget::at(now.addSecs(-2 * 3600));
+        order.target = timeTarget(now.addSecs(-2 * 3600));
         EXPECT_THAT(refused(), HasSubstr("--timeline 2"));
         order.timeline = 2;
         EXPECT_FALSE(picture().forecast.refused);
         order.timeline = 0;
         for (const int seconds : {-3 * 3600, -600}) { // before the branch, and behind it
-            order.target = RecoveryTarget::at(now.addSecs(seconds));
+            order.target = timeTarget(now.addSecs(seconds));
             EXPECT_FALSE(picture().forecast.refused) << seconds;
             EXPECT_THAT(picture().found.last().toStdString(), HasSubstr("20261122-020000F"));
         }

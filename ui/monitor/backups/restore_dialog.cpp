@@ -65,7 +65,7 @@ void RestoreDialog::look()
     }
     Q_EMIT looked(*to);
     const Snapshot snapshot = monitorSnapshot(workspace());
-    const RestoreOrder order{RecoveryTarget::at(*to), on_->currentData().toString(), 0, onlyCopy_->isChecked()};
+    const RestoreOrder order{timeTarget(*to), on_->currentData().toString(), 0, onlyCopy_->isChecked()};
     RecoveryPicture picture = RecoveryWorkflow(order).picture(snapshot);
     const std::vector<BackupStatus> &backups = workspace().monitor.status().backups;
     if (!picture.forecast.refused && !backups.empty())

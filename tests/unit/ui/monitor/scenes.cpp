@@ -351,8 +351,7 @@ std::vector<Scene> monitorDialogScenes()
         dialog(
             "restore-commands", [](LiveSample &sample) { sample.giveRoom(); },
             [](ui::Workspace &workspace) {
-                const RecoveryWorkflow restore(
-                    RestoreOrder{RecoveryTarget::at(QDateTime::currentDateTimeUtc().addSecs(-600))});
+                const RecoveryWorkflow restore(RestoreOrder{timeTarget(QDateTime::currentDateTimeUtc().addSecs(-600))});
                 return new ui::PlanDialog(planWorkflow(restore, ui::monitorSnapshot(workspace)));
             }),
         dialog("files", plain,

@@ -18,7 +18,7 @@ class Restore : public testing::Test, protected FakeCluster {
 protected:
     Restore()
     {
-        order_.target = RecoveryTarget::at(QDateTime::currentDateTimeUtc().addSecs(-3600));
+        order_.target = timeTarget(QDateTime::currentDateTimeUtc().addSecs(-3600));
         order_.on = "pg2";
     }
 
