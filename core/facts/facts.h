@@ -217,7 +217,18 @@ struct HostFacts {
     QStringList recovering;     ///< data directories with restored data that were not opened yet
     std::optional<EtcdStoreFact> etcdStore;
     std::optional<PatroniKeys> patroniKeys; ///< of a request with a scope, where etcd has a quorum
+    /// As backupInfo and backupFault, for repository 2. Those two then describe only repository 1.
+    std::optional<QJsonArray> secondBackupInfo{};
+    QString secondBackupFault{};
 
+    [[nodiscard]] const std::optional<QJsonArray> &backupInfoOf(int repository) const
+    {
+        return repository == 2 ? secondBackupInfo : backupInfo;
+    }
+    [[nodiscard]] const QString &backupFaultOf(int repository) const
+    {
+        return repository == 2 ? secondBackupFault : backupFault;
+    }
     [[nodiscard]] const FileFact &file(const QString &path) const; ///< an absent one when it was not asked for
     [[nodiscard]] UnitFact unit(const QString &name) const;
     [[nodiscard]] const BlockDevice *device(const QString &anyName) const; ///< by path, link or stable id

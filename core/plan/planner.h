@@ -16,6 +16,7 @@ struct PlanInputs {
     QByteArray backupCa;                 ///< text of BackupSettings' own CA; "" = none
     QByteArray repositoryKey;            ///< content of CustomRepository::keyFile; "" = none
     std::vector<CarriedFile> packages{}; ///< what PackageSettings::folder has
+    QByteArray secondBackupCa{};         ///< as backupCa, for repository 2
 };
 
 /// Reads the local files that the project names. Error: Io, naming the file and the field.

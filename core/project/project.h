@@ -277,6 +277,7 @@ struct BackupSettings : RepositorySettings {
     RepositorySettings second;
     RestoreTestSettings test;
     CloneSource source;
+    int startFromRepository = 1; ///< the repository that startFromBackup reads: 1 or 2
     bool operator==(const BackupSettings &) const = default;
 };
 

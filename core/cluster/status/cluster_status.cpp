@@ -347,6 +347,19 @@ std::optional<bool> MemberStatus::takesClients() const
     return sessions ? std::optional(!isFull()) : std::nullopt;
 }
 
+ClusterStatus ClusterStatus::withOnlyRepository(int number) const
+{
+    const RepositoryStatus only = repository(number);
+    ClusterStatus status = *this;
+    std::erase_if(status.backups, [number](const BackupStatus &backup) { return backup.repository != number; });
+    status.repositoryRead = only.read;
+    status.repositoryFault = only.fault;
+    status.archivedFrom = only.archivedFrom;
+    status.archivedTo = only.archivedTo;
+    status.secondRepository.reset();
+    return status;
+}
+
 bool ClusterStatus::isHealthy() const
 {
     const bool allRun = std::all_of(members.begin(), members.end(), [this](const MemberStatus &member) {

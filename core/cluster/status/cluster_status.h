@@ -152,15 +152,25 @@ struct ClusterStatus {
     EtcdStatus etcd;
     StoreLink store;
     std::vector<BalancerStatus> balancers;
-    std::vector<BackupStatus> backups; ///< oldest first
-    QString repositoryFault;           ///< why pgBackRest cannot read it; "" = it can, or was not asked
-    bool repositoryRead = false;       ///< without that, `backups` says nothing of what there is
-    QString archivedFrom;              ///< oldest and newest archived WAL
+    std::vector<BackupStatus> backups; ///< of both repositories, oldest first
+    // These four describe repository 1; see repository().
+    QString repositoryFault;     ///< why pgBackRest cannot read it; "" = it can, or was not asked
+    bool repositoryRead = false; ///< without that, `backups` says nothing of what there is
+    QString archivedFrom;        ///< oldest and newest archived WAL
     QString archivedTo;
     std::vector<CertificateStatus> certificates; ///< of those that were looked at; which ends first stands first
     QStringList unreachable;                     ///< hosts that did not answer
 
-    std::vector<RestoreTestStatus> restoreTests{}; ///< one for each repository; empty = the records were not read
+    std::vector<RestoreTestStatus> restoreTests{};      ///< one for each repository; empty = the records were not read
+    std::optional<RepositoryStatus> secondRepository{}; ///< absent if the project has none
+
+    [[nodiscard]] RepositoryStatus repository(int number) const
+    {
+        return number == 2 ? secondRepository.value_or(RepositoryStatus{2})
+                           : RepositoryStatus{1, repositoryRead, repositoryFault, archivedFrom, archivedTo};
+    }
+    /// This status as if that repository were the only one: `backups` and the four fields after it describe it.
+    [[nodiscard]] ClusterStatus withOnlyRepository(int number) const;
 
     /// A leader, every member running and taking clients, none ahead, cut off or writing beside it, every voter healthy, every host answered. Alerts may
     /// tell more: see isHealthy() in alerts.h.

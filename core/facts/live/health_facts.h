@@ -93,6 +93,8 @@ struct HealthFacts {
     QString databaseFault; ///< why not every database was checked
     ArchiveCheck archive;
     BackupCheck backup;
+    ArchiveCheck secondArchive{}; ///< the same checks of repository 2
+    BackupCheck secondBackup{};
 };
 
 } // namespace howdah

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/project/repositories.h"
 #include "core/project/validation.h"
 
 #include <QCoreApplication>
@@ -39,6 +40,8 @@ void checkParameters(const Project &project, Findings &findings);
 void checkReadable(const Project &project, const QString &name, const QString &value, Findings &findings);
 void checkPatroni(const Project &project, Findings &findings);
 void checkBackup(const Project &project, Findings &findings);
+/// Where the repository is and how it is reached; not its retention or schedules.
+void checkRepositoryLocation(const Project &project, const Repository &repository, Findings &findings);
 void checkHaproxy(const Project &project, Findings &findings);
 void checkSecurity(const Project &project, Findings &findings);
 

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "core/project/repositories.h"
+#include "core/resource/files.h"
+#include "core/secrets/secret_store.h"
+
+namespace howdah {
+
+/// The repoN-* lines of pgbackrest.conf that are needed to read the repository: location, credentials and cipher.
+/// They contain secrets.
+[[nodiscard]] QByteArray repositoryConfig(const Repository &repository, const Secrets &secrets);
+
+/// The files that those lines name. `ca` is the content of caFileOf(repository).
+[[nodiscard]] std::vector<ManagedFile> repositoryFiles(const Repository &repository, const Secrets &secrets,
+                                                       const QByteArray &ca);
+
+/// Every path that repositoryFiles() can return, whatever the type; for FactRequest::files.
+[[nodiscard]] QStringList repositoryFilePaths(const Repository &repository);
+
+} // namespace howdah

@@ -1,0 +1,57 @@
+#pragma once
+
+#include "core/project/project.h"
+#include "core/project/required_secrets.h"
+
+namespace howdah {
+
+/// A repository together with the names that it has in the project file, in the secret store and on the hosts.
+/// To read and write its keys, call readRepository() in reader_v1.cpp and repositoryMap() in project_writer.cpp.
+struct Repository : RepositorySettings {
+    int number = 1;                                   ///< the N of pgBackRest's repoN-* options
+    QString keyPrefix = QStringLiteral("backup");     ///< "backup", "backup.second"
+    QString secretPrefix = QStringLiteral("backup/"); ///< "backup/", "backup2/"
+    /// Its files on a host are this, followed by "-ca.pem", "-sftp-key" or "-known-hosts".
+    QString filePrefix = QStringLiteral("/etc/pgbackrest");
+
+    /// "backup.second.s3.bucket" for "s3.bucket".
+    [[nodiscard]] QString key(const char *name) const { return keyPrefix + QLatin1Char('.') + QLatin1String(name); }
+    /// "backup2/s3-key" for secret_name::s3Key.
+    [[nodiscard]] QString secret(const char *nameInFirst) const
+    {
+        return secretPrefix + QString::fromLatin1(nameInFirst).section(QLatin1Char('/'), 1);
+    }
+};
+
+/// Repository 1 or 2. Its type is None if the project does not have it.
+[[nodiscard]] inline Repository repositoryOf(const Project &project, int number)
+{
+    if (number == 2)
+        return {project.backup.second, 2, QStringLiteral("backup.second"), QStringLiteral("backup2/"),
+                QStringLiteral("/etc/pgbackrest-repo2")};
+    return {static_cast<const RepositorySettings &>(project.backup)};
+}
+
+/// None, the first, or both.
+[[nodiscard]] inline std::vector<Repository> repositoriesOf(const Project &project)
+{
+    if (project.backup.type == RepositoryType::None)
+        return {};
+    if (project.backup.second.type == RepositoryType::None)
+        return {repositoryOf(project, 1)};
+    return {repositoryOf(project, 1), repositoryOf(project, 2)};
+}
+
+/// For people: "S3 bucket backups at s3.example.com", "directory /pgbackrest".
+[[nodiscard]] QString locationText(const RepositorySettings &repository);
+
+/// Do both name the same directory of the same store?
+[[nodiscard]] bool isSameLocation(const RepositorySettings &a, const RepositorySettings &b);
+
+/// The local CA file of an S3 or Azure repository; "" = none.
+[[nodiscard]] QString caFileOf(const RepositorySettings &repository);
+
+/// `hasBackups`: the repository exists already, so its passphrase cannot be generated.
+[[nodiscard]] std::vector<RequiredSecret> repositorySecrets(const Repository &repository, bool hasBackups);
+
+} // namespace howdah
