@@ -104,6 +104,15 @@ struct BackupStatus {
     QString walTo{};
     bool failed = false; ///< pgBackRest found page checksums that are wrong
     QString endLsn{};    ///< where it becomes consistent; older versions of pgBackRest do not report it
+    int repository = 1;  ///< 1 or 2; a label is unique only within its repository
+};
+
+struct RepositoryStatus {
+    int number = 1;
+    bool read = false;      ///< without that, ClusterStatus::backups says nothing about this repository
+    QString fault{};        ///< why pgBackRest cannot read it; "" = it can, or it was not queried
+    QString archivedFrom{}; ///< oldest and newest archived WAL
+    QString archivedTo{};
 };
 
 enum class RestoreTestResult { Passed, Failed, Skipped };
