@@ -251,6 +251,7 @@ struct RecoveryTarget {
     TargetKind kind = TargetKind::Latest;
     /// "2026-11-22T01:00:00.000Z", "0/5000148", a transaction ID, the name of a restore point, or the label of a backup.
     QString value{};
+    bool exclusive = false; ///< of an LSN or a transaction ID: stop just before it
     bool operator==(const RecoveryTarget &) const = default;
 };
 
