@@ -157,7 +157,9 @@ if [[ -z $labels ]]; then
     exit 0
 fi
 systems=${wanted[scenario]:-}${wanted[long]:-}${wanted[faults]:-}${wanted[package]:-}
-[[ -z $with_lab$systems ]] || phase "lab dependencies" tests/lab/install-deps ${systems:+systems}
+stores=${wanted[long]:-}
+[[ " ${scenarios[*]} " != *' repositories '* ]] || stores=yes
+[[ -z $with_lab$systems ]] || phase "lab dependencies" tests/lab/install-deps ${systems:+systems} ${stores:+stores}
 
 # The random walk through the window lasts a minute in each build, AddressSanitizer's among them.
 ! { is long && is sanitizers; } || export HOWDAH_WALK_SECONDS=60

@@ -17,6 +17,7 @@ parse_hosts() {
             *) tree_directories "$os" >/dev/null ;;
         esac
         [ "$name" != "$LAB_S3_HOST" ] || die_usage "the name $LAB_S3_HOST belongs to the object store"
+        [ "$name" != "$LAB_STORES" ] || die_usage "the name $LAB_STORES is reserved; 'lab stores' starts that host"
         printf '%s %s\n' "$name" "$os"
     done
 }

@@ -5,8 +5,8 @@
 
 HOSTS=$LAB_DIR/hosts
 
-# Hosts that a user asked for; the object store is not among them.
-host_names() { host_names_all | grep -vxF "$LAB_S3_HOST" || true; }
+# Hosts that a user asked for; the object store and the stores are not among them.
+host_names() { host_names_all | grep -vxF -e "$LAB_S3_HOST" -e "$LAB_STORES" || true; }
 
 host_names_all() {
     local conf
@@ -116,6 +116,7 @@ LinkLocalAddressing=no
 IPv6AcceptRA=no
 CONF
     if [ "$name" = "$LAB_S3_HOST" ]; then s3_write_files "$root"; fi
+    if [ "$name" = "$LAB_STORES" ]; then stores_write_files "$root"; fi
     system_fill "$root" "$(host_get "$name" os)"
     : >"$dir/filled"
 }

@@ -138,5 +138,6 @@ host_wait() {
     else
         retry 30 host_says_ssh "$name" || die "$name: no ssh on $(host_address "$name")"
     fi
+    if [ "$name" = "$LAB_STORES" ]; then stores_wait; fi
     say "$name is up at $(host_address "$name")"
 }

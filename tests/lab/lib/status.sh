@@ -62,6 +62,7 @@ status_json() {
     printf '  "s3": %s,\n' "$(json_object state "$(host_exists "$LAB_S3_HOST" && host_state "$LAB_S3_HOST" || printf off)" \
         endpoint "$LAB_S3_NAME" port: 443 address "$LAB_S3_ADDRESS" bucket "$LAB_S3_BUCKET" region "$LAB_S3_REGION" \
         key "$(cat "$ACCESS/s3-key" 2>/dev/null)" secret_file "$ACCESS/s3-secret" ca_file "$ACCESS/s3-ca.crt" uri_style path)"
+    printf '  "stores": %s,\n' "$(stores_json)"
     printf '  "cache": %s\n}\n' "$(json_object state "$(cache_is_up && printf on || printf off)" \
         url "http://$LAB_GATEWAY:$LAB_CACHE_PORT")"
 }
@@ -78,7 +79,7 @@ status_text() {
     done
     network_pairs | sed 's/^/  silent: /'
     printf '  cache %s\n' "$(cache_is_up && printf on || printf off)"
-    printf '  trees: %s\n' "$(for name in 13 12 13-stack 12-stack services; do
+    printf '  trees: %s\n' "$(for name in 13 12 13-stack 12-stack services stores; do
         if tree_ready "$name"; then printf '%s ' "$name"; fi
     done)"
 }

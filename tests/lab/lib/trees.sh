@@ -21,7 +21,7 @@ tree_directories() {
     case $1 in
         12 | 13) printf '%s/base-%s' "$TREES" "$1" ;;
         12-stack | 13-stack) printf '%s/stack-%s:%s/base-%s' "$TREES" "${1%-stack}" "$TREES" "${1%-stack}" ;;
-        services) printf '%s/services:%s/base-13' "$TREES" "$TREES" ;;
+        services | stores) printf '%s/%s:%s/base-13' "$TREES" "$1" "$TREES" ;;
         *)
             system_is_known "$1" || die_usage "no such system '$1': take 12, 13, 12-stack, 13-stack, ${SYSTEMS// /, }"
             printf '%s/%s:%s/base-%s' "$TREES" "$1" "$TREES" "$(system_base "$1")" ;;
@@ -33,6 +33,7 @@ tree_recipe() {
         12 | 13) printf '%s %s ' "$TREE_BASE_PACKAGES" "$(mirror_sources "$(codename_of "$1")")" && cat "$LAB_SOURCE/files/base-setup" ;;
         12-stack | 13-stack) tree_stack_packages "${1%-stack}" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-${1%-stack}.recipe" ;;
         services) printf '%s' "$TREE_SERVICES_PACKAGES" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-13.recipe" ;;
+        stores) stores_recipe ;;
         *) system_recipe "$1" ;;
     esac | sha256sum | cut -d ' ' -f 1
 }
@@ -56,7 +57,7 @@ tree_need() {
         case $name in
             12 | 13) ;;
             12-stack | 13-stack) tree_need "${name%-stack}" ;;
-            services) tree_need 13 ;;
+            services | stores) tree_need 13 ;;
             *) tree_need "$(system_base "$name")" ;;
         esac
         tree_ready "$name" || tree_build "$name"
@@ -81,6 +82,7 @@ tree_build() {
         12 | 13) tree_build_base "$name" "$path.new" ;;
         services) tree_build_layer 13 "$path" "$TREE_SERVICES_PACKAGES" ;;
         *-stack) tree_build_layer "${name%-stack}" "$path" "$(tree_stack_packages "${name%-stack}")" ;;
+        stores) stores_build "$path" ;;
         *) system_build "$name" "$path" ;;
     esac >"$path.log" 2>&1 || {
         tail -n 20 "$path.log" >&2
