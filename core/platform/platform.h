@@ -51,6 +51,8 @@ struct Platform {
     QString tiedToServer;                     ///< likewise those that only go with the very version of the server
     QMap<QString, QString> extensionPackages; ///< extension → package, where the vendor has names of its own
     QString (*familyPackageOf)(const QString &extension, int postgresVersion) = nullptr;
+    /// The package source is known to offer pgBackRest 2.52.1 or later, whose block incremental backups are stable.
+    bool offersBlockIncremental = false;
 
     [[nodiscard]] QStringList packagesOf(Component component) const { return packages.value(component); }
     [[nodiscard]] QString packageOfExtension(const QString &extension) const; ///< "" = part of the server or of contrib
