@@ -124,6 +124,15 @@ struct ControlData {
     std::vector<DataLink> links{};
 };
 
+/// A data directory, its pg_wal or one of its tablespaces, as a restore has to copy it.
+struct DataPart {
+    QString link; ///< as DataLink::name; "" = the data directory without the other parts
+    QString path;
+    qint64 size = -1; ///< bytes; -1 = not known
+    bool hasReflinks = false;
+    QString obstacle{}; ///< why it cannot be renamed: a word of part_obstacle in data_layout.sh
+};
+
 struct DatabaseFact {
     QString name;
     QString owner;
@@ -220,6 +229,9 @@ struct HostFacts {
     /// As backupInfo and backupFault, for repository 2. Those two then describe only repository 1.
     std::optional<QJsonArray> secondBackupInfo{};
     QString secondBackupFault{};
+    std::vector<DataPart> dataParts{}; ///< with FactRequest::sizes
+    /// Path → bytes, of the data directories and parts that a restore has left unfinished. The size is 0 without FactRequest::sizes.
+    QMap<QString, qint64> partialCopies{};
 
     [[nodiscard]] const std::optional<QJsonArray> &backupInfoOf(int repository) const
     {
@@ -275,6 +287,7 @@ struct FactRequest {
     QString scope{};             ///< Patroni's: also its keys in etcd; with etcdClientPort, "" = do not ask
     QString etcdDataDirectory{}; ///< with `recovery`; "" = none
     bool timeSync = true;        ///< whether the clock is synchronized: the host may have to start a service to tell
+    bool sizes = false;          ///< also measure the data directories (slower; restore)
     bool operator==(const FactRequest &) const = default;
 };
 

@@ -22,8 +22,33 @@ struct RestoreOrder {
     int timeline = 0;      ///< along which one, where an earlier restore left a branch behind; 0 = the leader's
     bool onlyCopy = false; ///< beside the cluster, which stays as it is
     int leaderTimeline =
-        0;              ///< set by restorePicture(); the repository may have a higher one that the cluster never used
-    int repository = 1; ///< the only one that is read
+        0;                ///< set by restorePicture(); the repository may have a higher one that the cluster never used
+    int repository = 1;   ///< the only one that is read
+    bool inPlace = false; ///< overwrite the members' data instead of keeping it; needs no free space
+};
+
+enum class RestoreMethod {
+    Reflink,  ///< the copy shares unchanged blocks with the current data
+    FullCopy, ///< a complete second data directory
+    InPlace   ///< a replica's data is overwritten
+};
+
+/// What a restore needs on one filesystem.
+struct RestoreSpace {
+    QString member;
+    QString mountPoint;
+    qint64 needed = 0;    ///< bytes, including the reserve that must stay free
+    qint64 available = 0; ///< bytes
+    [[nodiscard]] bool fits() const { return needed <= available; }
+};
+
+/// What a restore costs. Also set if the restore is refused for lack of space.
+struct RestoreCost {
+    RestoreMethod method = RestoreMethod::FullCopy;
+    QString methodText{}; ///< "Reflink copy on pg1; only changed data is downloaded"
+    std::vector<RestoreSpace> space{};
+    QString downtime{};         ///< "About a minute", "None"
+    bool offersInPlace = false; ///< a copy does not fit, and RestoreOrder::inPlace is possible
 };
 
 /// What a cluster that is down has left, which member is newest, and what brings it back in which order.
@@ -38,6 +63,7 @@ struct RecoveryPicture {
     std::vector<RecoveryStep> steps{};
     RestoreOrder restore{};       ///< of RecoveryVerdict::Restore
     OperationForecast forecast{}; ///< what carrying it out means, and what is to be typed for it
+    RestoreCost cost{};           ///< of a restore
 };
 
 /// Pure.

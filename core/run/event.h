@@ -29,11 +29,22 @@ struct StepStarted {
     bool operator==(const StepStarted &) const = default;
 };
 
+/// How far a restore has come.
+struct TransferProgress {
+    qint64 done = 0;         ///< bytes
+    qint64 total = 0;        ///< bytes
+    qint64 rate = 0;         ///< bytes per second; 0 = not known yet
+    qint64 secondsLeft = -1; ///< -1 = not known yet
+    bool operator==(const TransferProgress &) const = default;
+};
+
 struct StepLog {
     QString step;
     QString host;
     LogLevel level = LogLevel::Output;
     QString line; ///< without line feed and control characters, at most maxLogLine characters
+    /// Only with LogLevel::Wait; `line` has the same in words. A Wait without it means that the transfer has ended.
+    std::optional<TransferProgress> progress{};
     bool operator==(const StepLog &) const = default;
 
     /// What its step waits for from now on: "" once the next command begins; absent = the same as before.

@@ -61,6 +61,7 @@ QString name(AlertKind kind)
     case AlertKind::ArchiveGap: return QStringLiteral("archive-gap");
     case AlertKind::ArchiveTimeline: return QStringLiteral("archive-timeline");
     case AlertKind::DiskFilling: return QStringLiteral("disk-filling");
+    case AlertKind::RestoreSpace: return QStringLiteral("restore-space");
     case AlertKind::ClockSkew: return QStringLiteral("clock-skew");
     case AlertKind::CertificateEnds: return QStringLiteral("certificate-ends");
     case AlertKind::Paused: return QStringLiteral("paused");

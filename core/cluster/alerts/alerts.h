@@ -99,6 +99,7 @@ enum class AlertKind {
     RestoreTestOverdue,
     RepositoryUnreadable,
     DiskFilling,
+    RestoreSpace,
     ClockSkew,
     CertificateEnds,
     Paused,

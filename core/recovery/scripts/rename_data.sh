@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # DATA KEPT UNIT: disables Patroni, and renames DATA to KEPT.
+. core/tools/scripts/data_layout.sh
 . core/recovery/scripts/await_shutdown.sh
 systemctl -q disable "$3"
 sync -f /etc/systemd/system # on another filesystem than the data: a power cut must not keep only the rename
-if [ -d "$data" ] && [ ! -e "$kept" ]; then mv "$data" "$kept"; fi
-sync -f "${data%/*}"
+move_data_aside "$data" "${kept#"$data"}"

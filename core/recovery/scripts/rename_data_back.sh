@@ -1,4 +1,4 @@
 # shellcheck shell=sh
 # DATA KEPT: renames KEPT to DATA, unless DATA exists.
-if [ -d "$2" ] && [ ! -e "$1" ]; then mv "$2" "$1"; fi
-sync -f "${1%/*}"
+. core/tools/scripts/data_layout.sh
+[ -e "$1" ] || move_data_in "$1" "${2#"$1"}"

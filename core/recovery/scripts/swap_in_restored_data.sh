@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # DATA KEPT UNIT RESTORED: disables Patroni, renames DATA to KEPT, and RESTORED to DATA.
+. core/tools/scripts/data_layout.sh
 . core/recovery/scripts/await_shutdown.sh
 copy=$4
 if [ ! -d "$copy" ] && [ ! -d "$kept" ]; then
@@ -9,7 +10,8 @@ fi
 systemctl -q disable "$3"
 sync -f /etc/systemd/system
 if [ -d "$copy" ]; then
-    if [ -d "$data" ]; then mv "$data" "$kept"; fi
-    mv "$copy" "$data"
+    revert_partial_move "$data"
+    refuse_shared_parts "$data" "${copy#"$data"}"
+    move_data_aside "$data" "${kept#"$data"}"
 fi
-sync -f "$data"
+move_data_in "$data" "${copy#"$data"}"

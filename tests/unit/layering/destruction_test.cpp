@@ -118,6 +118,7 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
                  {QStringLiteral("core/facts/facts.sh"), QStringLiteral("core/cluster/proof.sh"),
                   QStringLiteral("core/plan/recipes/pgbackrest/create_stanza.sh"),
                   QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp"),
+                  QStringLiteral("core/tools/scripts/data_layout.sh"),
                   QStringLiteral("core/recovery/ways_into_copy.cpp")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),
                  {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
