@@ -17,6 +17,7 @@ struct PlanInputs {
     QByteArray repositoryKey;            ///< content of CustomRepository::keyFile; "" = none
     std::vector<CarriedFile> packages{}; ///< what PackageSettings::folder has
     QByteArray secondBackupCa{};         ///< as backupCa, for repository 2
+    QByteArray sourceCa{};               ///< as backupCa, for backup.source; "" also if the file cannot be read
 };
 
 /// Reads the local files that the project names. Error: Io, naming the file and the field.
