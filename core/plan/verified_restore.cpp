@@ -2,6 +2,7 @@
 
 #include "core/plan/context.h"
 #include "core/plan/recipes/postgres/role_sql.h"
+#include "core/project/layout/disk_layout.h"
 #include "core/tools/host_script.h"
 
 #include <QJsonArray>
@@ -17,6 +18,9 @@ Command verifiedRestoreCommand(const Project &project, const char *mode, const V
     QJsonArray roles;
     for (const PasswordRole &account : passwordRoles(project))
         roles.append(account.role);
+    QJsonObject tablespaces;
+    for (const TablespaceLocation &tablespace : declaredTablespaces(project))
+        tablespaces.insert(tablespace.name, tablespace.directory);
     const QJsonObject order{{QStringLiteral("mode"), QLatin1String(mode)},
                             {QStringLiteral("stanza"), project.cluster},
                             {QStringLiteral("port"), project.postgres.port},
@@ -33,11 +37,14 @@ Command verifiedRestoreCommand(const Project &project, const char *mode, const V
                             {QStringLiteral("incomplete_file"), incompleteRestoreFile(project)},
                             {QStringLiteral("live_socket"), QStringLiteral("/var/run/postgresql")},
                             {QStringLiteral("patroni_config"), ClusterPaths(project.cluster).patroniConfig()},
+                            {QStringLiteral("seed"), restore.seed},
+                            {QStringLiteral("wal"), walDirectory(project)},
+                            {QStringLiteral("tablespaces"), tablespaces},
+                            {QStringLiteral("damaged_file"), damagedBackupFile(project)},
                             {QStringLiteral("roles"), roles}};
-    return Command::script(hostScript("run_restore_program.sh"),
-                           {hostScript("verified_restore.py"),
-                            QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact))})
-        .as(QStringLiteral("postgres"));
+    return Command::script(
+        hostScript("run_restore_program.sh"),
+        {hostScript("verified_restore.py"), QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact))});
 }
 
 } // namespace
@@ -55,6 +62,11 @@ Command publishTimeline(const Project &project, const QString &directory, const 
 QString incompleteRestoreFile(const Project &project)
 {
     return QStringLiteral("/run/postgresql/howdah-restore-%1.incomplete").arg(project.cluster);
+}
+
+QString damagedBackupFile(const Project &project)
+{
+    return QStringLiteral("/run/postgresql/howdah-restore-%1.damaged").arg(project.cluster);
 }
 
 bool restoresFromBackup(const Step &step)

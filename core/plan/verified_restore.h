@@ -16,6 +16,7 @@ struct VerifiedRestore {
     bool onlyCopy = false;
     QString accepted{}; ///< the text of incompleteRestoreFile(), if the DBA has accepted that loss
     int repository = 1;
+    bool seed = false; ///< start from reflinks to the member's files, where its filesystems have them
 };
 
 /// Restores the newest intact backup, replays WAL, and verifies the result. The repository is not changed.
@@ -24,6 +25,8 @@ struct VerifiedRestore {
 [[nodiscard]] Command publishTimeline(const Project &project, const QString &directory, const QString &binDir);
 /// Where a restore without a target records what it could not reach. A reboot removes the file.
 [[nodiscard]] QString incompleteRestoreFile(const Project &project);
+/// Exists if a restore has skipped a damaged backup. A reboot removes the file.
+[[nodiscard]] QString damagedBackupFile(const Project &project);
 /// Whether this is the step of `backup.start_from_backup`.
 [[nodiscard]] bool restoresFromBackup(const Step &step);
 

@@ -38,12 +38,6 @@ Command archiveWal(const Project &project)
         .shownAs(RecoveryText::tr("SELECT pg_switch_wal(), then wait until the WAL file is archived"));
 }
 
-Command refuseTablespaces(const QString &data)
-{
-    return Command::script(hostScript("refuse_tablespaces.sh"), {data})
-        .shownAs(QStringLiteral("ls %1/pg_tblspc").arg(data));
-}
-
 Command restoreCopy(const Project &project, const RestoreOrder &order, const QString &data)
 {
     const QString copy = restoredCopy(data, order);

@@ -15,8 +15,6 @@ namespace howdah {
 /// On the leader: writes a record that is younger than every moment until now, and waits until the repository has it. Without it,
 /// recovery would look in vain for the end of a quiet hour.
 [[nodiscard]] Command archiveWal(const Project &project);
-/// Fails if the data directory has tablespaces: a restore would overwrite them.
-[[nodiscard]] Command refuseTablespaces(const QString &data);
 /// Restores and verifies a copy beside the data. Its new timeline is not archived. Detached.
 [[nodiscard]] Command restoreCopy(const Project &project, const RestoreOrder &order, const QString &data);
 /// Of a member whose Patroni was stopped: waits for the end of its server, and keeps Patroni from starting with the host, which would copy data

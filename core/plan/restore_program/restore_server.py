@@ -1,12 +1,17 @@
 """Runs an isolated PostgreSQL server on a restored data directory."""
 
+import os
 import re
+import signal
 import subprocess
 import threading
 import time
 from typing import Any, Dict, List, Optional
 
 from restore_common import COPY, ORDER, output_of, program, psql, run, values_of, write_synced
+from restore_layout import SUFFIX, copy_directories, patroni_settings, refuse_shared_parts, remove_unlinked_parts
+from restore_redirect import Redirects
+from restore_space import SpaceWatch
 
 # Keeps the copy away from the server that runs on the same host: no port, little memory, no jobs, no subscriptions.
 ISOLATION = dict(listen_addresses="", ssl="off", hot_standby="off", huge_pages="off", shared_buffers="128MB", max_worker_processes="0",
@@ -23,30 +28,59 @@ class Server:
         write_synced(scratch + "/hba", b"local all postgres trust\n")
         settings = dict(ISOLATION, data_directory=COPY, unix_socket_directories=scratch, hba_file=scratch + "/hba", log_min_messages="warning",
                         archive_mode="on", **settings)
-        argv = [program("postgres"), "-D", COPY, "-p", str(ORDER["port"])] + ["--%s=%s" % pair for pair in settings.items()]
-        self.process = subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace")
+        self.argv = [program("postgres"), "-D", COPY, "-p", str(ORDER["port"])] + ["--%s=%s" % pair for pair in settings.items()]
+        if SUFFIX:
+            refuse_shared_parts()
+        self.parts = copy_directories()[1:]
+        is_replay = SUFFIX and not SUFFIX.startswith(".before-") and os.path.exists(COPY + "/recovery.signal")
+        self.redirects = Redirects(scratch) if is_replay else None
+        self.start()
+
+    def start(self) -> None:
+        options = self.redirects.process_options() if self.redirects else {}
+        self.first_line = len(self.lines)
+        self.process = subprocess.Popen(self.argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace", **options)
         self.reader = threading.Thread(target=self.read_log)
         self.reader.start()
+        growing = [*copy_directories(), *self.redirects.parts.values()] if self.redirects else []
+        self.watch = SpaceWatch(growing, lambda: self.process.send_signal(signal.SIGQUIT))
 
     def read_log(self) -> None:
         for line in self.process.stdout or []:
+            if re.search("the database system is (starting up|not .*accepting)|Hot standby mode is disabled", line):  # the answers to opens()
+                continue
             print(line, end="")
             if "restored log file" not in line:
                 self.lines.append(line)
 
     def opens(self) -> bool:
         """Waits for the end of recovery. The unit's time limit bounds the wait."""
-        while self.process.poll() is None:
+        while self.process.poll() is None or self.restarts():
             if run([program("pg_isready"), "-h", self.socket, "-p", str(ORDER["port"]), "-U", "postgres"]).returncode == 0:
                 return True
-            time.sleep(0.5)
+            time.sleep(0.2)
         return False
 
+    def restarts(self) -> bool:
+        """Starts the server again if it has exited at a new tablespace."""
+        self.reader.join()
+        if not self.redirects or self.watch.full or not self.redirects.add_from("".join(self.lines[self.first_line:])):
+            return False
+        self.watch.end()
+        self.start()
+        return True
+
     def stop(self) -> None:
-        if self.process.poll() is None:
+        if self.process.poll() is None and not self.watch.full:
             output_of(run([program("pg_ctl"), "-D", COPY, "-m", "fast", "-w", "-t", "3600", "stop"]))
         self.process.wait()
         self.reader.join()
+        if self.redirects:
+            self.redirects.correct_links()
+            remove_unlinked_parts(self.parts)  # of tablespaces that the replay has dropped
+        self.watch.end()
+        if SUFFIX:
+            refuse_shared_parts()
 
     def logged(self, pattern: str) -> Optional[Any]:
         return re.search(pattern, "".join(self.lines))
@@ -67,10 +101,7 @@ def unusable_databases(socket: str) -> Dict[str, str]:
 
 def apply_passwords(server: Server) -> None:
     """The backup may predate a rotation. The running member's verifiers are preferred; Patroni's file has the passwords of its own roles."""
-    import yaml  # type: ignore  # a dependency of Patroni, whose interpreter runs this script
-
-    with open(ORDER["patroni_config"], encoding="utf-8") as file:
-        passwords = {account["username"]: account["password"] for account in yaml.safe_load(file)["postgresql"]["authentication"].values()}
+    passwords = {account["username"]: account["password"] for account in patroni_settings()["authentication"].values()}
     live = values_of(psql(ORDER["live_socket"], "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL").stdout)
     passwords.update((role, verifier) for role, verifier in zip(live[::2], live[1::2]) if role in ORDER["roles"])
 

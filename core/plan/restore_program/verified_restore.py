@@ -1,4 +1,6 @@
-"""Restores a backup into a directory beside the data, replays WAL, and verifies the result. Runs as postgres, with Python 3.6 or later.
+"""Restores a backup into a directory beside the data, replays WAL, and verifies the result. Requires Python 3.6 or later.
+
+It is started as root and continues as postgres; see restore_sandbox.py.
 
 The only argument is the JSON object that core/plan/verified_restore.cpp builds. The restored server has no TCP port and archives nothing until
 the mode "publish": its new timeline waits in pg_wal. An interrupted run can be repeated.
@@ -33,7 +35,10 @@ def main() -> None:
             if ORDER["mode"] == "publish":
                 publish(scratch)
             else:
-                Restore(scratch).run()
+                restore = Restore(scratch)
+                restore.run()
+                if restore.report["damaged"] and ORDER.get("damaged_file"):  # the next backup must not refer to their files
+                    open(ORDER["damaged_file"], "w").close()
         except Stop as stop:
             sys.exit("howdah-error %s %s" % stop.args)
 

@@ -146,12 +146,30 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the data directory is on a timeline that has diverged from the cluster's"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "If the member is a replica, reinitialize it (howdahctl reinit). To return "
                                             "the cluster to that timeline, run howdahctl restore with --timeline.")},
-    {u"^howdah-error restore-tablespaces",
+    {u"^howdah-error restore-tablespaces (.+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "tablespace %1 is newer than the backup, and this host does not allow the "
+                                            "mount namespace that keeps WAL replay away from it"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "the cluster has tablespaces, which cannot be restored to a separate directory"),
+                       "Take a backup and choose a later recovery target, or restore on a host that allows mounts.")},
+    {u"^howdah-error restore-space (\\d+ MiB) (.+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the restore was stopped because less than %1 was free on %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Free space or enlarge the disk, or restore in place (howdahctl restore --in-place).")},
+    {u"^howdah-error restore-directory (.+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "the restored data needs the directory %1, which is in use or cannot be created"),
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
-         "Restore manually: stop Patroni on all members, then run pgbackrest restore with --tablespace-map.")},
+         "Create it as an empty directory that postgres owns and that is not a mount point, then try again.")},
+    {u"^howdah-error data-part (.+) \\(([a-z-]+)\\)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 cannot be renamed (%2)"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "The data directory, pg_wal and each tablespace need their own directory, which postgres owns "
+                       "and which is not a mount point. See Tablespaces and WAL in the restore manual.")},
+    {u"^howdah-error shared-part (.+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "%1 leads into the original data, so using the copy would change the original"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Remove that link, then run the restore again.")},
 
     // sudo
     {u"sudo: (?:a password is required|a terminal is required|no tty present)",

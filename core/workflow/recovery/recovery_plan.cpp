@@ -97,8 +97,7 @@ private:
         case RecoveryAct::DefragmentEtcd: return {defragmentEtcd(project_)};
         case RecoveryAct::DisarmEtcd: return {disarmEtcd(project_)};
         case RecoveryAct::ArchiveWal: return {archiveWal(project_)};
-        case RecoveryAct::RestoreCopy:
-            return {refuseTablespaces(step.directory), restoreCopy(project_, picture_.restore, step.directory)};
+        case RecoveryAct::RestoreCopy: return {restoreCopy(project_, picture_.restore, step.directory)};
         case RecoveryAct::PutDataAside: return {putDataAside(project_, step.directory, stamp_)};
         case RecoveryAct::ForgetPosition: return {forgetPosition(project_)};
         case RecoveryAct::TakeCopy: return {takeCopy(project_, picture_.restore, step.directory, stamp_)};

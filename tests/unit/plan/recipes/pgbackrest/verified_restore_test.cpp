@@ -23,6 +23,7 @@ case " $* " in
     "archive": {"start": "000000010000000000000001", "stop": "000000010000000000000001"}, "timestamp": {"stop": 60}}]}]' ;;
 *' version '*) echo 'pgBackRest 2.55.1' ;;
 *' repo-ls '*) ls archive | sed "/history/! s|.*|wal/&-$(printf %040d 0)|" ;;
+*'/backup.manifest '*) printf '\n[backup:target]\n' ;;
 *' repo-get '*) cat "archive/${last##*/}" ;;
 *' restore '*) echo 17 >copy/PG_VERSION && : >copy/postgresql.auto.conf ;;
 *' archive-get '*)
