@@ -81,7 +81,7 @@ int runUpdate(const CommonOptions &common, const UpdateOptions &options);
 int runStatus(const CommonOptions &common, const StatusOptions &options);
 /// Without an agreement it says what was found and what it would do (exit code 6), else it does it.
 int runRecover(const CommonOptions &common);
-/// The same for taking a cluster that lives back to a moment.
+/// The same for a point-in-time recovery of a running cluster.
 int runRestore(const CommonOptions &common, const RestoreOrder &order);
 /// What the sessions of a member do, and who blocks whom; or ends one.
 int runActivity(const CommonOptions &common, const ActivityOptions &options);

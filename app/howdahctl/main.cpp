@@ -3,14 +3,13 @@
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/commands/adopt_commands.h"
 #include "app/howdahctl/commands/operation_commands.h"
+#include "app/howdahctl/commands/restore_command.h"
 #include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/own_usage.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/terminal/terminal_interaction.h"
-#include "app/howdahctl/time_argument.h"
 
 #include "core/project/near_words.h"
-#include "core/recovery/recovery_picture.h"
 #include "core/secrets/memory_dump.h"
 
 #include <CLI/CLI.hpp>
@@ -224,36 +223,7 @@ int main(int argc, char **argv)
                     "4 refused, 5 the cluster accepts connections but problems remain,\n6 recovery steps are pending.");
     recover->callback([&] { code = runRecover(common); });
 
-    howdah::RestoreOrder order;
-    QString moment;
-    CLI::App *restore =
-        app.add_subcommand("restore", "Point-in-time recovery (PITR), in place or to a separate directory");
-    arguments.commonWithOutput(restore, common);
-    arguments.workflow(restore, common);
-    arguments.text(restore, "--to", moment, "Recovery target time (ISO 8601 with time zone)", timeKind)->required();
-    arguments.text(restore, "--on", order.on, "Member to restore on (default: the one with the most free disk space)",
-                   memberKind);
-    restore
-        ->add_option("--timeline", order.timeline,
-                     "Recovery target timeline, for example one abandoned by an earlier restore")
-        ->check(CLI::PositiveNumber);
-    restore->add_flag("--only-copy", order.onlyCopy,
-                      "Only restore to a separate directory on one member (see --on); do not change the cluster");
-    restore->add_flag("-y,--yes", common.assumeYes, "With --only-copy: do not ask for confirmation");
-    arguments.text(restore, "--confirm", common.confirm,
-                   "Cluster name, to confirm the loss of all changes after the recovery target", clusterKind);
-    restore->footer(
-        "Restores to a separate directory on one member while the cluster stays online. When the recovery target is "
-        "reached, that\ndirectory replaces the member's data directory, a backup is taken, and the other members are "
-        "reinitialized from it.\nThe old data directories are renamed and kept.\nNothing is changed until you confirm: "
-        "at the prompt, with --confirm, or, for --only-copy, with --yes.\nExit codes: 0 success, 4 refused, 5 the "
-        "cluster accepts connections but problems remain, 6 not confirmed.");
-    restore->callback([&] {
-        const std::optional<QDateTime> to = timeOf(moment);
-        order.target = howdah::timeTarget(to.value_or(QDateTime()));
-        code = to ? runRestore(common, order) : UsageError;
-    });
-
+    RestoreCommand restore(app, arguments, common, code);
     const OperationCommands operations(app, arguments, common, code);
     AdoptCommands adoption(app, arguments, common, code);
 

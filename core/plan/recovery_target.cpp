@@ -91,8 +91,13 @@ QString describe(const RecoveryTarget &target)
 {
     switch (target.kind) {
     case TargetKind::Latest: return PlanText::tr("the end of the WAL archive");
-    case TargetKind::Lsn: return PlanText::tr("LSN %1").arg(target.value);
-    case TargetKind::Xid: return PlanText::tr("transaction %1").arg(target.value);
+    case TargetKind::Lsn:
+        return (target.exclusive ? PlanText::tr("the point just before LSN %1") : PlanText::tr("LSN %1"))
+            .arg(target.value);
+    case TargetKind::Xid:
+        return (target.exclusive ? PlanText::tr("the point just before transaction %1")
+                                 : PlanText::tr("transaction %1"))
+            .arg(target.value);
     case TargetKind::Name: return PlanText::tr("restore point \"%1\"").arg(target.value);
     case TargetKind::Backup: return PlanText::tr("the end of backup %1").arg(target.value);
     case TargetKind::Time: break;
@@ -125,7 +130,7 @@ QString fileNamePart(const RecoveryTarget &target)
         const QByteArray hash = QCryptographicHash::hash(target.value.toUtf8(), QCryptographicHash::Sha256);
         part = part.left(16) + QLatin1Char('-') + QString::fromLatin1(hash.toHex().left(8));
     }
-    return name(target.kind) + QLatin1Char('-') + part;
+    return QLatin1String(target.exclusive ? "before-" : "") + name(target.kind) + QLatin1Char('-') + part;
 }
 
 } // namespace howdah

@@ -7,7 +7,7 @@
 
 namespace howdah {
 
-// A target is included in the restore: the transaction with that commit time or ID, the record at that LSN.
+// Unless it is exclusive, a target is included in the restore: the transaction with that commit time or ID, the record at that LSN.
 
 [[nodiscard]] RecoveryTarget timeTarget(const QDateTime &time);
 /// UTC; invalid for the other kinds.

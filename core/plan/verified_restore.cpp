@@ -30,6 +30,7 @@ Command verifiedRestoreCommand(const Project &project, const char *mode, const V
                              targetTime(restore.target).isValid() ? targetTime(restore.target).toMSecsSinceEpoch() : 0},
                             {QStringLiteral("target_kind"), name(restore.target.kind)},
                             {QStringLiteral("target_value"), restore.target.value},
+                            {QStringLiteral("target_exclusive"), restore.target.exclusive},
                             {QStringLiteral("repository"), restore.repository},
                             {QStringLiteral("timeline"), restore.timeline},
                             {QStringLiteral("only_copy"), restore.onlyCopy},

@@ -41,8 +41,6 @@ Command archiveWal(const Project &project)
 Command restoreCopy(const Project &project, const RestoreOrder &order, const QString &data)
 {
     const QString copy = restoredCopy(data, order);
-    const QString moment =
-        targetTime(order.target).toUTC().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz")) + QStringLiteral("+00");
     return restoreAndVerify(project, {.directory = copy,
                                       .binDir = project.packages.repository.binDir,
                                       .target = order.target,
@@ -50,8 +48,8 @@ Command restoreCopy(const Project &project, const RestoreOrder &order, const QSt
                                       .onlyCopy = order.onlyCopy,
                                       .repository = order.repository})
         .detached(QStringLiteral("restore-copy"))
-        .shownAs(RecoveryText::tr("pgbackrest --pg1-path=%1 --type=time --target='%2' restore, then replay WAL")
-                     .arg(copy, moment));
+        .shownAs(RecoveryText::tr("pgbackrest --pg1-path=%1 restore, then replay WAL to %2")
+                     .arg(copy, describe(order.target)));
 }
 
 Command putDataAside(const Project &project, const QString &data, const QString &stamp)

@@ -21,6 +21,8 @@ QStringList RestoreReport::sentences() const
                   : RunText::tr("Restored backup %1 and replayed WAL along timeline %2. Last replayed commit: %3.")
                         .arg(backup, QString::number(timeline),
                              momentText(QDateTime::fromString(lastCommit, Qt::ISODateWithMs))));
+    if (!targetLsn.isEmpty())
+        lines << RunText::tr("The recovery target was reached at LSN %1.").arg(targetLsn);
     lines << (unusable.isEmpty()
                   ? RunText::tr("All databases accept connections.")
                   : RunText::tr("These databases do not accept connections: %1.").arg(unusable.join(comma)));
@@ -45,7 +47,8 @@ std::optional<RestoreReport> parseRestoreReport(const QString &line)
                          json[QLatin1String("last_commit")].toString(),
                          list("damaged"),
                          list("unusable"),
-                         list("subscriptions")};
+                         list("subscriptions"),
+                         json[QLatin1String("target_lsn")].toString()};
 }
 
 QJsonObject toJson(const RestoreReport &report)
@@ -53,6 +56,7 @@ QJsonObject toJson(const RestoreReport &report)
     return {{QStringLiteral("backup"), report.backup},
             {QStringLiteral("timeline"), report.timeline},
             {QStringLiteral("last_commit"), report.lastCommit},
+            {QStringLiteral("target_lsn"), report.targetLsn},
             {QStringLiteral("damaged_backups"), QJsonArray::fromStringList(report.damaged)}};
 }
 

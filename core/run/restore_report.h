@@ -15,6 +15,7 @@ struct RestoreReport {
     QStringList damaged;       ///< newer backups that could not be used
     QStringList unusable;      ///< databases that do not open, and were known not to
     QStringList subscriptions; ///< that will miss changes
+    QString targetLsn{};       ///< where an LSN, a transaction or a restore point was found
 
     [[nodiscard]] QStringList sentences() const;
 };

@@ -313,7 +313,8 @@ void addBackups(ClusterStatus &status, const HostFacts &facts)
                                       backup[QLatin1String("timestamp")][QLatin1String("start")].toInteger(),
                                       backup[QLatin1String("archive")][QLatin1String("start")].toString(),
                                       backup[QLatin1String("archive")][QLatin1String("stop")].toString(),
-                                      backup[QLatin1String("error")].toBool()});
+                                      backup[QLatin1String("error")].toBool(),
+                                      backup[QLatin1String("lsn")][QLatin1String("stop")].toString()});
         }
         const QJsonArray archives = stanza[QLatin1String("archive")].toArray();
         if (!archives.isEmpty()) {

@@ -9,7 +9,12 @@ from typing import Any, Dict, List, Optional
 from restore_archive import Archive, fetch_command
 from restore_common import Backup, COPY, Damaged, ORDER, Stop, TIME, Unsuitable, output_of, parse_lsn, parse_time, program, psql, run, time_text, values_of, write_synced
 from restore_files import restore_files
+from restore_search import find_target
 from restore_server import Server, apply_passwords, unusable_databases
+
+
+def postgres_time(seconds: float) -> str:
+    return time_text(seconds).replace("T", " ").replace("Z", "+00")
 
 
 class Restore:
@@ -18,13 +23,16 @@ class Restore:
         self.archive = Archive(scratch)
         self.timeline: int = ORDER["timeline"]  # 0: to be found in the archive
         self.target: Optional[float] = ORDER["target"] / 1000 if ORDER["target"] else None
+        self.kind: str = ORDER["target_kind"]
+        self.position: Optional[int] = parse_lsn(ORDER["target_value"]) if self.kind == "lsn" else None  # of the target; see stop_at_position()
+        self.is_rebuild = self.kind == "latest" and not self.timeline  # no running cluster knows which timeline is the right one
         self.auto_conf = b""
         self.report: Dict[str, Any] = {"damaged": []}
         self.last_commit: Optional[float] = None
         self.end = 0  # the LSN of the last replayed record
         self.unusable: Dict[str, str] = {}
 
-    def replay(self, backup: Backup, target: List[str]) -> bool:
+    def replay(self, backup: Backup, target: List[str], to_position: bool = False) -> bool:
         """Restores, replays, promotes and inspects the copy. False: the WAL ends before the target."""
         self.auto_conf = restore_files(backup, target)
         archive = self.archive
@@ -34,6 +42,8 @@ class Restore:
         gap = archive.first_gap(self.timeline, backup)
         if gap and archive.number(gap) <= archive.number(backup["archive"]["stop"]):
             raise Damaged()
+        if to_position:
+            self.stop_at_position(backup)
         # Before 2.59 an asynchronous archive-get can time out at a timeline switch.
         version = [int(part) for part in re.findall(r"\d+", output_of(run(["pgbackrest", "version"])))]
         is_own = int(backup["archive"]["start"][:8], 16) == self.timeline  # its history file may predate the archive
@@ -59,7 +69,7 @@ class Restore:
 
     def inspect(self, server: Server) -> None:
         subscriptions = output_of(psql(server.socket, "SELECT subname FROM pg_subscription ORDER BY 1"))
-        self.report["subscriptions"] = values_of(subscriptions) if self.target else []
+        self.report["subscriptions"] = values_of(subscriptions) if not self.is_rebuild else []
         self.unusable = unusable_databases(server.socket)
         if not ORDER["only_copy"]:
             apply_passwords(server)
@@ -67,17 +77,43 @@ class Restore:
     def reached(self, backup: Backup) -> float:
         return max(self.last_commit or 0, float(backup["timestamp"]["stop"]))
 
-    def recover_to_target(self, backup: Backup, target: float) -> None:
-        target_text = time_text(target).replace("T", " ").replace("Z", "+00")
-        is_open = self.replay(backup, ["--type=time", "--target=" + target_text])
+    def stop_at_position(self, backup: Backup) -> None:
+        """Sets an LSN as the target of the restored files. The archive cannot be searched earlier, because archive-get reads pg_control."""
+        if self.position is None or self.kind == "lsn":
+            self.position = find_target(self.archive, self.timeline, self.kind, ORDER["target_value"])
+        if self.ends_after_target(backup):
+            raise Unsuitable()
+        self.report["target_lsn"] = "%X/%X" % divmod(self.position, 1 << 32)
+        settings = "recovery_target_lsn = '%s'\nrecovery_target_inclusive = %s\nrecovery_target_action = promote\n"
+        with open(COPY + "/postgresql.auto.conf", "rb") as file:
+            auto_conf = file.read()
+        write_synced(file.name, auto_conf + (settings % (self.report["target_lsn"], "off" if ORDER.get("target_exclusive") else "on")).encode())
+
+    def ends_after_target(self, backup: Backup) -> bool:
+        if self.target is not None:
+            return bool(backup["timestamp"]["stop"] > self.target)
+        return self.position is not None and parse_lsn(backup.get("lsn", {}).get("stop") or "0/0") > self.position
+
+    def replay_to_target(self, backup: Backup) -> None:
+        """Raises an error unless the target is reached."""
+        if self.target is not None:
+            is_open = self.replay(backup, ["--type=time", "--target=" + postgres_time(self.target)])
+        elif self.kind == "backup":
+            self.timeline = int(backup["archive"]["stop"][:8], 16)  # even if a restore has abandoned it
+            is_open = self.replay(backup, ["--type=immediate"])
+        else:
+            is_open = self.replay(backup, [], to_position=self.kind != "latest")
         gap, reached = self.archive.first_gap(self.timeline, backup), time_text(self.reached(backup))
-        if not is_open and reached < time_text(target):
-            raise Stop("restore-gap", "%s %s" % (gap, reached)) if gap else Stop("restore-short", reached)
-        if not is_open:  # the target is the last commit that can be reached, and PostgreSQL stops only at a later one
-            self.replay(backup, [])
+        if not is_open and self.target is not None and reached >= time_text(self.target):
+            self.replay(backup, [])  # the target is the last commit that can be reached, and PostgreSQL stops only at a later one
         elif gap and self.archive.number(gap) * self.archive.size <= self.end:  # PostgreSQL has read an ancestor's version of that segment
             raise Stop("restore-gap", "%s %s" % (gap, time_text(backup["timestamp"]["stop"])))
-        if self.unusable:
+        elif not is_open or (gap and self.kind == "latest"):
+            raise Stop("restore-gap", "%s %s" % (gap, reached)) if gap else Stop("restore-short", reached)
+
+    def recover_to_target(self, backup: Backup) -> None:
+        self.replay_to_target(backup)
+        if self.unusable and self.kind not in ("backup", "latest"):
             # Recovery stops before the first commit after the target. DROP DATABASE removes the files before it commits.
             commit = self.archive.last_commit(self.timeline, self.end) if self.last_commit else None
             if abs((commit.time if commit else 0) - (self.last_commit or 0)) < 1e-5:
@@ -87,7 +123,7 @@ class Restore:
         tolerated = set(unusable_databases(ORDER["live_socket"])) if self.unusable else set()
         for name in sorted(set(self.unusable) - tolerated):
             raise Stop("restore-database", "%s %s" % (json.dumps(name), self.unusable[name]))
-        self.record_target(target_text)
+        self.record_target(postgres_time(self.reached(backup) + 0.001 if self.target is None else self.target))
 
     def record_target(self, target_text: str) -> None:
         """Howdah finds abandoned timelines by the time in the history file, which PostgreSQL writes only if a time target stopped the replay."""
@@ -112,19 +148,23 @@ class Restore:
             write_synced(ORDER["incomplete_file"], summary.encode("utf-8", "replace"))
             raise Stop("restore-incomplete", summary)
 
+    def is_candidate(self, backup: Backup) -> bool:
+        if self.kind == "backup":
+            return bool(backup["label"] == ORDER["target_value"])
+        return not self.ends_after_target(backup) and (not self.timeline or self.archive.contains(self.timeline, backup))
+
     def run(self) -> None:
         for backup in self.archive.backups:
-            is_too_new = self.target is not None and backup["timestamp"]["stop"] > self.target
-            if is_too_new or (self.timeline and not self.archive.contains(self.timeline, backup)):
+            if not self.is_candidate(backup):
                 continue
             if backup.get("error") and any(not other.get("error") for other in self.archive.backups[self.archive.backups.index(backup):]):
                 self.report["damaged"].append(backup["label"])  # pgBackRest found wrong page checksums
                 continue
             try:
-                if self.target is None:
+                if self.is_rebuild:
                     self.recover_to_end(backup)
                 else:
-                    self.recover_to_target(backup, self.target)
+                    self.recover_to_target(backup)
             except Unsuitable:
                 continue
             except Damaged:
@@ -136,4 +176,8 @@ class Restore:
                                last_commit=time_text(self.last_commit) if self.last_commit else "")
             print("howdah-restored " + json.dumps(self.report))
             return
-        raise Stop("restore-damaged", ", ".join(self.report["damaged"])) if self.report["damaged"] else Stop("restore-no-backup", "timeline %d" % self.timeline)
+        if self.report["damaged"]:
+            raise Stop("restore-damaged", ", ".join(self.report["damaged"]))
+        if self.position is not None:
+            raise Stop("restore-target-early", "%X/%X" % divmod(self.position, 1 << 32))
+        raise Stop("restore-no-backup", ORDER["target_value"] if self.kind == "backup" else "timeline %d" % self.timeline)

@@ -43,6 +43,18 @@ constexpr FailurePattern ofHost[] = {
          "howdah::Diagnosis",
          "the archived WAL of this timeline ends before the recovery target; the latest recoverable time is %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check that archiving works (howdahctl status), or restore to %1.")},
+    {u"^howdah-error restore-no-target (\\S+) (\\S+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the recovery target is not in the archived WAL from segment %1 to %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the target. If it is on a timeline that an earlier restore "
+                                            "abandoned, specify that timeline (--timeline).")},
+    {u"^howdah-error restore-target-gap (\\S+)",
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "the recovery target was not found; it may be in WAL segment %1, which is missing from the repository"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the target, or put the segment back.")},
+    {u"^howdah-error restore-target-early (\\S+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "no backup ends before the recovery target at LSN %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Choose a later target, or restore the oldest backup (--backup).")},
     {u"^howdah-error restore-incomplete (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the restore is incomplete: recovery ends at %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",

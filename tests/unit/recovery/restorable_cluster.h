@@ -31,6 +31,7 @@ struct RestorableCluster {
         }
         const QJsonObject backup{{"label", "20261122-020000F"},
                                  {"type", "full"},
+                                 {"lsn", QJsonObject{{"stop", "0/3000100"}}},
                                  {"timestamp", QJsonObject{{"stop", now.toSecsSinceEpoch() - 10 * 3600}}},
                                  {"info", QJsonObject{{"size", 10 * gib}}}};
         for (const Host &host : project.hosts) {

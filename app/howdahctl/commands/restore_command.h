@@ -1,0 +1,35 @@
+#pragma once
+
+#include "app/howdahctl/arguments.h"
+
+#include "core/recovery/recovery_picture.h"
+
+namespace howdah::ctl {
+
+/// The options that select a recovery target. Must outlive the parsing.
+class TargetOptions {
+public:
+    TargetOptions() = default;
+    Q_DISABLE_COPY_MOVE(TargetOptions)
+
+    void addTo(CLI::App *command, Arguments &arguments);
+    /// A usage error unless exactly one valid target was given.
+    [[nodiscard]] Result<RecoveryTarget> target() const;
+
+private:
+    std::vector<std::pair<const CLI::Option *, TargetKind>> options_;
+    QString text_;
+    bool exclusive_ = false;
+};
+
+/// Must outlive the parsing; its callback leaves the exit code in `code`.
+class RestoreCommand {
+public:
+    RestoreCommand(CLI::App &app, Arguments &arguments, CommonOptions &common, int &code);
+
+private:
+    TargetOptions target_;
+    RestoreOrder order_;
+};
+
+} // namespace howdah::ctl
