@@ -197,8 +197,7 @@ qsizetype placeIn(const QString &path, const char *head, const char *text)
 // place has no other copy.
 TEST(Destruction, DataGiveWayToARestoreInOnePlace)
 {
-    expectOnlyIn(QStringLiteral(R"(--type=time\b)"), {QStringLiteral("core/plan/restore_program/restore_replay.py"),
-                                                      QStringLiteral("core/recovery/restore_commands.cpp")});
+    expectOnlyIn(QStringLiteral(R"(--type=time\b)"), {QStringLiteral("core/plan/restore_program/restore_replay.py")});
     expectOnlyIn(QStringLiteral(R"(\b(rename_data|swap_in_restored_data)\.sh\b)"),
                  {QStringLiteral("core/recovery/restore_commands.cpp")});
     expectOnlyIn(QStringLiteral(R"((putDataAside|takeCopy|endRecovery)\((?!const ))"),

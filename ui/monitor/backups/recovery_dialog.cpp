@@ -38,7 +38,9 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
       run_(workspace),
       stack_(new QStackedWidget),
       page_(new QVBoxLayout),
+      column_(new QVBoxLayout),
       summary_(textLabel()),
+      foundTitle_(boldLabel(tr("Findings"))),
       refused_(new InlineQuestion(Tone::Warn)),
       found_(new FoundList),
       stepsTitle_(boldLabel(tr("Planned steps"))),
@@ -48,6 +50,7 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
       progress_(new OperationProgress(run_)),
       commands_(PlanDialog::button([this] { return prepared_; })),
       again_(new QPushButton(tr("Check &again"))),
+      stop_(new QPushButton),
       cancel_(new QPushButton(tr("Cancel"))),
       action_(new QPushButton(action))
 {
@@ -60,18 +63,19 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
     action_->setProperty("changesHosts", true);
     confirm_->setProperty("changesHosts", true);
     again_->setAutoDefault(false);
+    stop_->setAutoDefault(false);
 
     auto *content = new QWidget;
-    auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, 8, 0);
-    column->setSpacing(10);
-    column->addWidget(refused_);
-    column->addWidget(meaning_); // what may be lost is read without scrolling, however many hosts and steps there are
-    column->addWidget(boldLabel(tr("Findings")));
-    column->addWidget(found_);
-    column->addWidget(stepsTitle_);
-    column->addWidget(steps_);
-    column->addStretch(1);
+    content->setLayout(column_);
+    column_->setContentsMargins(0, 0, 8, 0);
+    column_->setSpacing(10);
+    column_->addWidget(refused_);
+    column_->addWidget(meaning_); // what may be lost is read without scrolling, however many hosts and steps there are
+    column_->addWidget(foundTitle_);
+    column_->addWidget(found_);
+    column_->addWidget(stepsTitle_);
+    column_->addWidget(steps_);
+    column_->addStretch(1);
     auto *ask = new QWidget;
     ask->setLayout(page_);
     page_->setContentsMargins(0, 0, 0, 0);
@@ -86,6 +90,7 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
     footer->addWidget(again_);
     footer->addWidget(commands_);
     footer->addStretch(1);
+    footer->addWidget(stop_);
     footer->addWidget(cancel_);
     footer->addWidget(action_);
     auto *layout = new QVBoxLayout(this);
@@ -96,6 +101,12 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
     layout->addLayout(footer);
 
     connect(again_, &QPushButton::clicked, this, &RecoveryDialog::look);
+    stop_->hide();
+    connect(stop_, &QPushButton::clicked, this, [this] {
+        stop_->setText(tr("Stopping…"));
+        stop_->setEnabled(false);
+        run_.requestStop();
+    });
     connect(cancel_, &QPushButton::clicked, this, &RecoveryDialog::reject);
     connect(action_, &QPushButton::clicked, this, &RecoveryDialog::carryOut);
     connect(confirm_, &TypeToConfirm::confirmed, this, &RecoveryDialog::carryOut);
@@ -103,13 +114,18 @@ RecoveryDialog::RecoveryDialog(Workspace &workspace, bool readOnly, const QStrin
         cancel_->setText(tr("Close"));
         cancel_->setDefault(true);
         again_->show();
+        stop_->hide();
     });
     setPicture(RecoveryPicture{});
 }
 
-void RecoveryDialog::addForm(QLayout *form)
+void RecoveryDialog::addForm(QLayout *form, QWidget *glance, QWidget *banner)
 {
-    page_->insertLayout(0, form);
+    hasForm_ = true;
+    summary_->hide();
+    column_->insertLayout(0, form);
+    column_->insertWidget(1, glance);
+    page_->insertWidget(page_->indexOf(confirm_), banner);
 }
 
 void RecoveryDialog::look()
@@ -163,7 +179,8 @@ void RecoveryDialog::setPicture(const RecoveryPicture &picture)
     const OperationForecast &forecast = picture.forecast;
     const Project &project = workspace_.monitor.project();
     summary_->setText(sentence(project, picture.summary));
-    summary_->setVisible(!forecast.refused || forecast.refused->what != picture.summary);
+    summary_->setVisible(!hasForm_ && (!forecast.refused || forecast.refused->what != picture.summary));
+    foundTitle_->setVisible(!picture.found.isEmpty());
     found_->setFound(picture.found);
     QStringList steps;
     for (const RecoveryStep &step : picture.steps)
@@ -203,6 +220,9 @@ void RecoveryDialog::carryOut()
     commands_->hide();
     action_->hide();
     again_->hide();
+    stop_->setText(tr("&Stop"));
+    stop_->setEnabled(true);
+    stop_->show();
     cancel_->setText(tr("Close"));
     stack_->setCurrentIndex(1);
     run_.recover(workflow_, prepared_, *consent);

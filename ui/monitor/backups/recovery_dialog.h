@@ -35,8 +35,8 @@ public:
 protected:
     /// `action`: what the button says that begins it; `title`: of the window.
     RecoveryDialog(Workspace &workspace, bool readOnly, const QString &action, const QString &title, QWidget *parent);
-    /// Above everything that is shown of the picture.
-    void addForm(QLayout *form);
+    /// `form` stands above the picture, `glance` replaces its summary, and `banner` stands above the confirmation.
+    void addForm(QLayout *form, QWidget *glance, QWidget *banner);
     /// After setPicture(): the plan that was made from that diagnosis, and its workflow.
     void setPlan(std::shared_ptr<RecoveryWorkflow> workflow, Prepared prepared);
     [[nodiscard]] Workspace &workspace() const { return workspace_; }
@@ -52,7 +52,10 @@ private:
     OperationRun run_;
     QStackedWidget *stack_;
     QVBoxLayout *page_;
+    QVBoxLayout *column_; ///< the part that scrolls
+    bool hasForm_ = false;
     QLabel *summary_;
+    QLabel *foundTitle_;
     InlineQuestion *refused_;
     FoundList *found_;
     QLabel *stepsTitle_;
@@ -62,6 +65,7 @@ private:
     OperationProgress *progress_;
     QPushButton *commands_;
     QPushButton *again_;
+    QPushButton *stop_;
     QPushButton *cancel_;
     QPushButton *action_;
     Background look_; // last: its thread ends first

@@ -11,6 +11,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHBoxLayout>
+#include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -27,6 +28,8 @@ OperationProgress::OperationProgress(OperationRun &run, QWidget *parent)
       icon_(new StateIcon(State::Running, 20)),
       title_(textLabel()),
       clock_(mutedLabel()),
+      transfer_(new QProgressBar),
+      transferText_(textLabel()),
       list_(new FactGrid),
       end_(new InlineQuestion(Tone::Ok)),
       failure_(new FailureCard),
@@ -51,8 +54,12 @@ OperationProgress::OperationProgress(OperationRun &run, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(12);
     layout->addLayout(head);
+    layout->addWidget(transfer_);
+    layout->addWidget(transferText_);
     layout->addWidget(scroll_, 1);
     layout->addWidget(logs_);
+    transfer_->setAccessibleName(tr("Restore progress"));
+    showTransfer({});
     end_->hide();
     timer_.setInterval(200);
     connect(&timer_, &QTimer::timeout, this, &OperationProgress::tick);
@@ -102,9 +109,12 @@ void OperationProgress::take(const std::vector<RunEvent> &events)
     const RunTimeline &timeline = logs_->timeline();
     for (const RunEvent &event : events) {
         if (const auto *started = std::get_if<StepStarted>(&event.what)) {
+            showTransfer({});
             addRow(started->title);
         } else if (const auto *log = std::get_if<StepLog>(&event.what)) {
             if (log->level == LogLevel::Wait)
+                showTransfer(log->progress, log->line);
+            if (log->level == LogLevel::Wait && !log->progress)
                 addRow(log->line, true);
         } else if (const auto *failed = std::get_if<StepFailed>(&event.what)) {
             failed_ = Failure{failed->host, failed->step, timeline.numberOf(failed->step),
@@ -114,6 +124,17 @@ void OperationProgress::take(const std::vector<RunEvent> &events)
                 addRow(line->first + QStringLiteral(": ") + line->second.text);
         }
     }
+}
+
+void OperationProgress::showTransfer(const std::optional<TransferProgress> &progress, const QString &text)
+{
+    transfer_->setVisible(progress.has_value());
+    transferText_->setVisible(progress.has_value());
+    if (!progress)
+        return;
+    const qint64 percent = progress->done * 100 / std::max<qint64>(1, progress->total);
+    transfer_->setValue(static_cast<int>(std::clamp<qint64>(percent, 0, 100)));
+    transferText_->setText(text);
 }
 
 void OperationProgress::addRow(const QString &text, bool isWait)
@@ -143,6 +164,7 @@ void OperationProgress::showNewest()
 
 void OperationProgress::showEnd()
 {
+    showTransfer({});
     const OperationEnd end = run_.end().value_or(OperationEnd{});
     timer_.stop();
     tick();

@@ -8,6 +8,7 @@
 #include <QWidget>
 
 class QLabel;
+class QProgressBar;
 class QScrollArea;
 
 namespace howdah::ui {
@@ -31,6 +32,7 @@ public:
 private:
     void take(const std::vector<RunEvent> &events);
     void addRow(const QString &text, bool isWait = false);
+    void showTransfer(const std::optional<TransferProgress> &progress, const QString &text = {});
     void showEnd();
     void showResult(const OperationEnd &end);
     void tick();
@@ -44,6 +46,8 @@ private:
     StateIcon *icon_;
     QLabel *title_;
     QLabel *clock_;
+    QProgressBar *transfer_;
+    QLabel *transferText_;
     FactGrid *list_;
     InlineQuestion *end_;
     FailureCard *failure_;

@@ -55,6 +55,8 @@ public:
     /// Closes the dialog that the run belongs to. The run continues; afterwards the dialog is deleted, or shown again if its result must be
     /// read. A reinitialization can take a day, so it stops waiting for the result and unlocks the hosts.
     void closeFor(QDialog &dialog);
+    /// Steps that cannot be interrupted are finished first.
+    void requestStop() { work_.requestStop(); }
     [[nodiscard]] bool isRunning() const { return work_.isRunning(); }
     /// Milliseconds since the start; constant once the run has ended. Every time that a dialog shows comes from here.
     [[nodiscard]] qint64 elapsed() const { return isRunning() ? clock_.elapsed() : took_; }

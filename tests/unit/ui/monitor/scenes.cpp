@@ -11,7 +11,6 @@
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/backup_view.h"
 #include "ui/monitor/backups/recovery_dialog.h"
-#include "ui/monitor/backups/restore_dialog.h"
 #include "ui/monitor/history/logs_tab.h"
 #include "ui/monitor/history/report_window.h"
 #include "ui/monitor/inspector/files_window.h"
@@ -25,6 +24,8 @@
 #include "ui/monitor/operations/restart_dialog.h"
 #include "ui/monitor/operations/service_dialog.h"
 #include "ui/monitor/operations/switchover_dialog.h"
+#include "ui/monitor/restore/restore_dialog.h"
+#include "ui/monitor/restore/target_field.h"
 #include "ui/monitor/view_switch.h"
 
 #include <QCheckBox>
@@ -344,8 +345,14 @@ std::vector<Scene> monitorDialogScenes()
             "restore", [](LiveSample &sample) { sample.giveRoom(); },
             [](ui::Workspace &workspace) {
                 auto *made = new ui::RestoreDialog(workspace, false);
-                made->findChild<QCheckBox *>()->setChecked(false);
-                made->look();
+                made->choose(ui::RestoreDialog::Choice::Cluster);
+                return made;
+            }),
+        dialog(
+            "restore-copy", [](LiveSample &sample) { sample.giveRoom(); },
+            [](ui::Workspace &workspace) {
+                auto *made = new ui::RestoreDialog(workspace, false);
+                made->findChild<ui::TargetField *>()->setKind(TargetKind::Backup);
                 return made;
             }),
         dialog(

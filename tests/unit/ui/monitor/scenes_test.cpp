@@ -2,8 +2,8 @@
 
 #include "tests/support/ui/scene_checks.h"
 #include "tests/unit/ui/monitor/scripted_cluster.h"
-#include "ui/monitor/backups/restore_dialog.h"
 #include "ui/monitor/operations/operation_dialog.h"
+#include "ui/monitor/restore/restore_dialog.h"
 #include "ui/widgets/chip.h"
 
 #include <gtest/gtest.h>

@@ -4,11 +4,11 @@
 #include "tests/support/ui/scene.h"
 #include "tests/unit/ui/monitor/scripted_cluster.h"
 #include "ui/monitor/backups/backup_dialog.h"
-#include "ui/monitor/backups/restore_dialog.h"
 #include "ui/monitor/operations/danger_head.h"
 #include "ui/monitor/operations/failover_dialog.h"
 #include "ui/monitor/operations/operation_dialog.h"
 #include "ui/monitor/operations/plan_dialog.h"
+#include "ui/monitor/restore/restore_dialog.h"
 #include "ui/run/failure_card.h"
 #include "ui/run/host_log.h"
 #include "ui/run/log_area.h"
@@ -129,7 +129,7 @@ TEST_F(RunViews, ThePreviewOfABackupHasTheWholeScript)
 
 TEST_F(RunViews, ThePreviewOfARestoreHasTheUndoCommands)
 {
-    open<ui::RestoreDialog>(false).findChild<QCheckBox *>()->setChecked(false);
+    open<ui::RestoreDialog>(false).choose(ui::RestoreDialog::Choice::Cluster);
     const QStringList entries = preview();
     const QStringList stops = entries.filter("pg1: Stop Patroni");
     ASSERT_EQ(stops.size(), 1);

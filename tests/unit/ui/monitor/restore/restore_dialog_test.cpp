@@ -1,16 +1,22 @@
-#include "ui/monitor/backups/restore_dialog.h"
+#include "ui/monitor/restore/restore_dialog.h"
 
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
 #include "ui/monitor/moment_field.h"
+#include "ui/monitor/operations/operation_progress.h"
+#include "ui/monitor/restore/restore_timeline.h"
+#include "ui/monitor/restore/target_field.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/forms/type_to_confirm.h"
 
 #include <gtest/gtest.h>
 
+#include <QCalendarWidget>
 #include <QCheckBox>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
+#include <QProgressBar>
 #include <QPushButton>
 
 #include <algorithm>
@@ -61,7 +67,7 @@ TEST_F(RestoreDialogs, ACopyComesFirstAndLosesNothing)
 
 TEST_F(RestoreDialogs, TheWholeClusterWantsItsName)
 {
-    dialog_->findChild<QCheckBox *>()->click();
+    dialog_->choose(ui::RestoreDialog::Choice::Cluster);
     EXPECT_TRUE(says("Stop Patroni"));
     EXPECT_TRUE(says("all changes made to"));
     EXPECT_TRUE(dialog_->findChild<ui::TypeToConfirm *>()->isVisible());
@@ -72,7 +78,7 @@ TEST_F(RestoreDialogs, WithoutRoomForACopyItSaysSo)
 {
     sample_.host("pg2").mounts[1].available = 0;
     workspace_->monitor.replay(sample_.project, sample_.samples());
-    dialog_->findChild<QCheckBox *>()->click();
+    dialog_->choose(ui::RestoreDialog::Choice::Cluster);
     EXPECT_TRUE(says("Not enough disk space for the restored data directory"));
     EXPECT_FALSE(canBegin());
 }
@@ -111,7 +117,77 @@ TEST_F(RestoreDialogs, TheMomentThatWasTriedComesBackToTheMillisecond)
     const QDateTime tried = field->moment().value_or(QDateTime()).addMSecs(-331);
     field->setMoment(tried);
     EXPECT_EQ(field->moment(), tried);
-    EXPECT_TRUE(says("after the last backup"));
+}
+
+TEST_F(RestoreDialogs, OnlyARestoreOfTheClusterHasTheRedBanner)
+{
+    EXPECT_FALSE(says("The cluster loses all changes"));
+    dialog_->choose(ui::RestoreDialog::Choice::Cluster);
+    EXPECT_TRUE(says("The cluster loses all changes"));
+    EXPECT_TRUE(says("Data lost"));
+    EXPECT_TRUE(says("Space needed"));
+    EXPECT_FALSE(dialog_->findChild<QCheckBox *>("inPlace")->isVisible());
+}
+
+TEST_F(RestoreDialogs, ATransactionIdIsValidatedAndCanBeExcluded)
+{
+    auto *field = dialog_->findChild<ui::TargetField *>();
+    field->setKind(TargetKind::Xid);
+    EXPECT_FALSE(canBegin());
+    auto *text = field->findChild<QLineEdit *>(QString(), Qt::FindDirectChildrenOnly);
+    text->setText("75x");
+    EXPECT_TRUE(says("Invalid transaction ID"));
+    text->setText("759");
+    field->findChild<QCheckBox *>()->click();
+    EXPECT_TRUE(says("The point just before transaction 759"));
+    EXPECT_TRUE(canBegin());
+    field->setKind(TargetKind::Latest);
+    EXPECT_EQ(field->target().value_or(timeTarget({})), RecoveryTarget());
+}
+
+TEST_F(RestoreDialogs, TheTimelineZoomsAndSetsTheTarget)
+{
+    auto *timeline = dialog_->findChild<ui::RestoreTimeline *>();
+    auto *field = dialog_->findChild<ui::TargetField *>();
+    const auto press = [&](Qt::Key key) {
+        QKeyEvent event(QEvent::KeyPress, key, Qt::NoModifier);
+        QCoreApplication::sendEvent(timeline, &event);
+    };
+    const qint64 span = timeline->span();
+    press(Qt::Key_Plus);
+    EXPECT_LT(timeline->span(), span);
+    const QDateTime before = field->time();
+    press(Qt::Key_Left);
+    EXPECT_EQ(field->time().secsTo(before), timeline->span() / 60);
+    field->setKind(TargetKind::Backup);
+    press(Qt::Key_Home);
+    EXPECT_TRUE(says("The end of backup " + workspace_->monitor.status().backups.front().label));
+}
+
+TEST_F(RestoreDialogs, TheCalendarSetsTheDay)
+{
+    auto *field = dialog_->findChild<ui::TargetField *>();
+    const QDate yesterday = field->time().toLocalTime().date().addDays(-1);
+    field->findChild<QPushButton *>()->click();
+    field->findChild<QCalendarWidget *>()->setSelectedDate(yesterday);
+    EXPECT_EQ(field->time().toLocalTime().date(), yesterday);
+}
+
+TEST_F(RestoreDialogs, TheProgressBarFollowsTheTransfer)
+{
+    ui::OperationRun run(*workspace_);
+    ui::OperationProgress view(run);
+    const auto report = [&](const std::optional<TransferProgress> &progress) {
+        RunEvent event;
+        event.what = StepLog{"restore", "pg1", LogLevel::Wait, "text", progress};
+        Q_EMIT run.eventsArrived({event});
+    };
+    const auto *bar = view.findChild<QProgressBar *>(QString(), Qt::FindDirectChildrenOnly);
+    report(TransferProgress{qint64{5} << 30, qint64{20} << 30});
+    EXPECT_FALSE(bar->isHidden());
+    EXPECT_EQ(bar->value(), 25);
+    report(std::nullopt);
+    EXPECT_TRUE(bar->isHidden());
 }
 
 } // namespace

@@ -1,0 +1,223 @@
+#include "ui/monitor/restore/restore_dialog.h"
+
+#include "core/base/moment.h"
+#include "core/project/repositories.h"
+#include "core/recovery/restorable_stretches.h"
+#include "core/workflow/recovery/recovery_workflow.h"
+#include "core/workflow/runner.h"
+#include "ui/monitor/inspector/fact_grid.h"
+#include "ui/monitor/operations/danger_head.h"
+#include "ui/monitor/restore/restore_timeline.h"
+#include "ui/monitor/restore/target_field.h"
+#include "ui/widgets/screen_room.h"
+#include "ui/widgets/text.h"
+
+#include <QButtonGroup>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QFormLayout>
+#include <QRadioButton>
+#include <QToolButton>
+
+namespace howdah::ui {
+
+namespace {
+
+std::vector<LeftBranch> abandonedTimelines(const ClusterMonitor &monitor)
+{
+    return leftBranches(monitor.facts().value(monitor.status().leader).patroniHistory.value_or(QJsonArray()));
+}
+
+QString withCapital(const QString &text)
+{
+    return text.left(1).toUpper() + text.mid(1);
+}
+
+/// Names the disk that has the least to spare.
+QString spaceNeededText(const RestoreCost &cost)
+{
+    const auto tightest = std::min_element(cost.space.begin(), cost.space.end(), [](const auto &a, const auto &b) {
+        return a.available - a.needed < b.available - b.needed;
+    });
+    if (tightest == cost.space.end())
+        return RestoreDialog::tr("None");
+    return RestoreDialog::tr("%1 on %2 (%3), which has %4 free")
+        .arg(sizeText(tightest->needed), tightest->member, tightest->mountPoint, sizeText(tightest->available));
+}
+
+} // namespace
+
+RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTime &moment, QWidget *parent)
+    : RecoveryDialog(workspace, readOnly, tr("&Restore"),
+                     tr("Point-in-time recovery: %1").arg(workspace.monitor.project().cluster), parent),
+      form_(new QFormLayout),
+      choices_(new QButtonGroup(this)),
+      target_(new TargetField),
+      timelineRow_(new QWidget),
+      timeline_(new RestoreTimeline),
+      on_(new QComboBox),
+      repository_(new QComboBox),
+      walTimeline_(new QComboBox),
+      inPlace_(new QCheckBox(tr("Overwrite the current data &in place"))),
+      glance_(new FactGrid),
+      danger_(new DangerHead(tr("The cluster loses all changes after the recovery target")))
+{
+    setProperty("helpTopic", QStringLiteral("restore.md"));
+    resizeWithinScreen(*this, 780, 680);
+    addChoice(Choice::Copy, tr("Restore a c&opy beside the cluster"), tr("The cluster is not changed."));
+    addChoice(Choice::Cluster, tr("Restore the c&luster"), tr("All databases return to the target."));
+    choose(Choice::Copy);
+    form_->addRow(tr("&Target"), target_);
+    addTimeline();
+    addSource();
+    inPlace_->setObjectName(QStringLiteral("inPlace"));
+    form_->addRow(QString(), inPlace_);
+    danger_->setLine(tr("Clients are disconnected while the restored data is put into service."));
+    addForm(form_, glance_, danger_);
+    form_->setRowVisible(inPlace_, false);
+    danger_->hide();
+
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    target_->setTime(moment.isValid() ? moment
+                                      : QDateTime(now.date(), QTime(now.time().hour(), now.time().minute()), Qt::UTC));
+    connect(choices_, &QButtonGroup::idToggled, this, [this](int, bool isChecked) {
+        if (isChecked)
+            look();
+    });
+    connect(target_, &TargetField::changed, this, &RestoreDialog::look);
+    for (QComboBox *box : {on_, repository_, walTimeline_})
+        connect(box, &QComboBox::currentIndexChanged, this, &RestoreDialog::look);
+    connect(inPlace_, &QCheckBox::toggled, this, &RestoreDialog::look);
+    connect(timeline_, &RestoreTimeline::picked, this,
+            [this](qint64 time) { target_->setTime(QDateTime::fromSecsSinceEpoch(time, Qt::UTC)); });
+}
+
+void RestoreDialog::addChoice(Choice choice, const QString &title, const QString &explanation)
+{
+    auto *button = new QRadioButton(title);
+    button->setAccessibleDescription(explanation);
+    choices_->addButton(button, static_cast<int>(choice));
+    auto *row = new QHBoxLayout;
+    row->addWidget(button);
+    row->addWidget(mutedLabel(explanation), 1);
+    form_->addRow(row);
+}
+
+void RestoreDialog::addTimeline()
+{
+    auto *row = new QHBoxLayout(timelineRow_);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(timeline_, 1);
+    const auto addZoom = [&](const QString &sign, const QString &name, void (RestoreTimeline::*zoom)()) {
+        auto *button = new QToolButton;
+        button->setText(sign);
+        button->setAccessibleName(name);
+        button->setToolTip(name);
+        button->setMinimumSize(28, 28);
+        connect(button, &QToolButton::clicked, timeline_, zoom);
+        row->addWidget(button);
+    };
+    addZoom(QStringLiteral("−"), tr("Zoom out"), &RestoreTimeline::zoomOut);
+    addZoom(QStringLiteral("+"), tr("Zoom in"), &RestoreTimeline::zoomIn);
+    form_->addRow(timelineRow_);
+}
+
+/// The repository and the timeline are shown only if there is a choice.
+void RestoreDialog::addSource()
+{
+    const ClusterMonitor &monitor = workspace().monitor;
+    on_->addItem(tr("Automatic"), QString());
+    for (const Host *host : monitor.project().withRole(Role::Postgres))
+        on_->addItem(host->name, host->name);
+    for (const Repository &repository : repositoriesOf(monitor.project()))
+        repository_->addItem(QString::number(repository.number));
+    walTimeline_->addItem(tr("Current"), 0);
+    for (const LeftBranch &branch : abandonedTimelines(monitor))
+        walTimeline_->addItem(tr("%1, abandoned at %2").arg(branch.timeline).arg(momentText(branch.until)),
+                              branch.timeline);
+    form_->addRow(tr("Restore o&n"), on_);
+    form_->addRow(tr("Re&pository"), repository_);
+    form_->addRow(tr("Ti&meline"), walTimeline_);
+    for (QComboBox *box : {repository_, walTimeline_}) {
+        box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+        form_->setRowVisible(box, box->count() > 1);
+    }
+}
+
+void RestoreDialog::choose(Choice choice)
+{
+    choices_->button(static_cast<int>(choice))->setChecked(true);
+}
+
+RestoreDialog::Choice RestoreDialog::choice() const
+{
+    return static_cast<Choice>(choices_->checkedId());
+}
+
+RestoreOrder RestoreDialog::orderFor(const RecoveryTarget &target) const
+{
+    RestoreOrder order{target, on_->currentData().toString(), walTimeline_->currentData().toInt(),
+                       choice() != Choice::Cluster};
+    order.repository = std::max(1, repository_->currentIndex() + 1);
+    order.inPlace = !order.onlyCopy && inPlace_->isChecked();
+    return order;
+}
+
+void RestoreDialog::showRepository()
+{
+    const ClusterMonitor &monitor = workspace().monitor;
+    const ClusterStatus status = monitor.status().withOnlyRepository(orderFor({}).repository);
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
+    Restorable period = restorable(status, monitor.facts());
+    if (period.archiving) // the restore archives the current WAL first
+        period.until = QDateTime::fromSecsSinceEpoch(now, Qt::UTC);
+    target_->setBackups(status.backups);
+    timeline_->setHistory(restorableStretches(period, abandonedTimelines(monitor)), status.backups, now);
+    const QDateTime time = target_->time();
+    timeline_->setTarget(time.isValid() ? time.toSecsSinceEpoch() : 0);
+    form_->setRowVisible(timelineRow_, target_->kind() == TargetKind::Time || target_->kind() == TargetKind::Backup);
+}
+
+void RestoreDialog::showGlance(const RecoveryPicture &picture)
+{
+    const RestoreOrder &order = picture.restore;
+    danger_->setVisible(choice() == Choice::Cluster);
+    form_->setRowVisible(inPlace_,
+                         choice() == Choice::Cluster && (picture.cost.offersInPlace || inPlace_->isChecked()));
+    glance_->setVisible(!picture.forecast.refused);
+    QString target = withCapital(describe(order.target));
+    if (const QDateTime time = target_->time(); time.isValid())
+        target = tr("%1, %2 ago").arg(target, durationText(time.msecsTo(QDateTime::currentDateTimeUtc())));
+    QStringList lost;
+    for (const Loss &loss : picture.forecast.peril.losses)
+        lost << withCapital(loss.what);
+    glance_->setRows({{tr("Target"), target},
+                      {tr("Downtime"), picture.cost.downtime},
+                      {tr("Data lost"), lost.isEmpty() ? tr("None") : lost.join(QLatin1Char('\n'))},
+                      {tr("Space needed"), spaceNeededText(picture.cost)},
+                      {tr("Method"), picture.cost.methodText}});
+}
+
+void RestoreDialog::look()
+{
+    showRepository();
+    const Result<RecoveryTarget> target = target_->target();
+    if (!target) {
+        RecoveryPicture invalid;
+        invalid.forecast.refused = target.error();
+        setPicture(invalid);
+        showGlance(invalid);
+        return;
+    }
+    if (target->kind == TargetKind::Time)
+        Q_EMIT looked(targetTime(*target));
+    const Snapshot snapshot = monitorSnapshot(workspace());
+    const RecoveryPicture picture = RecoveryWorkflow(orderFor(*target)).picture(snapshot);
+    setPicture(picture);
+    showGlance(picture);
+    // The picture's order names the member, so the run cannot choose another one.
+    const auto workflow = std::make_shared<RecoveryWorkflow>(picture.restore);
+    setPlan(workflow, planWorkflow(*workflow, snapshot));
+}
+
+} // namespace howdah::ui

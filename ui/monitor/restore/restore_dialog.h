@@ -1,0 +1,57 @@
+#pragma once
+
+#include "ui/monitor/backups/recovery_dialog.h"
+
+#include <QDateTime>
+
+class QButtonGroup;
+class QCheckBox;
+class QComboBox;
+class QFormLayout;
+
+namespace howdah::ui {
+
+class DangerHead;
+class FactGrid;
+class RestoreTimeline;
+class TargetField;
+
+/// Point-in-time recovery. Previews the cost, the data loss and the steps from the monitor's facts.
+class RestoreDialog final : public RecoveryDialog {
+    Q_OBJECT
+
+public:
+    enum class Choice { Copy, Cluster };
+
+    /// `moment`: the initial target time; invalid = now.
+    RestoreDialog(Workspace &workspace, bool readOnly, const QDateTime &moment = {}, QWidget *parent = nullptr);
+
+    void choose(Choice choice);
+    void look() override; ///< contacts no host
+
+Q_SIGNALS:
+    void looked(const QDateTime &moment); ///< a target time was previewed
+
+private:
+    void addChoice(Choice choice, const QString &title, const QString &explanation);
+    void addTimeline();
+    void addSource();
+    [[nodiscard]] Choice choice() const;
+    [[nodiscard]] RestoreOrder orderFor(const RecoveryTarget &target) const;
+    void showRepository();
+    void showGlance(const RecoveryPicture &picture);
+
+    QFormLayout *form_;
+    QButtonGroup *choices_;
+    TargetField *target_;
+    QWidget *timelineRow_;
+    RestoreTimeline *timeline_;
+    QComboBox *on_;
+    QComboBox *repository_;
+    QComboBox *walTimeline_;
+    QCheckBox *inPlace_;
+    FactGrid *glance_;
+    DangerHead *danger_;
+};
+
+} // namespace howdah::ui
