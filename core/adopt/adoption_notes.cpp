@@ -60,12 +60,8 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
     noteOf(server.md5Roles, AdoptText::tr("These roles have MD5 passwords, which will continue to work: %1."),
            adoption);
     noteOf(server.tablespaces,
-           AdoptText::tr("Tablespaces are not moved. On a new member, these directories must exist, be empty and be "
-                         "owned by postgres: %1."),
+           AdoptText::tr("Tablespaces are not moved. A new member needs the disks of these directories: %1."),
            adoption);
-    if (!server.tablespaces.isEmpty())
-        adoption.notes << AdoptText::tr(
-            "The restore and reinit commands are not available for a cluster with tablespaces.");
     noteOf(server.subscriptions,
            AdoptText::tr("The publishers of these subscriptions must accept connections from every member: %1."),
            adoption);
@@ -111,8 +107,8 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
                    .arg(host.address, adoption.project.cluster),
                adoption);
         if (!host.server.walDirectory.isEmpty())
-            adoption.notes << AdoptText::tr("pg_wal on %1 is a link to %2. The adoption keeps the link, but new "
-                                            "members, restore and reinit store WAL in the data directory.")
+            adoption.notes << AdoptText::tr("pg_wal on %1 is a link to %2. The link is kept, and a new member gets the "
+                                            "leader's link unless you set postgres.wal_parent.")
                                   .arg(host.address, host.server.walDirectory);
         addClientNotes(host, adoption);
     }

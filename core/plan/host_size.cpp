@@ -39,7 +39,9 @@ qint64 dataDisk(const Project &project, const Host &host, const HostFacts &facts
 
 HostSize sizeOf(const Project &project, const Host &host, const HostFacts &facts)
 {
-    QString dataParent = project.postgres.dataParent;
+    // The size of the disk limits only the WAL settings.
+    QString dataParent =
+        project.postgres.walParent.isEmpty() ? project.postgres.dataParent : project.postgres.walParent;
     if (dataParent.isEmpty()) {
         if (const Result<Platform> platform = platformFor(project, facts.os))
             dataParent = platform->postgresHome;

@@ -6,6 +6,7 @@
 #include "core/plan/plan_builder.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/os/locale.h"
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/patroni/await_member.h"
@@ -15,6 +16,7 @@
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/plan/verified_restore.h"
+#include "core/project/layout/disk_layout.h"
 #include "core/project/tls_names.h"
 #include "core/resource/firewall_access.h"
 
@@ -186,7 +188,7 @@ FactRequest factRequest(const Project &project, const Host &host)
     for (const QString &unit : {paths.patroniUnit(), project.etcdUnit(), QStringLiteral("haproxy.service")})
         request.files << UnreadSettings::markOf(unit) << UnreadSettings::markOf(unit, UnreadSettings::Of::Program);
     if (host.has(Role::Etcd)) {
-        const QString parent = QStringLiteral("/var/lib/etcd");
+        const QString parent = etcdDataParent(project);
         const QString data = paths.etcdData(parent);
         request.directories << parent << data << data + QLatin1String(ClusterPaths::etcdLog);
         request.files << ClusterPaths::etcdUnitFile(project);
@@ -202,6 +204,7 @@ FactRequest factRequest(const Project &project, const Host &host)
             request.dataDirectories << paths.dataDirectory(parent);
         }
         askForTakeOver(project, host, request);
+        askForLayout(project, request);
         for (const QString &home : homes) {
             request.files << home + QStringLiteral("/hba_proto.txt");
             request.directories << paths.pgpass(home);
@@ -261,6 +264,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planFirewall(context, builder);
     planPackages(context, builder);
     planDisks(context, builder);
+    planLayout(context, builder);
     planEtcd(context, builder);
     planRevocation(context, builder);
     planStartFromBackup(context, builder);
@@ -269,6 +273,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planRequirements(context, builder);
     planWatchdog(context, builder);
     planPatroni(context, builder);
+    planTablespaces(context, builder);
     planHaproxy(context, builder);
     planBackups(context, builder);
     planRepositoryAccess(context, builder);

@@ -27,7 +27,6 @@ struct Platform {
     QString journalDirectory;    ///< makes the systemd journal persistent; "" = it is persistent by default
     QString backupLogDirectory;  ///< of pgBackRest, %1 = the cluster; "" = on the data disk
     QString etcdUnit;
-    QString etcdDataParent = QStringLiteral("/var/lib/etcd");
     QString haproxyConfig = QStringLiteral("/etc/haproxy/haproxy.cfg");
     QString haproxyUnit = QStringLiteral("haproxy.service");
     QString haproxySocket; ///< of its statistics; its directory is there

@@ -5,6 +5,7 @@
 #include "core/platform/platform.h"
 #include "core/preflight/mount_lookup.h"
 #include "core/preflight/preflight_text.h"
+#include "core/project/layout/disk_layout.h"
 
 #include <QRegularExpression>
 #include <QSet>
@@ -116,6 +117,43 @@ void checkData(const Project &project, const Host &host, const HostFacts &facts,
     if (isMounted)
         checkMount(facts, *mount, facts.control.isEmpty() ? forData : forChanges,
                    PreflightText::tr("the data directory needs at least"), items);
+    QSet<const Mount *> seen{mount, mountHolding(facts, QStringLiteral("/usr")),
+                             mountHolding(facts, QStringLiteral("/var"))};
+    QStringList directories = externalDirectories(project);
+    for (const ControlData &data : facts.control) {
+        for (const DataLink &link : data.links)
+            directories << link.resolved;
+    }
+    for (const QString &directory : std::as_const(directories)) {
+        const Mount *other = mountHolding(facts, directory);
+        if (other != nullptr && !seen.contains(other))
+            checkMount(facts, *other, forChanges, PreflightText::tr("the required minimum is"), items);
+        seen.insert(other);
+    }
+}
+
+/// A deployment neither moves WAL nor drops a tablespace.
+void checkPendingLayout(const Project &project, const HostFacts &facts, PreflightItems &items)
+{
+    const QString wal = walDirectory(project);
+    const QStringList declared = externalDirectories(project);
+    for (const ControlData &data : facts.control) {
+        if (!wal.isEmpty()
+            && std::ranges::none_of(data.links, [&](const DataLink &link) { return link.target == wal; }))
+            items.warning(facts.host, "disk", PreflightText::tr("WAL is not yet stored in %1").arg(wal),
+                          PreflightText::tr("After the deployment, reinitialize this member while it is a replica."));
+        for (const DataLink &link : data.links) {
+            const QString name = link.target.section(QLatin1Char('/'), -1);
+            const bool wasDeclared = link.isWal()
+                                         ? wal.isEmpty() && name == QStringLiteral("wal_") + project.cluster
+                                         : name.startsWith(QStringLiteral("tablespace_%1_").arg(project.cluster));
+            if (wasDeclared && !declared.contains(link.target))
+                items.warning(
+                    facts.host, "disk",
+                    PreflightText::tr("%1 is not in the project, but remains in use").arg(link.target),
+                    PreflightText::tr("Keep its disk. A deployment neither moves WAL nor drops a tablespace."));
+        }
+    }
 }
 
 } // namespace
@@ -127,8 +165,10 @@ void fact_check::space(const PreflightInput &input, PreflightItems &items)
         if (facts == input.facts.constEnd())
             continue;
         checkSystem(input.project, host, *facts, items);
-        if (host.has(Role::Postgres))
+        if (host.has(Role::Postgres)) {
             checkData(input.project, host, *facts, items);
+            checkPendingLayout(input.project, *facts, items);
+        }
     }
 }
 

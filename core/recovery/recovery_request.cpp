@@ -1,6 +1,7 @@
 #include "core/recovery/recovery_request.h"
 
 #include "core/plan/context.h"
+#include "core/project/layout/disk_layout.h"
 #include "core/recovery/restore_commands.h"
 #include "core/run/survey/watch.h"
 
@@ -8,7 +9,7 @@ namespace howdah {
 
 QString etcdDataDirectory(const Project &project)
 {
-    return ClusterPaths(project.cluster).etcdData(QStringLiteral("/var/lib/etcd"));
+    return ClusterPaths(project.cluster).etcdData(etcdDataParent(project));
 }
 
 FactRequest recoveryRequest(const Project &project, const Host &host)

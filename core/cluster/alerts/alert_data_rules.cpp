@@ -1,5 +1,7 @@
 #include "core/cluster/alerts/alert_rules.h"
 
+#include "core/cluster/status/data_disk.h"
+
 #include <QLocale>
 
 namespace howdah {
@@ -20,6 +22,24 @@ void addDamage(const AlertSight &sight, const QString &host, const DamagedPages 
               : AlertText::tr("Reinitialize %1. If the corruption recurs, its disk or memory is faulty.").arg(host));
     alert.since = QDateTime::fromSecsSinceEpoch(damaged.seen, Qt::UTC);
     found.push_back(alert);
+}
+
+/// PostgreSQL runs without the files of a tablespace, and only queries that use them fail.
+void addLostDirectories(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
+{
+    if (member.state == QLatin1String("creating replica"))
+        return;
+    for (const DataLink &link : lostLinks(sight.input.facts.value(member.name))) {
+        found.push_back(
+            alertOn(member.name, AlertKind::DamagedData, AlertLevel::Problem,
+                    AlertText::tr("%1: %2 links to %3, which is missing, empty or unreadable.")
+                        .arg(member.name, link.name, link.target),
+                    AlertText::tr("the disk of that directory is not mounted, or its files were lost"),
+                    AlertText::tr("Mount the disk on %1. If the files are lost, switch over if %1 is the leader, then "
+                                  "reinitialize %1.")
+                        .arg(member.name)));
+        found.back().subject = member.name + link.target;
+    }
 }
 
 /// Replicas have the leader's numbers.
@@ -45,6 +65,7 @@ void addAge(const AlertSight &sight, const QString &host, const AgedDatabase &ag
 void addData(const AlertSight &sight, std::vector<Alert> &found)
 {
     for (const MemberStatus &member : sight.input.status.members) {
+        addLostDirectories(sight, member, found);
         const std::optional<LivePostgres> live = sight.input.facts.value(member.name).live;
         if (!live)
             continue;

@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/project/layout/disk_layout.h"
 
 #include <algorithm>
 
@@ -49,7 +50,7 @@ std::vector<Disk> disksOf(const Project &project, const Host &host, const HostFa
                               "in pg_wal."));
     }
     if (host.has(Role::Etcd))
-        add(mountOf(QStringLiteral("/var/lib/etcd"), facts), {},
+        add(mountOf(etcdDataParent(project), facts), {},
             AlertText::tr("Free space or enlarge the disk; when it is full, this etcd member stops and no longer "
                           "counts toward quorum."));
     for (const char *path : {"/", "/var", "/var/log"})

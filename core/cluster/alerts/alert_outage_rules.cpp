@@ -3,6 +3,9 @@
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/status/data_disk.h"
 #include "core/facts/host/fstab.h"
+#include "core/remote/command.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -52,7 +55,8 @@ std::optional<Alert> unmountedMember(const AlertInput &input, const QString &hos
     return alertOn(
         host, AlertKind::MemberMissing, AlertLevel::Problem,
         AlertText::tr("PostgreSQL cannot start on %1: %2 is not mounted.").arg(host, mountPoint),
-        AlertText::tr("the data directory is on that disk, which was unmounted or was not available in time at boot"),
+        AlertText::tr(
+            "part of the member's data is on that disk, which was unmounted or was not available in time at boot"),
         unmountedDiskAdvice(host, mountPoint, !unmountedFstabEntry(mountPoint, facts).isEmpty()));
 }
 
@@ -84,6 +88,16 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
             AlertText::tr("Resume automatic failover in Monitor, or with howdahctl resume PROJECT."));
     if (!facts.lastWords.contains(input.project.patroniUnit()))
         return std::nullopt;
+    // The startup process reports this when it replays CREATE TABLESPACE.
+    static const QRegularExpression missingDirectory(
+        QStringLiteral(R"re(FATAL: +directory "(/[^"]*)" does not exist)re"));
+    if (const QString directory = missingDirectory.match(words).captured(1); !directory.isEmpty())
+        return problem(
+            AlertText::tr("PostgreSQL is down on %1: the tablespace directory %2 is missing.")
+                .arg(member.name, directory),
+            AlertText::tr("On %1, mount the disk for that directory, and run: sudo install -d -o postgres -g postgres "
+                          "-m 700 %2. Patroni then starts PostgreSQL again.")
+                .arg(member.name, shellQuoted(directory)));
     // Patroni's state cycles through "starting", "start failed" and "stopped", so the alert does not mention it.
     return problem(AlertText::tr("PostgreSQL has failed on %1.").arg(member.name),
                    input.status.paused

@@ -227,8 +227,12 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
     member.diskUsed = diskUsed(project, facts);
     if (!facts.control.isEmpty()) {
         member.dataDirectory = facts.control.firstKey();
-        if (const Mount *mount = mountOf(member.dataDirectory, facts))
-            member.freeBesideData = mount->available;
+        // The sum only rules out what cannot fit; copy_beside.sh checks each filesystem.
+        std::set<const Mount *> mounts;
+        for (const QString &directory : QStringList{member.dataDirectory} + linkedDirectories(facts)) {
+            if (const Mount *mount = mountOf(directory, facts); mount != nullptr && mounts.insert(mount).second)
+                member.freeBesideData = member.freeBesideData.value_or(0) + mount->available;
+        }
     }
     if (facts.patroni) {
         member.patroni = facts.patroni->value(QLatin1String("patroni"))[QLatin1String("version")].toString();

@@ -4,7 +4,22 @@
 #include "core/cluster/status/member_detail.h"
 #include "core/facts/host/fstab.h"
 
+#include <algorithm>
+#include <iterator>
+
 namespace howdah {
+
+std::vector<DataLink> lostLinks(const HostFacts &facts)
+{
+    std::vector<DataLink> lost;
+    for (const ControlData &data : facts.control) {
+        // While a replica is being created, pg_control is missing and its directories may still be empty.
+        if (!data.systemIdentifier.isEmpty())
+            std::ranges::copy_if(data.links, std::back_inserter(lost),
+                                 [](const DataLink &link) { return !link.present; });
+    }
+    return lost;
+}
 
 QString unmountedDataDisk(const Project &project, const QStringList &directories, const HostFacts &facts)
 {
@@ -22,6 +37,14 @@ QString unmountedDataDisk(const Project &project, const QStringList &directories
         if (QString entry = unmountedFstabEntry(directory, facts); !entry.isEmpty() && facts.control.isEmpty())
             return entry;
     }
+    for (const DataLink &link : lostLinks(facts)) {
+        for (const QString &mountPoint : required) {
+            if (isUnmountedAbove(mountPoint, link.resolved, facts))
+                return mountPoint;
+        }
+        if (QString entry = unmountedFstabEntry(link.resolved, facts); !entry.isEmpty())
+            return entry;
+    }
     return {};
 }
 
@@ -31,10 +54,15 @@ QString fullDataDisk(const Project &project, const HostFacts &facts)
     if (facts.control.isEmpty())
         return {};
     const QString &parent = project.postgres.dataParent;
-    const Mount *mount = mountOf(parent.isEmpty() ? facts.control.firstKey() : parent, facts);
-    const bool isFull = mount != nullptr && mount->size > 0
-                        && (mount->available < twoWalSegments || (mount->inodes > 0 && mount->freeInodes == 0));
-    return isFull ? mount->target : QString();
+    const QStringList paths =
+        QStringList{parent.isEmpty() ? facts.control.firstKey() : parent} + linkedDirectories(facts);
+    for (const QString &path : paths) {
+        const Mount *mount = mountOf(path, facts);
+        if (mount != nullptr && mount->size > 0
+            && (mount->available < twoWalSegments || (mount->inodes > 0 && mount->freeInodes == 0)))
+            return mount->target;
+    }
+    return {};
 }
 
 QString unmountedDiskAdvice(const QString &host, const QString &mountPoint, bool isInFstab)

@@ -1,5 +1,7 @@
 #include "core/cluster/status/member_detail.h"
 
+#include "core/project/layout/disk_layout.h"
+
 #include <algorithm>
 
 namespace howdah {
@@ -42,11 +44,6 @@ QStringList tagsIn(const QJsonObject &tags)
     return found;
 }
 
-bool liesOn(const QString &path, const QString &target)
-{
-    return path == target || target == QLatin1String("/") || path.startsWith(target + QLatin1Char('/'));
-}
-
 } // namespace
 
 QDateTime postmasterStart(const QJsonObject &patroni)
@@ -78,14 +75,14 @@ MemberDetail memberDetail(const HostFacts &facts, const QString &member)
     return detail;
 }
 
-const Mount *mountOf(const QString &path, const HostFacts &facts)
+QStringList linkedDirectories(const HostFacts &facts)
 {
-    const Mount *best = nullptr;
-    for (const Mount &mount : facts.mounts) {
-        if (liesOn(path, mount.target) && (best == nullptr || mount.target.size() > best->target.size()))
-            best = &mount;
+    QStringList directories;
+    for (const ControlData &data : facts.control) {
+        for (const DataLink &link : data.links)
+            directories << link.resolved;
     }
-    return best;
+    return directories;
 }
 
 std::vector<Mount> dataMounts(const Project &project, const HostFacts &facts)
@@ -93,7 +90,7 @@ std::vector<Mount> dataMounts(const Project &project, const HostFacts &facts)
     QStringList paths = project.disks.mountPoints;
     if (!project.postgres.dataParent.isEmpty())
         paths << project.postgres.dataParent;
-    paths << facts.control.keys();
+    paths << facts.control.keys() << externalDirectories(project) << linkedDirectories(facts);
     std::vector<Mount> found;
     for (const QString &path : paths) {
         const Mount *best = mountOf(path, facts);

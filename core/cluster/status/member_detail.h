@@ -2,6 +2,7 @@
 
 #include "core/cluster/status/pending_setting.h"
 #include "core/facts/facts.h"
+#include "core/facts/host/fstab.h"
 #include "core/project/project.h"
 
 #include <QDateTime>
@@ -27,11 +28,11 @@ struct MemberDetail {
 /// When PostgreSQL was started, UTC; invalid = not told. `patroni` is a member's answer to GET /patroni.
 [[nodiscard]] QDateTime postmasterStart(const QJsonObject &patroni);
 
-/// The filesystem that the path lies on; null where the facts do not have it.
-[[nodiscard]] const Mount *mountOf(const QString &path, const HostFacts &facts);
+/// The WAL and tablespace directories that the host's data directory links to.
+[[nodiscard]] QStringList linkedDirectories(const HostFacts &facts);
 
-/// The filesystems that a member's data lie on, as far as the facts have them: those of the project's mount points and of the data
-/// directories, each once.
+/// The filesystems that a member's data lie on, as far as the facts have them: those of the project's mount points and of the data,
+/// WAL and tablespace directories, each once.
 [[nodiscard]] std::vector<Mount> dataMounts(const Project &project, const HostFacts &facts);
 
 } // namespace howdah

@@ -10,6 +10,18 @@ QByteArray fstabTarget(const QByteArray &line)
     return fields.size() < 2 || fields[0].startsWith('#') ? QByteArray() : fields[1];
 }
 
+const Mount *mountOf(const QString &path, const HostFacts &facts)
+{
+    const Mount *best = nullptr;
+    for (const Mount &mount : facts.mounts) {
+        const bool contains = path == mount.target || mount.target == QLatin1String("/")
+                              || path.startsWith(mount.target + QLatin1Char('/'));
+        if (contains && (best == nullptr || mount.target.size() > best->target.size()))
+            best = &mount;
+    }
+    return best;
+}
+
 bool isUnmountedAbove(const QString &mountPoint, const QString &path, const HostFacts &facts)
 {
     return mountPoint.size() > 1 && (path + QLatin1Char('/')).startsWith(mountPoint + QLatin1Char('/'))

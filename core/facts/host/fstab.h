@@ -7,6 +7,9 @@ namespace howdah {
 /// The mount point of a line of fstab; empty for comments and blank lines. Bytes, because comments may be of any encoding.
 [[nodiscard]] QByteArray fstabTarget(const QByteArray &line);
 
+/// The filesystem that contains the path; null if the facts do not have it.
+[[nodiscard]] const Mount *mountOf(const QString &path, const HostFacts &facts);
+
 /// Whether `mountPoint` is `path` or a directory above it, and nothing is mounted there. False if the host reported no mounts.
 [[nodiscard]] bool isUnmountedAbove(const QString &mountPoint, const QString &path, const HostFacts &facts);
 

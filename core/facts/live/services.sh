@@ -9,6 +9,17 @@
 . core/tools/scripts/http.sh
 . core/tools/scripts/pgbackrest.sh
 
+# DATA: a line of tab-separated fields for each link to WAL or a tablespace. A target on a hung disk counts as not present.
+report_links() {
+    for link in "$1/pg_wal" "$1"/pg_tblspc/*; do
+        [ -L "$link" ] || continue
+        target=$(readlink "$link")
+        resolved=$(bounded "$patience" readlink -m "$link") || resolved=$target
+        present=$(bounded "$patience" find "$link/" -mindepth 1 ! -name lost+found -printf yes -quit -o -prune)
+        printf 'link\t%s\t%s\t%s\t%s\n' "${link#"$1"/}" "$target" "$resolved" "$present"
+    done
+}
+
 control_data() {
     frame control
     for dir; do
@@ -21,6 +32,7 @@ control_data() {
             TZ=UTC bounded "$patience" "$bin/pg_controldata" "$dir"
             break
         done
+        report_links "$dir"
         printf '\0'
     done
 } 2>/dev/null
@@ -140,6 +152,8 @@ SELECT jsonb_build_object(
         FROM pg_authid WHERE rolpassword IS NOT NULL AND rolname IN ($password_roles)),
     'databases', (SELECT jsonb_agg(jsonb_build_object('name', datname, 'owner', pg_get_userbyid(datdba)) ORDER BY datname)
         FROM pg_database WHERE NOT datistemplate),
+    'tablespaces', (SELECT jsonb_object_agg(spcname, pg_tablespace_location(oid)) FROM pg_tablespace WHERE spcname !~ '^pg_'),
+    'public_tablespaces', (SELECT jsonb_agg(spcname) FROM pg_tablespace WHERE has_tablespace_privilege('public', oid, 'CREATE')),
     'lost_slots', (SELECT jsonb_agg(slot_name) FROM pg_replication_slots WHERE slot_type = 'physical' AND wal_status = 'lost' AND NOT active),
     'archived', last_archived_wal,
     'failed', CASE WHEN last_failed_time > coalesce(last_archived_time, '-infinity') THEN last_failed_wal END)

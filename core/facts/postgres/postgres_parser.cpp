@@ -24,6 +24,10 @@ PostgresFacts serverFacts(const QJsonObject &server)
     facts.inRecovery = server.value(QLatin1String("in_recovery")).toBool();
     facts.roles = strings(server.value(QLatin1String("roles")));
     facts.lostSlots = strings(server.value(QLatin1String("lost_slots")));
+    facts.publicTablespaces = strings(server.value(QLatin1String("public_tablespaces")));
+    const QJsonObject tablespaces = server.value(QLatin1String("tablespaces")).toObject();
+    for (auto it = tablespaces.begin(); it != tablespaces.end(); ++it)
+        facts.tablespaces.insert(it.key(), it->toString());
     facts.archivedWal = server.value(QLatin1String("archived")).toString();
     facts.failedWal = server.value(QLatin1String("failed")).toString();
     const QJsonObject passwords = server.value(QLatin1String("passwords")).toObject();
@@ -54,6 +58,10 @@ ControlData controlData(const QByteArray &version, const QByteArray &output)
     ControlData control;
     control.majorVersion = version.split('.').first().trimmed().toInt();
     for (const QByteArray &line : lines(output)) {
+        if (const QByteArrayList fields = line.split('\t'); fields.size() >= 4 && fields[0] == "link") {
+            control.links.push_back({text(fields[1]), text(fields[2]), text(fields[3]), fields.last() == "yes"});
+            continue;
+        }
         const qsizetype colon = line.indexOf(':');
         const QByteArray key = line.left(colon);
         const QString value = text(line.mid(colon + 1)).trimmed();

@@ -177,6 +177,16 @@ MapWriter postgresMap(const PostgresSettings &postgres)
     map.add(QStringLiteral("version"), postgres.version, standard.version);
     map.always(QStringLiteral("port"), postgres.port);
     map.add(QStringLiteral("data_parent"), postgres.dataParent);
+    map.add(QStringLiteral("wal_parent"), postgres.walParent);
+    map.add(QStringLiteral("temp_parent"), postgres.tempParent);
+    std::vector<YamlValue> tablespaces;
+    for (const Tablespace &tablespace : postgres.tablespaces) {
+        MapWriter item;
+        item.always(QStringLiteral("name"), tablespace.name);
+        item.always(QStringLiteral("parent"), tablespace.parent);
+        tablespaces.push_back(item.value());
+    }
+    map.add(QStringLiteral("tablespaces"), std::move(tablespaces));
     map.add(QStringLiteral("extensions"), postgres.extensions);
     map.add(QStringLiteral("postgis_exclude"), postgres.postgisExclude);
     std::vector<YamlValue> databases;
@@ -243,6 +253,7 @@ MapWriter etcdMap(const EtcdSettings &etcd)
     map.add(QStringLiteral("client_port"), etcd.clientPort, standard.clientPort);
     map.add(QStringLiteral("peer_port"), etcd.peerPort, standard.peerPort);
     map.addSwitch(QStringLiteral("own_service"), etcd.ownService, standard.ownService);
+    map.add(QStringLiteral("data_parent"), etcd.dataParent);
     return map;
 }
 

@@ -92,6 +92,14 @@ void readPostgres(MapReader &map, PostgresSettings &postgres)
     map.integer(QStringLiteral("version"), postgres.version);
     map.integer(QStringLiteral("port"), postgres.port);
     map.text(QStringLiteral("data_parent"), postgres.dataParent);
+    map.text(QStringLiteral("wal_parent"), postgres.walParent);
+    map.text(QStringLiteral("temp_parent"), postgres.tempParent);
+    map.maps(QStringLiteral("tablespaces"), [&](MapReader &item) {
+        Tablespace tablespace;
+        item.text(QStringLiteral("name"), tablespace.name);
+        item.text(QStringLiteral("parent"), tablespace.parent);
+        postgres.tablespaces.push_back(tablespace);
+    });
     map.texts(QStringLiteral("extensions"), postgres.extensions);
     map.texts(QStringLiteral("postgis_exclude"), postgres.postgisExclude);
     map.maps(QStringLiteral("databases"), [&](MapReader &item) {
@@ -241,6 +249,7 @@ ProjectReading readProjectV1(const YamlValue &document, const QString &fileName)
         map.integer(QStringLiteral("client_port"), project.etcd.clientPort);
         map.integer(QStringLiteral("peer_port"), project.etcd.peerPort);
         map.boolean(QStringLiteral("own_service"), project.etcd.ownService);
+        map.text(QStringLiteral("data_parent"), project.etcd.dataParent);
     });
     file.map(QStringLiteral("backup"), [&](MapReader &map) { readBackup(map, project.backup); });
     file.map(QStringLiteral("haproxy"), [&](MapReader &map) { readHaproxy(map, project.haproxy); });

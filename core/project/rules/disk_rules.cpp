@@ -129,6 +129,7 @@ void checkDisks(const Project &project, Findings &findings)
     checkDevices(project, findings);
     checkWipePermissions(project, findings);
     checkDataPlace(project, findings);
+    checkLayout(project, findings);
     if (project.disks.mode != DiskMode::None && project.disks.mountPoints.isEmpty())
         findings.problem("mount-points", QStringLiteral("disks.mount_points"),
                          Text::tr("disk preparation is enabled, but no mount point is defined"),

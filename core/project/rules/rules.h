@@ -30,6 +30,7 @@ void checkAddresses(const Project &project, Findings &findings);
 void checkTopology(const Project &project, Findings &findings);
 void checkPorts(const Project &project, Findings &findings);
 void checkDisks(const Project &project, Findings &findings);
+void checkLayout(const Project &project, Findings &findings);
 void checkPackages(const Project &project, Findings &findings);
 void checkPostgres(const Project &project, Findings &findings);
 void checkHba(const Project &project, Findings &findings);

@@ -22,6 +22,11 @@ constexpr FailurePattern ofPackages[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Copy the files from the leader (dictionaries are in tsearch_data), generate the locales, and "
                        "create the directories with the owner postgres. Then deploy again.")},
+    {u"^howdah-error disk-missing (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "the leader has the tablespace directory %1 on a disk that this host lacks"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Mount a disk at the same mount point as on the leader, or create the "
+                                            "directory with the owner postgres. Then deploy again.")},
     {u"^howdah-error sshd-broken (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "new SSH logins to this host fail after the package installation: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",

@@ -7,6 +7,7 @@
 #include "core/plan/recipes/etcd/etcd_voters.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
+#include "core/project/layout/disk_layout.h"
 #include "core/project/network_address.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
@@ -79,7 +80,13 @@ QByteArray environmentFile(const PlanContext &context, const Host &host, const Q
 void addEtcdDirectories(const PlanContext &context, const Host &host, StepBuilder &step)
 {
     const QString etcd = QStringLiteral("etcd");
-    const QString &parent = context.platformOf(host).etcdDataParent;
+    const QString parent = etcdDataParent(context.project);
+    // A parent that the project names may be shared with PostgreSQL, so it is not given to etcd.
+    if (parent != etcdDataParent(Project())) {
+        step.needs(stepId(host, "disks"));
+        step.add(Directory{context.paths.etcdData(parent), etcd, etcd, 0700});
+        return;
+    }
     // Beside another etcd, one that is there is that one's.
     if (!context.project.etcd.ownService || context.factsOf(host).file(parent).kind == FileKind::Absent)
         step.add(Directory{parent, etcd, etcd, 0700});
@@ -114,8 +121,7 @@ void refuseToForgetCluster(const PlanContext &context, PlanBuilder &plan)
 {
     const std::vector<const Host *> voters = context.project.withRole(Role::Etcd);
     const auto isLost = [&](const Host *voter) {
-        const FileFact &data =
-            context.factsOf(*voter).file(context.paths.etcdData(context.platformOf(*voter).etcdDataParent));
+        const FileFact &data = context.factsOf(*voter).file(context.paths.etcdData(etcdDataParent(context.project)));
         return data.kind == FileKind::Absent || (data.kind == FileKind::Directory && data.empty);
     };
     const auto serves = [&](const Host *voter) { return context.factsOf(*voter).hasQuorum(); };
@@ -143,6 +149,32 @@ void refuseToForgetCluster(const PlanContext &context, PlanBuilder &plan)
                       {}});
 }
 
+/// With an empty data directory, every etcd member would lose its identity at once. True if the plan is refused.
+bool refuseMovedEtcd(const PlanContext &context, PlanBuilder &plan)
+{
+    const QString wanted = context.paths.etcdData(etcdDataParent(context.project));
+    bool isRefused = false;
+    for (const Host *host : context.project.withRole(Role::Etcd)) {
+        const QString present = etcdSetting(context, *host, "ETCD_DATA_DIR");
+        if (!isOurEtcd(context, *host) || present.isEmpty() || present == wanted)
+            continue;
+        const Platform &platform = context.platformOf(*host);
+        plan.refuse(
+            Error{ErrorKind::Blocked,
+                  PlanText::tr(
+                      "etcd on %1 stores its data in %2, but the project specifies %3; a deployment does not move it")
+                      .arg(host->name, present, wanted),
+                  PlanText::tr("revert etcd.data_parent, or move the data on one host at a time, as root: %1")
+                      .arg(QStringLiteral("mkdir -p %4 && systemctl stop %1 && mv -T %2 %3 && sed -i "
+                                          "'s|^ETCD_DATA_DIR=.*|ETCD_DATA_DIR=%3|' %5 && systemctl start %1")
+                               .arg(platform.etcdUnit, present, wanted, etcdDataParent(context.project),
+                                    platform.etcdEnvironmentFile)),
+                  {}});
+        isRefused = true;
+    }
+    return isRefused;
+}
+
 /// Whatever Patroni is to do next would wait for ever.
 void refuseFullEtcd(const PlanContext &context, PlanBuilder &plan)
 {
@@ -165,7 +197,7 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
     const HostFacts &facts = context.factsOf(host);
     const FileFact &file = facts.file(context.platformOf(host).etcdEnvironmentFile);
     const bool isNew =
-        !runsEtcd(context, host) && facts.file(context.paths.etcdData(context.platformOf(host).etcdDataParent)).empty;
+        !runsEtcd(context, host) && facts.file(context.paths.etcdData(etcdDataParent(context.project))).empty;
     if (!file.content || isNew || isForeign(context, host))
         return;
     const bool speaksTls = file.content->reveal().contains("\nETCD_LISTEN_CLIENT_URLS=https://");
@@ -202,7 +234,7 @@ void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step
 {
     const HostFacts &facts = context.factsOf(host);
     const Platform &platform = context.platformOf(host);
-    const QString data = context.paths.etcdData(platform.etcdDataParent);
+    const QString data = context.paths.etcdData(etcdDataParent(context.project));
     if (isForeign(context, host))
         step.refuse(
             Error{ErrorKind::Blocked,
@@ -271,6 +303,8 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
     const Project &project = context.project;
     const std::vector<const Host *> voters = project.withRole(Role::Etcd);
     const int majority = static_cast<int>(voters.size()) / 2 + 1;
+    if (refuseMovedEtcd(context, plan))
+        return;
     const EtcdVoters members = etcdVoters(context);
     refuseToForgetCluster(context, plan);
     refuseFullEtcd(context, plan);
@@ -290,7 +324,7 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
     for (const Host *host : voters) {
         const HostFacts &facts = context.factsOf(*host);
         const Platform &platform = context.platformOf(*host);
-        const QString data = context.paths.etcdData(platform.etcdDataParent);
+        const QString data = context.paths.etcdData(etcdDataParent(context.project));
 
         StepBuilder step(stepId(*host, "etcd"), facts, PlanText::tr("Configure and start etcd"));
         step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});

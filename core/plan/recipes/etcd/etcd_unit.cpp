@@ -1,5 +1,6 @@
 #include "core/plan/recipes/recipes.h"
 
+#include "core/project/layout/disk_layout.h"
 #include "core/render/text_template.h"
 #include "core/resource/files.h"
 
@@ -12,7 +13,7 @@ bool addEtcdUnitFile(const PlanContext &context, const Host &host, StepBuilder &
     TemplateValues values;
     values.flags = {{QStringLiteral("own"), project.etcd.ownService}};
     values.text = {{QStringLiteral("cluster"), project.cluster},
-                   {QStringLiteral("data_dir"), context.paths.etcdData(platform.etcdDataParent)},
+                   {QStringLiteral("data_dir"), context.paths.etcdData(etcdDataParent(context.project))},
                    {QStringLiteral("settings"), platform.etcdEnvironmentFile}};
     return step.add(Files{
         {{ClusterPaths::etcdUnitFile(project), Secret(renderTemplate(QStringLiteral("etcd.service.conf"), values))}}});

@@ -4,6 +4,7 @@
 #include "core/plan/etcd_member_commands.h"
 #include "core/plan/plan_text.h"
 #include "core/project/file/file_marks.h"
+#include "core/project/layout/disk_layout.h"
 #include "core/resource/act.h"
 #include "core/resource/service.h"
 
@@ -53,7 +54,7 @@ QString formerPlace(const PlanContext &context, const QJsonArray &list, const Ho
 
 bool hasLog(const PlanContext &context, const Host &host)
 {
-    const QString data = context.paths.etcdData(context.platformOf(host).etcdDataParent);
+    const QString data = context.paths.etcdData(etcdDataParent(context.project));
     return context.factsOf(host).file(data + QLatin1String(ClusterPaths::etcdLog)).kind == FileKind::Directory;
 }
 
@@ -284,7 +285,7 @@ EtcdVoters etcdVoters(const PlanContext &context)
 void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, PlanBuilder &plan)
 {
     for (const Host *host : voters.joining) {
-        const QString data = context.paths.etcdData(context.platformOf(*host).etcdDataParent);
+        const QString data = context.paths.etcdData(etcdDataParent(context.project));
         if (const QString target = unmountedFstabEntry(data, context.factsOf(*host)); !target.isEmpty())
             plan.refuse(Error{
                 ErrorKind::Blocked,
@@ -343,7 +344,7 @@ QString promotingStep(const EtcdVoters &voters, const Host &joining)
 
 void joinEtcd(const PlanContext &context, const EtcdVoters &voters, const Host &host, StepBuilder &step)
 {
-    const QString data = context.paths.etcdData(context.platformOf(host).etcdDataParent);
+    const QString data = context.paths.etcdData(etcdDataParent(context.project));
     // etcd lets nobody come back with the data of a member that was taken off the list.
     step.add(Act::always(PlanText::tr("Join the running etcd cluster"),
                          {putOldEtcdMemberAside(context.project, data),

@@ -3,6 +3,7 @@
 #include "core/plan/filesystem_id.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/project/layout/disk_layout.h"
 #include "core/resource/act.h"
 #include "core/resource/directory.h"
 #include "core/tools/host_script.h"
@@ -35,10 +36,16 @@ void addOwnership(StepBuilder &step, const HostFacts &facts, const QString &moun
 void addLabel(StepBuilder &step, const PlanContext &context, const Host &host)
 {
     const HostFacts &facts = context.factsOf(host);
-    if (!facts.selinux || facts.unit(context.paths.patroniUnit()).active == QLatin1String("active"))
+    if (!facts.selinux)
         return;
+    QStringList directories = externalDirectories(context.project);
+    if (facts.unit(context.paths.patroniUnit()).active == QLatin1String("active"))
+        directories.removeIf([&](const QString &path) { return facts.file(path).kind != FileKind::Absent; });
+    else
+        directories << context.dataDirectory(host);
     for (const QString &mountPoint : context.project.disks.mountPoints) {
-        if (context.dataDirectory(host).startsWith(mountPoint + QLatin1Char('/')))
+        if (std::ranges::any_of(directories,
+                                [&](const QString &path) { return path.startsWith(mountPoint + QLatin1Char('/')); }))
             step.add(Act::always(
                 PlanText::tr("Set the SELinux label of %1 for PostgreSQL if it has none").arg(mountPoint),
                 {Command::script(hostScript("label_mount_point.sh"), {mountPoint})

@@ -3,9 +3,11 @@
 #include "core/plan/firewall_rules.h"
 #include "core/plan/host_size.h"
 #include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/patroni/member_tags.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/project/layout/disk_layout.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 
@@ -241,6 +243,8 @@ QMap<QString, QString> wantedParameters(const PlanContext &context)
     QMap<QString, QString> parameters = tunedParameters(smallestMember(context), project.postgres);
     if (backups && !parameters.contains(QStringLiteral("archive_timeout")))
         parameters.insert(QStringLiteral("archive_timeout"), QStringLiteral("60s"));
+    if (!project.postgres.tempParent.isEmpty() && !parameters.contains(QStringLiteral("temp_tablespaces")))
+        parameters.insert(QStringLiteral("temp_tablespaces"), QLatin1String(tempTablespace));
     // Causes and logs are read from the journal.
     if (anyMemberCollectsLogs(context) && !parameters.contains(QStringLiteral("logging_collector")))
         parameters.insert(QStringLiteral("logging_collector"), QStringLiteral("off"));
@@ -308,8 +312,9 @@ QString restoreReplicaCommand(const QString &cluster, const QString &data)
 {
     return QStringLiteral(
                "sh -c 'cut() { kill -KILL $! -$!; wait; exit 1; }; trap cut TERM; "
-               "setsid /usr/bin/pgbackrest --stanza=%1 --delta --type=standby restore & wait $! && rm -rf %2.copying'")
-        .arg(cluster, data);
+               "setsid %3 restore %2 "
+               "/usr/bin/pgbackrest --stanza=%1 --delta --type=standby restore & wait $! && rm -rf %2.copying'")
+        .arg(cluster, data, QLatin1String(replicaLayoutPath));
 }
 
 Map patroniConfig(const PlanContext &context, const Host &host)
@@ -333,6 +338,8 @@ Map patroniConfig(const PlanContext &context, const Host &host)
                    Map{{QStringLiteral("auth-local"), "peer"}}};
     if (project.postgres.dataChecksums)
         initdb.emplace_back("data-checksums");
+    if (!project.postgres.walParent.isEmpty())
+        initdb.emplace_back(Map{{QStringLiteral("waldir"), walDirectory(project)}});
 
     Map postgresql = {
         {QStringLiteral("listen"), postgresListen(project, host, context.factsOf(host))},
@@ -364,7 +371,8 @@ Map patroniConfig(const PlanContext &context, const Host &host)
                 {QStringLiteral("no_params"), true}});
     postgresql.emplace_back(
         QStringLiteral("copy_leader"),
-        Map{{QStringLiteral("command"), QLatin1String(ClusterPaths::copyLeader) + QLatin1Char(' ') + platform.binDir}});
+        Map{{QStringLiteral("command"), QLatin1String(ClusterPaths::copyLeader) + QLatin1Char(' ') + platform.binDir},
+            {QStringLiteral("keep_data"), true}});
 
     return {
         {QStringLiteral("scope"), project.cluster},

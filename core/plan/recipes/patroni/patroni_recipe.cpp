@@ -1,6 +1,7 @@
 #include "core/facts/postgres/other_servers.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/plan/recipes/patroni/configured_patroni.h"
@@ -13,6 +14,7 @@
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
 
+#include "core/project/layout/disk_layout.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
@@ -94,6 +96,8 @@ std::vector<ManagedFile> memberFiles(const PlanContext &context, const Host &hos
     if (context.project.security.tls)
         files = tlsFiles(context, host, postgres);
     const std::vector<ManagedFile> own{
+        {QLatin1String(replicaLayoutPath), Secret(replicaLayoutScript(context.project)), QStringLiteral("root"),
+         QStringLiteral("root"), 0755},
         {context.paths.patroniConfig(), Secret(header + emitYaml(patroniConfig(context, host))), postgres, postgres,
          0600},
         {QLatin1String(ClusterPaths::copyLeader), Secret(renderTemplate(QStringLiteral("copy-leader"), {})),
@@ -156,6 +160,7 @@ QByteArray unitFile(const PlanContext &context, const Host &host)
     TemplateValues values;
     values.text = {{QStringLiteral("cluster"), context.project.cluster},
                    {QStringLiteral("data_parent"), context.dataParent(host)},
+                   {QStringLiteral("directories"), externalDirectories(context.project).join(QLatin1Char(' '))},
                    {QStringLiteral("etcd"), context.project.etcdUnit()}};
     const WatchdogMode watchdog = context.project.patroni.watchdog;
     values.flags = {
@@ -268,6 +273,8 @@ void needLeader(const PlanContext &context, const Host &host, StepBuilder &step)
     if (isNewReplica) // without a stanza, each restore_command would wait a minute for it
         step.needs({stepId(*context.leader, "patroni"), stepId(*context.leader, "roles"),
                     stepId(*context.leader, "settings"), stepId(*context.leader, "repository")});
+    if (isNewReplica) // a base backup does not cope with a tablespace that is created meanwhile
+        step.needs(stepId(*context.leader, "tablespaces"));
     // It could not catch up from an older backup. After an interruption, the leader's Patroni may not be running yet.
     const bool needsData = isNewReplica || (!leads && !facts.control.contains(context.dataDirectory(host)));
     if (needsData && context.leader != nullptr && host.adopt.isEmpty() && isAdoptedAgain(context))
@@ -293,6 +300,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     StepBuilder before(stepId(host, "patroni-files"), facts, PlanText::tr("Write the Patroni configuration"));
     StepBuilder &files = runs ? step : before;
     files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time")});
+    files.needs(stepId(host, "layout"));
     // No member is configured to require a watchdog until every member has one.
     for (const Host *member : context.project.withRole(Role::Postgres))
         files.needs(stepId(*member, "watchdog"));

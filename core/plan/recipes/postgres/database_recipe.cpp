@@ -134,7 +134,7 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
                      unlessFollowing ? PlanText::tr("Create databases and extensions if this member is the leader")
                                      : PlanText::tr("Create databases and extensions"));
     step.needs({stepId(host, "patroni"), stepId(*context.leader, "settings"), stepId(*context.leader, "libraries"),
-                stepId(*context.leader, "stanza")});
+                stepId(*context.leader, "stanza"), stepId(host, "tablespaces")});
 
     const QString postgres = QStringLiteral("postgres");
     const QString guard = unlessFollowing ? unlessItFollows() : QString();

@@ -3,6 +3,7 @@
 #include "core/facts/member/member_comparison.h"
 #include "core/facts/member/requirements.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/project/tls_names.h"
 #include "core/resource/act.h"
@@ -18,6 +19,7 @@ std::vector<Requirement> requirementsOn(const PlanContext &context, const Host &
     const QMap<QString, QString> wanted = wantedParameters(context);
     std::erase_if(requirements, [&](const Requirement &one) {
         return one.name.startsWith(tlsDirectory(context.project.cluster) + QLatin1Char('/'))
+               || (one.kind == QLatin1String("tablespace") && createsDirectory(context, host, one.name))
                || (wanted.contains(one.setting) && !wanted[one.setting].contains(one.name));
     });
     return requirements;
