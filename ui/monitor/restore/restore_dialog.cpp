@@ -67,7 +67,9 @@ RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTim
     addChoice(Choice::Copy, tr("Restore a c&opy beside the cluster"), tr("The cluster is not changed."));
     addChoice(Choice::Cluster, tr("Restore the c&luster"), tr("All databases return to the target."));
     choose(Choice::Copy);
-    form_->addRow(tr("&Target"), target_);
+    auto *targetLabel = new QLabel(tr("&Target"));
+    targetLabel->setBuddy(target_->focusProxy());
+    form_->addRow(targetLabel, target_);
     addTimeline();
     addSource();
     inPlace_->setObjectName(QStringLiteral("inPlace"));
@@ -76,6 +78,7 @@ RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTim
     addForm(form_, glance_, danger_);
     form_->setRowVisible(inPlace_, false);
     danger_->hide();
+    choices_->checkedButton()->setFocus();
 
     const QDateTime now = QDateTime::currentDateTimeUtc();
     target_->setTime(moment.isValid() ? moment
