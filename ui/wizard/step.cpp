@@ -295,6 +295,11 @@ Step stepOf(const QString &field)
 {
     if (field.contains(QLatin1String(".devices")) || field.startsWith(QLatin1String("disks")))
         return Step::Disks;
+    for (const char *layout :
+         {"postgres.wal_parent", "postgres.temp_parent", "postgres.tablespaces", "etcd.data_parent"}) {
+        if (field.startsWith(QLatin1String(layout)))
+            return Step::Disks;
+    }
     if (field.startsWith(QLatin1String("hosts")) || field.startsWith(QLatin1String("ssh"))
         || field == QLatin1String("cluster"))
         return Step::Hosts;

@@ -1,8 +1,9 @@
 # shellcheck shell=sh
-# DATA UNIT KIB: renames the data directory, so that Patroni reinitializes the member. KIB is the least free space that this requires.
+# DATA UNIT KIB: renames the data directory with its WAL and tablespace directories, so that Patroni reinitializes the member. KIB is the least free space that this requires.
 #
 # A server that is stopped archives what it has written first, and may outlive its Patroni with that. Who only reads there, such as a person's
 # shell, does not mind another name. The empty directory is for pgBackRest, which makes none. Whoever started this may be gone by the end.
+. core/tools/scripts/data_layout.sh
 data=$1 unit=$2 needed=$3
 real=$(readlink -f "$data")
 is_in_use() {
@@ -18,15 +19,25 @@ refuse() {
     echo "$1" >&2
     exit 1
 }
-if [ -L "$data/pg_wal" ] || [ -n "$(ls -A "$data/pg_tblspc")" ]; then
-    refuse "pg_wal or tablespaces of $data are stored outside that directory, and a new base backup would overwrite them. $overwrite"
-fi
-there=$(du -sk "$data" | cut -f 1)
-if [ "$there" -gt "$needed" ]; then needed=$there; fi
-free=$(df -Pk "$data" | awk 'NR == 2 { print $4 }')
-if [ "$free" -le "$needed" ]; then
-    refuse "not enough disk space to keep $data beside a new base backup: $((needed / 1024)) MiB needed, $((free / 1024)) MiB free. $overwrite"
-fi
+for link in $(data_links "$data"); do
+    obstacle=$(part_obstacle "$data" "$link")
+    [ -z "$obstacle" ] || refuse "cannot keep $data, because $(data_part "$data" "$link") cannot be renamed ($obstacle). $overwrite"
+done
+# Each filesystem needs as much as the member has on it. KIB says nothing about how the data is distributed among them.
+directories=$(printf '%s\n' "$real" && data_parts "$data")
+sizes=$(printf '%s\n' "$directories" | while IFS= read -r directory; do
+    echo "$(stat -c %d "$directory") $(du -sk "$directory" | cut -f 1)"
+done)
+[ "$(echo "$sizes" | cut -d ' ' -f 1 | sort -u | wc -l)" -eq 1 ] || needed=0
+while IFS= read -r directory; do
+    there=$(echo "$sizes" | awk -v device="$(stat -c %d "$directory")" -v least="$needed" \
+        '$1 == device { sum += $2 } END { printf "%.0f", (sum > least ? sum : least) }')
+    free=$(df -Pk "$directory" | awk 'NR == 2 { print $4 }')
+    [ "$free" -gt "$there" ] ||
+        refuse "not enough disk space to keep $directory beside a new base backup: $((there / 1024)) MiB needed, $((free / 1024)) MiB free. $overwrite"
+done <<DIRECTORIES
+$directories
+DIRECTORIES
 if [ ! -e "$data/standby.signal" ] && is_in_use; then
     refuse "the server in $data is no longer a standby and may be the leader"
 fi
@@ -43,7 +54,10 @@ while is_in_use; do
     if [ "$tries" -gt 600 ]; then refuse "process $name is still using $data 10 minutes after $unit was stopped"; fi
     sleep 1
 done
+# Tells templates/replica-layout where the new data directory stores its WAL.
+if [ -L "$data/pg_wal" ]; then ln -sfnT "$(data_part "$data" pg_wal)" "$real.wal-link"; else rm -f "$real.wal-link"; fi
 kept=$data.before-copy-$(date -u +%Y%m%d-%H%M%S)
-mv "$data" "$kept"
+[ ! -e "$kept" ] || refuse "$kept already exists"
+move_data_aside "$data" "${kept#"$data"}"
 mv "$fresh" "$data"
 echo "the old data directory is kept as $kept"

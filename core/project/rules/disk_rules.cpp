@@ -1,6 +1,10 @@
 #include "core/project/rules/rules.h"
 
+#include "core/project/layout/disk_layout.h"
+
 #include <QRegularExpression>
+
+#include <algorithm>
 
 namespace howdah::rules {
 
@@ -106,10 +110,18 @@ void checkDataPlace(const Project &project, Findings &findings)
                          Text::tr("Configure a data disk (disks.mode) or a directory on one (postgres.data_parent)."));
     if (project.disks.mode == DiskMode::None || project.disks.mountPoints.isEmpty())
         return;
+    const QStringList others = externalDirectories(project) << project.etcd.dataParent;
+    bool allHaveOtherUses = true;
     for (const QString &point : project.disks.mountPoints) {
         if (isBelowOrEqual(parent, point))
             return;
+        allHaveOtherUses = allHaveOtherUses && std::ranges::any_of(others, [&](const QString &path) {
+                               return isBelowOrEqual(path, point);
+                           });
     }
+    // The data may be on a filesystem that the project does not manage.
+    if (allHaveOtherUses && !parent.isEmpty())
+        return;
     if (parent.isEmpty())
         findings.warning("data-parent", field,
                          Text::tr("the data directory is on the system disk, although the project has data disks"),

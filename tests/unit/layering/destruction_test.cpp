@@ -122,9 +122,10 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
                   QStringLiteral("core/recovery/ways_into_copy.cpp")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),
                  {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
-    // Of a copy that is under way or was cut off, before it had the name of a data directory.
+    // Of a copy that is under way or was cut off, before it had the name of a data directory. replica-layout also removes, in
+    // Patroni's place, the data of a member that Patroni was asked to reinitialize.
     expectOnlyIn(words({QStringLiteral(R"(\bfind \S.* -delete\b)"), QStringLiteral(R"(\bremoveRecursively\()")}),
-                 {QStringLiteral("templates/copy-leader")});
+                 {QStringLiteral("templates/copy-leader"), QStringLiteral("templates/replica-layout")});
 }
 
 // What stands there as a list of words is found, too.

@@ -68,6 +68,7 @@ constexpr Rendered all[] = {
     {"pgbackrest-here", fullProject, "pg1", "/usr/local/lib/howdah/pgbackrest-here"},
     {"spare-wal", fullProject, "pg1", "/usr/local/lib/howdah/spare-wal"},
     {"copy-leader", fullProject, "pg1", "/usr/local/lib/howdah/copy-leader"},
+    {"replica-layout", fullProject, "pg1", "/usr/local/lib/howdah/replica-layout"},
     {"pc", fullProject, "pg1", "/usr/local/bin/pc"},
 };
 

@@ -207,6 +207,8 @@ void Simulation::runScript(const Step &step, const Command &command)
         host.listeners.clear();
     } else if (shown.startsWith(QLatin1String("firewall-cmd --reload"))) {
         reloadFirewalld(host, args.first());
+    } else if (shown.contains(QLatin1String("RequiresMountsFor"))) {
+        EXPECT_TRUE(host.control.contains(args.first())) << "there are no links to read yet";
     } else if (shown.contains(restApi)) {
         memberRuns(*project.findHost(step.host));
     } else if (!usesRepository(step, command, args) && !preparesHost(host, shown, args)) {
@@ -459,6 +461,12 @@ void Simulation::psql(const QStringList &argv, const QByteArray &sql)
             continue;
         if (text.contains("CREATE ROLE"))
             host.postgres->roles << between(text, "rolname = '", "'");
+        if (text.contains("CREATE TABLESPACE")) {
+            const QString name = between(text, "LOCATION %L', '", "'");
+            host.postgres->tablespaces.insert(name, between(text, name + "', '", "'"));
+            if (text.contains("TO PUBLIC"))
+                host.postgres->publicTablespaces << name;
+        }
         static const QRegularExpression password("(?:ALTER|CREATE) ROLE \"(\\S+)\" .*PASSWORD '(.+)';");
         if (const QRegularExpressionMatch match = password.match(text); match.hasMatch())
             host.postgres->passwords.insert(match.captured(1), seenOf(Secret(match.captured(2)), match.captured(1)));

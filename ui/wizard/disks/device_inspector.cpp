@@ -13,6 +13,7 @@
 #include <QComboBox>
 #include <QGridLayout>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QSignalBlocker>
@@ -46,6 +47,7 @@ DeviceInspector::DeviceInspector(Workspace &workspace, QWidget *parent)
       inside_(new InsideSection(workspace)),
       decision_(new QWidget),
       useForData_(new QPushButton(tr("&Use for data"))),
+      useForOther_(new QPushButton(tr("Use for ano&ther purpose"))),
       offer_(textLabel()),
       points_(new QComboBox),
       state_(new StateIcon),
@@ -68,6 +70,7 @@ DeviceInspector::DeviceInspector(Workspace &workspace, QWidget *parent)
     decision->addWidget(question);
     decision->addWidget(useForData_, 0, Qt::AlignLeft);
     decision->addWidget(offer_);
+    decision->addWidget(useForOther_, 0, Qt::AlignLeft);
     decision->addWidget(points_);
     decision->addLayout(sentence);
     decision->addWidget(guard_);
@@ -95,7 +98,14 @@ DeviceInspector::DeviceInspector(Workspace &workspace, QWidget *parent)
     layout->addWidget(card_);
 
     connect(points_, &QComboBox::activated, this, [this] { choose(points_->currentData().toString()); });
-    connect(useForData_, &QPushButton::clicked, this, &DeviceInspector::useForData);
+    connect(useForData_, &QPushButton::clicked, this, [this] { useFor(DiskPurpose::Data); });
+    useForOther_->setMenu(new QMenu(useForOther_));
+    for (const DiskPurpose purpose :
+         {DiskPurpose::Wal, DiskPurpose::Tablespace, DiskPurpose::Temp, DiskPurpose::Etcd}) {
+        QAction *action = useForOther_->menu()->addAction(purposeName(purpose));
+        action->setData(static_cast<int>(purpose));
+        connect(action, &QAction::triggered, this, [this, purpose] { useFor(purpose); });
+    }
     connect(leave_, &QPushButton::clicked, this, [this] { choose({}); });
     connect(guard_, &TypeToConfirm::confirmed, this, [this] { allow(true); });
     connect(withdraw_, &QPushButton::clicked, this, [this] { allow(false); });
@@ -143,6 +153,13 @@ void DeviceInspector::follow()
 
 void DeviceInspector::showOffer()
 {
+    bool hasOther = false;
+    for (QAction *action : useForOther_->menu()->actions()) {
+        const auto purpose = static_cast<DiskPurpose>(action->data().toInt());
+        action->setEnabled(dataDiskOffer(workspace_, host_, path_, purpose).has_value());
+        hasOther = hasOther || action->isEnabled();
+    }
+    useForOther_->setVisible(hasOther);
     const std::optional<DataDiskOffer> offer = dataDiskOffer(workspace_, host_, path_);
     useForData_->setVisible(offer.has_value());
     offer_->setVisible(offer.has_value());
@@ -160,10 +177,11 @@ void DeviceInspector::showOffer()
     useForData_->setAccessibleDescription(offer_->text());
 }
 
-void DeviceInspector::useForData()
+void DeviceInspector::useFor(DiskPurpose purpose)
 {
-    if (const std::optional<DataDiskOffer> offer = dataDiskOffer(workspace_, host_, path_))
-        workspace_.document.edit(tr("Use disks for data"), {}, [&](Project &project) { project = offer->project; });
+    if (const std::optional<DataDiskOffer> offer = dataDiskOffer(workspace_, host_, path_, purpose))
+        workspace_.document.edit(tr("Use disks for %1").arg(purposeName(purpose)), {},
+                                 [&](Project &project) { project = offer->project; });
 }
 
 void DeviceInspector::showFacts(const BlockDevice &device, const HostFacts &facts)

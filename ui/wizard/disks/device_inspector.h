@@ -3,6 +3,7 @@
 #include "core/facts/facts.h"
 #include "ui/document/workspace.h"
 #include "ui/wizard/disks/device_class.h"
+#include "ui/wizard/disks/disk_purpose.h"
 
 #include <QWidget>
 
@@ -34,7 +35,7 @@ private:
     void showDecision(const BlockDevice &device, DeviceClass deviceClass, const Host &host, const HostFacts &facts);
     void fillPoints(const BlockDevice &device, const Host &host, const HostFacts &facts, bool possible);
     void showOffer();
-    void useForData();
+    void useFor(DiskPurpose purpose);
     void choose(const QString &point);
     void allow(bool allowed);
 
@@ -49,6 +50,7 @@ private:
     InsideSection *inside_;
     QWidget *decision_;
     QPushButton *useForData_;
+    QPushButton *useForOther_;
     QLabel *offer_;
     QComboBox *points_;
     StateIcon *state_;

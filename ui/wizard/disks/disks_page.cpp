@@ -15,7 +15,9 @@
 #include "ui/wizard/disks/device_model.h"
 #include "ui/wizard/disks/mount_model.h"
 #include "ui/wizard/disks/mount_table.h"
+#include "ui/wizard/disks/purpose_row.h"
 #include "ui/wizard/disks/use_for_data.h"
+#include "ui/wizard/step.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -58,6 +60,7 @@ DisksPage::DisksPage(Workspace &workspace, QWidget *parent)
       mode_(new QComboBox),
       filesystem_(new QComboBox),
       mounts_(new MountTable(workspace)),
+      purpose_(new PurposeRow(workspace)),
       messages_(new Form),
       devices_(new DeviceModel(workspace, this)),
       tree_(new QTreeView),
@@ -87,7 +90,10 @@ DisksPage::DisksPage(Workspace &workspace, QWidget *parent)
     connect(remove_, &QPushButton::clicked, this, [this] { mounts_->model()->remove(mounts_->currentRow()); });
     connect(alike_, &QPushButton::clicked, this, &DisksPage::chooseAlike);
     connect(read_, &QPushButton::clicked, this, &DisksPage::readAgain);
-    connect(mounts_, &MountTable::currentChanged, this, [this] { remove_->setEnabled(mounts_->currentRow() >= 0); });
+    connect(mounts_, &MountTable::currentChanged, this, [this] {
+        remove_->setEnabled(mounts_->currentRow() >= 0);
+        purpose_->setMountPoint(std::max(0, mounts_->currentRow()));
+    });
     connect(mounts_, &MountTable::chosen, this, [this](const QString &host, const QString &point) {
         const Host *known = workspace_.document.project().findHost(host);
         const HostFacts *facts = workspace_.knowledge.facts(host);
@@ -119,6 +125,7 @@ DisksPage::DisksPage(Workspace &workspace, QWidget *parent)
     connect(&workspace.knowledge, &HostKnowledge::changed, this, &DisksPage::follow);
     connect(&workspace.check, &HostCheck::runningChanged, this, &DisksPage::followCheck);
     remove_->setEnabled(false);
+    purpose_->setMountPoint(0);
     afterRebuild();
     follow();
     followCheck();
@@ -165,6 +172,7 @@ QWidget *DisksPage::makeMounts()
     mountCard_->body()->setSpacing(0);
     mountCard_->body()->addLayout(tools);
     mountCard_->body()->addWidget(mounts_);
+    mountCard_->body()->addWidget(purpose_);
     mountCard_->body()->addWidget(messages_);
     mountCard_->body()->addStretch(1);
     return mountCard_;
@@ -274,7 +282,7 @@ void DisksPage::follow()
     for (const auto &[field, message] : messagesOf(workspace_.document.project(), workspace_.document.openFindings())) {
         if (field.startsWith(QLatin1String("hosts[")) && field.contains(QLatin1String("].devices")))
             ofHosts.emplace_back(messagesField, message);
-        else if (field.startsWith(QLatin1String("disks")) || field == QLatin1String("postgres.data_parent"))
+        else if (stepOf(field) == Step::Disks || field == QLatin1String("postgres.data_parent"))
             messages.emplace_back(messagesField, message);
     }
     // Behind the others: one wrong mount point makes the devices of every host wrong.

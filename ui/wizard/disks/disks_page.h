@@ -19,6 +19,7 @@ class DeviceModel;
 class FieldBindings;
 class Form;
 class MountTable;
+class PurposeRow;
 
 /// Which disks hold the data: mount points, the devices that were found, and what should happen to each.
 class DisksPage final : public Page {
@@ -55,6 +56,7 @@ private:
     QComboBox *mode_;
     QComboBox *filesystem_;
     MountTable *mounts_;
+    PurposeRow *purpose_;
     Form *messages_;
     Card *mountCard_ = nullptr;
     Card *deviceCard_ = nullptr;

@@ -2,6 +2,7 @@
 
 #include "ui/widgets/data_role.h"
 #include "ui/wizard/disks/device_class.h"
+#include "ui/wizard/disks/disk_purpose.h"
 #include "ui/wizard/disks/use_for_data.h"
 
 #include <algorithm>
@@ -9,20 +10,6 @@
 namespace howdah::ui {
 
 namespace {
-
-bool isBelow(const QString &path, const QString &parent)
-{
-    return path == parent || path.startsWith(parent + QLatin1Char('/'));
-}
-
-QString purpose(const Project &project, const QString &point)
-{
-    if (isBelow(project.postgres.dataParent, point))
-        return MountModel::tr("data");
-    if (project.backup.type == RepositoryType::Posix && isBelow(project.backup.path, point))
-        return MountModel::tr("backups");
-    return MountModel::tr("other use");
-}
 
 std::optional<Finding> findingFor(const ProjectDocument &document, const QString &field)
 {
@@ -63,12 +50,13 @@ QVariant MountModel::data(const QModelIndex &index, int role) const
         switch (role) {
         case Qt::DisplayRole:
         case Qt::EditRole: return point;
-        case SubTextRole: return purpose(project, point);
+        case SubTextRole: return purposesText(project, point);
         case CodeRole: return true;
         case StateRole: return finding ? QVariant::fromValue(State::Problem) : QVariant();
         case ReasonRole:
         case Qt::ToolTipRole: return finding ? QVariant(finding->text) : QVariant();
         case Qt::AccessibleTextRole: return finding ? tr("%1, %2").arg(point, finding->text) : point;
+        case Qt::AccessibleDescriptionRole: return purposesText(project, point);
         default: return {};
         }
     }
@@ -104,14 +92,13 @@ bool MountModel::setData(const QModelIndex &index, const QVariant &value, int ro
         workspace_.document.edit(tr("Change a mount point"), {}, [&](Project &project) {
             if (index.row() >= project.disks.mountPoints.size())
                 return;
+            movePurposes(project, old, text);
             project.disks.mountPoints[index.row()] = text;
             // What was chosen for it stays with it.
             for (Host &host : project.hosts) {
                 if (const QString device = host.devices.take(old); !device.isEmpty())
                     host.devices.insert(text, device);
             }
-            if (isBelow(project.postgres.dataParent, old))
-                project.postgres.dataParent = text + project.postgres.dataParent.mid(old.size());
         });
         return true;
     }
@@ -177,6 +164,12 @@ void MountModel::remove(int row)
     if (row < 0 || row >= rowCount())
         return;
     workspace_.document.edit(tr("Remove a mount point"), {}, [&](Project &project) {
+        // A disk that is removed from a deployed project stays mounted and in use.
+        if (!isDeployed(workspace_)) {
+            const QString dataParent = project.postgres.dataParent;
+            setPurpose(project, pointAt(row), DiskPurpose::None);
+            project.postgres.dataParent = dataParent;
+        }
         const QString point = project.disks.mountPoints.takeAt(row);
         for (Host &host : project.hosts) {
             host.devices.remove(point);

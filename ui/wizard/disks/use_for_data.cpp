@@ -26,9 +26,38 @@ QString unusedMountPoint(const Project &project, const ClusterFacts &facts)
     for (int number = 1;; ++number) {
         const QString point = QStringLiteral("/data%1").arg(number);
         const auto isMounted = [&](const HostFacts &host) { return host.mountAt(point) != nullptr; };
-        if (!project.disks.mountPoints.contains(point) && std::none_of(facts.begin(), facts.end(), isMounted))
+        if (!project.disks.mountPoints.contains(point) && purposesOf(project, point).empty()
+            && std::none_of(facts.begin(), facts.end(), isMounted))
             return point;
     }
+}
+
+/// The mount point of the data, which is added if there is none; empty if deployed data would have to move.
+QString addDataMountPoint(Project &project, const ClusterFacts &facts, bool deployed)
+{
+    QString point = mountPointOfData(project);
+    if ((point.isEmpty() || project.disks.mode == DiskMode::None) && deployed)
+        return {};
+    if (point.isEmpty()) {
+        if (project.postgres.dataParent.isEmpty())
+            project.postgres.dataParent = unusedMountPoint(project, facts);
+        point = project.postgres.dataParent;
+        project.disks.mountPoints << point;
+    }
+    return point;
+}
+
+/// Empty if the purpose has a directory already.
+QString addMountPoint(Project &project, const ClusterFacts &facts, DiskPurpose purpose)
+{
+    if ((purpose == DiskPurpose::Wal && !project.postgres.walParent.isEmpty())
+        || (purpose == DiskPurpose::Temp && !project.postgres.tempParent.isEmpty())
+        || (purpose == DiskPurpose::Etcd && !project.etcd.dataParent.isEmpty()))
+        return {};
+    QString point = unusedMountPoint(project, facts);
+    project.disks.mountPoints << point;
+    setPurpose(project, point, purpose);
+    return point;
 }
 
 } // namespace
@@ -52,7 +81,8 @@ bool isDeployed(const Workspace &workspace)
            });
 }
 
-std::optional<DataDiskOffer> dataDiskOffer(const Workspace &workspace, const QString &hostName, const QString &path)
+std::optional<DataDiskOffer> dataDiskOffer(const Workspace &workspace, const QString &hostName, const QString &path,
+                                           DiskPurpose purpose)
 {
     Project project = workspace.document.project();
     const Host *host = project.findHost(hostName);
@@ -63,16 +93,9 @@ std::optional<DataDiskOffer> dataDiskOffer(const Workspace &workspace, const QSt
         return std::nullopt;
 
     const ClusterFacts facts = memberFacts(workspace);
-    QString point = mountPointOfData(project);
-    if ((point.isEmpty() || project.disks.mode == DiskMode::None) && isDeployed(workspace))
-        return std::nullopt;
-    if (point.isEmpty()) {
-        if (project.postgres.dataParent.isEmpty())
-            project.postgres.dataParent = unusedMountPoint(project, facts);
-        point = project.postgres.dataParent;
-        project.disks.mountPoints << point;
-    }
-    if (host->devices.contains(point))
+    const QString point = purpose == DiskPurpose::Data ? addDataMountPoint(project, facts, isDeployed(workspace))
+                                                       : addMountPoint(project, facts, purpose);
+    if (point.isEmpty() || host->devices.contains(point))
         return std::nullopt;
     project.disks.mode = DiskMode::FormatAndMount;
     for (Host &one : project.hosts) {

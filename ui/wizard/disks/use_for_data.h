@@ -1,6 +1,7 @@
 #pragma once
 
 #include "ui/document/workspace.h"
+#include "ui/wizard/disks/disk_purpose.h"
 
 #include <optional>
 
@@ -20,7 +21,8 @@ struct DataDiskOffer {
 
 /// "Use for data": this blank device and the matching ones of the other PostgreSQL hosts are formatted and mounted for the data
 /// directory. Absent if the device is not blank, if the host has a data disk, or if a deployed cluster's data would have to move.
+/// With another purpose, they get a new mount point; absent if the project has a directory for it, except for a tablespace.
 [[nodiscard]] std::optional<DataDiskOffer> dataDiskOffer(const Workspace &workspace, const QString &hostName,
-                                                         const QString &path);
+                                                         const QString &path, DiskPurpose purpose = DiskPurpose::Data);
 
 } // namespace howdah::ui

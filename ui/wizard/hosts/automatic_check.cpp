@@ -1,5 +1,7 @@
 #include "ui/wizard/hosts/automatic_check.h"
 
+#include "core/project/layout/disk_layout.h"
+
 #include <QApplication>
 #include <QLineEdit>
 
@@ -23,6 +25,7 @@ bool haveSameDisks(const Project &before, const Project &now, const QString &nam
     const Host *old = before.findHost(name);
     const Host *host = now.findHost(name);
     return before.disks == now.disks && before.postgres.dataParent == now.postgres.dataParent
+           && externalDirectories(before) == externalDirectories(now)
            && (old == nullptr || host == nullptr || old->devices == host->devices);
 }
 

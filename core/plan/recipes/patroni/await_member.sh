@@ -4,6 +4,7 @@
 #
 # UNIT PORT PATH CA DATA SCOPE BIN ANEW MEMBER: see awaitMember(). CA is empty without TLS. ANEW says what may be moved aside: what a cut-off
 # bootstrap or copy left, only a copy that was recovered since, or nothing. MEMBER is this one's name if somebody has to lead, too.
+. core/tools/scripts/data_layout.sh
 . core/tools/scripts/http.sh
 . core/tools/scripts/patroni_python.sh
 . core/tools/scripts/patronictl.sh
@@ -27,7 +28,7 @@ fail() {
 # ends a WAL file, of which initdb leaves one.
 nobody_ever_led() {
     ask /config 2>/dev/null && [[ ${answer%%$'\n'*} == *" 502 "* ]] || return 1
-    ! find "$data/pg_wal" -maxdepth 1 -printf '%f\n' 2>/dev/null | grep -xE '[0-9A-F]{24}' | grep -qvE '^0{7}10{15}[1-8]$' &&
+    ! find "$data/pg_wal/" -maxdepth 1 -printf '%f\n' 2>/dev/null | grep -xE '[0-9A-F]{24}' | grep -qvE '^0{7}10{15}[1-8]$' &&
         [ ! -e "$data/backup.manifest" ] &&
         ! find "$data/base" -type f -printf '%f\n' 2>/dev/null | awk -F '[._]' '$1 + 0 >= 16384 { found = 1 } END { exit !found }'
 }
@@ -87,7 +88,9 @@ begin_anew() {
     fi
     if [ -n "$(ls -A "$data" 2>/dev/null)" ]; then
         kept=$data.interrupted-$(date -u +%Y%m%dT%H%M%SZ)
-        mv "$data" "$kept" || exit
+        # initdb needs an empty WAL directory. If a part was never created, the data directory is renamed without the others.
+        (set -e; move_data_aside "$data" "${kept#"$data"}")
+        [ ! -e "$data" ] || mv -T "$data" "$kept" || exit
         echo "$data was moved aside to $kept"
     fi
     systemctl start "$unit" || exit

@@ -63,6 +63,33 @@ TEST_F(StoppedMember, AnUnmountedDiskIsNamedAndNoFailoverIsAdvised)
     EXPECT_THAT(text(AlertKind::NoLeader), Not(HasSubstr("or fail over")));
 }
 
+TEST_F(StoppedMember, AMissingTablespaceDirectoryIsNamedWithItsRemedy)
+{
+    cluster_.facts["pg2"].lastWords = {{"patroni_demo.service", "FATAL:  directory \"/srv/a b\" does not exist"}};
+    stop("pg2", "start failed");
+    EXPECT_THAT(text(AlertKind::MemberState), HasSubstr("-m 700 '/srv/a b'"));
+}
+
+TEST_F(StoppedMember, TheDiskOfALinkedDirectoryIsWatched)
+{
+    HostFacts &facts = cluster_.facts["pg2"];
+    ControlData &data = facts.control["/data1/data_demo"];
+    data.systemIdentifier = "7";
+    data.links = {{"pg_wal", "/wal/main", "/wal/main", true}};
+    facts.mounts.push_back({"/dev/vdc", "/wal", "xfs", "rw", 10LL << 30, 1 << 20});
+    EXPECT_THAT(text(AlertKind::DiskFilling), HasSubstr("/wal is 100 % full"));
+    EXPECT_FALSE(cluster_.alert(AlertKind::DamagedData));
+    stop("pg2", "start failed");
+    EXPECT_THAT(text(AlertKind::MemberState), HasSubstr("/wal is full"));
+
+    facts.mounts.pop_back();
+    data.links.front().present = false;
+    EXPECT_THAT(text(AlertKind::DamagedData), HasSubstr("pg_wal links to /wal/main, which is missing"));
+    facts.files["/etc/fstab"].content = Secret(QByteArray("UUID=3 /wal xfs nofail 0 0\n"));
+    stop("pg2", {});
+    EXPECT_THAT(text(AlertKind::MemberMissing), HasSubstr("/wal is not mounted"));
+}
+
 TEST_F(StoppedMember, ACrashLoopIsOneSteadyProblem)
 {
     cluster_.facts["pg2"].lastWords = {{"patroni_demo.service", "FATAL: directory \"/data1/ts\" does not exist"}};

@@ -97,15 +97,29 @@ TEST_F(CopyBeside, WithoutRoomForBothNothingIsTouched)
     expectUntouched("2 MiB needed");
 }
 
-TEST_F(CopyBeside, DataThatLieInSeveralPlacesAreNotTouched)
+TEST_F(CopyBeside, TheKeptCopyHasItsOwnWalAndTablespaces)
 {
-    ASSERT_TRUE(QFile::link("/tablespace", data() + "/pg_tblspc/16385"));
-    expectUntouched("tablespaces");
+    ASSERT_TRUE(QDir(data()).rmdir("pg_wal"));
+    for (const auto &[part, link] : {std::pair("wal", "/pg_wal"), std::pair("space", "/pg_tblspc/16385")}) {
+        ASSERT_TRUE(QDir(host_.path()).mkdir(part));
+        write(QString(part) + "/file", part);
+        ASSERT_TRUE(QFile::link(host_.filePath(part), data() + link));
+    }
+    const ScriptRun made = run();
+    ASSERT_EQ(made.status, 0) << made.err.toStdString();
+    ASSERT_EQ(kept().size(), 1);
+    EXPECT_EQ(contentOf(host_.filePath(kept().front() + "/pg_wal/file")), "wal");
+    EXPECT_EQ(contentOf(host_.filePath(kept().front() + "/pg_tblspc/16385/file")), "space");
+    EXPECT_FALSE(QFile::exists(host_.filePath("wal/file")));
+    EXPECT_FALSE(QFile::exists(host_.filePath("space/file")));
+    EXPECT_EQ(QFile::symLinkTarget(data() + ".wal-link"), host_.filePath("wal"));
+}
+
+TEST_F(CopyBeside, AMissingTablespaceIsRefused)
+{
+    ASSERT_TRUE(QFile::link(host_.filePath("gone"), data() + "/pg_tblspc/16385"));
+    expectUntouched("gone cannot be renamed (missing)");
     expectUntouched("--overwrite");
-    ASSERT_TRUE(QFile::remove(data() + "/pg_tblspc/16385"));
-    ASSERT_TRUE(QDir(data() + "/pg_wal").removeRecursively());
-    ASSERT_TRUE(QFile::link("/wal", data() + "/pg_wal"));
-    expectUntouched("pg_wal");
 }
 
 TEST_F(CopyBeside, WhoHasBecomeLeaderIsLeftAlone)

@@ -32,6 +32,52 @@ INSTANTIATE_TEST_SUITE_P(
         {"DataQuote", [](P &p) { p.postgres.dataParent = q("/da'ta"); }, "data-parent", "postgres.data_parent"},
         {"DataSystem", [](P &p) { p.postgres.dataParent = q("/usr/local/pg"); }, "data-parent", "postgres.data_parent"},
         {"DataHome", [](P &p) { p.postgres.dataParent = q("/var/lib/postgresql"); }, "", ""},
+        {"LayoutOnOneDisk",
+         [](P &p) {
+             useDisks(p);
+             p.postgres.walParent = p.postgres.tempParent = p.etcd.dataParent = q("/data1");
+             p.postgres.tablespaces = {{q("fast"), q("/data1")}, {q("slow"), q("/data1")}};
+         },
+         "", ""},
+        {"OnlyWalDiskIsManaged",
+         [](P &p) {
+             p.disks.mode = DiskMode::OwnershipOnly;
+             p.disks.mountPoints = {q("/wal")};
+             p.postgres.walParent = q("/wal");
+             p.postgres.dataParent = q("/srv/pg");
+         },
+         "", ""},
+        {"WalRelative", [](P &p) { p.postgres.walParent = q("wal"); }, "layout-path", "postgres.wal_parent"},
+        {"TempInSystem", [](P &p) { p.postgres.tempParent = q("/tmp"); }, "layout-path", "postgres.temp_parent"},
+        {"EtcdQuote", [](P &p) { p.etcd.dataParent = q("/et'cd"); }, "layout-path", "etcd.data_parent"},
+        {"WalInData",
+         [](P &p) {
+             useDisks(p);
+             p.postgres.walParent = q("/data1/data_") + p.cluster + q("/wal");
+         },
+         "layout-nested", "postgres.wal_parent"},
+        {"WalInEtcd", [](P &p) { p.postgres.walParent = q("/var/lib/etcd"); }, "layout-nested", "postgres.wal_parent"},
+        {"TablespaceInWal",
+         [](P &p) {
+             p.postgres.walParent = q("/wal");
+             p.postgres.tablespaces = {{q("fast"), q("/wal/wal_") + p.cluster}};
+         },
+         "layout-nested", "postgres.tablespaces[0].parent"},
+        {"TablespaceWithoutParent",
+         [](P &p) {
+             p.postgres.tablespaces = {{q("fast"), {}}};
+         },
+         "layout-path", "postgres.tablespaces[0].parent"},
+        {"TablespaceReserved",
+         [](P &p) {
+             p.postgres.tablespaces = {{q("pg_fast"), q("/nvme")}};
+         },
+         "tablespace-name", "postgres.tablespaces[0].name"},
+        {"TablespaceTwice",
+         [](P &p) {
+             p.postgres.tablespaces = {{q("fast"), q("/a")}, {q("fast"), q("/b")}};
+         },
+         "tablespace-unique", "postgres.tablespaces[1].name"},
         {"NoMountPoints", [](P &p) { p.disks.mode = DiskMode::OwnershipOnly; }, "mount-points", "disks.mount_points"},
         {"Unused", [](P &p) { p.disks.mountPoints = {q("/data1")}; }, "disks-unused", "disks.mode", warning},
         {"OwnershipNeedsNoDevices",

@@ -10,6 +10,7 @@
 #include "ui/wizard/disks/device_model.h"
 #include "ui/wizard/disks/mount_model.h"
 #include "ui/wizard/disks/mount_table.h"
+#include "ui/wizard/disks/purpose_row.h"
 
 #include <gtest/gtest.h>
 
@@ -17,6 +18,7 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QTableView>
 #include <QTest>
@@ -420,6 +422,55 @@ TEST(UseForData, DoesNotMoveTheDataOfADeployedCluster)
     EXPECT_EQ(shown.button("Use for data"), nullptr);
     shown.page->findChild<ui::MountTable *>()->model()->add();
     EXPECT_EQ(shown.project().postgres.dataParent, "");
+}
+
+TEST(DiskPurpose, ABlankDiskBecomesTheWalDiskOfAllHosts)
+{
+    const Shown shown(projectWithoutDisks());
+    shown.button("Use for data")->click();
+    shown.page->select("pg1", "/dev/nvme2n1");
+    ASSERT_NE(shown.button("Use for another purpose"), nullptr);
+    shown.button("Use for another purpose")->menu()->actions().first()->trigger();
+    EXPECT_EQ(shown.project().postgres.walParent, "/data2");
+    EXPECT_EQ(shown.project().postgres.dataParent, "/data1");
+    EXPECT_TRUE(shown.project().findHost("pg3")->devices.contains("/data2"));
+    EXPECT_FALSE(shown.project().findHost("pg2")->devices.contains("/data2")) << "its disk has data";
+}
+
+TEST(DiskPurpose, FollowsItsMountPointFromChoiceToRemoval)
+{
+    const Shown shown;
+    auto *table = shown.page->findChild<ui::MountTable *>();
+    const int row = table->model()->add();
+    const QModelIndex point = table->model()->index(row, MountModel::pointColumn);
+    table->points()->setCurrentIndex(point);
+    auto *editor = shown.page->findChild<ui::PurposeRow *>();
+    auto *purpose = editor->findChild<QComboBox *>();
+    QTest::keyClick(purpose, Qt::Key_Up);
+    EXPECT_EQ(shown.project().etcd.dataParent, table->model()->pointAt(row));
+    QTest::keyClick(purpose, Qt::Key_Up);
+    QTest::keyClick(purpose, Qt::Key_Up);
+    EXPECT_EQ(shown.project().etcd.dataParent + shown.project().postgres.tempParent, "");
+    auto *name = editor->findChild<QLineEdit *>();
+    name->selectAll();
+    QTest::keyClicks(name, "pg_x");
+    EXPECT_TRUE(shown.says("is not a valid tablespace name"));
+    name->selectAll();
+    QTest::keyClicks(name, "fast");
+    table->model()->setData(point, "/nvme", Qt::EditRole);
+    EXPECT_TRUE(shown.project().postgres.tablespaces == (std::vector<Tablespace>{{"fast", "/nvme"}}));
+    EXPECT_EQ(point.data(ui::SubTextRole).toString(), "tablespace fast");
+    table->model()->remove(row);
+    EXPECT_TRUE(shown.project() == diskProject());
+}
+
+TEST(DiskPurpose, TheDataOfADeployedClusterKeepsItsDisk)
+{
+    const Shown shown;
+    shown.workspace->setServed(true);
+    auto *editor = shown.page->findChild<ui::PurposeRow *>();
+    editor->setMountPoint(0);
+    EXPECT_FALSE(editor->findChild<QComboBox *>()->isEnabled());
 }
 
 TEST(DeviceList, OpensWithOneClick)

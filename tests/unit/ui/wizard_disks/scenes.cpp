@@ -41,6 +41,16 @@ Project allowed()
     return project;
 }
 
+Project withPurposes()
+{
+    Project project = diskProject();
+    project.disks.mountPoints.prepend("/nvme");
+    project.disks.mountPoints << "/wal";
+    project.postgres.walParent = "/wal";
+    project.postgres.tablespaces = {{"fast", "/nvme"}};
+    return project;
+}
+
 Project asMounted()
 {
     Project project = diskProject();
@@ -85,6 +95,7 @@ std::vector<Scene> disksScenes()
         pageScene("disks-blank", &projectWithoutDisks, &answerDisks, "pg1", "/dev/nvme1n1"),
         pageScene("disks-normal", &diskProject, &answerDisks, "pg1", "/dev/nvme1n1"),
         pageScene("disks-holds-data", &diskProject, &answerDisks, "pg2", "/dev/nvme2n1"),
+        pageScene("disks-purposes", &withPurposes, &answerDisks, "pg3", "/dev/nvme2n1"),
         lookedInside(),
         pageScene("disks-allowed", &allowed, &answerDisks, "pg2", "/dev/nvme2n1"),
         pageScene("disks-system", &diskProject, &answerDisks, "pg1", "/dev/nvme0n1"),

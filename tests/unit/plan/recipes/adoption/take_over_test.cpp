@@ -389,8 +389,7 @@ TEST_F(ExistingSetup, what_is_not_carried_over_is_named)
 {
     hosts[1].server = parseFoundServer(QByteArray(told) + "environment AWS_PROFILE\nwal /srv/wal\n").value();
     hosts[1].server.tablespaces << "/srv/space";
-    EXPECT_THAT(notes(),
-                AllOf(HasSubstr("AWS_PROFILE"), HasSubstr("/srv/wal"), HasSubstr("restore and reinit commands are")));
+    EXPECT_THAT(notes(), AllOf(HasSubstr("AWS_PROFILE"), HasSubstr("/srv/wal"), HasSubstr("/srv/space")));
 }
 
 TEST_F(ExistingSetup, pg_hba_conf_is_read_as_bytes)

@@ -1,5 +1,6 @@
 // The script with which Patroni makes replicas, run for real on programs that play PostgreSQL's: what it leaves, and when.
 
+#include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/patroni/patroni_files.h"
 #include "core/render/text_template.h"
 #include "tests/support/local_script.h"
@@ -30,6 +31,27 @@ protected:
         QFile script(host_.filePath("copy-leader"));
         EXPECT_TRUE(script.open(QIODevice::WriteOnly));
         script.write(renderTemplate(QStringLiteral("copy-leader"), {}));
+        declare({});
+    }
+
+    void declare(const QString &walParent) const
+    {
+        Project project;
+        project.cluster = "shop";
+        project.postgres.walParent = walParent;
+        test::writeProgram(host_.path(), "replica-layout", replicaLayoutScript(project));
+    }
+
+    /// A data directory whose WAL is in `wal`, with a tablespace in space/.
+    void createLinkedData(const QString &directory, const char *wal) const
+    {
+        const ScriptRun run = test::runHere(
+            Command::script(
+                "mkdir -p \"$1/pg_tblspc\" \"$2\" \"$3/PG_17_1\"; echo 17 >\"$1/PG_VERSION\"\n"
+                "touch \"$2/old\" \"$3/PG_17_1/old\"; ln -s \"$2\" \"$1/pg_wal\"; ln -s \"$3\" \"$1/pg_tblspc/1\"",
+                {directory, host_.filePath(wal), host_.filePath("space")}),
+            {}, host_.path());
+        EXPECT_EQ(run.status, 0) << run.err.toStdString();
     }
 
     [[nodiscard]] QByteArray path(const char *name) const { return host_.filePath(name).toUtf8(); }
@@ -44,10 +66,10 @@ protected:
                                + "\n");
     }
 
-    [[nodiscard]] ScriptRun copy() const
+    [[nodiscard]] ScriptRun copy(const char *option = "--role=replica") const
     {
         return test::runHere(
-            Command::program({"sh", host_.filePath("copy-leader"), host_.path(), "--scope=shop", "--role=replica",
+            Command::program({"sh", host_.filePath("copy-leader"), host_.path(), "--scope=shop", option,
                               "--datadir=" + data(), "--connstring=user=replicator host=192.0.2.11"}),
             {}, host_.path());
     }
@@ -146,12 +168,50 @@ TEST_F(CopyLeader, leaves_alone_what_lies_in_a_tablespace_of_somebody)
     EXPECT_TRUE(QDir(host_.filePath("space/PG_17")).exists());
 }
 
+TEST_F(CopyLeader, overwriting_keeps_the_directories_and_a_manual_wal_link)
+{
+    createLinkedData(data(), "wal");
+    QDir().mkpath(host_.filePath("space/PG_16_1"));
+    const ScriptRun run = copy("--keep_data=True");
+    EXPECT_EQ(run.status, 0) << run.err.toStdString();
+    EXPECT_TRUE(test::contentOf(path("copied")).contains("--waldir=" + path("wal") + " "));
+    EXPECT_EQ(QDir(host_.filePath("space")).entryList({"PG_*"}), QStringList{"PG_16_1"});
+    EXPECT_TRUE(QDir(host_.filePath("wal")).exists());
+    EXPECT_FALSE(QFile::exists(host_.filePath("wal/old")));
+}
+
+TEST_F(CopyLeader, a_renamed_data_directory_keeps_its_wal)
+{
+    declare(host_.path());
+    createLinkedData(data() + ".old", "wal_shop");
+    const ScriptRun run =
+        test::runHere(Command::program({host_.filePath("replica-layout"), "prepare", data()}), {}, host_.path());
+    EXPECT_EQ(run.status, 0) << run.err.toStdString();
+    EXPECT_EQ(run.out, path("wal_shop") + "\n");
+    EXPECT_TRUE(QFile::exists(data() + ".old/pg_wal/old"));
+    EXPECT_FALSE(QFile::exists(host_.filePath("wal_shop/old")));
+}
+
+TEST_F(CopyLeader, a_restore_links_the_wal_and_empties_a_tablespace_that_the_backup_lacks)
+{
+    createLinkedData(data(), "wal");
+    test::writeProgram(host_.path(), "pgbackrest", "echo \"$*\"; rm " + path("data_shop/pg_tblspc/1") + "\n");
+    const ScriptRun run =
+        test::runHere(Command::program({host_.filePath("replica-layout"), "restore", data(), "pgbackrest", "restore"}),
+                      {}, host_.path());
+    EXPECT_EQ(run.status, 0) << run.err.toStdString();
+    EXPECT_EQ(run.out, "restore --link-map=pg_wal=" + path("wal") + "\n");
+    EXPECT_FALSE(QDir(host_.filePath("space/PG_17_1")).exists());
+    EXPECT_TRUE(QFile::exists(host_.filePath("wal/old")));
+}
+
 TEST_F(CopyLeader, a_restore_in_its_place_ends_with_all_its_workers_when_patroni_is_stopped)
 {
     // Each of them holds the lock for as long as it lives.
     test::writeProgram(host_.path(), "pgbackrest",
-                       "exec 9>" + path("lock") + " >&- 2>&-\nflock 9\nsleep 30 &\nkill $PPID\nwait\n");
-    const QString restore = restoreReplicaCommand("shop", data()).remove("/usr/bin/");
+                       "exec 9>" + path("lock")
+                           + " >&- 2>&-\nflock 9\nsleep 30 &\nkill $(cut -d ' ' -f 4 /proc/$PPID/stat)\nwait\n");
+    const QString restore = restoreReplicaCommand("shop", data()).remove("/usr/bin/").remove("/usr/local/lib/howdah/");
     const ScriptRun run = test::runHere(
         Command::script("! " + restore + " && flock -w 10 \"$1\" true", {host_.filePath("lock")}), {}, host_.path());
     EXPECT_EQ(run.status, 0) << run.err.toStdString();
