@@ -27,8 +27,9 @@ QRegularExpression pattern(const QString &text)
 // None begins with a repetition: a line of a megabyte must not take a minute.
 const std::vector<Shape> &shapes()
 {
-    static const QString keys = QStringLiteral(
-        "(?:password|passwd|_pass|passphrase|key-secret|cipher-pass|secret-key|secret_access_key|repo\\d-s3-key)");
+    static const QString keys =
+        QStringLiteral("(?:password|passwd|_pass|passphrase|key-secret|cipher-pass|secret-key|secret_access_key|"
+                       "repo\\d-(?:s3|azure)-key)");
     static const std::vector<Shape> all{
         // "  repo1-s3-key-secret = …": nothing else stands on such a line
         {pattern(QStringLiteral(R"(^([ \t+\-]*["']?[\w.\-]*)") + keys

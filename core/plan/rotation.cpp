@@ -2,7 +2,7 @@
 
 #include "core/plan/plan_text.h"
 #include "core/project/near_words.h"
-#include "core/project/required_secrets.h"
+#include "core/project/repositories.h"
 
 namespace howdah {
 
@@ -15,7 +15,7 @@ Result<QStringList> secretsToRotate(const Project &project, const QStringList &n
     for (const RequiredSecret &secret : requiredSecrets(project))
         known << secret.name;
     for (const QString &name : names) {
-        if (name == QLatin1String(secret_name::repositoryCipher))
+        if (isRepositoryPassphrase(name))
             return fail(
                 ErrorKind::Usage, PlanText::tr("the passphrase of the backup repository cannot be changed"),
                 PlanText::tr("the existing backups can only be read with the current passphrase. To start a new "

@@ -42,7 +42,7 @@ struct Repository : RepositorySettings {
     return {repositoryOf(project, 1), repositoryOf(project, 2)};
 }
 
-/// For people: "S3 bucket backups at s3.example.com", "directory /pgbackrest".
+/// For people: "S3 bucket backups at s3.example.com", "/pgbackrest".
 [[nodiscard]] QString locationText(const RepositorySettings &repository);
 
 /// Do both name the same directory of the same store?
@@ -50,6 +50,26 @@ struct Repository : RepositorySettings {
 
 /// The local CA file of an S3 or Azure repository; "" = none.
 [[nodiscard]] QString caFileOf(const RepositorySettings &repository);
+
+[[nodiscard]] inline bool usesHttps(const RepositorySettings &repository)
+{
+    return repository.type == RepositoryType::S3 || repository.type == RepositoryType::Azure;
+}
+
+struct StoreAddress {
+    QString protocol; ///< "S3", "Azure", "SFTP"; "" = the repository has no server
+    QString host;
+    int port = 0;
+};
+[[nodiscard]] StoreAddress storeAddress(const RepositorySettings &repository);
+
+/// Each "TYPE BASE64" in SftpSettings::hostKey, which may be the whole output of ssh-keyscan.
+[[nodiscard]] QStringList hostKeysOf(const SftpSettings &sftp);
+
+/// A message about the first repository, with its project keys and secret names replaced by those of this one.
+[[nodiscard]] QString withNamesOf(const Repository &repository, QString text);
+
+[[nodiscard]] bool isRepositoryPassphrase(const QString &secretName);
 
 /// `hasBackups`: the repository exists already, so its passphrase cannot be generated.
 [[nodiscard]] std::vector<RequiredSecret> repositorySecrets(const Repository &repository, bool hasBackups);

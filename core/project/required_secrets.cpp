@@ -1,6 +1,7 @@
 #include "core/project/required_secrets.h"
 
 #include "core/project/near_words.h"
+#include "core/project/repositories.h"
 
 #include <QCoreApplication>
 
@@ -48,14 +49,11 @@ std::vector<RequiredSecret> requiredSecrets(const Project &project)
     for (const QString &owner : databaseOwners(project))
         generated(secret_name::databaseOwner(owner), Words::tr("password of the database owner %1").arg(owner));
     const BackupSettings &backup = project.backup;
-    if (backup.type == RepositoryType::S3 && backup.s3.credentials == S3Credentials::Keys) {
-        asked(QLatin1String(secret_name::s3Key), Words::tr("S3 access key for bucket %1").arg(backup.s3.bucket));
-        asked(QLatin1String(secret_name::s3KeySecret), Words::tr("S3 secret key for bucket %1").arg(backup.s3.bucket));
+    for (const Repository &repository : repositoriesOf(project)) {
+        const bool hasBackups = backup.startFromBackup && backup.startFromRepository == repository.number;
+        for (const RequiredSecret &secret : repositorySecrets(repository, hasBackups))
+            secrets.push_back(secret);
     }
-    // What is encrypted already has its passphrase.
-    if (backup.type != RepositoryType::None && backup.encrypt)
-        secrets.push_back({QLatin1String(secret_name::repositoryCipher),
-                           Words::tr("passphrase of the backup repository"), !backup.startFromBackup});
     if (project.packages.source == PackageSource::Custom && !project.packages.repository.user.isEmpty())
         asked(QLatin1String(secret_name::packages),
               Words::tr("password of package repository user %1").arg(project.packages.repository.user));

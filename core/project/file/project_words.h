@@ -22,8 +22,12 @@ inline constexpr Table<WatchdogMode> watchdog = {{"off", WatchdogMode::Off},
                                                  {"softdog", WatchdogMode::Softdog},
                                                  {"required", WatchdogMode::Required}};
 inline constexpr Table<Listen> listen = {{"cluster", Listen::Cluster}, {"all", Listen::All}};
-inline constexpr Table<RepositoryType> repositoryType = {
-    {"none", RepositoryType::None}, {"s3", RepositoryType::S3}, {"posix", RepositoryType::Posix}};
+inline constexpr Table<RepositoryType> repositoryType = {{"none", RepositoryType::None},
+                                                         {"s3", RepositoryType::S3},
+                                                         {"posix", RepositoryType::Posix},
+                                                         {"azure", RepositoryType::Azure},
+                                                         {"sftp", RepositoryType::Sftp}};
+inline constexpr Table<AzureKeyType> azureKeyType = {{"shared", AzureKeyType::Shared}, {"sas", AzureKeyType::Sas}};
 inline constexpr Table<S3UriStyle> uriStyle = {{"host", S3UriStyle::Host}, {"path", S3UriStyle::Path}};
 inline constexpr Table<S3Credentials> credentials = {{"keys", S3Credentials::Keys},
                                                      {"instance-role", S3Credentials::InstanceRole}};

@@ -271,20 +271,57 @@ MapWriter s3Map(const S3Settings &s3)
     return map;
 }
 
+MapWriter azureMap(const AzureSettings &azure)
+{
+    const AzureSettings standard;
+    MapWriter map;
+    map.add(QStringLiteral("account"), azure.account);
+    map.add(QStringLiteral("container"), azure.container);
+    map.add(QStringLiteral("endpoint"), azure.endpoint, standard.endpoint);
+    map.add(QStringLiteral("port"), azure.port, standard.port);
+    map.add(QStringLiteral("uri_style"), azure.uriStyle, standard.uriStyle, words::uriStyle);
+    map.add(QStringLiteral("key_type"), azure.keyType, standard.keyType, words::azureKeyType);
+    map.add(QStringLiteral("ca_file"), azure.caFile);
+    return map;
+}
+
+MapWriter sftpMap(const SftpSettings &sftp)
+{
+    MapWriter map;
+    map.add(QStringLiteral("host"), sftp.host);
+    map.add(QStringLiteral("port"), sftp.port, SftpSettings().port);
+    map.add(QStringLiteral("user"), sftp.user);
+    map.add(QStringLiteral("host_key"), sftp.hostKey);
+    return map;
+}
+
+/// `alwaysType`: also write "type: none".
+MapWriter repositoryMap(const RepositorySettings &repository, bool alwaysType = false)
+{
+    const RepositorySettings standard;
+    MapWriter map;
+    if (alwaysType || repository.type != standard.type)
+        map.always(QStringLiteral("type"), wordOf(repository.type, words::repositoryType));
+    map.add(QStringLiteral("s3"), s3Map(repository.s3));
+    map.add(QStringLiteral("azure"), azureMap(repository.azure));
+    map.add(QStringLiteral("sftp"), sftpMap(repository.sftp));
+    map.add(QStringLiteral("path"), repository.path, standard.path);
+    map.addSwitch(QStringLiteral("encrypt"), repository.encrypt, standard.encrypt);
+    map.add(QStringLiteral("retain_days"), repository.retainDays, standard.retainDays);
+    map.add(QStringLiteral("retain_differential"), repository.retainDifferential, standard.retainDifferential);
+    map.add(QStringLiteral("full_schedule"), repository.fullSchedule, standard.fullSchedule);
+    map.add(QStringLiteral("differential_schedule"), repository.differentialSchedule, standard.differentialSchedule);
+    return map;
+}
+
 MapWriter backupMap(const BackupSettings &backup)
 {
     const BackupSettings standard;
-    MapWriter map;
-    map.always(QStringLiteral("type"), wordOf(backup.type, words::repositoryType));
-    map.add(QStringLiteral("s3"), s3Map(backup.s3));
-    map.add(QStringLiteral("path"), backup.path, standard.path);
-    map.addSwitch(QStringLiteral("encrypt"), backup.encrypt, standard.encrypt);
-    map.add(QStringLiteral("retain_days"), backup.retainDays, standard.retainDays);
-    map.add(QStringLiteral("retain_differential"), backup.retainDifferential, standard.retainDifferential);
-    map.add(QStringLiteral("full_schedule"), backup.fullSchedule, standard.fullSchedule);
-    map.add(QStringLiteral("differential_schedule"), backup.differentialSchedule, standard.differentialSchedule);
+    MapWriter map = repositoryMap(backup, true);
     map.addSwitch(QStringLiteral("replicas_from_backup"), backup.replicasFromBackup, standard.replicasFromBackup);
     map.addSwitch(QStringLiteral("start_from_backup"), backup.startFromBackup, standard.startFromBackup);
+    map.add(QStringLiteral("start_from_repository"), backup.startFromRepository, standard.startFromRepository);
+    map.add(QStringLiteral("second"), repositoryMap(backup.second));
     return map;
 }
 

@@ -178,19 +178,55 @@ void carryOverRetention(MapReader &map, BackupSettings &backup)
             .arg(backup.retainDays));
 }
 
+void readAzure(MapReader &map, AzureSettings &azure)
+{
+    map.text(QStringLiteral("account"), azure.account);
+    map.text(QStringLiteral("container"), azure.container);
+    map.text(QStringLiteral("endpoint"), azure.endpoint);
+    map.integer(QStringLiteral("port"), azure.port);
+    map.choice(QStringLiteral("uri_style"), azure.uriStyle, words::uriStyle);
+    map.choice(QStringLiteral("key_type"), azure.keyType, words::azureKeyType);
+    map.text(QStringLiteral("ca_file"), azure.caFile);
+}
+
+void readSftp(MapReader &map, SftpSettings &sftp)
+{
+    map.text(QStringLiteral("host"), sftp.host);
+    map.integer(QStringLiteral("port"), sftp.port);
+    map.text(QStringLiteral("user"), sftp.user);
+    map.text(QStringLiteral("host_key"), sftp.hostKey);
+}
+
+void readRepository(MapReader &map, RepositorySettings &repository)
+{
+    map.choice(QStringLiteral("type"), repository.type, words::repositoryType);
+    map.map(QStringLiteral("s3"), [&](MapReader &s3) { readS3(s3, repository.s3); });
+    map.map(QStringLiteral("azure"), [&](MapReader &azure) { readAzure(azure, repository.azure); });
+    map.map(QStringLiteral("sftp"), [&](MapReader &sftp) { readSftp(sftp, repository.sftp); });
+    map.text(QStringLiteral("path"), repository.path);
+    map.boolean(QStringLiteral("encrypt"), repository.encrypt);
+}
+
+void readRetentionAndSchedules(MapReader &map, RepositorySettings &repository)
+{
+    map.integer(QStringLiteral("retain_days"), repository.retainDays);
+    map.integer(QStringLiteral("retain_differential"), repository.retainDifferential);
+    map.text(QStringLiteral("full_schedule"), repository.fullSchedule);
+    map.text(QStringLiteral("differential_schedule"), repository.differentialSchedule);
+}
+
 void readBackup(MapReader &map, BackupSettings &backup)
 {
-    map.choice(QStringLiteral("type"), backup.type, words::repositoryType);
-    map.map(QStringLiteral("s3"), [&](MapReader &s3) { readS3(s3, backup.s3); });
-    map.text(QStringLiteral("path"), backup.path);
-    map.boolean(QStringLiteral("encrypt"), backup.encrypt);
-    map.integer(QStringLiteral("retain_days"), backup.retainDays);
-    map.integer(QStringLiteral("retain_differential"), backup.retainDifferential);
-    map.text(QStringLiteral("full_schedule"), backup.fullSchedule);
-    map.text(QStringLiteral("differential_schedule"), backup.differentialSchedule);
+    readRepository(map, backup);
+    readRetentionAndSchedules(map, backup);
     carryOverRetention(map, backup);
     map.boolean(QStringLiteral("replicas_from_backup"), backup.replicasFromBackup);
     map.boolean(QStringLiteral("start_from_backup"), backup.startFromBackup);
+    map.integer(QStringLiteral("start_from_repository"), backup.startFromRepository);
+    map.map(QStringLiteral("second"), [&](MapReader &second) {
+        readRepository(second, backup.second);
+        readRetentionAndSchedules(second, backup.second);
+    });
 }
 
 void readHaproxy(MapReader &map, HaproxySettings &haproxy)

@@ -1,5 +1,6 @@
 #include "ui/wizard/postgres/passwords_card.h"
 
+#include "core/project/repositories.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
@@ -46,7 +47,7 @@ QString labelOf(const RequiredSecret &secret, const Project &project)
         return PasswordsCard::tr("pg_rewind role");
     if (secret.name == QLatin1String(secret_name::restApi))
         return PasswordsCard::tr("Patroni REST API");
-    if (secret.name == QLatin1String(secret_name::repositoryCipher))
+    if (isRepositoryPassphrase(secret.name))
         return PasswordsCard::tr("Backup passphrase");
     if (secret.name == QLatin1String(secret_name::haproxyStats))
         return PasswordsCard::tr("Statistics page, user %1").arg(project.haproxy.statsUser);

@@ -10,11 +10,17 @@ namespace howdah {
 /// They contain secrets.
 [[nodiscard]] QByteArray repositoryConfig(const Repository &repository, const Secrets &secrets);
 
+/// The same lines, and those that are needed to take backups.
+[[nodiscard]] QByteArray writableRepositoryConfig(const Repository &repository, const Secrets &secrets,
+                                                  bool blockIncremental);
+
 /// The files that those lines name. `ca` is the content of caFileOf(repository).
 [[nodiscard]] std::vector<ManagedFile> repositoryFiles(const Repository &repository, const Secrets &secrets,
                                                        const QByteArray &ca);
 
 /// Every path that repositoryFiles() can return, whatever the type; for FactRequest::files.
 [[nodiscard]] QStringList repositoryFilePaths(const Repository &repository);
+[[nodiscard]] QString repositoryCaFile(const Repository &repository);
+[[nodiscard]] QString sftpKeyFile(const Repository &repository);
 
 } // namespace howdah
