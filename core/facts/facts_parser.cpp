@@ -154,6 +154,10 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
     if (!facts.backupInfo)
         facts.backupFault =
             Redactor().redact(text(sections.body("pgbackrest")).trimmed().section(QLatin1Char('\n'), -1));
+    facts.secondBackupInfo = parseBackupInfo(sections.body("pgbackrest-second"));
+    if (!facts.secondBackupInfo)
+        facts.secondBackupFault =
+            Redactor().redact(text(sections.body("pgbackrest-second")).trimmed().section(QLatin1Char('\n'), -1));
     facts.health = parseHealth(sections);
     facts.patroniHistory = parseHistory(sections.body("patroni-history"));
     facts.etcd = parseEtcdStatus(sections.body("etcd-status"));

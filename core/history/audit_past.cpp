@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/cluster/journal/events.h"
 #include "core/cluster/status/restorable.h"
+#include "core/project/repositories.h"
 
 namespace howdah::audit {
 
@@ -31,6 +32,27 @@ ReportSection askedFor(const AuditEvidence &evidence, const QString &title, bool
 
 } // namespace
 
+void describeRepository(const Repository &wanted, const ClusterStatus &status, const ClusterFacts &facts,
+                        ReportSection &section)
+{
+    const QString place = wanted.type == RepositoryType::S3
+                              ? QStringLiteral("s3://%1%2").arg(wanted.s3.bucket, wanted.path)
+                              : locationText(wanted);
+    section.notes << (wanted.encrypt
+                          ? HistoryText::tr("Configured repository: %1, encrypted; retention in days: %2.")
+                          : HistoryText::tr(
+                              "Configured repository: %1, not encrypted by pgBackRest; retention in days: %2."))
+                         .arg(place, QString::number(wanted.retainDays));
+    if (!status.repositoryRead)
+        section.lacks << (wanted.number == 2 ? HistoryText::tr("Could not read the second repository. %1")
+                                             : HistoryText::tr("Could not read the repository. %1"))
+                             .arg(status.repositoryFault);
+    if (const Restorable reach = restorable(status, facts); reach.since.isValid())
+        section.notes << HistoryText::tr(
+                             "According to the repository, point-in-time recovery is possible from %1 to %2.")
+                             .arg(timeText(reach.since), timeText(reach.until));
+}
+
 ReportSection backups(const AuditEvidence &evidence, const ClusterStatus &status)
 {
     ReportSection section{HistoryText::tr("Backups"),
@@ -42,23 +64,13 @@ ReportSection backups(const AuditEvidence &evidence, const ClusterStatus &status
         section.none = HistoryText::tr("Backups are not configured in the project.");
         return section;
     }
-    const QString place = wanted.type == RepositoryType::S3
-                              ? QStringLiteral("s3://%1%2").arg(wanted.s3.bucket, wanted.path)
-                              : wanted.path;
-    section.notes << (wanted.encrypt
-                          ? HistoryText::tr("Configured repository: %1, encrypted; retention in days: %2.")
-                          : HistoryText::tr(
-                              "Configured repository: %1, not encrypted by pgBackRest; retention in days: %2."))
-                         .arg(place, QString::number(wanted.retainDays));
-    if (!status.repositoryRead)
-        section.lacks << HistoryText::tr("Could not read the repository. %1").arg(status.repositoryFault);
-    if (const Restorable reach = restorable(status, evidence.facts); reach.since.isValid())
-        section.notes << HistoryText::tr(
-                             "According to the repository, point-in-time recovery is possible from %1 to %2.")
-                             .arg(timeText(reach.since), timeText(reach.until));
+    for (const Repository &repository : repositoriesOf(evidence.project))
+        describeRepository(repository, status.withOnlyRepository(repository.number), evidence.facts, section);
     for (const BackupStatus &backup : status.backups)
         section.rows << QStringList{timeText(QDateTime::fromSecsSinceEpoch(backup.stopped)),
-                                    backup.label,
+                                    status.secondRepository
+                                        ? HistoryText::tr("%1 (repository %2)").arg(backup.label).arg(backup.repository)
+                                        : backup.label,
                                     backup.type,
                                     bytesText(backup.databaseSize),
                                     bytesText(backup.repositorySize),

@@ -11,6 +11,8 @@
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
+#include "core/plan/recipes/pgbackrest/repository_change.h"
+#include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/recipes/postgres/requirements_recipe.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
@@ -124,11 +126,14 @@ Result<PlanInputs> readPlanInputs(const Project &project, Secrets secrets)
             return fail(packages.error());
         inputs.packages = std::move(*packages);
     }
-    if (project.backup.type == RepositoryType::S3 && !project.backup.s3.caFile.isEmpty()) {
-        Result<QByteArray> text = readNamed(project.backup.s3.caFile, "backup.s3.ca_file");
+    for (const Repository &repository : repositoriesOf(project)) {
+        if (caFileOf(repository).isEmpty())
+            continue;
+        const QString key = repository.key(repository.type == RepositoryType::S3 ? "s3.ca_file" : "azure.ca_file");
+        Result<QByteArray> text = readNamed(caFileOf(repository), qPrintable(key));
         if (!text)
             return fail(text.error());
-        inputs.backupCa = *text;
+        (repository.number == 2 ? inputs.secondBackupCa : inputs.backupCa) = *text;
     }
     if (project.packages.source == PackageSource::Custom && !project.packages.repository.keyFile.isEmpty()) {
         Result<QByteArray> text = readNamed(project.packages.repository.keyFile, "packages.repository.key_file");
@@ -145,17 +150,20 @@ void askForBackups(const Project &project, FactRequest &request)
 {
     const ClusterPaths paths(project.cluster);
     // Also of a project without backups: it may have had some.
-    for (const QString &type : {QStringLiteral("full"), QStringLiteral("diff")}) {
-        request.files << ClusterPaths::unitFile(paths.backupTimer(type));
-        request.units << paths.backupTimer(type);
+    for (const char *type : {"full", "diff", "repo2_full", "repo2_diff"}) {
+        request.files << ClusterPaths::unitFile(paths.backupTimer(QLatin1String(type)));
+        request.units << paths.backupTimer(QLatin1String(type));
     }
     if (project.backup.type != RepositoryType::None) {
-        request.files << QLatin1String(ClusterPaths::pgbackrestConfig) << QLatin1String(ClusterPaths::pgbackrestCa)
-                      << QLatin1String(ClusterPaths::pgbackrestHere) << QLatin1String(ClusterPaths::spareWal)
-                      << QLatin1String(ClusterPaths::leadsHere) << ClusterPaths::unitFile(paths.backupService())
+        request.files << QLatin1String(ClusterPaths::pgbackrestConfig) << QLatin1String(ClusterPaths::pgbackrestHere)
+                      << QLatin1String(ClusterPaths::spareWal) << QLatin1String(ClusterPaths::leadsHere)
                       << paths.backupLogRotation();
-        if (project.backup.type == RepositoryType::Posix)
-            request.directories << project.backup.path;
+        for (const Repository &repository : {repositoryOf(project, 1), repositoryOf(project, 2)}) {
+            request.files << repositoryFilePaths(repository)
+                          << ClusterPaths::unitFile(repository.service(project.cluster));
+            if (repository.type == RepositoryType::Posix)
+                request.directories << repository.path;
+        }
         if (project.backup.startFromBackup)
             request.files << incompleteRestoreFile(project);
         askForExistingPgbackrest(request);
@@ -272,6 +280,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planOtherServers(context, builder);
     planRequirements(context, builder);
     planWatchdog(context, builder);
+    planRepositoryChange(context, builder);
     planPatroni(context, builder);
     planTablespaces(context, builder);
     planHaproxy(context, builder);

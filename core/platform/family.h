@@ -15,6 +15,7 @@ struct Release {
     QString timeService{};    ///< package and unit, where they are not the family's
     QString oldEtcd{};
     Modules modules = Modules::None;
+    bool hasOldPgbackrest = false; ///< its own is older than 2.52.1
 };
 
 /// What the releases of a family have in common.

@@ -59,6 +59,10 @@ Platform filled(const Project &project, const Family &family, const Release &rel
     platform.source = project.packages.source == PackageSource::Distribution && !family.hasOwnStack
                           ? PackageSource::Pgdg
                           : project.packages.source;
+    platform.offersBlockIncremental =
+        project.packages.folder.isEmpty()
+        && (platform.source == PackageSource::Pgdg
+            || (platform.source == PackageSource::Distribution && !release.hasOldPgbackrest));
     const QString version = QString::number(platform.postgresVersion);
     platform.binDir = project.packages.repository.binDir.isEmpty()
                           ? platform.binDir.replace(QLatin1String("%1"), version)

@@ -1,7 +1,7 @@
 #include "core/preflight/preflight.h"
 
 #include "core/facts/live/repository_access.h"
-#include "core/preflight/backup/bucket_probe.h"
+#include "core/preflight/backup/store_probe.h"
 #include "core/preflight/member_probe.h"
 #include "core/preflight/mirror_probe.h"
 #include "core/preflight/package_probe.h"
@@ -26,31 +26,30 @@ const Host *bucketHost(const PreflightInput &input, const HostTransports &transp
     return found == members.end() ? nullptr : *found;
 }
 
-void addBucket(const PreflightInput &input, const HostTransports &transports, const std::stop_token &stop,
-               PreflightItems &items)
+void addBucket(const PreflightInput &input, const Repository &repository, const HostTransports &transports,
+               const std::stop_token &stop, PreflightItems &items)
 {
-    if (input.project.backup.type != RepositoryType::S3)
+    if (repository.type == RepositoryType::Posix)
         return;
     const Host *first = bucketHost(input, transports);
     if (first == nullptr)
         return items.notChecked({}, "bucket",
                                 PreflightText::tr("no PostgreSQL host is reachable to test the bucket from"));
-    const auto from = [&](const Host &host, auto probe) {
-        return probe(input.project, *input.facts.constFind(host.name), input.inputs, *transports.value(host.name),
-                     stop);
+    const auto from = [&](const Host &host, ProbeDepth depth) {
+        return probeRepository(input.project, repository, depth, *input.facts.constFind(host.name), input.inputs,
+                               *transports.value(host.name), stop);
     };
-    const std::vector<PreflightItem> probed = from(*first, probeBucket);
+    const std::vector<PreflightItem> probed = from(*first, ProbeDepth::Policy);
     items.add(probed);
     const bool works = !probed.empty() && probed.front().verdict == Verdict::Ok;
-    if (works)
-        items.add(from(*first, probeLifecycle));
     for (const Host *member : input.project.withRole(Role::Postgres)) {
         if (!input.facts.contains(member->name) || !transports.contains(member->name))
             continue;
         if (works && member != first)
-            items.add(from(*member, probeBucketRoute));
+            items.add(from(*member, ProbeDepth::Read));
         // Only pgBackRest itself can use an instance role.
-        const QString fault = repositoryFaultOn(input.facts.value(member->name), input.project.cluster);
+        const QString fault =
+            repositoryFaultOn(input.facts.value(member->name), input.project.cluster, repository.number);
         const bool isRunning = input.facts.value(member->name).patroni.has_value();
         if (!fault.isEmpty() && isRunning)
             items.warning(member->name, "bucket",
@@ -79,7 +78,8 @@ Result<PreflightReport> preflight(const PreflightInput &input, const HostTranspo
     items.add(probePackages(input.project, input.facts, input.inputs, transports, stop));
     items.add(probeSettings(input.project, input.facts, transports, stop));
     items.add(probeMembers(input, transports, stop));
-    addBucket(input, transports, stop, items);
+    for (const Repository &repository : repositoriesOf(input.project))
+        addBucket(input, repository, transports, stop, items);
     if (stop.stop_requested())
         return fail(ErrorKind::Cancelled, PreflightText::tr("canceled; nothing was changed"));
 

@@ -16,6 +16,20 @@ struct Repository : RepositorySettings {
 
     /// "backup.second.s3.bucket" for "s3.bucket".
     [[nodiscard]] QString key(const char *name) const { return keyPrefix + QLatin1Char('.') + QLatin1String(name); }
+    /// The names of its systemd units begin with this: "pgbackrest_prod", "pgbackrest_prod_repo2".
+    [[nodiscard]] QString unitPrefix(const QString &cluster) const
+    {
+        return QStringLiteral("pgbackrest_") + cluster + (number == 1 ? QString() : QStringLiteral("_repo2"));
+    }
+    /// `backupType`: "full", "diff", or "" for the template unit.
+    [[nodiscard]] QString service(const QString &cluster, const QString &backupType = {}) const
+    {
+        return QStringLiteral("%1@%2.service").arg(unitPrefix(cluster), backupType);
+    }
+    [[nodiscard]] QString timer(const QString &cluster, const QString &backupType) const
+    {
+        return QStringLiteral("%1_%2.timer").arg(unitPrefix(cluster), backupType);
+    }
     /// "backup2/s3-key" for secret_name::s3Key.
     [[nodiscard]] QString secret(const char *nameInFirst) const
     {

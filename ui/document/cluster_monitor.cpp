@@ -28,6 +28,8 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
     case Look::Services:
         facts.backupInfo = std::move(before->backupInfo);
         facts.backupFault = std::move(before->backupFault);
+        facts.secondBackupInfo = std::move(before->secondBackupInfo);
+        facts.secondBackupFault = std::move(before->secondBackupFault);
         facts.patroniHistory = std::move(before->patroniHistory);
         facts.member = std::move(before->member);
         // What is in force says something only beside the configuration of that moment.

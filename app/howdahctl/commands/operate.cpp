@@ -138,12 +138,12 @@ int showHistory(const CommonOptions &common)
     return Success;
 }
 
-int makeBackup(const CommonOptions &common, const QString &type)
+int makeBackup(const CommonOptions &common, const QString &type, int repository)
 {
     const Result<Session> session = Session::open(common, Purpose::Tend, false);
     if (!session)
         return report(session.error());
-    BackupWorkflow workflow(type);
+    BackupWorkflow workflow(type, repository);
     return runWorkflowCommand(*session, workflow,
                               {.preview = previewOperation, .conclude = printSummary, .asks = false});
 }

@@ -214,7 +214,9 @@ void OperationCommands::addRecords()
     agreeing(backup); // to nothing: it is how every other operation is called in a script
     arguments_.text(backup, "--type", given_.backupType, "Backup type: full or diff (default: full)")
         ->check(CLI::IsMember({"full", "diff"}));
-    backup->callback([this] { code_ = makeBackup(common_, given_.backupType); });
+    backup->add_option("--repo", given_.backupRepository, "Repository: 1, or 2 for backup.second (default: 1)")
+        ->check(CLI::Range(1, 2));
+    backup->callback([this] { code_ = makeBackup(common_, given_.backupType, given_.backupRepository); });
 
     CLI::App *logs = app_.add_subcommand("logs", "Show the log of a service on a host");
     arguments_.common(logs, common_);

@@ -12,6 +12,7 @@ struct OperationArguments {
     QString candidate;
     QString at;
     QString backupType = QStringLiteral("full");
+    int backupRepository = 1;
     QString source = QStringLiteral("patroni");
     QStringList settings;
     int lines = 200;

@@ -2,6 +2,7 @@
 
 #include "core/cluster/config/setting_text.h"
 #include "core/project/connection_string.h"
+#include "core/project/repositories.h"
 #include "core/project/tls_names.h"
 
 #include <QDateTime>
@@ -79,6 +80,25 @@ QString balancerLines(const BalancerStatus &balancer)
     return text;
 }
 
+QString repositoryLines(const ClusterStatus &status)
+{
+    QString text;
+    if (!status.repositoryRead)
+        text += QStringLiteral("  could not be read%1\n")
+                    .arg(status.repositoryFault.isEmpty() ? QString() : QStringLiteral(": ") + status.repositoryFault);
+    else if (status.backups.empty())
+        text += QStringLiteral("  none found\n");
+    for (const BackupStatus &backup : status.backups)
+        text += QStringLiteral("  %1  %2  %3  %4 (%5 in the repository)\n")
+                    .arg(backup.label, -34)
+                    .arg(backup.type, -4)
+                    .arg(QDateTime::fromSecsSinceEpoch(backup.stopped, Qt::UTC).toString(Qt::ISODate),
+                         size(backup.databaseSize), size(backup.repositorySize));
+    if (!status.archivedTo.isEmpty())
+        text += QStringLiteral("  WAL archived from %1 to %2\n").arg(status.archivedFrom, status.archivedTo);
+    return text;
+}
+
 } // namespace
 
 QString alertText(const std::vector<Alert> &alerts)
@@ -109,22 +129,11 @@ QString statusText(const Project &project, const ClusterStatus &status, bool isH
     text += etcdLine(status.etcd);
     for (const BalancerStatus &balancer : status.balancers)
         text += balancerLines(balancer);
-    if (project.backup.type != RepositoryType::None) {
-        text += QStringLiteral("Backups\n");
-        if (!status.repositoryRead)
-            text +=
-                QStringLiteral("  could not be read%1\n")
-                    .arg(status.repositoryFault.isEmpty() ? QString() : QStringLiteral(": ") + status.repositoryFault);
-        else if (status.backups.empty())
-            text += QStringLiteral("  none found\n");
-        for (const BackupStatus &backup : status.backups)
-            text += QStringLiteral("  %1  %2  %3  %4 (%5 in the repository)\n")
-                        .arg(backup.label, -34)
-                        .arg(backup.type, -4)
-                        .arg(QDateTime::fromSecsSinceEpoch(backup.stopped, Qt::UTC).toString(Qt::ISODate),
-                             size(backup.databaseSize), size(backup.repositorySize));
-        if (!status.archivedTo.isEmpty())
-            text += QStringLiteral("  WAL archived from %1 to %2\n").arg(status.archivedFrom, status.archivedTo);
+    for (const Repository &repository : repositoriesOf(project)) {
+        text += status.secondRepository ? QStringLiteral("Backups in repository %1 (%2)\n")
+                                              .arg(QString::number(repository.number), locationText(repository))
+                                        : QStringLiteral("Backups\n");
+        text += repositoryLines(status.withOnlyRepository(repository.number));
     }
     if (!status.certificates.empty()) {
         const CertificateStatus &first = status.certificates.front();

@@ -5,6 +5,7 @@
 #include "core/cluster/status/member_detail.h"
 #include "core/facts/live/repository_access.h"
 #include "core/project/calendar.h"
+#include "core/project/repositories.h"
 
 #include <algorithm>
 
@@ -36,6 +37,20 @@ QString wayToArchive(const Project &project, const QString &host, const HostFact
                     .arg(host, file.key());
     }
     return AlertText::tr("Check the pgBackRest log on %1, and the repository.").arg(host);
+}
+
+/// With two repositories, the one that holds up archiving: it cannot be read, or its WAL ends earlier. 0 = neither or both.
+int stalledRepository(const ClusterStatus &status)
+{
+    if (!status.secondRepository)
+        return 0;
+    const RepositoryStatus first = status.repository(1);
+    const RepositoryStatus second = status.repository(2);
+    if (first.read != second.read)
+        return first.read ? 2 : 1;
+    if (first.archivedTo == second.archivedTo)
+        return 0;
+    return first.archivedTo < second.archivedTo ? 1 : 2;
 }
 
 void addArchiving(const AlertSight &sight, const QString &host, const HostFacts &facts, std::vector<Alert> &found)
@@ -71,6 +86,14 @@ void addArchiving(const AlertSight &sight, const QString &host, const HostFacts 
                                          "after the last archived WAL file cannot be restored")
                          : AlertText::tr("WAL is being generated faster than it can be archived"),
                 wayToArchive(sight.input.project, host, facts));
+    if (const int stalled = stalledRepository(sight.input.status); stalled != 0 && stands) {
+        alert.cause = AlertText::tr("repository %1 (%2) is not receiving WAL; pg_wal grows until both repositories "
+                                    "have every WAL file")
+                          .arg(QString::number(stalled), locationText(repositoryOf(sight.input.project, stalled)));
+        alert.next += QLatin1Char(' ')
+                      + AlertText::tr("If the outage will outlast the free space, remove that repository from the "
+                                      "project and deploy.");
+    }
     alert.since = QDateTime::fromSecsSinceEpoch(!fails                ? live.waitingSince
                                                 : live.archivedAt > 0 ? live.archivedAt
                                                                       : live.failedAt,
@@ -96,9 +119,9 @@ void addTimers(const Project &project, const HostFacts &facts, std::vector<Alert
 }
 
 /// A member that cannot read a repository that another member can read. On the leader, failed archiving is a separate problem.
-void addMemberAccess(const ClusterStatus &status, const HostFacts &facts, std::vector<Alert> &found)
+void addMemberAccess(const ClusterStatus &status, int number, const HostFacts &facts, std::vector<Alert> &found)
 {
-    const QString fault = repositoryFaultOn(facts, status.cluster);
+    const QString fault = repositoryFaultOn(facts, status.cluster, number);
     if (fault.isEmpty() || !status.repositoryRead)
         return;
     found.push_back(alertOn(
@@ -116,13 +139,15 @@ std::optional<QDateTime> due(const QString &schedule, const QDateTime &now)
     return event ? lastDue(*event, now) : std::nullopt;
 }
 
-void addRepository(const AlertSight &sight, std::vector<Alert> &found)
+/// `status`: of this repository only.
+void addRepository(const AlertSight &sight, const Repository &repository, const ClusterStatus &status,
+                   std::vector<Alert> &found)
 {
-    const Project &project = sight.input.project;
-    const std::vector<BackupStatus> &backups = sight.input.status.backups;
-    if (const QString &fault = sight.input.status.repositoryFault; !fault.isEmpty()) {
-        const bool answered = std::any_of(sight.input.facts.begin(), sight.input.facts.end(),
-                                          [](const HostFacts &facts) { return facts.backupInfo.has_value(); });
+    const std::vector<BackupStatus> &backups = status.backups;
+    if (const QString &fault = status.repositoryFault; !fault.isEmpty()) {
+        const bool answered =
+            std::any_of(sight.input.facts.begin(), sight.input.facts.end(),
+                        [&](const HostFacts &facts) { return facts.backupInfoOf(repository.number).has_value(); });
         found.push_back(
             alertOn({}, AlertKind::RepositoryUnreadable, answered ? AlertLevel::Problem : AlertLevel::Unknown,
                     AlertText::tr("Backups: could not read the repository: %1.").arg(fault),
@@ -130,7 +155,7 @@ void addRepository(const AlertSight &sight, std::vector<Alert> &found)
                     AlertText::tr("Run “Check hosts” to test the connection to the repository and the key.")));
         return;
     }
-    if (!sight.input.status.repositoryRead) // not asked yet
+    if (!status.repositoryRead) // not asked yet
         return;
     if (backups.empty()) {
         found.push_back(alertOn(
@@ -150,9 +175,8 @@ void addRepository(const AlertSight &sight, std::vector<Alert> &found)
     }
     // A full backup also does for a differential one that was due.
     for (const bool full : {true, false}) {
-        const std::optional<QDateTime> when =
-            due(full ? project.backup.fullSchedule : project.backup.differentialSchedule,
-                sight.input.now.addSecs(-sight.limits.backupSlack));
+        const std::optional<QDateTime> when = due(full ? repository.fullSchedule : repository.differentialSchedule,
+                                                  sight.input.now.addSecs(-sight.limits.backupSlack));
         if (!when)
             continue;
         // The schedule is in the hosts' zone; half a day of slack covers that.
@@ -179,6 +203,19 @@ void addRepository(const AlertSight &sight, std::vector<Alert> &found)
 
 } // namespace
 
+void addForRepository(const Project &project, int number, const std::vector<Alert> &own, std::vector<Alert> &found)
+{
+    for (Alert alert : own) {
+        if (project.backup.second.type != RepositoryType::None)
+            alert.what += QLatin1Char(' ')
+                          + AlertText::tr("This concerns repository %1 (%2).")
+                                .arg(QString::number(number), locationText(repositoryOf(project, number)));
+        if (number == 2)
+            alert.subject.prepend(QLatin1String("repo2/"));
+        found.push_back(std::move(alert));
+    }
+}
+
 void addBackupAlerts(const AlertSight &sight, std::vector<Alert> &found)
 {
     const AlertInput &input = sight.input;
@@ -188,11 +225,16 @@ void addBackupAlerts(const AlertSight &sight, std::vector<Alert> &found)
     }
     if (input.project.backup.type == RepositoryType::None)
         return;
-    for (const HostFacts &facts : input.facts) {
+    for (const HostFacts &facts : input.facts)
         addTimers(input.project, facts, found);
-        addMemberAccess(input.status, facts, found);
+    for (const Repository &repository : repositoriesOf(input.project)) {
+        const ClusterStatus status = input.status.withOnlyRepository(repository.number);
+        std::vector<Alert> own;
+        for (const HostFacts &facts : input.facts)
+            addMemberAccess(status, repository.number, facts, own);
+        addRepository(sight, repository, status, own);
+        addForRepository(input.project, repository.number, own, found);
     }
-    addRepository(sight, found);
 }
 
 } // namespace howdah

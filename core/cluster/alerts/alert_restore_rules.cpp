@@ -6,28 +6,31 @@ namespace howdah {
 
 namespace {
 
-QString takeFullBackup()
+QString takeFullBackup(int repository)
 {
+    if (repository == 2)
+        return AlertText::tr("Take a full backup now: howdahctl backup PROJECT --type full --repo 2.");
     return AlertText::tr("Take a full backup now: howdahctl backup PROJECT --type full.");
 }
 
-void addMissingWal(const ArchiveCheck &archive, std::vector<Alert> &found)
+void addMissingWal(const ArchiveCheck &archive, int repository, std::vector<Alert> &found)
 {
     if (archive.backupDiverged)
-        found.push_back(alertOn(
-            {}, AlertKind::ArchiveGap, AlertLevel::Problem,
-            AlertText::tr("Backups: the newest backup, %1, is not in the history of the cluster's timeline %2.")
-                .arg(archive.backup)
-                .arg(archive.timeline),
-            AlertText::tr("this backup cannot be recovered to the current state of the cluster"), takeFullBackup()));
-    if (archive.missing.count > 0)
         found.push_back(
             alertOn({}, AlertKind::ArchiveGap, AlertLevel::Problem,
-                    AlertText::tr("Backups: WAL file %1 is missing from the archive (%2 missing since backup %3).")
-                        .arg(archive.missing.first)
-                        .arg(archive.missing.count)
-                        .arg(archive.backup),
-                    AlertText::tr("a restore stops at the gap and loses all later transactions"), takeFullBackup()));
+                    AlertText::tr("Backups: the newest backup, %1, is not in the history of the cluster's timeline %2.")
+                        .arg(archive.backup)
+                        .arg(archive.timeline),
+                    AlertText::tr("this backup cannot be recovered to the current state of the cluster"),
+                    takeFullBackup(repository)));
+    if (archive.missing.count > 0)
+        found.push_back(alertOn(
+            {}, AlertKind::ArchiveGap, AlertLevel::Problem,
+            AlertText::tr("Backups: WAL file %1 is missing from the archive (%2 missing since backup %3).")
+                .arg(archive.missing.first)
+                .arg(archive.missing.count)
+                .arg(archive.backup),
+            AlertText::tr("a restore stops at the gap and loses all later transactions"), takeFullBackup(repository)));
     if (archive.partial) {
         found.push_back(
             alertOn({}, AlertKind::CheckIncomplete, AlertLevel::Notice,
@@ -70,17 +73,12 @@ void addForeignTimeline(const ClusterStatus &status, const ArchiveCheck &archive
             + AlertText::tr("Afterwards, restart Patroni on any replica that is stuck in startup.")));
 }
 
-} // namespace
-
-void addRestoreAlerts(const AlertSight &sight, std::vector<Alert> &found)
+void addRepositoryChecks(const ClusterStatus &status, const HostFacts &leader, const HealthFacts &health,
+                         int repository, std::vector<Alert> &found)
 {
-    const ClusterStatus &status = sight.input.status;
-    const auto leader = sight.input.facts.constFind(status.leader);
-    if (leader == sight.input.facts.constEnd() || !leader->health)
-        return;
-    const ArchiveCheck &archive = leader->health->archive;
-    const BackupCheck &backup = leader->health->backup;
-    addMissingWal(archive, found);
+    const ArchiveCheck &archive = repository == 2 ? health.secondArchive : health.archive;
+    const BackupCheck &backup = repository == 2 ? health.secondBackup : health.backup;
+    addMissingWal(archive, repository, found);
     addForeignTimeline(status, archive, found);
     if (backup.missing.count > 0)
         found.push_back(alertOn(
@@ -89,14 +87,30 @@ void addRestoreAlerts(const AlertSight &sight, std::vector<Alert> &found)
                 .arg(backup.backup, backup.missing.first)
                 .arg(backup.missing.count),
             AlertText::tr("files were removed from the repository, for example by a bucket lifecycle rule"),
-            takeFullBackup()));
+            takeFullBackup(repository)));
     const QString &fault = archive.fault.isEmpty() ? backup.fault : archive.fault;
-    if (!fault.isEmpty() && leader->live && status.repositoryFault.isEmpty()) {
+    if (!fault.isEmpty() && leader.live && status.repository(repository).fault.isEmpty()) {
         found.push_back(alertOn({}, AlertKind::CheckIncomplete, AlertLevel::Unknown,
                                 AlertText::tr("Backups: the check for missing files did not complete."), fault,
                                 AlertText::tr("If this persists, run pgbackrest --stanza=%1 verify as postgres on %2.")
                                     .arg(status.cluster, status.leader)));
         found.back().subject = QStringLiteral("repository");
+    }
+}
+
+} // namespace
+
+void addRestoreAlerts(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const ClusterStatus &status = sight.input.status;
+    const auto leader = sight.input.facts.constFind(status.leader);
+    if (leader == sight.input.facts.constEnd())
+        return;
+    const std::optional<HealthFacts> &health = leader->health;
+    for (int repository = 1; health && repository <= (status.secondRepository ? 2 : 1); ++repository) {
+        std::vector<Alert> own;
+        addRepositoryChecks(status, *leader, *health, repository, own);
+        addForRepository(sight.input.project, repository, own, found);
     }
 }
 

@@ -65,6 +65,8 @@ void addWatchdogs(const AlertSight &sight, std::vector<Alert> &found);
 [[nodiscard]] QString watchdogRemedy(const ClusterStatus &status);
 void addBalancers(const AlertSight &sight, std::vector<Alert> &found);
 void addBackupAlerts(const AlertSight &sight, std::vector<Alert> &found); ///< WAL that is not archived, too
+/// Adds the alerts of one repository. If the project has two, each alert names it.
+void addForRepository(const Project &project, int number, const std::vector<Alert> &own, std::vector<Alert> &found);
 void addConnections(const AlertSight &sight,
                     std::vector<Alert> &found); ///< does a client get in, and for how much longer?
 void addDisks(const AlertSight &sight, std::vector<Alert> &found);

@@ -3,6 +3,7 @@
 #include "core/cluster/config/live_settings.h"
 #include "core/cluster/status/following.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/facts/live/repository_access.h"
 #include "core/facts/member/member_comparison.h"
 #include "core/project/member_slot.h"
 #include "core/project/services.h"
@@ -287,45 +288,67 @@ void addMembersNotInProject(ClusterStatus &status, const Project &project, const
     }
 }
 
-void addBackups(ClusterStatus &status, const HostFacts &facts)
+void addStanzaContent(ClusterStatus &status, RepositoryStatus &repository, const QJsonObject &stanza)
 {
-    if (!facts.backupInfo && !status.repositoryRead && status.repositoryFault.isEmpty())
-        status.repositoryFault = facts.backupFault;
-    if (!facts.backupInfo || !status.backups.empty())
-        return;
-    status.repositoryRead = true;
-    status.repositoryFault.clear();
-    for (const QJsonValue stanza : *facts.backupInfo) {
-        if (stanza[QLatin1String("name")].toString() != status.cluster)
+    for (const QJsonValue backup : stanza[QLatin1String("backup")].toArray()) {
+        const QJsonValue info = backup[QLatin1String("info")];
+        status.backups.push_back({backup[QLatin1String("label")].toString(), backup[QLatin1String("type")].toString(),
+                                  backup[QLatin1String("timestamp")][QLatin1String("stop")].toInteger(),
+                                  info[QLatin1String("size")].toInteger(),
+                                  info[QLatin1String("repository")][QLatin1String("delta")].toInteger(),
+                                  backup[QLatin1String("timestamp")][QLatin1String("start")].toInteger(),
+                                  backup[QLatin1String("archive")][QLatin1String("start")].toString(),
+                                  backup[QLatin1String("archive")][QLatin1String("stop")].toString(),
+                                  backup[QLatin1String("error")].toBool(),
+                                  backup[QLatin1String("lsn")][QLatin1String("stop")].toString()});
+        status.backups.back().repository = repository.number;
+    }
+    const QJsonArray archives = stanza[QLatin1String("archive")].toArray();
+    if (!archives.isEmpty()) {
+        repository.archivedFrom = archives.last()[QLatin1String("min")].toString();
+        repository.archivedTo = archives.last()[QLatin1String("max")].toString();
+    }
+}
+
+/// From the first member that can read the repository. A directory that is not shared may be empty on some members.
+RepositoryStatus addBackups(ClusterStatus &status, const Project &project, const ClusterFacts &facts, int number)
+{
+    RepositoryStatus repository{number};
+    const size_t before = status.backups.size();
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        const auto host = facts.constFind(member->name);
+        if (host == facts.constEnd() || status.backups.size() > before)
             continue;
-        // 0: there are backups; 2: there is none yet. With every other code the list is empty, whatever the repository holds.
-        const QJsonValue state = stanza[QLatin1String("status")];
-        if (const int code = state[QLatin1String("code")].toInt(); code != 0 && code != 2) {
-            status.repositoryFault = state[QLatin1String("message")].toString(QStringLiteral("code %1").arg(code));
-            status.repositoryRead = false;
+        const QString fault = repositoryFaultOn(*host, status.cluster, number);
+        const std::optional<QJsonArray> &info = host->backupInfoOf(number);
+        if (!info || !fault.isEmpty()) {
+            // pgBackRest's own message says more than a timeout.
+            if (!repository.read && (info || repository.fault.isEmpty()))
+                repository.fault = fault;
             continue;
         }
-        status.repositoryFault.clear();
-        status.repositoryRead = true;
-        for (const QJsonValue backup : stanza[QLatin1String("backup")].toArray()) {
-            const QJsonValue info = backup[QLatin1String("info")];
-            status.backups.push_back({backup[QLatin1String("label")].toString(),
-                                      backup[QLatin1String("type")].toString(),
-                                      backup[QLatin1String("timestamp")][QLatin1String("stop")].toInteger(),
-                                      info[QLatin1String("size")].toInteger(),
-                                      info[QLatin1String("repository")][QLatin1String("delta")].toInteger(),
-                                      backup[QLatin1String("timestamp")][QLatin1String("start")].toInteger(),
-                                      backup[QLatin1String("archive")][QLatin1String("start")].toString(),
-                                      backup[QLatin1String("archive")][QLatin1String("stop")].toString(),
-                                      backup[QLatin1String("error")].toBool(),
-                                      backup[QLatin1String("lsn")][QLatin1String("stop")].toString()});
-        }
-        const QJsonArray archives = stanza[QLatin1String("archive")].toArray();
-        if (!archives.isEmpty()) {
-            status.archivedFrom = archives.last()[QLatin1String("min")].toString();
-            status.archivedTo = archives.last()[QLatin1String("max")].toString();
+        repository.read = true;
+        repository.fault.clear();
+        for (const QJsonValue stanza : *info) {
+            if (stanza[QLatin1String("name")].toString() == status.cluster)
+                addStanzaContent(status, repository, stanza.toObject());
         }
     }
+    return repository;
+}
+
+void addRepositories(ClusterStatus &status, const Project &project, const ClusterFacts &facts)
+{
+    const RepositoryStatus first = addBackups(status, project, facts, 1);
+    status.repositoryRead = first.read;
+    status.repositoryFault = first.fault;
+    status.archivedFrom = first.archivedFrom;
+    status.archivedTo = first.archivedTo;
+    if (project.backup.second.type == RepositoryType::None)
+        return;
+    status.secondRepository = addBackups(status, project, facts, 2);
+    std::stable_sort(status.backups.begin(), status.backups.end(),
+                     [](const BackupStatus &a, const BackupStatus &b) { return a.stopped < b.stopped; });
 }
 
 /// Of the files that were asked for with their content, those that are certificates.
@@ -421,8 +444,8 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
         status.members.push_back(memberFrom(project, host, members, found));
         if (status.members.back().role == MemberRole::Leader)
             status.leader = host.name;
-        addBackups(status, found);
     }
+    addRepositories(status, project, facts);
     addMembersNotInProject(status, project, list.value(QLatin1String("members")).toArray());
     std::stable_sort(status.certificates.begin(), status.certificates.end(),
                      [](const CertificateStatus &a, const CertificateStatus &b) { return a.until < b.until; });

@@ -62,6 +62,21 @@ QJsonArray toJson(const std::vector<BalancerStatus> &balancers)
     return all;
 }
 
+QJsonArray repositoriesJson(const ClusterStatus &status)
+{
+    QJsonArray all;
+    for (int number = 1; number <= (status.secondRepository ? 2 : 1); ++number) {
+        const RepositoryStatus repository = status.repository(number);
+        all.append(
+            QJsonObject{{QStringLiteral("number"), number},
+                        {QStringLiteral("read"), repository.read},
+                        {QStringLiteral("error"), repository.fault},
+                        {QStringLiteral("archived"), QJsonObject{{QStringLiteral("from"), repository.archivedFrom},
+                                                                 {QStringLiteral("to"), repository.archivedTo}}}});
+    }
+    return all;
+}
+
 } // namespace
 
 QJsonObject toJson(const ClusterStatus &status)
@@ -91,7 +106,8 @@ QJsonObject toJson(const ClusterStatus &status)
                                    {QStringLiteral("type"), backup.type},
                                    {QStringLiteral("stopped"), backup.stopped},
                                    {QStringLiteral("database_bytes"), backup.databaseSize},
-                                   {QStringLiteral("repository_bytes"), backup.repositorySize}});
+                                   {QStringLiteral("repository_bytes"), backup.repositorySize},
+                                   {QStringLiteral("repository"), backup.repository}});
     QJsonArray certificates;
     for (const CertificateStatus &certificate : status.certificates)
         certificates.append(QJsonObject{{QStringLiteral("host"), certificate.host},
@@ -109,6 +125,7 @@ QJsonObject toJson(const ClusterStatus &status)
                        {QStringLiteral("balancers"), toJson(status.balancers)},
                        {QStringLiteral("backups"), backups},
                        {QStringLiteral("backups_read"), status.repositoryRead},
+                       {QStringLiteral("repositories"), repositoriesJson(status)},
                        {QStringLiteral("archived"), QJsonObject{{QStringLiteral("from"), status.archivedFrom},
                                                                 {QStringLiteral("to"), status.archivedTo}}},
                        {QStringLiteral("certificates"), certificates},

@@ -3,9 +3,9 @@
 # No WAL or data file is downloaded. Each output line starts with a keyword; the last line is "complete". health_parser.cpp evaluates it.
 . core/tools/scripts/pgbackrest.sh
 . core/tools/scripts/psql.sh
-psql=$1 stanza=$2 part=$3
+psql=$1 stanza=$2 part=$3 repo_option=${4:-}
 
-repository() { query_pgbackrest "$stanza" "$@" </dev/null; }
+repository() { query_pgbackrest "$stanza" ${repo_option:+"$repo_option"} "$@" </dev/null; }
 
 # The position is read before the archive status, and both before the repository: a segment that is archived meanwhile is not expected.
 position=$(run_psql -c "

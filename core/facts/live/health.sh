@@ -48,4 +48,7 @@ health_checks() {
     [ -n "$stanza" ] || return 0
     job health-archive health_check "$1" "$check_repository" "$stanza" archive
     job health-backup health_check "$1" "$check_repository" "$stanza" backup
+    has_second_repository || return 0
+    job health-archive-second health_check "$1" "$check_repository" "$stanza" archive --repo=2
+    job health-backup-second health_check "$1" "$check_repository" "$stanza" backup --repo=2
 }

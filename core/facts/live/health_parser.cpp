@@ -56,6 +56,22 @@ void addDatabaseChecks(const QByteArrayList &output, HealthFacts &health)
                      [](const SequenceFact &a, const SequenceFact &b) { return a.used > b.used; });
 }
 
+ArchiveCheck parseArchiveCheck(const QByteArrayList &output)
+{
+    ArchiveCheck check;
+    check.fault = checkFault(output);
+    return check.fault.isEmpty() ? checkArchive(byKeyword(output)) : check;
+}
+
+BackupCheck parseBackupCheck(const QByteArrayList &output)
+{
+    const CheckOutput values = byKeyword(output);
+    const QString missing = values.value("missing").value(0);
+    return {values.value("backup").value(0),
+            {missing.section(QLatin1Char(' '), 0, 0).toLongLong(), missing.section(QLatin1Char(' '), 1)},
+            checkFault(output)};
+}
+
 } // namespace
 
 ServerRisks parseRisks(const QJsonValue &risks)
@@ -93,17 +109,10 @@ std::optional<HealthFacts> parseHealth(const Sections &sections)
     HealthFacts health;
     addDatabaseChecks(databases, health);
 
-    const QByteArrayList archive = lines(sections.body("health-archive"));
-    health.archive.fault = checkFault(archive);
-    if (health.archive.fault.isEmpty())
-        health.archive = checkArchive(byKeyword(archive));
-
-    const QByteArrayList backup = lines(sections.body("health-backup"));
-    const CheckOutput values = byKeyword(backup);
-    const QString missing = values.value("missing").value(0);
-    health.backup = {values.value("backup").value(0),
-                     {missing.section(QLatin1Char(' '), 0, 0).toLongLong(), missing.section(QLatin1Char(' '), 1)},
-                     checkFault(backup)};
+    health.archive = parseArchiveCheck(lines(sections.body("health-archive")));
+    health.backup = parseBackupCheck(lines(sections.body("health-backup")));
+    health.secondArchive = parseArchiveCheck(lines(sections.body("health-archive-second")));
+    health.secondBackup = parseBackupCheck(lines(sections.body("health-backup-second")));
     return health;
 }
 

@@ -5,11 +5,12 @@
 namespace howdah {
 
 /// Why `pgbackrest info` could not read the stanza on this host; empty if it could, or if it was not run.
-[[nodiscard]] inline QString repositoryFaultOn(const HostFacts &facts, const QString &stanza)
+[[nodiscard]] inline QString repositoryFaultOn(const HostFacts &facts, const QString &stanza, int repository = 1)
 {
-    if (!facts.backupInfo)
-        return facts.backupFault;
-    for (const QJsonValue entry : *facts.backupInfo) {
+    const std::optional<QJsonArray> &info = facts.backupInfoOf(repository);
+    if (!info)
+        return facts.backupFaultOf(repository);
+    for (const QJsonValue entry : *info) {
         // 0 = ok, 2 = no backup yet. The repository's own status has the detailed message.
         const QJsonValue status = entry[QLatin1String("status")];
         const int code = status[QLatin1String("code")].toInt();

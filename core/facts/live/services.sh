@@ -131,9 +131,15 @@ etcdctl_get() {
     run_etcdctl "$patience" "$@"
 }
 
+# With two repositories each is queried by itself, so that an outage of one does not hide the other.
+has_second_repository() {
+    grep -qsx '# Written by Howdah.' /etc/pgbackrest.conf && grep -q '^repo2-path=' /etc/pgbackrest.conf
+}
+
+# [OPTION]
 pgbackrest_info() {
     pgbackrest_wrapper="runuser -u postgres -- timeout -k 1 $((patience + 2))"
-    run_pgbackrest "$stanza" --log-level-file=off --log-level-console=off --log-level-stderr=off info --output=json
+    run_pgbackrest "$stanza" --log-level-file=off --log-level-console=off --log-level-stderr=off "$@" info --output=json
     case $? in
     0) ;;
     124 | 137) printf 'no answer within %s s\n' "$((patience + 2))" ;;
@@ -297,7 +303,12 @@ services() {
         fi
     fi
     if [ -n "$stanza" ] && have pgbackrest && have runuser && { [ -e /etc/pgbackrest.conf ] || [ -e /etc/pgbackrest/pgbackrest.conf ]; }; then
-        job pgbackrest pgbackrest_info
+        if has_second_repository; then
+            job pgbackrest pgbackrest_info --repo=1
+            job pgbackrest-second pgbackrest_info --repo=2
+        else
+            job pgbackrest pgbackrest_info
+        fi
     fi
     if [ "$proxies" = 1 ] && [ -r /etc/haproxy/haproxy.cfg ]; then
         job proxies proxy_statistics

@@ -233,20 +233,24 @@ void compareIdentMaps(const HostFacts &member, const HostFacts &leader, Differen
 }
 
 /// "" = pgBackRest can read the repository on this host, or was not run.
-QString repositoryErrorOn(const HostFacts &host)
+QString repositoryErrorOn(const HostFacts &host, int repository)
 {
-    for (const QJsonValue stanza : host.backupInfo.value_or(QJsonArray())) {
+    for (const QJsonValue stanza : host.backupInfoOf(repository).value_or(QJsonArray())) {
         const QJsonValue status = stanza[QLatin1String("status")];
         if (const int code = status[QLatin1String("code")].toInt(); code != 0 && code != 2) // 2: no backup yet
             return status[QLatin1String("message")].toString(QString::number(code)).simplified();
     }
-    return host.backupFault;
+    return host.backupFaultOf(repository);
 }
 
 void compareRepositoryAccess(const HostFacts &member, const HostFacts &leader, Differences &found)
 {
-    const QString error = repositoryErrorOn(member);
-    if (!error.isEmpty() && leader.backupInfo && repositoryErrorOn(leader).isEmpty())
+    QString error;
+    for (const int repository : {1, 2}) {
+        if (error.isEmpty() && leader.backupInfoOf(repository) && repositoryErrorOn(leader, repository).isEmpty())
+            error = repositoryErrorOn(member, repository);
+    }
+    if (!error.isEmpty())
         found.push_back(
             {DifferenceKind::Repository,
              {},

@@ -12,6 +12,11 @@ ORDER: Dict[str, Any] = json.loads(sys.argv[1])
 COPY: str = ORDER["copy"]
 TIME = r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)(?:\.(\d+))?"
 
+# Every pgBackRest that this program or its server starts reads only this repository. With a fallback to the other one, an outage would look
+# like the end of the archive. archive-push writes to both.
+if ORDER.get("mode") != "publish":
+    os.environ["PGBACKREST_REPO"] = str(ORDER.get("repository", 1))
+
 Backup = Dict[str, Any]  # an entry of "pgbackrest info"
 
 

@@ -5,6 +5,7 @@
 #include "core/plan/recipes/os/disk_recipe.h"
 #include "core/plan/summary/summary_parts.h"
 #include "core/plan/verified_restore.h"
+#include "core/project/repositories.h"
 #include "core/project/validation.h"
 
 #include <algorithm>
@@ -68,19 +69,23 @@ QStringList endpointLines(const Project &project)
     return lines;
 }
 
-QStringList backupLines(const BackupSettings &backup)
+QStringList backupLines(const Project &project)
 {
-    if (backup.type == RepositoryType::None)
-        return {SummaryText::tr("None")};
-    const QString place = backup.type == RepositoryType::S3
-                              ? SummaryText::tr("S3 bucket %1 at %2").arg(backup.s3.bucket, backup.s3.endpoint)
-                              : SummaryText::tr("Directory %1").arg(backup.path);
     const auto when = [](QString schedule) {
         return schedule.isEmpty() ? SummaryText::tr("not scheduled") : schedule.remove(QStringLiteral(" *-*-*"));
     };
-    return {(backup.encrypt ? SummaryText::tr("%1, encrypted") : SummaryText::tr("%1, not encrypted")).arg(place),
-            SummaryText::tr("Full: %1; differential: %2; retention in days: %3")
-                .arg(when(backup.fullSchedule), when(backup.differentialSchedule), QString::number(backup.retainDays))};
+    QStringList lines;
+    for (const Repository &backup : repositoriesOf(project)) {
+        QString place = backup.type == RepositoryType::Posix ? SummaryText::tr("Directory %1").arg(backup.path)
+                                                             : locationText(backup);
+        if (backup.number == 2)
+            place = SummaryText::tr("Second repository: %1").arg(place);
+        lines << (backup.encrypt ? SummaryText::tr("%1, encrypted") : SummaryText::tr("%1, not encrypted")).arg(place)
+              << SummaryText::tr("Full: %1; differential: %2; retention in days: %3")
+                     .arg(when(backup.fullSchedule), when(backup.differentialSchedule),
+                          QString::number(backup.retainDays));
+    }
+    return lines.isEmpty() ? QStringList{SummaryText::tr("None")} : lines;
 }
 
 std::vector<DiskToFormat> disksToFormat(const PlanContext &context)
@@ -158,7 +163,7 @@ PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, con
     summary.databases = databaseNames(project);
     summary.hosts = hostLines(project);
     summary.endpoints = endpointLines(project);
-    summary.backups = backupLines(project.backup);
+    summary.backups = backupLines(project);
     for (const Finding &finding : validate(project)) {
         if (finding.severity == Severity::Warning)
             summary.warnings.push_back({finding.text, finding.hint});

@@ -2,14 +2,14 @@
 
 #include "core/preflight/mount_lookup.h"
 #include "core/preflight/preflight_text.h"
+#include "core/project/repositories.h"
 
 namespace howdah {
 
-void fact_check::backupPath(const PreflightInput &input, PreflightItems &items)
+namespace {
+
+void checkRepositoryDirectory(const PreflightInput &input, const Repository &backup, PreflightItems &items)
 {
-    const BackupSettings &backup = input.project.backup;
-    if (backup.type != RepositoryType::Posix)
-        return;
     const std::vector<const Host *> members = input.project.withRole(Role::Postgres);
     for (const Host *host : members) {
         const auto facts = input.facts.constFind(host->name);
@@ -40,6 +40,16 @@ void fact_check::backupPath(const PreflightInput &input, PreflightItems &items)
                 directory.kind == FileKind::Absent
                     ? PreflightText::tr("%1 will be created on %2 (%3)").arg(backup.path, mount->target, mount->type)
                     : PreflightText::tr("%1 exists on %2 (%3)").arg(backup.path, mount->target, mount->type));
+    }
+}
+
+} // namespace
+
+void fact_check::backupPath(const PreflightInput &input, PreflightItems &items)
+{
+    for (const Repository &repository : repositoriesOf(input.project)) {
+        if (repository.type == RepositoryType::Posix)
+            checkRepositoryDirectory(input, repository, items);
     }
 }
 

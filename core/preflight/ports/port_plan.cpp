@@ -3,6 +3,7 @@
 #include "core/plan/firewall_rules.h"
 #include "core/preflight/ports/port_holder.h"
 #include "core/preflight/preflight_text.h"
+#include "core/project/repositories.h"
 
 #include <algorithm>
 
@@ -38,13 +39,12 @@ void addTarget(const Project &project, const ClusterFacts &facts, const Host &ta
 
 void addBucket(const Project &project, const ClusterFacts &facts, PortPlan &plan)
 {
-    const S3Settings &s3 = project.backup.s3;
-    if (project.backup.type != RepositoryType::S3)
-        return;
-    const QString address = s3.uriStyle == S3UriStyle::Host ? s3.bucket + QLatin1Char('.') + s3.endpoint : s3.endpoint;
-    for (const Host *host : project.withRole(Role::Postgres)) {
-        if (facts.contains(host->name))
-            plan.probes.push_back({host->name, {}, address, s3.port, QStringLiteral("S3"), {}});
+    for (const Repository &repository : repositoriesOf(project)) {
+        const StoreAddress store = storeAddress(repository);
+        for (const Host *host : project.withRole(Role::Postgres)) {
+            if (!store.protocol.isEmpty() && facts.contains(host->name))
+                plan.probes.push_back({host->name, {}, store.host, store.port, store.protocol, {}});
+        }
     }
 }
 

@@ -28,6 +28,10 @@ constexpr FailurePattern ofHost[] = {
     {u"^howdah-error repository-silent",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the backup repository is not responding, so no backup was started"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the repository server and the network between it and the leader.")},
+    {u"^howdah-error repository-unreachable",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the repository's server cannot be reached"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check that the server is running, and that every PostgreSQL host can "
+                                            "connect to its port. No member uses the new settings yet.")},
     {u"^howdah-error backup-not-leader",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "no backup was taken, because this member is no longer the leader"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Start the backup again.")},

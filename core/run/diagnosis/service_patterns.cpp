@@ -83,6 +83,20 @@ constexpr FailurePattern ofServices[] = {
     {u"PermanentRedirect|AuthorizationHeaderMalformed",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the bucket is in another region"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Correct the region in the project.")},
+    {u"known hosts failure: '([^']+)'",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host key of SFTP server %1 is not the one in the project"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Verify that this is the right server, then put all keys from its "
+                                            "/etc/ssh/ssh_host_*_key.pub in the repository's sftp.host_key.")},
+    {u"public key authentication failed",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the SFTP server rejected the user or the private key"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the repository's sftp.user, and store a private key without a "
+                                            "passphrase as its secret sftp-key.")},
+    {u"<Code>Auth(?:entication|orization)\\w*</Code>|Server failed to authenticate the request|repo\\d-azure-key'",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Azure rejected the key"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Correct the repository's secret azure-key. Also check azure.key_type, the "
+                                            "account's firewall and the host's clock.")},
+    {u"ContainerNotFound", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the container does not exist"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Create the container, or correct the repository's azure.container.")},
     {u"AccessDenied", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the object store denied access"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "The access key needs list, read, write and delete permissions on the bucket and prefix.")},

@@ -3,6 +3,7 @@
 #include "core/facts/gather.h"
 #include "core/plan/context.h"
 #include "core/plan/planner.h"
+#include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/project/tls_names.h"
 #include "core/run/survey/survey.h"
 
@@ -41,8 +42,10 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     request.etcdClientPort = whole.etcdClientPort;
     if (host.has(Role::Postgres))
         request.files << tlsCertificateFile(project.cluster, QStringLiteral("postgres"));
-    if (host.has(Role::Postgres) && project.backup.type == RepositoryType::S3 && !project.backup.s3.caFile.isEmpty())
-        request.files << QLatin1String(ClusterPaths::pgbackrestCa);
+    for (const Repository &repository : repositoriesOf(project)) {
+        if (host.has(Role::Postgres) && !caFileOf(repository).isEmpty())
+            request.files << repositoryCaFile(repository);
+    }
     if (host.has(Role::Etcd))
         request.files << tlsCertificateFile(project.cluster, QStringLiteral("etcd"));
     // Howdah's own lasts for twenty years. Another's may end before the certificates that it signed, and all of them with it.
@@ -148,7 +151,12 @@ Result<HostFacts> ClusterWatch::ask(const Host &host, Look look, Talk &talk, con
         return facts;
     if (facts->live)
         talk.isReplica = facts->live->inRecovery;
-    const QJsonValue backups = facts->backupInfo ? facts->backupInfo->at(0)[QLatin1String("backup")] : talk.backups;
+    QJsonArray lists;
+    for (const int repository : {1, 2}) {
+        const std::optional<QJsonArray> &info = facts->backupInfoOf(repository);
+        lists.append(info ? info->at(0)[QLatin1String("backup")] : talk.backups.toArray().at(repository - 1));
+    }
+    const QJsonValue backups = lists;
     if (std::exchange(talk.backups, backups) != backups || talk.isReplica)
         talk.healthDue = {};
     if (facts->health)

@@ -7,31 +7,31 @@ namespace howdah {
 
 namespace {
 
-QString backupUnit(const Project &project, const QString &type)
+QString backupUnit(const Project &project, const QString &type, int repository)
 {
-    return QStringLiteral("pgbackrest_%1@%2.service").arg(project.cluster, type);
+    return repositoryOf(project, repository).service(project.cluster, type);
 }
 
 } // namespace
 
-Command listRepository(const Project &project)
+Command listRepository(const Project &project, int repository)
 {
-    return Command::script(hostScript("list_repository.sh"), {project.cluster})
+    return Command::script(hostScript("list_repository.sh"), {project.cluster, QString::number(repository)})
         .as(QStringLiteral("postgres"))
-        .shownAs(QStringLiteral("pgbackrest repo-ls backup/%1").arg(project.cluster));
+        .shownAs(QStringLiteral("pgbackrest --repo=%1 repo-ls backup/%2").arg(repository).arg(project.cluster));
 }
 
-Command startBackup(const Project &project, const QString &type)
+Command startBackup(const Project &project, const QString &type, int repository)
 {
-    return Command::script(hostScript("start_backup.sh"), {backupUnit(project, type)})
+    return Command::script(hostScript("start_backup.sh"), {backupUnit(project, type, repository)})
         .within(std::chrono::hours(48))
-        .shownAs(QStringLiteral("systemctl start %1").arg(backupUnit(project, type)));
+        .shownAs(QStringLiteral("systemctl start %1").arg(backupUnit(project, type, repository)));
 }
 
-Command backupLog(const Project &project, const QString &type)
+Command backupLog(const Project &project, const QString &type, int repository)
 {
-    return Command::script(hostScript("backup_log.sh"), {backupUnit(project, type)})
-        .shownAs(QStringLiteral("journalctl -n 20 -u %1").arg(backupUnit(project, type)));
+    return Command::script(hostScript("backup_log.sh"), {backupUnit(project, type, repository)})
+        .shownAs(QStringLiteral("journalctl -n 20 -u %1").arg(backupUnit(project, type, repository)));
 }
 
 QString backupProgress(const QString &line)

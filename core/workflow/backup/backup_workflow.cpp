@@ -8,16 +8,16 @@ namespace howdah {
 
 namespace {
 
-QString repositoryName(const BackupSettings &backup)
+QString repositoryName(const RepositorySettings &backup)
 {
     return backup.type == RepositoryType::S3
                ? WorkflowText::tr("bucket %1 at %2:%3").arg(backup.s3.bucket, backup.s3.endpoint).arg(backup.s3.port)
-               : backup.path;
+               : locationText(backup);
 }
 
-QString newestBackup(const Project &project, const ClusterFacts &facts)
+QString newestBackup(const Project &project, const ClusterFacts &facts, int repository)
 {
-    const ClusterStatus status = clusterStatus(project, facts);
+    const ClusterStatus status = clusterStatus(project, facts).withOnlyRepository(repository);
     return status.backups.empty() ? QString() : status.backups.back().label;
 }
 
@@ -39,6 +39,12 @@ Plan BackupWorkflow::plan(const Snapshot &snapshot) const
     const Project &project = snapshot.project;
     if (project.backup.type == RepositoryType::None)
         return {{}, {{ErrorKind::Usage, WorkflowText::tr("%1 has no backup repository").arg(project.cluster), {}, {}}}};
+    if (repositoryOf(project, repository_).type == RepositoryType::None)
+        return {{},
+                {{ErrorKind::Usage,
+                  WorkflowText::tr("%1 has no second repository").arg(project.cluster),
+                  WorkflowText::tr("Add backup.second to the project and deploy."),
+                  {}}}};
     const ClusterStatus status = clusterStatus(project, snapshot.facts);
     if (!snapshot.facts.contains(status.leader)) {
         Error error =
@@ -46,17 +52,18 @@ Plan BackupWorkflow::plan(const Snapshot &snapshot) const
         error.kind = ErrorKind::Connect;
         return {{}, {error}};
     }
-    const QString repository = repositoryName(project.backup);
-    Change backup{WorkflowText::tr("Back up to %1").arg(repository), {}, {startBackup(project, type_)}, {}, {}};
+    const QString repository = repositoryName(repositoryOf(project, repository_));
+    Change backup{
+        WorkflowText::tr("Back up to %1").arg(repository), {}, {startBackup(project, type_, repository_)}, {}, {}};
     backup.progress = backupProgress;
 
     Plan plan;
     appendStep(plan, status.leader, QStringLiteral("repository"),
                WorkflowText::tr("Check access to %1").arg(repository))
-        .changes.push_back({WorkflowText::tr("List the backups"), {}, {listRepository(project)}, {}, {}});
+        .changes.push_back({WorkflowText::tr("List the backups"), {}, {listRepository(project, repository_)}, {}, {}});
     Step &step = appendStep(plan, status.leader, QStringLiteral("backup"), WorkflowText::tr("%1 backup").arg(type_));
     step.changes.push_back(backup);
-    step.diagnose = backupLog(project, type_);
+    step.diagnose = backupLog(project, type_, repository_);
     return plan;
 }
 
@@ -66,16 +73,16 @@ Outcome BackupWorkflow::verify(const Prepared &prepared, const RunReport &report
     if (std::optional<Error> failure = failureOf(report)) {
         // After a lost connection the backup continues, and may succeed.
         if (failure->kind == ErrorKind::RemoteExit)
-            failure->what =
-                WorkflowText::tr("the %1 backup of %2 to %3 failed: %4")
-                    .arg(type_, prepared.project.cluster, repositoryName(prepared.project.backup), failure->what);
+            failure->what = WorkflowText::tr("the %1 backup of %2 to %3 failed: %4")
+                                .arg(type_, prepared.project.cluster,
+                                     repositoryName(repositoryOf(prepared.project, repository_)), failure->what);
         return {failure};
     }
     const Result<Survey> found = survey(session, stop);
     if (!found)
         return {found.error()};
-    const QString label = newestBackup(prepared.project, found->facts);
-    if (label.isEmpty() || label == newestBackup(prepared.project, prepared.facts))
+    const QString label = newestBackup(prepared.project, found->facts, repository_);
+    if (label.isEmpty() || label == newestBackup(prepared.project, prepared.facts, repository_))
         return {Error{ErrorKind::NotConverged,
                       WorkflowText::tr("pgBackRest reported success, but the repository lists no new backup"),
                       WorkflowText::tr("Check access to the repository with howdahctl check."),

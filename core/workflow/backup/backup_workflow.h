@@ -8,7 +8,7 @@ namespace howdah {
 class BackupWorkflow final : public Workflow {
 public:
     /// `type`: "full" or "diff".
-    explicit BackupWorkflow(QString type) : type_(std::move(type)) {}
+    explicit BackupWorkflow(QString type, int repository = 1) : type_(std::move(type)), repository_(repository) {}
 
     [[nodiscard]] WorkflowInfo info(const Project &project) const override;
     [[nodiscard]] Result<Survey> survey(ClusterSession &session, const std::stop_token &stop) const override;
@@ -18,6 +18,7 @@ public:
 
 private:
     const QString type_;
+    const int repository_;
 };
 
 } // namespace howdah

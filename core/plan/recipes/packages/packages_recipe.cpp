@@ -5,6 +5,7 @@
 #include "core/plan/recipes/packages/package_sources.h"
 #include "core/plan/recipes/recipes.h"
 
+#include "core/project/repositories.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
 #include "core/resource/packages.h"
@@ -69,7 +70,7 @@ Result<QStringList> wantedPackages(const Project &project, const Host &host, con
             names << platform->packageOfExtension(extension);
         if (project.backup.type != RepositoryType::None)
             names += platform->packagesOf(Component::PgBackRest);
-        if (project.backup.type == RepositoryType::S3)
+        if (usesHttps(project.backup) || usesHttps(project.backup.second))
             names << QStringLiteral("ca-certificates");
         if (!hasLocale(facts, project.postgres.locale))
             names << platform->packageOfLocale(project.postgres.locale);

@@ -9,7 +9,7 @@ namespace howdah {
 
 namespace {
 
-struct Repository {
+struct YumRepository {
     const char *id;
     const char *title;
     /// Of a repository that has the same packages, in its name or address. %1 = PostgreSQL's version, here and below.
@@ -23,7 +23,7 @@ constexpr auto pgdgKey =
     "https://download.postgresql.org/pub/repos/yum/keys/PGDG-RPM-GPG-KEY-%3RHEL"; // %3: another architecture has another
 
 // pgBackRest and Patroni lean on EPEL. Of PGDG's extras only what the system has not, or has too old: EL 8's HAProxy is of 2018.
-constexpr std::array<Repository, 4> repositories{{
+constexpr std::array<YumRepository, 4> repositories{{
     {"howdah-pgdg%1", "PostgreSQL %1", R"(pgdg[-_]?%1\b|/%1/redhat/)",
      "https://download.postgresql.org/pub/repos/yum/%1/redhat/rhel-$releasever-$basearch", pgdgKey},
     {"howdah-pgdg-common", "PostgreSQL, packages of all versions", R"(pgdg[-_]?common|/common/redhat/)",
@@ -73,7 +73,7 @@ std::vector<ManagedFile> yumSource(const Platform &platform, const HostFacts &fa
     };
     QString text = QStringLiteral("# Written by Howdah: the PGDG repositories and their dependencies.\n");
     bool isComplete = true;
-    for (const Repository &one : repositories) {
+    for (const YumRepository &one : repositories) {
         const QRegularExpression known(filled(one.known), QRegularExpression::CaseInsensitiveOption);
         if (std::any_of(active.begin(), active.end(), [&](const QString &found) { return found.contains(known); }))
             continue;

@@ -22,7 +22,12 @@ bool remembersCluster(const PlanContext &context, const Host &voter)
 /// A new cluster would take their place in the repository, and its secrets that of their passphrase.
 bool knowsBackups(const PlanContext &context, const Host &member)
 {
-    return !stanzaOf(context.project, context.factsOf(member))[QLatin1String("backup")].toArray().isEmpty();
+    const auto hasAny = [&](int repository) {
+        return !stanzaOf(context.project, context.factsOf(member), repository)[QLatin1String("backup")]
+                    .toArray()
+                    .isEmpty();
+    };
+    return hasAny(1) || hasAny(2);
 }
 
 /// A cluster that runs is not lost: its data are elsewhere than the project has them.

@@ -14,7 +14,9 @@
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
 
+#include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/project/layout/disk_layout.h"
+#include "core/project/repositories.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
@@ -181,8 +183,10 @@ void addDirectories(const PlanContext &context, const Host &host, StepBuilder &s
         step.add(Directory{context.paths.backupLogs(parent), postgres, postgres, 0750, postgres});
     if (backup.type != RepositoryType::None && !context.platformOf(host).backupLogDirectory.isEmpty())
         step.add(Directory{context.backupLogDirectory(host), postgres, postgres, 0750});
-    if (backup.type == RepositoryType::Posix)
-        step.add(Directory{backup.path, postgres, postgres, 0750});
+    for (const Repository &repository : repositoriesOf(context.project)) {
+        if (repository.type == RepositoryType::Posix)
+            step.add(Directory{repository.path, postgres, postgres, 0750});
+    }
 }
 
 QString titleOf(const PlanContext &context, bool runs, bool leads)
@@ -301,6 +305,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     StepBuilder &files = runs ? step : before;
     files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time")});
     files.needs(stepId(host, "layout"));
+    files.needs(repositoryChangeSteps(context));
     // No member is configured to require a watchdog until every member has one.
     for (const Host *member : context.project.withRole(Role::Postgres))
         files.needs(stepId(*member, "watchdog"));

@@ -32,21 +32,24 @@ std::optional<QString> valueIn(const FileFact &file, const QStringList &path)
 }
 
 /// Backups are encrypted with one passphrase for good, and the hosts may have its only copy.
-void refuseOtherPassphrase(const PlanContext &context, PlanBuilder &plan)
+void refuseOtherPassphrase(const PlanContext &context, const Repository &backup, PlanBuilder &plan)
 {
-    const QString wanted = context.secret(secret_name::repositoryCipher);
+    const QString name = backup.secret(secret_name::repositoryCipher);
+    const QString wanted = context.secret(qPrintable(name));
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         const FileFact &file = context.factsOf(*member).file(QLatin1String(ClusterPaths::pgbackrestConfig));
-        const ConfiguredRepository repository = configuredRepository(file, context.project.cluster);
-        if (!context.project.backup.encrypt || wanted.isEmpty() || repository.passphrase.isEmpty()
-            || repository.passphrase == wanted || !repository.isPlaceOf(context.project.backup))
+        const ConfiguredRepository repository = configuredRepository(file, context.project.cluster, backup.number);
+        if (!backup.encrypt || wanted.isEmpty() || repository.passphrase.isEmpty() || repository.passphrase == wanted
+            || !repository.isPlaceOf(backup))
             continue;
-        plan.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("the secret \"%2\" on %1 differs from the one in this project's secrets")
-                              .arg(member->name, QLatin1String(secret_name::repositoryCipher)),
-                          PlanText::tr("put the previous passphrase back in the secrets: the repository cannot be read "
-                                       "without it. To use a new passphrase, also set a different backup.path"),
-                          {}});
+        plan.refuse(Error{
+            ErrorKind::Blocked,
+            PlanText::tr("the secret \"%2\" on %1 differs from the one in this project's secrets")
+                .arg(member->name, name),
+            withNamesOf(backup,
+                        PlanText::tr("put the previous passphrase back in the secrets: the repository cannot be read "
+                                     "without it. To use a new passphrase, also set a different backup.path")),
+            {}});
         return; // the others will say the same
     }
 }
@@ -194,43 +197,43 @@ qint64 identifierOf(const QJsonObject &stanza)
 }
 
 /// The stanza in the repository belongs to one cluster, and pgBackRest archives nothing into another's.
-void refuseForeignStanza(const PlanContext &context, PlanBuilder &plan)
+void refuseForeignStanza(const PlanContext &context, const Repository &backup, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(*context.leader);
     const QString own = facts.control.value(context.dataDirectory(*context.leader)).systemIdentifier;
-    const qint64 theirs = identifierOf(stanzaOf(context.project, facts));
+    const qint64 theirs = identifierOf(stanzaOf(context.project, facts, backup.number));
     if (own.isEmpty() || theirs == 0 || QString::number(theirs) == own)
         return;
-    plan.refuse(Error{ErrorKind::Blocked,
-                      PlanText::tr("the repository contains backups of a different cluster named %1 (system identifier "
-                                   "%2; this cluster has %3)")
-                          .arg(context.project.cluster)
-                          .arg(theirs)
-                          .arg(own),
-                      PlanText::tr("set a different backup.path or bucket: each cluster needs its own location"),
-                      {}});
+    plan.refuse(Error{
+        ErrorKind::Blocked,
+        PlanText::tr("the repository contains backups of a different cluster named %1 (system identifier "
+                     "%2; this cluster has %3)")
+            .arg(context.project.cluster)
+            .arg(theirs)
+            .arg(own),
+        withNamesOf(backup, PlanText::tr("set a different backup.path or bucket: each cluster needs its own location")),
+        {}});
 }
 
 /// Each file in the repository is as it was written: with the other setting, none of them could be read.
-void refuseOtherEncryption(const PlanContext &context, PlanBuilder &plan)
+void refuseOtherEncryption(const PlanContext &context, const Repository &backup, PlanBuilder &plan)
 {
-    const BackupSettings &backup = context.project.backup;
     const HostFacts &facts = context.factsOf(*context.leader);
-    const ConfiguredRepository repository =
-        configuredRepository(facts.file(QLatin1String(ClusterPaths::pgbackrestConfig)), context.project.cluster);
+    const ConfiguredRepository repository = configuredRepository(
+        facts.file(QLatin1String(ClusterPaths::pgbackrestConfig)), context.project.cluster, backup.number);
     const bool isMissing =
-        stanzaOf(context.project, facts)[QLatin1String("status")][QLatin1String("code")].toInt() == 1;
-    if (backup.type == RepositoryType::None || isMissing || !repository.isPlaceOf(backup)
-        || repository.passphrase.isEmpty() != backup.encrypt)
+        stanzaOf(context.project, facts, backup.number)[QLatin1String("status")][QLatin1String("code")].toInt() == 1;
+    if (isMissing || !repository.isPlaceOf(backup) || repository.passphrase.isEmpty() != backup.encrypt)
         return;
-    plan.refuse(Error{ErrorKind::Blocked,
-                      backup.encrypt
-                          ? PlanText::tr("the repository of %1 is not encrypted, but the project enables encryption")
-                                .arg(context.project.cluster)
-                          : PlanText::tr("the repository of %1 is encrypted, but the project disables encryption")
-                                .arg(context.project.cluster),
-                      PlanText::tr("revert backup.encrypt, or set a different backup.path to start a new repository"),
-                      {}});
+    plan.refuse(Error{
+        ErrorKind::Blocked,
+        backup.encrypt ? PlanText::tr("the repository of %1 is not encrypted, but the project enables encryption")
+                             .arg(context.project.cluster)
+                       : PlanText::tr("the repository of %1 is encrypted, but the project disables encryption")
+                             .arg(context.project.cluster),
+        withNamesOf(backup,
+                    PlanText::tr("revert backup.encrypt, or set a different backup.path to start a new repository")),
+        {}});
 }
 
 } // namespace
@@ -239,13 +242,17 @@ void refuseUnsafeChanges(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr || !context.initialized)
         return;
-    refuseOtherPassphrase(context, plan);
+    const std::vector<Repository> repositories = repositoriesOf(context.project);
+    for (const Repository &repository : repositories)
+        refuseOtherPassphrase(context, repository, plan);
     refuseForeignSecrets(context, plan);
     refuseForgottenMembers(context, plan);
     refuseOtherPort(context, plan);
     refuseAnotherEtcd(context, plan);
-    refuseForeignStanza(context, plan);
-    refuseOtherEncryption(context, plan);
+    for (const Repository &repository : repositories) {
+        refuseForeignStanza(context, repository, plan);
+        refuseOtherEncryption(context, repository, plan);
+    }
 }
 
 } // namespace howdah

@@ -19,33 +19,42 @@ QMap<QByteArray, QString> settingsIn(const QByteArray &text)
 
 } // namespace
 
-bool ConfiguredRepository::isPlaceOf(const BackupSettings &backup) const
-{
-    return type == backup.type && path == backup.path
-           && (type != RepositoryType::S3 || (bucket == backup.s3.bucket && endpoint == backup.s3.endpoint));
-}
-
-ConfiguredRepository configuredRepository(const FileFact &file, const QString &stanza)
+ConfiguredRepository configuredRepository(const FileFact &file, const QString &stanza, int number)
 {
     // The package brings a file, too, with a repository that nobody uses.
     if (!file.content || !file.content->reveal().contains("\n[" + stanza.toUtf8() + ']'))
         return {};
     const QMap<QByteArray, QString> settings = settingsIn(file.content->reveal());
+    const auto option = [&](const char *name) {
+        return settings.value("repo" + QByteArray::number(number) + '-' + name);
+    };
+    if (number != 1 && option("path").isEmpty())
+        return {};
     ConfiguredRepository repository;
-    repository.type = settings.value("repo1-type") == QLatin1String("s3") ? RepositoryType::S3 : RepositoryType::Posix;
-    repository.path = settings.value("repo1-path");
-    repository.bucket = settings.value("repo1-s3-bucket");
-    repository.endpoint = settings.value("repo1-s3-endpoint");
-    repository.passphrase = settings.value("repo1-cipher-pass");
+    const QString type = option("type");
+    repository.type = type == QLatin1String("s3")      ? RepositoryType::S3
+                      : type == QLatin1String("azure") ? RepositoryType::Azure
+                      : type == QLatin1String("sftp")  ? RepositoryType::Sftp
+                                                       : RepositoryType::Posix;
+    repository.path = option("path");
+    repository.s3.bucket = option("s3-bucket");
+    repository.s3.endpoint = option("s3-endpoint");
+    repository.azure.account = option("azure-account");
+    repository.azure.container = option("azure-container");
+    repository.azure.endpoint = option("azure-endpoint");
+    repository.sftp.host = option("sftp-host");
+    repository.sftp.port = option("sftp-host-port").toInt();
+    repository.passphrase = option("cipher-pass");
     return repository;
 }
 
-QJsonObject stanzaOf(const Project &project, const HostFacts &facts)
+QJsonObject stanzaOf(const Project &project, const HostFacts &facts, int number)
 {
     const FileFact &file = facts.file(QLatin1String(ClusterPaths::pgbackrestConfig));
-    if (!facts.backupInfo || !configuredRepository(file, project.cluster).isPlaceOf(project.backup))
+    const std::optional<QJsonArray> &info = facts.backupInfoOf(number);
+    if (!info || !configuredRepository(file, project.cluster, number).isPlaceOf(repositoryOf(project, number)))
         return {};
-    for (const QJsonValue stanza : *facts.backupInfo) {
+    for (const QJsonValue stanza : *info) {
         if (stanza[QLatin1String("name")].toString() == project.cluster)
             return stanza.toObject();
     }

@@ -5,7 +5,9 @@
 #include "core/plan/recipes/pgbackrest/start_from_backup.h"
 #include "core/plan/recipes/recipes.h"
 
-#include "core/project/required_secrets.h"
+#include "core/plan/recipes/pgbackrest/repository_change.h"
+#include "core/plan/recipes/pgbackrest/repository_config.h"
+#include "core/plan/recipes/pgbackrest/repository_trial.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
@@ -37,40 +39,40 @@ bool isArchivedTo(const PlanContext &context)
 
 using Sees = std::function<bool(const QJsonObject &stanza)>;
 
-bool anotherSees(const PlanContext &context, const Host &leader, const Sees &sees)
+bool anotherSees(const PlanContext &context, const Host &leader, const Repository &repository, const Sees &sees)
 {
     const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
     return std::any_of(members.begin(), members.end(), [&](const Host *member) {
-        return member != &leader && sees(stanzaOf(context.project, context.factsOf(*member)));
+        return member != &leader && sees(stanzaOf(context.project, context.factsOf(*member), repository.number));
     });
 }
 
 /// What one member sees in a bucket is there for all.
-bool repositoryHas(const PlanContext &context, const Host &leader, const Sees &sees)
+bool repositoryHas(const PlanContext &context, const Host &leader, const Repository &repository, const Sees &sees)
 {
     const HostFacts &facts = context.factsOf(leader);
-    const bool isShared = context.project.backup.type == RepositoryType::S3;
+    const bool isShared = repository.type != RepositoryType::Posix;
+    // The leader archives only to the repositories in its own configuration.
+    const bool leaderLacksIt =
+        repository.number == 2
+        && !configuredRepository(facts.file(QLatin1String(ClusterPaths::pgbackrestConfig)), context.project.cluster, 2)
+                .isPlaceOf(repository);
     // What an earlier take-over has backed up is cut off from what the old server has written since.
-    return isArchivedTo(context) && oldPrimary(context) == nullptr
-           && (sees(stanzaOf(context.project, facts))
-               || (isShared && context.initialized && anotherSees(context, leader, sees)));
+    return isArchivedTo(context) && oldPrimary(context) == nullptr && !leaderLacksIt
+           && (sees(stanzaOf(context.project, facts, repository.number))
+               || (isShared && context.initialized && anotherSees(context, leader, repository, sees)));
 }
 
 QByteArray configText(const PlanContext &context, const Host &host)
 {
     const Project &project = context.project;
-    const BackupSettings &backup = project.backup;
-    const bool s3 = backup.type == RepositoryType::S3;
-    const bool keys = backup.s3.credentials == S3Credentials::Keys;
+    QByteArray repositories;
+    for (const Repository &repository : repositoriesOf(project))
+        repositories += writableRepositoryConfig(repository, context.inputs.secrets, usesBlockIncremental(context));
     TemplateValues values;
-    values.flags = {{QStringLiteral("s3"), s3},
-                    {QStringLiteral("posix"), backup.type == RepositoryType::Posix},
-                    {QStringLiteral("keys"), keys},
-                    {QStringLiteral("instance_role"), !keys}};
+    values.flags = {{QStringLiteral("second"), project.backup.second.type != RepositoryType::None}};
     values.text = {
-        {QStringLiteral("path"), backup.path},
-        {QStringLiteral("retain_days"), QString::number(backup.retainDays)},
-        {QStringLiteral("retain_diff"), QString::number(backup.retainDifferential)},
+        {QStringLiteral("repositories"), QString::fromUtf8(repositories.chopped(1))},
         {QStringLiteral("process_max"), QString::number(std::clamp(context.factsOf(host).cores / 2, 1, 8))},
         {QStringLiteral("log_path"), context.backupLogDirectory(host)},
         {QStringLiteral("lock_path"), context.paths.backupLogs(context.dataParent(host))},
@@ -79,23 +81,6 @@ QByteArray configText(const PlanContext &context, const Host &host)
         {QStringLiteral("pg_path"), context.dataDirectory(host)},
         {QStringLiteral("pg_port"), QString::number(project.postgres.port)},
     };
-    if (s3) {
-        values.text.insert(QStringLiteral("bucket"), backup.s3.bucket);
-        values.text.insert(QStringLiteral("endpoint"), backup.s3.endpoint);
-        values.text.insert(QStringLiteral("region"), backup.s3.region);
-        values.text.insert(QStringLiteral("uri_style"),
-                           backup.s3.uriStyle == S3UriStyle::Path ? QStringLiteral("path") : QStringLiteral("host"));
-        if (backup.s3.port != 443)
-            values.text.insert(QStringLiteral("storage_port"), QString::number(backup.s3.port));
-        if (!context.inputs.backupCa.isEmpty())
-            values.text.insert(QStringLiteral("ca_file"), QLatin1String(ClusterPaths::pgbackrestCa));
-        if (keys) {
-            values.text.insert(QStringLiteral("s3_key"), context.secret(secret_name::s3Key));
-            values.text.insert(QStringLiteral("s3_key_secret"), context.secret(secret_name::s3KeySecret));
-        }
-    }
-    if (backup.encrypt)
-        values.text.insert(QStringLiteral("cipher_pass"), context.secret(secret_name::repositoryCipher));
     return renderTemplate(QStringLiteral("pgbackrest.conf"), values);
 }
 
@@ -116,13 +101,33 @@ Command awaitArchiving(const PlanContext &context, const Host &leader)
         .shownAs(PlanText::tr("poll SHOW archive_command until it uses pgBackRest"));
 }
 
+void refuseUnsharedDirectory(const PlanContext &context, const Host &leader, const Repository &repository,
+                             StepBuilder &step)
+{
+    const HostFacts &facts = context.factsOf(leader);
+    const FileFact &settings = facts.file(QLatin1String(ClusterPaths::pgbackrestConfig));
+    if (repository.type == RepositoryType::Posix
+        && configuredRepository(settings, context.project.cluster, repository.number).isPlaceOf(repository)
+        && facts.backupInfoOf(repository.number) && !isUsable(stanzaOf(context.project, facts, repository.number))
+        && anotherSees(context, leader, repository, isUsable))
+        step.refuse(Error{ErrorKind::Blocked,
+                          PlanText::tr("the leader %1 cannot see the backups that other members have in %2")
+                              .arg(leader.name, repository.path),
+                          PlanText::tr("mount the shared directory at that path on %1: otherwise the backups would be "
+                                       "split across two repositories")
+                              .arg(leader.name),
+                          {}});
+}
+
 /// The repository, and the proof that it is archived to. Between the two, PostgreSQL is told to where it has yet to be, and new replicas start.
 void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &plan)
 {
-    const BackupSettings &backup = context.project.backup;
+    const std::vector<Repository> repositories = repositoriesOf(context.project);
     const QString &cluster = context.project.cluster;
     const HostFacts &facts = context.factsOf(leader);
-    const bool isThere = repositoryHas(context, leader, isUsable);
+    const bool isThere = std::all_of(repositories.begin(), repositories.end(), [&](const Repository &each) {
+        return repositoryHas(context, leader, each, isUsable);
+    });
     const auto isDone = [isThere](const HostFacts &) { return isThere; };
     const Command create = createStanza(context.project);
     const Command check = pgbackrestCall(context.project.cluster, {QStringLiteral("check")}).within(120s);
@@ -131,16 +136,13 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Verify WAL archiving"));
     repository.needs(stepId(leader, "patroni"));
     step.needs({stepId(leader, "patroni"), stepId(leader, "repository"), stepId(leader, "settings")});
-    const FileFact &settings = facts.file(QLatin1String(ClusterPaths::pgbackrestConfig));
-    if (backup.type == RepositoryType::Posix && configuredRepository(settings, cluster).isPlaceOf(backup)
-        && facts.backupInfo && !isUsable(stanzaOf(context.project, facts)) && anotherSees(context, leader, isUsable))
-        step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("the leader %1 cannot see the backups that other members have in %2")
-                              .arg(leader.name, backup.path),
-                          PlanText::tr("mount the shared directory at that path on %1: otherwise the backups would be "
-                                       "split across two repositories")
-                              .arg(leader.name),
-                          {}});
+    for (const Repository &each : repositories)
+        refuseUnsharedDirectory(context, leader, each, step);
+    // create_stanza.sh can complete an interrupted stanza only in repository 1, which is this one's number in the trial.
+    if (repositories.size() > 1 && !repositoryHas(context, leader, repositories.back(), isUsable))
+        repository.add(
+            Act::always(PlanText::tr("Create stanza %1 in %2").arg(cluster, locationText(repositories.back())),
+                        {createTrialStanza(context, leader, repositories.back())}));
     repository.add(Act{PlanText::tr("Create stanza %1 in the repository").arg(cluster), isDone, {create}, {}, {}});
     std::vector<Command> proof{check};
     if (settingsComeFirst(context))
@@ -154,27 +156,38 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
 
 /// With its default retries, pgBackRest before 2.57 takes thirty minutes to fail when the bucket is unreachable. The backup of a new, empty cluster
 /// is cheap to repeat, so it fails early. A backup of existing data may run for hours and must outlast a short outage.
-QStringList firstBackupWords(const PlanContext &context)
+QStringList firstBackupWords(const PlanContext &context, const Repository &repository)
 {
     QStringList words{QStringLiteral("--type=full"), QStringLiteral("backup")};
     const bool isEmpty = !context.initialized && !context.project.hasAdoptedHost() && !startsFromBackup(context);
-    if (context.project.backup.type == RepositoryType::S3 && isEmpty)
+    if (repository.number != 1)
+        words.prepend(QStringLiteral("--repo=%1").arg(repository.number));
+    if (repository.type != RepositoryType::Posix && isEmpty)
         words = QStringList{QStringLiteral("--io-timeout=15"), QStringLiteral("--job-retry=0")} + words;
     return words;
 }
 
-void planFirstBackup(const PlanContext &context, const Host &leader, PlanBuilder &plan)
+void planFirstBackup(const PlanContext &context, const Host &leader, const Repository &repository, PlanBuilder &plan)
 {
-    const bool isThere = repositoryHas(context, leader, [&](const QJsonObject &stanza) {
+    const bool isThere = repositoryHas(context, leader, repository, [&](const QJsonObject &stanza) {
         return isUsable(stanza) && hasFullBackupSinceAdoption(context, stanza);
     });
-    StepBuilder step(stepId(leader, "first-backup"), context.factsOf(leader),
-                     PlanText::tr("Take the first full backup"));
+    const bool isSecond = repository.number == 2;
+    const char *name = isSecond ? "first-backup-repo2" : "first-backup";
+    const QString title = isSecond ? PlanText::tr("Take the first full backup to the second repository")
+                                   : PlanText::tr("Take the first full backup");
+    StepBuilder step(stepId(leader, name), context.factsOf(leader), title);
     step.needs({stepId(leader, "stanza"), stepId(leader, "databases")});
-    step.add(Act{PlanText::tr("Take the first full backup"),
+    if (isSecond) {
+        step.needs(stepId(leader, "first-backup"));
+        // A member that was promoted without the repository in its configuration would leave a gap after this backup.
+        for (const Host *member : context.project.withRole(Role::Postgres))
+            step.needs(stepId(*member, "patroni"));
+    }
+    step.add(Act{title,
                  [isThere](const HostFacts &) { return isThere; },
-                 {pgbackrestCall(context.project.cluster, firstBackupWords(context))
-                      .detached(QStringLiteral("first-backup"))
+                 {pgbackrestCall(context.project.cluster, firstBackupWords(context, repository))
+                      .detached(QLatin1String(name))
                       .within(24h)},
                  {},
                  {}});
@@ -182,31 +195,31 @@ void planFirstBackup(const PlanContext &context, const Host &leader, PlanBuilder
     plan.add(std::move(step));
 }
 
-void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &plan)
+void addSchedule(const PlanContext &context, const Host &host, const Repository &repository, StepBuilder &step)
 {
-    const BackupSettings &backup = context.project.backup;
+    const QString &cluster = context.project.cluster;
+    const bool hasSecond = context.project.backup.second.type != RepositoryType::None;
     TemplateValues values;
-    values.text = {{QStringLiteral("cluster"), context.project.cluster},
+    values.flags = {{QStringLiteral("second"), repository.number == 2}};
+    values.text = {{QStringLiteral("cluster"), cluster},
+                   {QStringLiteral("unit"), repository.unitPrefix(cluster)},
+                   {QStringLiteral("repository"), QString::number(repository.number)},
+                   {QStringLiteral("lock"), hasSecond ? context.paths.backupLogs(context.dataParent(host)) : QString()},
                    {QStringLiteral("data_parent"), context.dataParent(host)},
                    {QStringLiteral("bin_dir"), context.platformOf(host).binDir},
                    {QStringLiteral("pg_port"), QString::number(context.project.postgres.port)}};
-
-    StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), PlanText::tr("Schedule backups"));
-    // A timer of a member that does not lead, or does not run yet, backs up nothing: the unit's ExecCondition sees to it. So replicas
-    // have theirs while they wait for the leader, and the leader when there is a stanza.
-    step.needs({stepId(host, "packages"), stepId(host, "patroni-files")});
-    if (&host == context.leader)
-        step.needs(stepId(host, "stanza"));
-    std::vector<ManagedFile> files = {{QLatin1String(ClusterPaths::leadsHere),
-                                       Secret(renderTemplate(QStringLiteral("leads-here"), {})), QStringLiteral("root"),
-                                       QStringLiteral("root"), 0755},
-                                      {ClusterPaths::unitFile(context.paths.backupService()),
-                                       Secret(renderTemplate(QStringLiteral("pgbackrest_CLUSTER@.service"), values))}};
+    std::vector<ManagedFile> files;
+    if (repository.number == 1)
+        files.push_back({QLatin1String(ClusterPaths::leadsHere),
+                         Secret(renderTemplate(QStringLiteral("leads-here"), {})), QStringLiteral("root"),
+                         QStringLiteral("root"), 0755});
+    files.push_back({ClusterPaths::unitFile(repository.service(cluster)),
+                     Secret(renderTemplate(QStringLiteral("pgbackrest_CLUSTER@.service"), values))});
     QStringList timers;
     QStringList without;
-    for (const auto &[type, schedule] : {std::pair{QStringLiteral("full"), backup.fullSchedule},
-                                         std::pair{QStringLiteral("diff"), backup.differentialSchedule}}) {
-        const QString timer = context.paths.backupTimer(type);
+    for (const auto &[type, schedule] : {std::pair{QStringLiteral("full"), repository.fullSchedule},
+                                         std::pair{QStringLiteral("diff"), repository.differentialSchedule}}) {
+        const QString timer = repository.timer(cluster, type);
         if (schedule.isEmpty()) {
             without << timer;
             continue;
@@ -225,6 +238,49 @@ void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &pla
                          .alike = timers.mid(1)});
     for (const QString &timer : without)
         step.add(StoppedService{timer, PlanText::tr("the project does not schedule this backup type")});
+}
+
+/// Removes the timers of a second repository that the project no longer has, and any private key that is no longer used.
+/// The backups stay in the repository.
+void planRepositoryRemoval(const PlanContext &context, const Host &host, PlanBuilder &plan)
+{
+    const Project &project = context.project;
+    const HostFacts &facts = context.factsOf(host);
+    StepBuilder step(stepId(host, "repository-removal"), facts, PlanText::tr("Remove unused repository settings"));
+    step.needs(stepId(host, "patroni"));
+    const Repository second = repositoryOf(project, 2);
+    QStringList unused;
+    if (second.type == RepositoryType::None) {
+        for (const QString &type : {QStringLiteral("full"), QStringLiteral("diff")}) {
+            const QString timer = second.timer(project.cluster, type);
+            step.add(StoppedService{timer, PlanText::tr("the project has no second repository")});
+            unused << ClusterPaths::unitFile(timer);
+        }
+        unused << ClusterPaths::unitFile(second.service(project.cluster));
+    }
+    for (const Repository &repository : {repositoryOf(project, 1), second}) {
+        if (repository.type != RepositoryType::Sftp)
+            unused << sftpKeyFile(repository);
+    }
+    unused.removeIf([&](const QString &path) { return facts.file(path).kind != FileKind::File; });
+    if (!unused.isEmpty())
+        step.add(Act::always(PlanText::tr("Remove %1").arg(unused.join(QStringLiteral(", "))),
+                             {Command::program(QStringList{QStringLiteral("rm"), QStringLiteral("-f")} + unused),
+                              Command::program({QStringLiteral("systemctl"), QStringLiteral("daemon-reload")})}));
+    plan.add(std::move(step));
+}
+
+void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &plan)
+{
+    StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), PlanText::tr("Schedule backups"));
+    // A timer of a member that does not lead, or does not run yet, backs up nothing: the unit's ExecCondition sees to it. So replicas
+    // have theirs while they wait for the leader, and the leader when there is a stanza.
+    step.needs({stepId(host, "packages"), stepId(host, "patroni-files")});
+    step.needs(repositoryChangeSteps(context));
+    if (&host == context.leader)
+        step.needs(stepId(host, "stanza"));
+    for (const Repository &repository : repositoriesOf(context.project))
+        addSchedule(context, host, repository, step);
     plan.add(std::move(step));
 }
 
@@ -232,7 +288,7 @@ void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &pla
 void planNoSchedule(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), PlanText::tr("Disable scheduled backups"));
-    for (const char *type : {"full", "diff"})
+    for (const char *type : {"full", "diff", "repo2_full", "repo2_diff"})
         step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
                                 PlanText::tr("backups are disabled in the project")});
     plan.add(std::move(step));
@@ -265,8 +321,12 @@ std::vector<ManagedFile> backupFiles(const PlanContext &context, const Host &hos
         {stagesBackupConfig(context, host) ? take_over::stagedBackupConfig
                                            : QLatin1String(ClusterPaths::pgbackrestConfig),
          Secret(configText(context, host)), postgres, postgres, 0600}};
-    if (!context.inputs.backupCa.isEmpty())
-        files.push_back({QLatin1String(ClusterPaths::pgbackrestCa), Secret(context.inputs.backupCa)});
+    for (const Repository &repository : repositoriesOf(context.project)) {
+        const std::vector<ManagedFile> own =
+            repositoryFiles(repository, context.inputs.secrets, caOf(repository, context.inputs));
+        // The configuration names these files, and the archiver may read it as soon as it is written.
+        files.insert(context.initialized ? files.begin() : files.end(), own.begin(), own.end());
+    }
     return files;
 }
 
@@ -279,10 +339,12 @@ void planBackups(const PlanContext &context, PlanBuilder &plan)
         return;
     }
     planStanza(context, *context.leader, plan);
-    planFirstBackup(context, *context.leader, plan);
+    for (const Repository &repository : repositoriesOf(context.project))
+        planFirstBackup(context, *context.leader, repository, plan);
     for (const Host *host : members) {
         refuseExistingPgbackrest(context, *host, plan);
         planSchedule(context, *host, plan);
+        planRepositoryRemoval(context, *host, plan);
     }
 }
 

@@ -4,6 +4,7 @@
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/verified_restore.h"
+#include "core/project/repositories.h"
 #include "core/resource/act.h"
 #include "core/tools/host_script.h"
 
@@ -46,7 +47,10 @@ struct RestoreFromBackup {
         change.summary =
             PlanText::tr("Restore the latest backup of %1 and replay the archived WAL").arg(project->cluster);
         change.commands = {
-            restoreAndVerify(*project, {.directory = copy, .binDir = binDir, .accepted = incomplete})
+            restoreAndVerify(*project, {.directory = copy,
+                                        .binDir = binDir,
+                                        .accepted = incomplete,
+                                        .repository = project->backup.startFromRepository})
                 .detached(QStringLiteral("restore"))
                 .shownAs(PlanText::tr("pgbackrest --pg1-path=%1 restore, replay all WAL, verify the result, and set "
                                       "the passwords of Patroni's roles")
@@ -87,13 +91,19 @@ void refuseOldBackups(const PlanContext &context, StepBuilder &step)
     if (context.project.backup.type == RepositoryType::None || context.initialized || !hasNoData(context)
         || startsFromBackup(context))
         return;
-    step.add(Act::always(
-        PlanText::tr("Verify that the repository has no backups of an earlier cluster named %1")
-            .arg(context.project.cluster),
-        {Command::script(hostScript("refuse_old_backups.sh"), {context.project.cluster})
-             .as(QStringLiteral("postgres"))
-             .within(120s)
-             .shownAs(PlanText::tr("pgbackrest repo-ls backup/%1 (must be empty)").arg(context.project.cluster))}));
+    std::vector<Command> listings;
+    for (const Repository &repository : repositoriesOf(context.project)) {
+        const QString option = repository.number == 1 ? QString() : QStringLiteral(" --repo=2");
+        listings.push_back(Command::script(hostScript("refuse_old_backups.sh"),
+                                           {context.project.cluster, QString::number(repository.number)})
+                               .as(QStringLiteral("postgres"))
+                               .within(120s)
+                               .shownAs(PlanText::tr("pgbackrest repo-ls backup/%1 (must be empty)")
+                                            .arg(context.project.cluster + option)));
+    }
+    step.add(Act::always(PlanText::tr("Verify that the repository has no backups of an earlier cluster named %1")
+                             .arg(context.project.cluster),
+                         listings));
 }
 
 // A new cluster must not take over another cluster's backups, so the repository is checked before initdb. With start_from_backup the cluster is
