@@ -25,6 +25,7 @@ struct RestoreOrder {
         0;                ///< set by restorePicture(); the repository may have a higher one that the cluster never used
     int repository = 1;   ///< the only one that is read
     bool inPlace = false; ///< overwrite the members' data instead of keeping it; needs no free space
+    bool temporary = false; ///< with onlyCopy: its directory has a name that no copy of the user has
 };
 
 enum class RestoreMethod {

@@ -20,7 +20,7 @@ constexpr auto endName = "restore-end";
 QString restoredCopy(const QString &data, const RestoreOrder &order)
 {
     return QStringLiteral("%1.restored-%2%3")
-        .arg(data, fileNamePart(order.target),
+        .arg(data, (order.temporary ? QStringLiteral("temporary-") : QString()) + fileNamePart(order.target),
              order.timeline > 0 ? QStringLiteral("-on-%1").arg(order.timeline) : QString());
 }
 

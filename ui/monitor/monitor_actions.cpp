@@ -6,6 +6,7 @@
 #include "ui/document/connection_dialog.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/recovery_dialog.h"
+#include "ui/monitor/copies/kept_copies_dialog.h"
 #include "ui/monitor/history/report_window.h"
 #include "ui/monitor/inspector/ssh_terminal.h"
 #include "ui/monitor/operations/config_dialog.h"
@@ -85,6 +86,12 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     backUp =
         make(QStringLiteral("backup"), tr("&Back up now…"), [this] { open(new BackupDialog(workspace_, window_)); });
     restore = make(QStringLiteral("edit-undo"), tr("Poin&t-in-time recovery…"), [this] { restoreTo({}); });
+    keptCopies = make(QStringLiteral("document-open"), tr("&Kept copies…"), [this] {
+        auto *dialog = new KeptCopiesDialog(workspace_, readOnly_, window_);
+        open(dialog);
+        dialog->reload();
+    });
+    keptCopies->setProperty("changesHosts", false);
     logs = make(QStringLiteral("view-list-details"), tr("Lo&gs"), [this] { Q_EMIT logsRequested(member_); });
     files =
         make(QStringLiteral("document-open"), tr("C&onfiguration files"), [this] { Q_EMIT filesRequested(member_); });
@@ -233,7 +240,7 @@ void MonitorActions::updateCluster()
         scaling.refused = foreign;
         judge(action, scaling);
     }
-    for (QAction *action : {recover, charts, allLogs, report})
+    for (QAction *action : {recover, keptCopies, charts, allLogs, report})
         action->setEnabled(watching_);
     drift->setEnabled(dynamicConfigOf(workspace_.monitor).has_value());
 }

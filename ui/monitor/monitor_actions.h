@@ -37,6 +37,7 @@ public:
     QAction *replaceHost;
     QAction *backUp;
     QAction *restore;
+    QAction *keptCopies;
     QAction *logs;          ///< changes nothing, as the next
     QAction *copyFacts;     ///< of the selected host
     QAction *cancelRestart; ///< visible while one is scheduled for the member

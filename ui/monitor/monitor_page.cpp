@@ -312,6 +312,7 @@ QAction *MonitorPage::wayOut(const Alert &alert) const
         return actions_->pause;
     switch (alert.kind) {
     case AlertKind::NoLeader: return actions_->failover;
+    case AlertKind::DiskFilling: return actions_->keptCopies;
     case AlertKind::ScheduledSwitchover: return actions_->cancelSwitchover;
     case AlertKind::PendingRestart:
     case AlertKind::OutdatedPostgres: return actions_->restart;

@@ -76,6 +76,7 @@ void MainWindow::makeSetup()
     stack_->addWidget(backups_);
     connect(backups_, &BackupView::backupRequested, monitor_->actions().backUp, &QAction::trigger);
     connect(backups_, &BackupView::restoreRequested, &monitor_->actions(), &MonitorActions::restoreTo);
+    connect(backups_, &BackupView::copiesRequested, monitor_->actions().keptCopies, &QAction::trigger);
     connect(backups_, &BackupView::settingsRequested, this, [this] { goTo(Step::Backups); });
     connect(&monitor_->actions(), &MonitorActions::reviewRequested, this, [this] {
         goTo(Step::Review);

@@ -59,10 +59,6 @@ void printResult(const RecoveryResult &result, const Outcome &outcome)
               .arg(result.after.etcdVoters));
     for (const QString &line : outcome.details)
         print(QStringLiteral("  %1").arg(line));
-    if (!result.intoCopy.isEmpty())
-        print(QStringLiteral("To start, inspect and stop the restored data directory, run these commands on its host. "
-                             "You can remove it afterward:\n  %1")
-                  .arg(result.intoCopy.join(QStringLiteral("\n  "))));
 }
 
 void showOutcome(const CommonOptions &common, const std::optional<RecoveryResult> &result, const Outcome &outcome)

@@ -61,7 +61,8 @@ RestoreCommand::RestoreCommand(CLI::App &app, Arguments &arguments, CommonOption
         ->add_flag("--in-place", order_.inPlace,
                    "Overwrite the data directory if there is no space for a second one; one member stays untouched")
         ->excludes(onlyCopy);
-    restore->add_flag("-y,--yes", common.assumeYes, "With --only-copy: do not ask for confirmation");
+    extract_.addTo(restore, arguments);
+    restore->add_flag("-y,--yes", common.assumeYes, "With --only-copy or --database: do not ask for confirmation");
     arguments.text(restore, "--confirm", common.confirm,
                    "Cluster name, to confirm the loss of all changes after the recovery target", clusterKind);
     restore->footer(
@@ -69,12 +70,15 @@ RestoreCommand::RestoreCommand(CLI::App &app, Arguments &arguments, CommonOption
         "Restores to a separate directory on one member while the cluster stays online. When the recovery target is "
         "reached, that\ndirectory replaces the member's data directory, and the other members follow it."
         "\nThe old data directories are renamed and kept.\nNothing is changed until you confirm: "
-        "at the prompt, with --confirm, or, for --only-copy, with --yes.\nExit codes: 0 success, 4 refused, 5 the "
+        "at the prompt, with --confirm, or, for --only-copy and --database, with --yes.\nExit codes: 0 success, 4 "
+        "refused, 5 the "
         "cluster accepts connections but problems remain, 6 not confirmed.");
     restore->callback([this, &common, &code] {
         const Result<RecoveryTarget> target = target_.target();
         order_.target = target.value_or(RecoveryTarget());
-        code = target ? runRestore(common, order_) : report(target.error());
+        code = !target              ? report(target.error())
+               : extract_.isGiven() ? extract_.run(common, order_)
+                                    : runRestore(common, order_);
     });
 }
 

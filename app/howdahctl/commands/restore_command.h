@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/howdahctl/arguments.h"
+#include "app/howdahctl/commands/extract_options.h"
 
 #include "core/recovery/recovery_picture.h"
 
@@ -29,6 +30,7 @@ public:
 
 private:
     TargetOptions target_;
+    ExtractOptions extract_;
     RestoreOrder order_;
 };
 

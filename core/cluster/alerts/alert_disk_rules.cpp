@@ -21,7 +21,8 @@ QString causeOfFilling(const HostFacts &facts, const Mount &mount)
         causes << AlertText::tr("replication slot %1 retains %2 of WAL that its consumer has not read")
                       .arg(facts.live->slot->name, bytesText(facts.live->slot->bytes));
     if (!facts.oldCopies.isEmpty())
-        causes << AlertText::tr("old data directories are using space (%1); remove those that you no longer need")
+        causes << AlertText::tr("old data directories are using space (%1); remove those that you no longer need with "
+                                "howdahctl copies")
                       .arg(facts.oldCopies.join(QStringLiteral(", ")));
     return causes.join(QStringLiteral("; "));
 }

@@ -212,6 +212,7 @@ const std::vector<FailurePattern> &failurePatterns()
         std::vector<FailurePattern> joined(std::begin(ofHost), std::end(ofHost));
         for (const std::span<const FailurePattern> part : {packagePatterns(), servicePatterns()})
             joined.insert(joined.end(), part.begin(), part.end());
+        joined.insert(joined.begin(), extractPatterns().begin(), extractPatterns().end());
         return joined;
     }();
     return all;

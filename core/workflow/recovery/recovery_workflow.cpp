@@ -3,7 +3,6 @@
 #include "core/recovery/recovery_request.h"
 #include "core/recovery/restore_commands.h"
 #include "core/recovery/restore_picture.h"
-#include "core/recovery/ways_into_copy.h"
 #include "core/workflow/recovery/recovery_plan.h"
 #include "core/workflow/workflow_text.h"
 
@@ -46,7 +45,7 @@ RecoveryResult resultOfSteps(const Prepared &prepared, const RecoveryPicture &pi
         if (step.act == RecoveryAct::RestoreCopy)
             result.restored = reportIn(report.outputs.value(id));
         if (step.act == RecoveryAct::RestoreCopy && picture.restore.onlyCopy)
-            result.intoCopy = waysIntoCopy(prepared.project, restoredCopy(step.directory, picture.restore));
+            result.isOnlyCopy = true;
     }
     result.kept.removeAll(QString());
     for (const Error &warning : report.warnings)
@@ -80,13 +79,16 @@ Outcome outcomeOf(const RecoveryResult &result)
 {
     Outcome outcome;
     outcome.summary =
-        result.intoCopy.isEmpty()
+        !result.isOnlyCopy
             ? WorkflowText::tr("done: %1 is the leader on timeline %2").arg(result.after.leader).arg(result.timeline)
             : WorkflowText::tr("done: the restored data directory is ready next to the current one");
     if (result.restored)
         outcome.details << result.restored->sentences();
     for (const QString &kept : result.kept)
         outcome.details << WorkflowText::tr("kept: %1").arg(kept);
+    if (result.isOnlyCopy)
+        outcome.details << WorkflowText::tr(
+            "To open or remove the copy, use howdahctl copies, or Backups > Kept copies in the desktop app.");
     if (result.after.leader.isEmpty() || !result.open.isEmpty())
         outcome.error = {ErrorKind::NotConverged,
                          result.after.leader.isEmpty()

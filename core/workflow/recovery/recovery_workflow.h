@@ -11,8 +11,8 @@ struct RecoveryResult {
     QString systemIdentifier; ///< of the leader's data
     int timeline = 0;         ///< of the leader
     QStringList kept;         ///< "pg1:/var/lib/etcd/demo.etcd.before-recovery-…"
-    QStringList intoCopy;     ///< after a restore of only a copy: the commands that start it, connect to it and stop it
-    QStringList open;         ///< what failed, although the cluster has a leader
+    bool isOnlyCopy = false;
+    QStringList open; ///< what failed, although the cluster has a leader
     std::optional<RestoreReport> restored{};
 };
 

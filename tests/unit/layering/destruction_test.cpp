@@ -111,21 +111,29 @@ TEST(Destruction, AnOperationBecomesARequestInOnePlace)
 }
 
 // Scratch folders of our own, made by mktemp in the same script; and in patroni_files.cpp a copy that was cut off, once there is a whole one.
-// What ways_into_copy.cpp has is shown to a person, and not run.
 TEST(Destruction, NothingIsRemovedButScratchFolders)
 {
     expectOnlyIn(QStringLiteral(R"(\brm -(r|rf|fr|R)\b)"),
                  {QStringLiteral("core/facts/facts.sh"), QStringLiteral("core/cluster/proof.sh"),
                   QStringLiteral("core/plan/recipes/pgbackrest/create_stanza.sh"),
                   QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp"),
-                  QStringLiteral("core/tools/scripts/data_layout.sh"),
-                  QStringLiteral("core/recovery/ways_into_copy.cpp")});
+                  QStringLiteral("core/tools/scripts/data_layout.sh")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),
                  {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
     // Of a copy that is under way or was cut off, before it had the name of a data directory. replica-layout also removes, in
     // Patroni's place, the data of a member that Patroni was asked to reinitialize.
     expectOnlyIn(words({QStringLiteral(R"(\bfind \S.* -delete\b)"), QStringLiteral(R"(\bremoveRecursively\()")}),
                  {QStringLiteral("templates/copy-leader"), QStringLiteral("templates/replica-layout")});
+}
+
+// A kept copy is a loss that the user confirms. The temporary copy of a table recovery belongs to that run.
+TEST(Destruction, CopiesAreRemovedByTwoWorkflows)
+{
+    expectOnlyIn(QStringLiteral(R"(\bremove_copy\.sh\b)"),
+                 {QStringLiteral("core/workflow/copies/kept_copy_workflow.cpp")});
+    expectOnlyIn(QStringLiteral(R"(\bremoveKeptCopy\((?!const ))"),
+                 {QStringLiteral("core/workflow/copies/kept_copy_workflow.cpp"),
+                  QStringLiteral("core/workflow/extract/extract_workflow.cpp")});
 }
 
 // What stands there as a list of words is found, too.
@@ -135,7 +143,7 @@ TEST(Destruction, AListOfWordsIsNoHidingPlace)
                     .contains(QStringLiteral("core/plan/recipes/unread_settings.cpp")));
 }
 
-// But for the role that the proof of service makes for itself.
+// Except the role that the service check creates for itself, and the interim database of a recovery that failed.
 TEST(Destruction, NoDatabaseRepositoryOrClusterIsDropped)
 {
     expectOnlyIn(
@@ -143,7 +151,7 @@ TEST(Destruction, NoDatabaseRepositoryOrClusterIsDropped)
                QStringLiteral(R"(\bdropdb\b)"), QStringLiteral(R"(stanza-delete)"), QStringLiteral(R"(pg_resetwal)"),
                QStringLiteral(R"(etcdctl del)"), QStringLiteral(R"(force-new-cluster)"),
                QStringLiteral(R"(apt-get (purge|remove|autoremove))"), QStringLiteral(R"(\buserdel\b)")}),
-        {});
+        {QStringLiteral("core/plan/restore_program/restore_database.py")});
 }
 
 // Its script does so only while Patroni says that nobody ever led the cluster, and nothing was written after initdb.
@@ -223,6 +231,7 @@ TEST(Destruction, ThereIsNoWayPastTheGuard)
                  {QStringLiteral("core/base/guard.cpp"), QStringLiteral("app/howdahctl/terminal/agreement.cpp"),
                   QStringLiteral("ui/monitor/operations/operation_dialog.cpp"),
                   QStringLiteral("ui/monitor/backups/recovery_dialog.cpp"),
+                  QStringLiteral("ui/monitor/copies/kept_copies_dialog.cpp"),
                   QStringLiteral("ui/wizard/review/review_page.cpp")});
     expectOnlyIn(QStringLiteral(R"(\bagreed_ =)"),
                  {QStringLiteral("core/base/guard.cpp"), QStringLiteral("ui/window/flows/deploy_flow.cpp")});

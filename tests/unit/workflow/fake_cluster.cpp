@@ -161,6 +161,8 @@ QByteArray FakeCluster::factOutput(const QString &host, const ClusterState &stat
         output += "\n== mark " + QByteArray(section) + '\n' + body;
     };
     add("control", QByteArrayList{"/data1/data_demo", "17", "Database system identifier: 7711\n", ""}.join('\0'));
+    if (!state.oldCopies.isEmpty())
+        add("old-copies", state.oldCopies.join('\0') + '\0');
     if (state.healthyEtcd.contains(host))
         add("etcd-health", httpAnswer({{"health", "true"}}));
     if (state.patroniRuns) {

@@ -19,6 +19,7 @@ struct ClusterState {
     QStringList backups{"20261122-020000F"}; ///< each ended ten hours ago
     QByteArray unloggedTable{};
     QStringList dead{}; ///< hosts that do not answer
+    QByteArrayList oldCopies{};
 };
 
 /// Cluster "demo" on pg1, pg2 and pg3, behind a real ClusterSession. It answers the fact script and the host locks by itself. Every other

@@ -243,8 +243,11 @@ void WatchPanel::requestHelp()
 void WatchPanel::followAlert()
 {
     const MonitorFinding *finding = alerts_->at(alertTable_->currentIndex().row());
+    const bool hasCopies = finding != nullptr && monitor_ != nullptr && finding->alert.kind == AlertKind::DiskFilling
+                           && !monitor_->facts().value(finding->alert.host).oldCopies.isEmpty();
     const QString text = finding == nullptr   ? QString()
                          : finding->resumable ? tr("Resume failover…")
+                         : hasCopies          ? tr("Kept copies…")
                                               : wayOutText(finding->alert);
     wayOut_->setText(text.isEmpty() ? tr("No action available") : text);
     wayOut_->setVisible(view() == Alerts && !text.isEmpty());

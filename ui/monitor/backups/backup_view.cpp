@@ -75,6 +75,9 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     chips->addWidget(since_);
     chips->addWidget(count_);
     chips->addStretch(1);
+    auto *copies = new QPushButton(icon(QStringLiteral("document-open")), tr("&Kept copies…"));
+    connect(copies, &QPushButton::clicked, this, &BackupView::copiesRequested);
+    chips->addWidget(copies);
     body()->addWidget(until_, 0, Qt::AlignLeft); // a line of its own: it may have a cause to tell
     body()->addLayout(chips);
 

@@ -28,6 +28,7 @@ Q_SIGNALS:
     void backupRequested();
     /// To what was chosen on the page, UTC; invalid = nothing was.
     void restoreRequested(const QDateTime &moment);
+    void copiesRequested();
     void settingsRequested(); ///< schedule, retention, repository
 
 private:

@@ -156,7 +156,7 @@ void RecoveryDialog::look()
         });
 }
 
-void RecoveryDialog::setPlan(std::shared_ptr<RecoveryWorkflow> workflow, Prepared prepared)
+void RecoveryDialog::setPlan(std::shared_ptr<Workflow> workflow, Prepared prepared)
 {
     workflow_ = std::move(workflow);
     prepared_ = std::move(prepared);

@@ -38,7 +38,7 @@ protected:
     /// `form` stands above the picture, `glance` replaces its summary, and `banner` stands above the confirmation.
     void addForm(QLayout *form, QWidget *glance, QWidget *banner);
     /// After setPicture(): the plan that was made from that diagnosis, and its workflow.
-    void setPlan(std::shared_ptr<RecoveryWorkflow> workflow, Prepared prepared);
+    void setPlan(std::shared_ptr<Workflow> workflow, Prepared prepared);
     [[nodiscard]] Workspace &workspace() const { return workspace_; }
 
 private:
@@ -47,7 +47,7 @@ private:
 
     Workspace &workspace_;
     const bool readOnly_;
-    std::shared_ptr<RecoveryWorkflow> workflow_;
+    std::shared_ptr<Workflow> workflow_;
     Prepared prepared_;
     OperationRun run_;
     QStackedWidget *stack_;

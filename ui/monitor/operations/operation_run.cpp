@@ -2,7 +2,6 @@
 
 #include "core/workflow/backup/backup_workflow.h"
 #include "core/workflow/operation/operation_workflow.h"
-#include "core/workflow/recovery/recovery_workflow.h"
 #include "core/workflow/runner.h"
 #include "ui/document/hand_over.h"
 #include "ui/widgets/text.h"
@@ -38,7 +37,7 @@ OperationEnd endOf(const Outcome &outcome)
             outcome.runLogError};
 }
 
-/// The event history has a line for every run, but no room for a next step, or for the commands that open a restored copy.
+/// The event history has a line for every run, but no room for a next step.
 bool mustBeRead(const OperationEnd &end, bool stoppedWaiting)
 {
     using Kind = OperationEnd::Kind;
@@ -101,18 +100,10 @@ void OperationRun::backUp(const QString &type)
     launch(workflow, reviewed, {}, {});
 }
 
-void OperationRun::recover(const std::shared_ptr<RecoveryWorkflow> &workflow, Prepared reviewed, const Consent &consent)
+void OperationRun::recover(const std::shared_ptr<Workflow> &workflow, Prepared reviewed, const Consent &consent)
 {
     reviewed.inputs.secrets = workspace_.vault.secrets(); // to redact the output
-    launch(workflow, reviewed, consent, [workflow](OperationEnd &end) {
-        const QStringList commands = workflow->result().value_or(RecoveryResult()).intoCopy;
-        if (commands.isEmpty() || end.kind != OperationEnd::Kind::Done)
-            return;
-        end.evidence = commands.join(QLatin1Char('\n'));
-        end.hint += QLatin1Char('\n')
-                    + tr("Run these commands on that host to start, query and stop the restored instance. Then you can "
-                         "remove its directory.");
-    });
+    launch(workflow, reviewed, consent, {});
 }
 
 void OperationRun::launch(const std::shared_ptr<Workflow> &workflow, const Prepared &reviewed, const Consent &consent,

@@ -13,7 +13,6 @@ class QDialog;
 
 namespace howdah {
 class OperationWorkflow;
-class RecoveryWorkflow;
 } // namespace howdah
 
 namespace howdah::ui {
@@ -50,8 +49,8 @@ public:
 
     void start(const Operation &operation, const Consent &consent = {});
     void backUp(const QString &type);
-    /// A recovery or a restore. `reviewed` is the plan of that workflow which the user has seen.
-    void recover(const std::shared_ptr<RecoveryWorkflow> &workflow, Prepared reviewed, const Consent &consent);
+    /// A recovery, a restore, or a workflow on a kept copy. `reviewed` is the plan of that workflow which the user has seen.
+    void recover(const std::shared_ptr<Workflow> &workflow, Prepared reviewed, const Consent &consent);
     /// Closes the dialog that the run belongs to. The run continues; afterwards the dialog is deleted, or shown again if its result must be
     /// read. A reinitialization can take a day, so it stops waiting for the result and unlocks the hosts.
     void closeFor(QDialog &dialog);

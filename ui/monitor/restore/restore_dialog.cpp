@@ -3,10 +3,12 @@
 #include "core/base/moment.h"
 #include "core/project/repositories.h"
 #include "core/recovery/restorable_stretches.h"
+#include "core/workflow/extract/extract_workflow.h"
 #include "core/workflow/recovery/recovery_workflow.h"
 #include "core/workflow/runner.h"
 #include "ui/monitor/inspector/fact_grid.h"
 #include "ui/monitor/operations/danger_head.h"
+#include "ui/monitor/restore/extract_fields.h"
 #include "ui/monitor/restore/restore_timeline.h"
 #include "ui/monitor/restore/target_field.h"
 #include "ui/widgets/screen_room.h"
@@ -65,8 +67,12 @@ RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTim
     setProperty("helpTopic", QStringLiteral("restore.md"));
     resizeWithinScreen(*this, 780, 680);
     addChoice(Choice::Copy, tr("Restore a c&opy beside the cluster"), tr("The cluster is not changed."));
+    addChoice(Choice::Extract, tr("Reco&ver a table or database"),
+              tr("Under a new name or to a file, without downtime."));
     addChoice(Choice::Cluster, tr("Restore the c&luster"), tr("All databases return to the target."));
     choose(Choice::Copy);
+    extract_ = new ExtractFields(workspace.monitor.project(), *form_, this);
+    connect(extract_, &ExtractFields::changed, this, &RestoreDialog::look);
     auto *targetLabel = new QLabel(tr("&Target"));
     targetLabel->setBuddy(target_->focusProxy());
     form_->addRow(targetLabel, target_);
@@ -201,19 +207,41 @@ void RestoreDialog::showGlance(const RecoveryPicture &picture)
                       {tr("Method"), picture.cost.methodText}});
 }
 
+void RestoreDialog::showExtract(const RestoreOrder &restore, const ExtractOrder &order)
+{
+    const Snapshot snapshot = monitorSnapshot(workspace());
+    RecoveryPicture picture = ExtractWorkflow(restore, order).picture(snapshot);
+    if (!picture.steps.empty()) // only its text is used
+        picture.steps.push_back({RecoveryAct::RestoreCopy, picture.restore.on,
+                                 tr("Transfer %1 to %2").arg(order.subject(), order.destination()),
+                                 tr("the temporary copy is then removed")});
+    setPicture(picture);
+    showGlance(picture);
+    const auto workflow = std::make_shared<ExtractWorkflow>(picture.restore, order);
+    setPlan(workflow, planWorkflow(*workflow, snapshot));
+}
+
 void RestoreDialog::look()
 {
     showRepository();
     const Result<RecoveryTarget> target = target_->target();
-    if (!target) {
+    const bool extracts = choice() == Choice::Extract;
+    const Result<ExtractOrder> extract = extracts ? extract_->order() : ExtractOrder();
+    extract_->setShown(extracts);
+    setProperty("helpTopic", extracts ? QStringLiteral("recover-table.md") : QStringLiteral("restore.md"));
+    if (!target || !extract) {
         RecoveryPicture invalid;
-        invalid.forecast.refused = target.error();
+        invalid.forecast.refused = target ? extract.error() : target.error();
         setPicture(invalid);
         showGlance(invalid);
         return;
     }
     if (target->kind == TargetKind::Time)
         Q_EMIT looked(targetTime(*target));
+    if (extracts) {
+        showExtract(orderFor(*target), *extract);
+        return;
+    }
     const Snapshot snapshot = monitorSnapshot(workspace());
     const RecoveryPicture picture = RecoveryWorkflow(orderFor(*target)).picture(snapshot);
     setPicture(picture);

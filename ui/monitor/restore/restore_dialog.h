@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/workflow/extract/extract_order.h"
 #include "ui/monitor/backups/recovery_dialog.h"
 
 #include <QDateTime>
@@ -12,6 +13,7 @@ class QFormLayout;
 namespace howdah::ui {
 
 class DangerHead;
+class ExtractFields;
 class FactGrid;
 class RestoreTimeline;
 class TargetField;
@@ -21,7 +23,7 @@ class RestoreDialog final : public RecoveryDialog {
     Q_OBJECT
 
 public:
-    enum class Choice { Copy, Cluster };
+    enum class Choice { Copy, Cluster, Extract };
 
     /// `moment`: the initial target time; invalid = now.
     RestoreDialog(Workspace &workspace, bool readOnly, const QDateTime &moment = {}, QWidget *parent = nullptr);
@@ -40,6 +42,7 @@ private:
     [[nodiscard]] RestoreOrder orderFor(const RecoveryTarget &target) const;
     void showRepository();
     void showGlance(const RecoveryPicture &picture);
+    void showExtract(const RestoreOrder &restore, const ExtractOrder &order);
 
     QFormLayout *form_;
     QButtonGroup *choices_;
@@ -52,6 +55,7 @@ private:
     QCheckBox *inPlace_;
     FactGrid *glance_;
     DangerHead *danger_;
+    ExtractFields *extract_ = nullptr;
 };
 
 } // namespace howdah::ui

@@ -11,6 +11,7 @@
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/backup_view.h"
 #include "ui/monitor/backups/recovery_dialog.h"
+#include "ui/monitor/copies/kept_copies_dialog.h"
 #include "ui/monitor/history/logs_tab.h"
 #include "ui/monitor/history/report_window.h"
 #include "ui/monitor/inspector/files_window.h"
@@ -30,6 +31,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QTreeWidget>
 
@@ -356,6 +358,15 @@ std::vector<Scene> monitorDialogScenes()
                 return made;
             }),
         dialog(
+            "restore-table", [](LiveSample &sample) { sample.giveRoom(); },
+            [](ui::Workspace &workspace) {
+                auto *made = new ui::RestoreDialog(workspace, false);
+                made->choose(ui::RestoreDialog::Choice::Extract);
+                made->findChild<QLineEdit *>("extractTable")->setText("sales.orders");
+                made->findChild<QLineEdit *>("extractDestination")->setText("orders_old");
+                return made;
+            }),
+        dialog(
             "restore-commands", [](LiveSample &sample) { sample.giveRoom(); },
             [](ui::Workspace &workspace) {
                 const RecoveryWorkflow restore(RestoreOrder{timeTarget(QDateTime::currentDateTimeUtc().addSecs(-600))});
@@ -457,6 +468,19 @@ std::vector<Scene> monitorDialogScenes()
                     sample.host(member).patroniConfig->insert("loop_wait", 5);
             },
             [](ui::Workspace &workspace) { return new ui::DriftDialog(workspace, false); }),
+        dialog("kept-copies", plain,
+               [](ui::Workspace &workspace) {
+                   KeptCopies list;
+                   for (const char *path : {"/data1/data_orders-prod.before-restore-20261123-101500",
+                                            "/data1/data_orders-prod.restored-20261122T110000.000"}) {
+                       list.copies.push_back(keptCopyAt("pg1", path).value());
+                       list.copies.back().bytes = 412'000'000'000;
+                   }
+                   list.copies.front().state = KeptCopy::State::Open;
+                   auto *made = new ui::KeptCopiesDialog(workspace, false);
+                   made->setCopies(list);
+                   return made;
+               }),
         dialog("backup", plain, [](ui::Workspace &workspace) { return new ui::BackupDialog(workspace); }),
     };
 }

@@ -81,7 +81,7 @@ TEST_F(Restore, OnlyACopyStopsNothing)
     EXPECT_EQ(errorOf(restore()), "");
     EXPECT_EQ(ran("systemctl|mv "), "");
     EXPECT_THAT(result_.value().kept.join(' ').toStdString(), testing::StartsWith("pg2:/data1/data_demo.restored-"));
-    EXPECT_FALSE(result_.value().intoCopy.isEmpty());
+    EXPECT_TRUE(result_.value().isOnlyCopy);
 }
 
 TEST_F(Restore, AFailedCopyLeavesTheClusterUnchanged)

@@ -65,6 +65,21 @@ TEST_F(RestoreDialogs, ACopyComesFirstAndLosesNothing)
     EXPECT_FALSE(dialog_->findChild<ui::TypeToConfirm *>()->isVisible());
 }
 
+TEST_F(RestoreDialogs, ATableNeedsANewNameButNoConfirmation)
+{
+    auto *table = dialog_->findChild<QLineEdit *>("extractTable");
+    EXPECT_FALSE(table->isVisible());
+    dialog_->choose(ui::RestoreDialog::Choice::Extract);
+    table->setText("orders");
+    EXPECT_FALSE(canBegin());
+    dialog_->findChild<QLineEdit *>("extractDestination")->setText("orders_old");
+    EXPECT_TRUE(says("into the running cluster as public.orders_old"));
+    EXPECT_TRUE(canBegin());
+    table->setText("a.b.c");
+    EXPECT_TRUE(says("is not a table name"));
+    EXPECT_FALSE(canBegin());
+}
+
 TEST_F(RestoreDialogs, TheWholeClusterWantsItsName)
 {
     dialog_->choose(ui::RestoreDialog::Choice::Cluster);

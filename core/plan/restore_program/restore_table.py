@@ -1,0 +1,155 @@
+"""Recovers one table. It gets its new name in the restored data, which is temporary, so that an unedited dump can be loaded."""
+
+import contextlib
+import itertools
+from typing import Any, Dict, List, Set, Tuple
+
+from restore_common import ORDER, Stop
+from restore_transfer import Connection, require_load_space, sql_name, sql_string, transfer
+
+NAMES_IN_USE = "SELECT nspname, name FROM pg_namespace n JOIN (SELECT relnamespace, relname FROM pg_class UNION ALL SELECT typnamespace, typname " \
+               "FROM pg_type UNION ALL SELECT stxnamespace, stxname FROM pg_statistic_ext) used(namespace, name) ON namespace = n.oid"
+
+
+def names_in_use(database: Connection) -> Set[Tuple[str, str]]:
+    return {(row["nspname"], row["name"]) for row in database.rows(NAMES_IN_USE)}
+
+
+def unused_name(schema: str, wanted: str, used: Set[Tuple[str, str]]) -> str:
+    """Appends a number if necessary, within PostgreSQL's 63 bytes."""
+    suffixes = itertools.chain([""], map(str, itertools.count(1)))
+    names = (wanted.encode("utf-8")[:63 - len(suffix)].decode("utf-8", "ignore") + suffix for suffix in suffixes)
+    name = next(name for name in names if (schema, name) not in used)
+    used.add((schema, name))
+    return name
+
+
+def check_table_destination(live: Connection) -> None:
+    if not live.has_database(ORDER["database"]):
+        raise Stop("extract-no-destination", "DATABASE " + sql_name(ORDER["database"]))
+    database = Connection(live.socket, ORDER["database"])
+    if not database.rows("SELECT oid FROM pg_namespace WHERE nspname = " + sql_string(ORDER["new_schema"])):
+        raise Stop("extract-no-destination", "SCHEMA " + sql_name(ORDER["new_schema"]))
+    if (ORDER["new_schema"], ORDER["new_name"]) in names_in_use(database):
+        raise Stop("extract-exists", sql_name(ORDER["new_schema"], ORDER["new_name"]))
+
+
+class RecoveredTable:
+    """A table of the restored data, with its partitions and other descendants."""
+
+    def __init__(self, source: Connection) -> None:
+        self.source = source
+        self.old = (ORDER["schema"], ORDER["table"])
+        self.new = (ORDER["new_schema"], ORDER["new_name"])
+        found = source.column("SELECT c.oid::int8 FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname = %s AND relname = %s"
+                              % (sql_string(self.old[0]), sql_string(self.old[1])))
+        if not found:
+            raise Stop("extract-missing", sql_name(*self.old))
+        self.oid: int = found[0]
+        family = source.column("WITH RECURSIVE tree(oid) AS (SELECT %d::oid UNION SELECT inhrelid FROM pg_inherits JOIN tree ON inhparent = oid) "
+                               "SELECT oid::int8 FROM tree" % self.oid)
+        self.family = "IN (%s)" % ", ".join("%d::oid" % oid for oid in family)
+        self.refuse_unsupported()
+        self.report: Dict[str, Any] = {
+            "tables": 1, "rows": source.count_rows([sql_name(*self.old)]),
+            "unlogged": source.column("SELECT oid::regclass::text FROM pg_class WHERE relpersistence = 'u' AND oid " + self.family)}
+
+    def refuse_unsupported(self) -> None:
+        """pg_dump --table would leave out the rows or the definition of these."""
+        if self.source.column("SELECT to_regclass('_timescaledb_catalog.hypertable') IS NOT NULL")[0] and self.source.rows(
+                "SELECT id FROM _timescaledb_catalog.hypertable WHERE schema_name = %s AND table_name = %s" % (sql_string(self.old[0]), sql_string(self.old[1]))):
+            raise Stop("extract-hypertable", sql_name(*self.old))
+        for name in self.source.column("SELECT oid::regclass::text FROM pg_class c WHERE oid %s AND (relkind NOT IN ('r', 'p') OR oid < 16384 OR EXISTS ("
+                                       "SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e'))" % self.family):
+            raise Stop("extract-not-table", name)
+
+    def selection(self) -> List[str]:
+        return ["--no-publications"] + ["--table=" + sql_name(row["nspname"], row["relname"]) for row in self.source.rows(
+            "SELECT nspname, relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid " + self.family)]
+
+    def run_generated(self, query: str) -> None:
+        self.source.execute(";\n".join(self.source.column(query)))
+
+    def detach(self) -> None:
+        """Attaching it to the running cluster's parent would lock that table and change its rows."""
+        links = "FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid WHERE inhrelid %s AND inhparent NOT %s" % (self.family, self.family)
+        self.report["parents"] = self.source.column("SELECT DISTINCT inhparent::regclass::text " + links)
+        self.run_generated("SELECT format(CASE WHEN relispartition THEN 'ALTER TABLE %1$s DETACH PARTITION %2$s' ELSE 'ALTER TABLE %2$s NO INHERIT %1$s' END, "
+                           "inhparent::regclass, inhrelid::regclass) " + links)
+
+    def named_objects(self) -> List[Dict[str, Any]]:
+        """The tables, indexes, owned sequences and statistics objects: their names must be unique in a schema."""
+        return self.source.rows(
+            "SELECT kind, o.oid::int8, nspname, name FROM (SELECT 'TABLE', oid, relnamespace, relname FROM pg_class WHERE oid {0} "
+            "OR oid IN (SELECT indexrelid FROM pg_index WHERE indrelid {0}) OR (relkind = 'S' AND oid IN (SELECT objid FROM pg_depend "
+            "WHERE classid = 'pg_class'::regclass AND refclassid = classid AND refobjid {0} AND deptype IN ('a', 'i'))) "
+            "UNION ALL SELECT 'STATISTICS', oid, stxnamespace, stxname FROM pg_statistic_ext WHERE stxrelid {0}) o(kind, oid, namespace, name) "
+            "JOIN pg_namespace n ON n.oid = namespace ORDER BY o.oid".format(self.family))
+
+    def rename_objects(self, names: Dict[int, str]) -> None:
+        self.source.execute("".join("ALTER %s %s RENAME TO %s;\n" % (each["kind"], sql_name(each["nspname"], each["name"]), sql_name(names[each["oid"]]))
+                                    for each in self.named_objects()))
+
+    def rename(self, used_live: Set[Tuple[str, str]]) -> None:
+        """orders_pkey becomes orders_old_pkey. Interim names keep the objects from clashing with each other."""
+        original = {each["oid"]: each["name"] for each in self.named_objects()}
+        self.rename_objects({oid: "howdah_renamed_%d" % oid for oid in original})
+        if self.new[0] != self.old[0]:
+            self.source.execute("CREATE SCHEMA IF NOT EXISTS " + sql_name(self.new[0]))
+            self.run_generated("SELECT format('ALTER TABLE %%s SET SCHEMA %%I', oid::regclass, %s) FROM pg_class WHERE oid %s"
+                               % (sql_string(self.new[0]), self.family))
+        self.source.execute("ALTER TABLE IF EXISTS %s RENAME TO howdah_displaced" % sql_name(*self.new))
+        used = used_live | names_in_use(self.source) | {self.new}
+        names = {self.oid: self.new[1]}
+        for each in self.named_objects():
+            if each["oid"] != self.oid:
+                name = original[each["oid"]]
+                if self.new[1] != self.old[1]:
+                    name = self.new[1] + (name[len(self.old[1]):] if name.startswith(self.old[1]) else "_" + name)
+                names[each["oid"]] = unused_name(each["nspname"], name, used)
+        self.rename_objects(names)
+
+    def remove_foreign_keys(self) -> List[Dict[str, Any]]:
+        """Within the load's transaction, they would block writes to the tables that they reference."""
+        keys = self.source.rows("SELECT conrelid::regclass::text AS relation, quote_ident(conname) AS name, pg_get_constraintdef(oid) AS definition, "
+                                "convalidated FROM pg_constraint WHERE contype = 'f' AND conparentid = 0 AND conrelid %s AND confrelid NOT %s ORDER BY oid"
+                                % (self.family, self.family))
+        self.source.execute("".join("ALTER TABLE %(relation)s DROP CONSTRAINT %(name)s;\n" % key for key in keys))
+        return keys
+
+    def remove_triggers(self) -> None:
+        """A second table must not write to the application's other tables."""
+        found = "FROM (SELECT 'TRIGGER', tgname, tgrelid FROM pg_trigger WHERE NOT tgisinternal AND tgparentid = 0 UNION ALL " \
+                "SELECT 'RULE', rulename, ev_class FROM pg_rewrite) t(kind, name, relation) WHERE relation " + self.family
+        self.report["omitted"] = self.source.column("SELECT DISTINCT quote_ident(name) " + found + " ORDER BY 1")
+        self.run_generated("SELECT format('DROP %s %I ON %s', kind, name, relation::regclass) " + found)
+
+    def add_foreign_keys(self, target: Connection, keys: List[Dict[str, Any]]) -> None:
+        """NOT VALID needs only a brief lock, and validation blocks no writes. The table stays if either fails."""
+        for key in keys:
+            statements = ["ALTER TABLE %(relation)s ADD CONSTRAINT %(name)s %(definition)s" % key]
+            if key["convalidated"]:
+                statements = [statements[0] + " NOT VALID", "ALTER TABLE %(relation)s VALIDATE CONSTRAINT %(name)s" % key]
+            for step, statement in enumerate(statements):
+                try:
+                    target.execute("SET lock_timeout = '%s'; %s" % ("10min" if step else "3s", statement))
+                except Stop as stop:
+                    # A partitioned table rejects NOT VALID before PostgreSQL 18.
+                    by_hand = statement[:-len(" NOT VALID")] if step == 0 and key["convalidated"] else statement
+                    self.report.setdefault("pending", []).append({"statement": by_hand, "error": stop.args[1]})
+                    break
+
+    def load(self, live: Connection) -> None:
+        target = Connection(live.socket, ORDER["database"])
+        require_load_space(live, self.source.sizes(self.family))
+        self.detach()
+        self.rename(names_in_use(target))
+        keys = self.remove_foreign_keys()
+        if self.new != self.old:
+            self.remove_triggers()
+            self.report["omitted"] += [key["name"] for key in keys]
+        transfer(self.source, self.selection(), target, ["--single-transaction"])
+        if self.new == self.old:
+            self.add_foreign_keys(target, keys)
+        with contextlib.suppress(Stop):  # the table is complete without statistics
+            target.execute("ANALYZE " + sql_name(*self.new))

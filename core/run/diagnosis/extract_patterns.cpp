@@ -1,0 +1,61 @@
+#include "core/run/diagnosis/diagnosis_patterns.h"
+
+#include <QCoreApplication>
+
+namespace howdah {
+
+namespace {
+
+// Error codes of extract_from_copy.py and of the scripts in core/workflow/copies.
+constexpr FailurePattern ofExtract[] = {
+    {u"^howdah-error extract-exists (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 already exists in the running cluster"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Choose another name; Howdah does not overwrite a table or database.")},
+    {u"^howdah-error extract-no-destination (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 does not exist in the running cluster"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Create it (CREATE %1), or recover to a dump file.")},
+    {u"^howdah-error extract-missing (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 does not exist at the recovery target"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Check the name and the schema, or choose a target at which it still existed.")},
+    {u"^howdah-error extract-hypertable (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is a TimescaleDB hypertable, which pg_dump cannot dump by itself"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Recover the whole database under a new name.")},
+    {u"^howdah-error extract-not-table (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "%1 is not an ordinary or partitioned table, or it belongs to an extension or to the system"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Recover the whole database under a new name.")},
+    {u"^howdah-error extract-not-leader",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "this member is no longer the leader, so nothing was loaded"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Run the recovery again; it uses the new leader.")},
+    {u"^howdah-error extract-space (\\d+ MiB) (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "not enough disk space for the load: it needs %1 on %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Free disk space there, or recover to a dump file.")},
+    {u"^howdah-error extract-full (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the transfer was stopped, because the disk of %1 is almost full"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Free disk space there, then try again.")},
+    {u"^howdah-error extract-failed (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "the data could not be transferred, and nothing was added to the cluster: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "If a role, type, function or tablespace is missing, create it and try "
+                                            "again. Otherwise recover to a dump file.")},
+    {u"^howdah-error copy-in-use (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "a server or a restore is using %1"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "Close the copy (howdahctl copies --close), stop that server, or wait for the restore to finish.")},
+    {u"^howdah-error copy-incomplete (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is incomplete, because its restore or removal did not finish"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Repeat the restore, or remove the copy.")},
+    {u"^howdah-error copy-linked (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is a link into the member's current data, so nothing was removed"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Remove only that link on the host, then try again.")},
+};
+
+} // namespace
+
+std::span<const FailurePattern> extractPatterns()
+{
+    return ofExtract;
+}
+
+} // namespace howdah

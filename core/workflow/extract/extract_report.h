@@ -1,0 +1,26 @@
+#pragma once
+
+#include "core/workflow/extract/extract_order.h"
+
+#include <QJsonObject>
+#include <QStringList>
+
+#include <optional>
+
+namespace howdah {
+
+/// What core/plan/restore_program/extract_from_copy.py has recovered.
+struct ExtractReport {
+    qint64 tables = 0; ///< partitions are not counted
+    qint64 rows = 0;
+    qint64 bytes = 0;    ///< of a dump
+    QByteArray sha256{}; ///< of a dump, in hexadecimal
+    QStringList notes{}; ///< how the result differs from the original; whole sentences
+};
+
+/// Absent if the output has no report.
+[[nodiscard]] std::optional<ExtractReport> parseExtractReport(const QByteArray &output);
+
+[[nodiscard]] QJsonObject toJson(const ExtractOrder &order, const ExtractReport &report);
+
+} // namespace howdah
