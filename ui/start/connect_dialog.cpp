@@ -51,7 +51,7 @@ Result<RunningCluster> ask(const TransportFactory &connect, const HostAddress &h
     const QString patroni = ClusterPaths(running->project.cluster).patroniConfig();
     const QString pgbackrest = QLatin1String(ClusterPaths::pgbackrestConfig);
     FactRequest request;
-    request.files << patroni << pgbackrest;
+    request.files << patroni << pgbackrest << allPlatforms(running->project).etcdEnvironmentFiles;
     request.postgresPort = running->project.postgres.port;
     const Result<HostFacts> files = gatherFacts(host.name, request, **transport, stop);
     if (!files)

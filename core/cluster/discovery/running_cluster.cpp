@@ -5,6 +5,7 @@
 #include "core/facts/member/member_role.h"
 #include "core/facts/postgres/patroni_file.h"
 #include "core/project/found_databases.h"
+#include "core/project/layout/disk_layout.h"
 #include "core/project/tls_names.h"
 
 #include <QJsonArray>
@@ -121,6 +122,29 @@ void takeDataDisk(const HostFacts &member, Project &project)
             project.disks.mode = DiskMode::OwnershipOnly;
             project.disks.mountPoints = {mount.target};
         }
+    }
+}
+
+/// The declared directories are in the commands of Patroni's replica creation methods, and in etcd's settings.
+void takeLayout(const QString &patroniFile, const HostFacts &member, Project &project)
+{
+    const QString cluster = QRegularExpression::escape(project.cluster);
+    project.postgres.walParent =
+        QRegularExpression(QStringLiteral(R"(HOWDAH_WAL=(\S+)/wal_%1 )").arg(cluster)).match(patroniFile).captured(1);
+    static const QRegularExpression list(QStringLiteral(R"(HOWDAH_TABLESPACES=(\S+))"));
+    const QRegularExpression tablespace(QStringLiteral(R"(([^:]+)/tablespace_%1_(\w+)(?::|\z))").arg(cluster));
+    for (auto found = tablespace.globalMatch(list.match(patroniFile).captured(1)); found.hasNext();) {
+        const QRegularExpressionMatch match = found.next();
+        if (match.captured(2) == QLatin1String(tempTablespace))
+            project.postgres.tempParent = match.captured(1);
+        else
+            project.postgres.tablespaces.push_back({match.captured(2), match.captured(1)});
+    }
+    const QRegularExpression etcd(QStringLiteral(R"(\nETCD_DATA_DIR=(\S+)/%1\.etcd\n)").arg(cluster));
+    for (const FileFact &file : member.files) {
+        const QString parent = etcd.match(QString::fromUtf8(file.content.value_or(Secret()).reveal())).captured(1);
+        if (!parent.isEmpty() && parent != etcdDataParent(project))
+            project.etcd.dataParent = parent;
     }
 }
 
@@ -252,6 +276,7 @@ void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const
     if (data.endsWith(usual)) {
         project.postgres.dataParent = data.chopped(usual.size());
         takeDataDisk(member, project);
+        takeLayout(QString::fromUtf8(contentOf(patroniFile)), member, project);
     } else {
         takeForeignPlaces(member, project);
         running.notes << ClusterText::tr("This cluster was not deployed by Howdah. You can monitor and manage it, but "

@@ -5,7 +5,6 @@
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/pgbackrest/start_from_backup.h"
 #include "core/project/layout/disk_layout.h"
-#include "core/render/text_template.h"
 #include "core/resource/act.h"
 #include "core/resource/directory.h"
 #include "core/tools/host_script.h"
@@ -222,12 +221,15 @@ bool createsDirectory(const PlanContext &context, const Host &host, const QStrin
               });
 }
 
-QByteArray replicaLayoutScript(const Project &project)
+QString withLayoutEnvironment(const Project &project, const QString &command)
 {
-    TemplateValues values;
-    values.text = {{QStringLiteral("wal"), walDirectory(project)},
-                   {QStringLiteral("directories"), externalDirectories(project).join(QLatin1Char(' '))}};
-    return renderTemplate(QStringLiteral("replica-layout"), values);
+    QStringList tablespaces;
+    for (const TablespaceLocation &tablespace : declaredTablespaces(project))
+        tablespaces << tablespace.directory;
+    if (externalDirectories(project).isEmpty())
+        return command;
+    return QStringLiteral("env HOWDAH_WAL=%1 HOWDAH_TABLESPACES=%2 %3")
+        .arg(walDirectory(project), tablespaces.join(QLatin1Char(':')), command);
 }
 
 } // namespace howdah

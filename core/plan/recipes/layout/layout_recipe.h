@@ -18,8 +18,9 @@ void planTablespaces(const PlanContext &context, PlanBuilder &plan);
 /// Whether a deployment can create this tablespace directory of the leader on a new member.
 [[nodiscard]] bool createsDirectory(const PlanContext &context, const Host &host, const QString &directory);
 
-/// The script that both replica creation methods call, and its content.
+/// The script that both replica creation methods call.
 inline constexpr auto replicaLayoutPath = "/usr/local/lib/howdah/replica-layout";
-[[nodiscard]] QByteArray replicaLayoutScript(const Project &project);
+/// The command of a replica creation method, with the declared directories in its environment.
+[[nodiscard]] QString withLayoutEnvironment(const Project &project, const QString &command);
 
 } // namespace howdah

@@ -366,12 +366,14 @@ Map patroniConfig(const PlanContext &context, const Host &host)
     if (backups && project.backup.replicasFromBackup)
         postgresql.emplace_back(
             QStringLiteral("pgbackrest"),
-            Map{{QStringLiteral("command"), restoreReplicaCommand(project.cluster, context.dataDirectory(host))},
+            Map{{QStringLiteral("command"),
+                 withLayoutEnvironment(project, restoreReplicaCommand(project.cluster, context.dataDirectory(host)))},
                 {QStringLiteral("keep_data"), true},
                 {QStringLiteral("no_params"), true}});
     postgresql.emplace_back(
         QStringLiteral("copy_leader"),
-        Map{{QStringLiteral("command"), QLatin1String(ClusterPaths::copyLeader) + QLatin1Char(' ') + platform.binDir},
+        Map{{QStringLiteral("command"), withLayoutEnvironment(project, QLatin1String(ClusterPaths::copyLeader)
+                                                                           + QLatin1Char(' ') + platform.binDir)},
             {QStringLiteral("keep_data"), true}});
 
     return {

@@ -98,8 +98,8 @@ std::vector<ManagedFile> memberFiles(const PlanContext &context, const Host &hos
     if (context.project.security.tls)
         files = tlsFiles(context, host, postgres);
     const std::vector<ManagedFile> own{
-        {QLatin1String(replicaLayoutPath), Secret(replicaLayoutScript(context.project)), QStringLiteral("root"),
-         QStringLiteral("root"), 0755},
+        {QLatin1String(replicaLayoutPath), Secret(renderTemplate(QStringLiteral("replica-layout"), {})),
+         QStringLiteral("root"), QStringLiteral("root"), 0755},
         {context.paths.patroniConfig(), Secret(header + emitYaml(patroniConfig(context, host))), postgres, postgres,
          0600},
         {QLatin1String(ClusterPaths::copyLeader), Secret(renderTemplate(QStringLiteral("copy-leader"), {})),

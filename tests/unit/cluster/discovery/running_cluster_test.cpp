@@ -173,6 +173,23 @@ TEST(ProjectFromMembers, ItsFilesTellWhereTheDataAndTheBackupsAre)
     EXPECT_FALSE(running.notes.join(' ').contains("No backup configuration"));
 }
 
+TEST(ProjectFromMembers, TheDiskLayoutIsRead)
+{
+    RunningCluster running = *projectFromMembers(four(), "192.0.2.12", deploy, 8008);
+    HostFacts member;
+    member.files["/etc/default/etcd"] = fileOf("# etcd\nETCD_DATA_DIR=/dcs/demo.etcd\n");
+    takeMemberFiles(
+        running,
+        fileOf("postgresql:\n  data_dir: /data1/data_demo\n  copy_leader:\n    command: env HOWDAH_WAL=/wal/wal_demo "
+               "HOWDAH_TABLESPACES=/nvme/tablespace_demo_fast:/scratch/tablespace_demo_howdah_temp copy-leader\n"),
+        {}, member);
+    const Project &project = running.project;
+    EXPECT_EQ(project.postgres.walParent, "/wal");
+    EXPECT_EQ(project.postgres.tempParent, "/scratch");
+    EXPECT_TRUE(project.postgres.tablespaces == (std::vector<Tablespace>{{"fast", "/nvme"}}));
+    EXPECT_EQ(project.etcd.dataParent, "/dcs");
+}
+
 TEST(ProjectFromMembers, AnothersClusterIsForWatching)
 {
     RunningCluster running = *projectFromMembers(four(), "192.0.2.12", deploy, 8008);

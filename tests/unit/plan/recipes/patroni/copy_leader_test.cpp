@@ -31,15 +31,7 @@ protected:
         QFile script(host_.filePath("copy-leader"));
         EXPECT_TRUE(script.open(QIODevice::WriteOnly));
         script.write(renderTemplate(QStringLiteral("copy-leader"), {}));
-        declare({});
-    }
-
-    void declare(const QString &walParent) const
-    {
-        Project project;
-        project.cluster = "shop";
-        project.postgres.walParent = walParent;
-        test::writeProgram(host_.path(), "replica-layout", replicaLayoutScript(project));
+        test::writeProgram(host_.path(), "replica-layout", renderTemplate(QStringLiteral("replica-layout"), {}));
     }
 
     /// A data directory whose WAL is in `wal`, with a tablespace in space/.
@@ -182,10 +174,12 @@ TEST_F(CopyLeader, overwriting_keeps_the_directories_and_a_manual_wal_link)
 
 TEST_F(CopyLeader, a_renamed_data_directory_keeps_its_wal)
 {
-    declare(host_.path());
+    Project project;
+    project.cluster = "shop";
+    project.postgres.walParent = host_.path();
     createLinkedData(data() + ".old", "wal_shop");
-    const ScriptRun run =
-        test::runHere(Command::program({host_.filePath("replica-layout"), "prepare", data()}), {}, host_.path());
+    const ScriptRun run = test::runHere(
+        Command::script(withLayoutEnvironment(project, "replica-layout prepare \"$1\""), {data()}), {}, host_.path());
     EXPECT_EQ(run.status, 0) << run.err.toStdString();
     EXPECT_EQ(run.out, path("wal_shop") + "\n");
     EXPECT_TRUE(QFile::exists(data() + ".old/pg_wal/old"));
