@@ -17,7 +17,6 @@
 #include "ui/wizard/disks/mount_table.h"
 #include "ui/wizard/disks/purpose_row.h"
 #include "ui/wizard/disks/use_for_data.h"
-#include "ui/wizard/step.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -282,7 +281,8 @@ void DisksPage::follow()
     for (const auto &[field, message] : messagesOf(workspace_.document.project(), workspace_.document.openFindings())) {
         if (field.startsWith(QLatin1String("hosts[")) && field.contains(QLatin1String("].devices")))
             ofHosts.emplace_back(messagesField, message);
-        else if (stepOf(field) == Step::Disks || field == QLatin1String("postgres.data_parent"))
+        else if (field.startsWith(QLatin1String("disks")) || field.endsWith(QLatin1String("_parent"))
+                 || field.startsWith(QLatin1String("postgres.tablespaces")))
             messages.emplace_back(messagesField, message);
     }
     // Behind the others: one wrong mount point makes the devices of every host wrong.
