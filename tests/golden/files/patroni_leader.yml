@@ -138,11 +138,12 @@ postgresql:
     - pgbackrest
     - copy_leader
   pgbackrest:
-    command: "sh -c 'cut() { kill -KILL $! -$!; wait; exit 1; }; trap cut TERM; setsid /usr/bin/pgbackrest --stanza=prod --delta --type=standby restore & wait $! && rm -rf /data1/data_prod.copying'"
+    command: "sh -c 'cut() { kill -KILL $! -$!; wait; exit 1; }; trap cut TERM; setsid /usr/local/lib/howdah/replica-layout restore /data1/data_prod /usr/bin/pgbackrest --stanza=prod --delta --type=standby restore & wait $! && rm -rf /data1/data_prod.copying'"
     keep_data: true
     no_params: true
   copy_leader:
     command: /usr/local/lib/howdah/copy-leader /usr/lib/postgresql/17/bin
+    keep_data: true
 watchdog:
   mode: automatic
 tags:

@@ -135,6 +135,7 @@ postgresql:
     - copy_leader
   copy_leader:
     command: /usr/local/lib/howdah/copy-leader /usr/lib/postgresql/17/bin
+    keep_data: true
 watchdog:
   mode: automatic
 tags:

@@ -431,10 +431,10 @@ TEST(DiskPurpose, ABlankDiskBecomesTheWalDiskOfAllHosts)
     shown.page->select("pg1", "/dev/nvme2n1");
     ASSERT_NE(shown.button("Use for another purpose"), nullptr);
     shown.button("Use for another purpose")->menu()->actions().first()->trigger();
-    EXPECT_EQ(shown.project().postgres.walParent, "/data2");
+    EXPECT_EQ(shown.project().postgres.walParent, "/data3") << "a host has /data2 mounted";
     EXPECT_EQ(shown.project().postgres.dataParent, "/data1");
-    EXPECT_TRUE(shown.project().findHost("pg3")->devices.contains("/data2"));
-    EXPECT_FALSE(shown.project().findHost("pg2")->devices.contains("/data2")) << "its disk has data";
+    EXPECT_TRUE(shown.project().findHost("pg3")->devices.contains("/data3"));
+    EXPECT_FALSE(shown.project().findHost("pg2")->devices.contains("/data3")) << "its disk has data";
 }
 
 TEST(DiskPurpose, FollowsItsMountPointFromChoiceToRemoval)

@@ -190,9 +190,9 @@ TEST_F(CopyLeader, a_restore_links_the_wal_and_empties_a_tablespace_that_the_bac
 {
     createLinkedData(data(), "wal");
     test::writeProgram(host_.path(), "pgbackrest", "echo \"$*\"; rm " + path("data_shop/pg_tblspc/1") + "\n");
-    const ScriptRun run =
-        test::runHere(Command::program({host_.filePath("replica-layout"), "restore", data(), "pgbackrest", "restore"}),
-                      {}, host_.path());
+    const ScriptRun run = test::runHere(
+        Command::program({"sh", host_.filePath("replica-layout"), "restore", data(), "pgbackrest", "restore"}), {},
+        host_.path());
     EXPECT_EQ(run.status, 0) << run.err.toStdString();
     EXPECT_EQ(run.out, "restore --link-map=pg_wal=" + path("wal") + "\n");
     EXPECT_FALSE(QDir(host_.filePath("space/PG_17_1")).exists());
