@@ -75,6 +75,29 @@ void takeS3(const RepositoryOptions &options, Gathered &gathered)
     gathered.secrets.keep(QLatin1String(secret_name::s3KeySecret), options.secret("s3-key-secret"));
 }
 
+void takeAzure(const RepositoryOptions &options, Gathered &gathered)
+{
+    AzureSettings &azure = gathered.project.backup.azure;
+    azure.account = options.value("azure-account");
+    azure.container = options.value("azure-container");
+    if (const QString endpoint = options.value("azure-endpoint"); !endpoint.isEmpty())
+        azure.endpoint = endpoint;
+    options.number("storage-port", azure.port);
+    if (options.is("azure-uri-style", "path", "host"))
+        azure.uriStyle = S3UriStyle::Path;
+    if (options.is("azure-key-type", "sas", "shared"))
+        azure.keyType = AzureKeyType::Sas;
+    gathered.secrets.keep(QLatin1String(secret_name::azureKey), options.secret("azure-key"));
+}
+
+/// Its keys are files on the hosts, so validation asks for them.
+void takeSftp(const RepositoryOptions &options, SftpSettings &sftp)
+{
+    sftp.host = options.value("sftp-host");
+    sftp.user = options.value("sftp-host-user");
+    options.number("sftp-host-port", sftp.port);
+}
+
 } // namespace
 
 void takeRepository(const ForeignOptions &given, Gathered &gathered)
@@ -98,6 +121,12 @@ void takeRepository(const ForeignOptions &given, Gathered &gathered)
     if (type == QLatin1String("s3")) {
         backup.type = RepositoryType::S3;
         takeS3(options, gathered);
+    } else if (type == QLatin1String("azure")) {
+        backup.type = RepositoryType::Azure;
+        takeAzure(options, gathered);
+    } else if (type == QLatin1String("sftp")) {
+        backup.type = RepositoryType::Sftp;
+        takeSftp(options, backup.sftp);
     } else if (!type.isEmpty() && type != QLatin1String("posix")) {
         return without(ImportText::tr("Howdah does not support repository type %1").arg(type));
     } else if (onTheHost.contains(path)) {

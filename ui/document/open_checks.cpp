@@ -1,5 +1,7 @@
 #include "ui/document/open_checks.h"
 
+#include "ui/document/tested_repositories.h"
+
 #include <algorithm>
 
 namespace howdah::ui {
@@ -27,7 +29,7 @@ std::vector<PreflightItem> repeatChecks(const ComparedPlan &compared)
 
 bool describesSameBucket(const BackupSettings &one, const BackupSettings &other)
 {
-    return one.type == other.type && one.s3 == other.s3 && one.path == other.path;
+    return testedSettings(one) == testedSettings(other);
 }
 
 bool isSuperseded(const PreflightItem &item, const Workspace &workspace, bool isComparedSince)

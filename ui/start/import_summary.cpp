@@ -1,5 +1,7 @@
 #include "ui/start/import_summary.h"
 
+#include "core/project/repositories.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -77,7 +79,7 @@ std::vector<std::pair<QString, QString>> importSummary(const Project &project)
     if (const BackupSettings &backup = project.backup; backup.type != RepositoryType::None)
         lines.emplace_back(Words::tr("Backups"), backup.type == RepositoryType::S3
                                                      ? QStringLiteral("S3: ") + backup.s3.bucket + backup.path
-                                                     : backup.path);
+                                                     : locationText(backup));
     if (!postgres.firstLeader.isEmpty())
         lines.emplace_back(Words::tr("Leader"), postgres.firstLeader);
     lines.emplace_back(QStringLiteral("Patroni"), Words::tr("REST port %1").arg(project.patroni.restPort));

@@ -147,6 +147,10 @@ QString backupsLine(const BackupSettings &backup)
 {
     if (backup.type == RepositoryType::S3)
         return backup.s3.bucket.isEmpty() ? Text::tr("S3, no bucket yet") : Text::tr("S3: %1").arg(backup.s3.bucket);
+    if (backup.type == RepositoryType::Azure)
+        return QStringLiteral("Azure: ") + backup.azure.container;
+    if (backup.type == RepositoryType::Sftp)
+        return QStringLiteral("SFTP: ") + backup.sftp.host;
     return backup.type == RepositoryType::Posix ? backup.path : Text::tr("not configured");
 }
 

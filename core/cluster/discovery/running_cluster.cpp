@@ -75,8 +75,8 @@ void addEtcd(RunningCluster &running, const HostFacts &facts)
         project.etcd.clientPort = port;
 }
 
-/// pgBackRest's options of its first repository, without "repo1-". Those of one command, "[global:check]", say nothing of where it is.
-QMap<QString, QString> repositoryOptions(const QByteArray &pgbackrestFile)
+/// pgBackRest's options of one repository, without their prefix ("repo1-"). Those of one command, "[global:check]", say nothing of where it is.
+QMap<QString, QString> repositoryOptions(const QByteArray &pgbackrestFile, const char *prefix)
 {
     QMap<QString, QString> options;
     bool isOfACommand = false;
@@ -84,25 +84,49 @@ QMap<QString, QString> repositoryOptions(const QByteArray &pgbackrestFile)
         const QString name = line.section(QLatin1Char('='), 0, 0).trimmed();
         if (name.startsWith(QLatin1Char('[')))
             isOfACommand = name.contains(QLatin1Char(':'));
-        else if (!isOfACommand && name.startsWith(QLatin1String("repo1-")))
+        else if (!isOfACommand && name.startsWith(QLatin1String(prefix)))
             options.insert(name.mid(6), line.section(QLatin1Char('='), 1).trimmed());
     }
     return options;
 }
 
-/// False: there is none that Howdah could keep on using.
-bool takeRepository(BackupSettings &backup, const QMap<QString, QString> &options)
+void takeAzure(AzureSettings &azure, const QMap<QString, QString> &options)
 {
+    azure.account = options.value(QStringLiteral("azure-account"));
+    azure.container = options.value(QStringLiteral("azure-container"));
+    azure.endpoint = options.value(QStringLiteral("azure-endpoint"), azure.endpoint);
+    azure.port = options.value(QStringLiteral("storage-port"), QString::number(azure.port)).toInt();
+    if (options.value(QStringLiteral("azure-uri-style")) == QLatin1String("path"))
+        azure.uriStyle = S3UriStyle::Path;
+    if (options.value(QStringLiteral("azure-key-type")) == QLatin1String("sas"))
+        azure.keyType = AzureKeyType::Sas;
+}
+
+/// False: there is none that Howdah could keep on using.
+bool takeRepository(RepositorySettings &backup, const QMap<QString, QString> &options)
+{
+    static const QMap<QString, RepositoryType> types{{QStringLiteral("s3"), RepositoryType::S3},
+                                                     {QStringLiteral("posix"), RepositoryType::Posix},
+                                                     {QStringLiteral("azure"), RepositoryType::Azure},
+                                                     {QStringLiteral("sftp"), RepositoryType::Sftp}};
     const QString type = options.value(QStringLiteral("type"), QStringLiteral("posix"));
-    if (options.isEmpty() || (type != QLatin1String("s3") && type != QLatin1String("posix"))
-        || options.contains(QStringLiteral("host")))
+    if (options.isEmpty() || !types.contains(type) || options.contains(QStringLiteral("host")))
         return false;
-    backup.type = type == QLatin1String("s3") ? RepositoryType::S3 : RepositoryType::Posix;
+    backup.type = types.value(type);
     backup.path = options.value(QStringLiteral("path"), backup.path);
     backup.encrypt = options.value(QStringLiteral("cipher-type"), QStringLiteral("none")) != QLatin1String("none");
     backup.retainDays = options.value(QStringLiteral("retention-full"), QString::number(backup.retainDays)).toInt();
     backup.retainDifferential =
         options.value(QStringLiteral("retention-diff"), QString::number(backup.retainDifferential)).toInt();
+    if (backup.type == RepositoryType::Azure)
+        takeAzure(backup.azure, options);
+    if (backup.type == RepositoryType::Sftp)
+        backup.sftp = {options.value(QStringLiteral("sftp-host")),
+                       options.value(QStringLiteral("sftp-host-port"), QStringLiteral("22")).toInt(),
+                       options.value(QStringLiteral("sftp-host-user")),
+                       {}};
+    if (backup.type != RepositoryType::S3)
+        return true;
     S3Settings &s3 = backup.s3;
     s3.bucket = options.value(QStringLiteral("s3-bucket"));
     s3.endpoint = options.value(QStringLiteral("s3-endpoint"));
@@ -286,9 +310,11 @@ void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const
     // The package's own file names a repository, too, and no stanza.
     const QByteArray backups = '\n' + contentOf(pgbackrestFile);
     if (!backups.contains("\n[" + project.cluster.toUtf8() + ']')
-        || !takeRepository(project.backup, repositoryOptions(backups)))
+        || !takeRepository(project.backup, repositoryOptions(backups, "repo1-")))
         running.notes << ClusterText::tr(
             "No backup configuration was found. If the cluster has backups, configure them on the Backups page.");
+    else
+        takeRepository(project.backup.second, repositoryOptions(backups, "repo2-"));
 }
 
 } // namespace howdah

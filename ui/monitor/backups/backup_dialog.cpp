@@ -1,5 +1,6 @@
 #include "ui/monitor/backups/backup_dialog.h"
 
+#include "core/project/repositories.h"
 #include "core/workflow/backup/backup_workflow.h"
 #include "core/workflow/runner.h"
 #include "ui/document/questions/question_stack.h"
@@ -10,6 +11,7 @@
 #include "ui/widgets/text.h"
 
 #include <QComboBox>
+#include <QFormLayout>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -23,6 +25,7 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
       run_(workspace),
       stack_(new QStackedWidget),
       type_(new QComboBox),
+      repository_(new QComboBox),
       progress_(new OperationProgress(run_)),
       commands_(PlanDialog::button([this] { return preview(); })),
       cancel_(new QPushButton(tr("Cancel"))),
@@ -44,12 +47,15 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
     QLabel *title = textLabel(tr("Back up %1 now").arg(workspace.monitor.project().cluster));
     title->setFont(nameFont());
     column->addWidget(title);
-    auto *row = new QHBoxLayout;
-    auto *label = new QLabel(tr("T&ype"));
-    label->setBuddy(type_);
-    row->addWidget(label);
-    row->addWidget(type_, 1);
-    column->addLayout(row);
+    for (const Repository &repository : repositoriesOf(workspace.monitor.project()))
+        repository_->addItem(
+            QStringLiteral("%1: %2").arg(QString::number(repository.number), locationText(repository)));
+    repository_->setAccessibleName(tr("Repository"));
+    auto *form = new QFormLayout;
+    form->addRow(tr("T&ype"), type_);
+    form->addRow(tr("&Repository"), repository_);
+    column->addLayout(form);
+    form->setRowVisible(repository_, repository_->count() > 1);
     auto *effects = new EffectList;
     effects->setEffects({tr("The data directory of %1 is copied to the repository. Clients are not interrupted.")
                              .arg(workspace.monitor.status().leader),
@@ -77,7 +83,8 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
 
 Prepared BackupDialog::preview() const
 {
-    return planWorkflow(BackupWorkflow(type_->currentData().toString()), monitorSnapshot(workspace_));
+    return planWorkflow(BackupWorkflow(type_->currentData().toString(), repository_->currentIndex() == 1 ? 2 : 1),
+                        monitorSnapshot(workspace_));
 }
 
 void BackupDialog::carryOut()
@@ -87,7 +94,7 @@ void BackupDialog::carryOut()
     cancel_->setText(tr("Close"));
     progress_->begin(tr("Backing up %1").arg(workspace_.monitor.project().cluster), OperationProgress::Logs::Shown);
     stack_->setCurrentIndex(1);
-    run_.backUp(type_->currentData().toString());
+    run_.backUp(type_->currentData().toString(), repository_->currentIndex() == 1 ? 2 : 1);
 }
 
 void BackupDialog::reject()

@@ -29,6 +29,7 @@ private:
     OperationRun run_;
     QStackedWidget *stack_;
     QComboBox *type_;
+    QComboBox *repository_;
     OperationProgress *progress_;
     QPushButton *commands_;
     QPushButton *cancel_;

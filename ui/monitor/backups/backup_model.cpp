@@ -19,7 +19,7 @@ bool isNumber(int column)
 
 bool isSame(const BackupStatus &a, const BackupStatus &b)
 {
-    return a.label == b.label && a.stopped == b.stopped && a.failed == b.failed;
+    return a.label == b.label && a.stopped == b.stopped && a.failed == b.failed && a.repository == b.repository;
 }
 
 } // namespace
@@ -71,7 +71,7 @@ QVariant BackupModel::data(const QModelIndex &index, int role) const
     case Finished:
         return QDateTime::fromSecsSinceEpoch(backup->stopped).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
     case Type: return backup->type;
-    case Label: return backup->label;
+    case Label: return backup->repository == 1 ? backup->label : tr("%1 (repository 2)").arg(backup->label);
     case Took:
         return backup->started > 0 ? durationText((backup->stopped - backup->started) * 1000) : QStringLiteral("–");
     case Size: return sizeText(backup->databaseSize);

@@ -92,9 +92,9 @@ void OperationRun::start(const Operation &operation, const Consent &consent)
     launch(workflow, planWorkflow(*workflow, monitorSnapshot(workspace_)), consent, describe);
 }
 
-void OperationRun::backUp(const QString &type)
+void OperationRun::backUp(const QString &type, int repository)
 {
-    const auto workflow = std::make_shared<BackupWorkflow>(type);
+    const auto workflow = std::make_shared<BackupWorkflow>(type, repository);
     Prepared reviewed = planWorkflow(*workflow, monitorSnapshot(workspace_));
     reviewed.forecast.title = tr("%1 backup").arg(type); // a refused plan has no step to take the title from
     launch(workflow, reviewed, {}, {});

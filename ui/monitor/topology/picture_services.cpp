@@ -1,5 +1,6 @@
 #include "ui/monitor/topology/picture_services.h"
 
+#include "core/project/repositories.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>
@@ -194,13 +195,22 @@ RepositoryView repositoryOf(const ClusterMonitor &monitor, qint64 now)
     view.exists = project.backup.type != RepositoryType::None;
     if (!view.exists)
         return view;
-    const bool bucket = project.backup.type == RepositoryType::S3;
-    view.kind = bucket ? QStringLiteral("S3") : Words::tr("Directory");
-    view.place = bucket ? project.backup.s3.bucket + project.backup.path : project.backup.path;
+    const BackupSettings &backup = project.backup;
+    const auto kindOf = [](const RepositorySettings &repository) {
+        return repository.type == RepositoryType::Posix ? Words::tr("Directory") : storeAddress(repository).protocol;
+    };
+    view.kind = kindOf(backup);
+    if (backup.second.type != RepositoryType::None)
+        view.kind += QStringLiteral(" + ") + kindOf(backup.second);
+    view.place = (backup.type == RepositoryType::S3      ? backup.s3.bucket
+                  : backup.type == RepositoryType::Azure ? backup.azure.container
+                  : backup.type == RepositoryType::Sftp  ? backup.sftp.host + QLatin1Char(':')
+                                                         : QString())
+                 + backup.path;
     const ClusterStatus &status = monitor.status();
     const bool asked = std::any_of(project.hosts.begin(), project.hosts.end(), [&](const Host &host) {
         const MonitoredHost &seen = monitor.host(host.name);
-        return seen.facts && !seen.isLost() && seen.facts->backupInfo;
+        return seen.facts && !seen.isLost() && (seen.facts->backupInfo || seen.facts->secondBackupInfo);
     });
     if (!asked) {
         view.lastBackup = Words::tr("status unavailable");

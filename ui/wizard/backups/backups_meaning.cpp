@@ -36,7 +36,9 @@ Meaning loss(const Project &project)
     const bool path = project.backup.type == RepositoryType::Posix;
     return {BackupsPage::tr("If all hosts are lost"),
             path ? BackupsPage::tr("Only the shared directory remains. If it is at the same site, it may be lost too.")
-                 : BackupsPage::tr("The bucket has all data except about the last minute of WAL."),
+            : project.backup.type != RepositoryType::S3
+                ? BackupsPage::tr("The repository has all data except about the last minute of WAL.")
+                : BackupsPage::tr("The bucket has all data except about the last minute of WAL."),
             {}};
 }
 
@@ -62,7 +64,13 @@ std::vector<Meaning> backupsMeanings(const Project &project)
     const BackupSettings &backup = project.backup;
     if (backup.type == RepositoryType::None)
         return withoutBackups();
-    return {restorable(backup), loss(project), secrecy(backup)};
+    std::vector<Meaning> meanings{restorable(backup), loss(project), secrecy(backup)};
+    if (backup.second.type != RepositoryType::None)
+        meanings.push_back({BackupsPage::tr("Two repositories"),
+                            BackupsPage::tr("Either one is enough for a restore. While one is down, WAL accumulates on "
+                                            "the leader."),
+                            {}});
+    return meanings;
 }
 
 } // namespace howdah::ui

@@ -39,7 +39,7 @@ QString sentence(QString text)
 
 BucketCard::BucketCard(Workspace &workspace, QWidget *parent)
     : QWidget(parent),
-      card_(new Card(tr("Bucket test"))),
+      card_(new Card(tr("Repository test"))),
       start_(new QPushButton),
       state_(new StateIcon),
       sentence_(textLabel()),
@@ -89,13 +89,13 @@ void BucketCard::follow()
     if (trial_.waitsForYou())
         say(State::NeedsYou, tr("Waiting for you to answer a prompt about %1.").arg(host));
     else if (running)
-        say(State::Running, tr("Testing write, read, list and delete from %1…").arg(host));
+        say(State::Running, tr("Testing access from %1…").arg(host));
     else if (host.isEmpty())
         say(State::Off, tr("Add a PostgreSQL host to run the test from."));
     else if (trial_.willRepeat())
         say(State::Waiting, tr("The settings have changed. The test runs again when you finish editing."));
     else if (!result)
-        say(State::Waiting, tr("Not tested yet. %1 will write, read, list and delete a test object.").arg(host));
+        say(State::Waiting, tr("Not tested yet. %1 will connect with these credentials.").arg(host));
     else if (result->error)
         say(State::Problem, tr("The test could not start."));
     else {

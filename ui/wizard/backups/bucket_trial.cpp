@@ -1,14 +1,16 @@
 #include "ui/wizard/backups/bucket_trial.h"
 
 #include "core/facts/gather.h"
-#include "core/preflight/backup/bucket_probe.h"
+#include "core/preflight/backup/store_probe.h"
 #include "core/project/aws_s3.h"
 #include "core/project/required_secrets.h"
+#include "ui/document/tested_repositories.h"
 #include "ui/widgets/forms/finished_entry.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>
 #include <QLineEdit>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <thread>
@@ -45,7 +47,11 @@ Found tryBucket(const Project &project, const Host &host, const HostAddress &add
         found.result.error = found.facts->error();
         return found;
     }
-    found.result.items = probeBucket(project, **found.facts, *inputs, **transport, stop);
+    for (const Repository &repository : repositoriesOf(project)) {
+        for (const PreflightItem &item :
+             probeRepository(project, repository, ProbeDepth::Write, **found.facts, *inputs, **transport, stop))
+            found.result.items.push_back(item);
+    }
     return found;
 }
 
@@ -53,6 +59,14 @@ bool works(const std::vector<PreflightItem> &items)
 {
     return std::none_of(items.begin(), items.end(),
                         [](const PreflightItem &item) { return item.verdict == Verdict::Problem; });
+}
+
+bool haveSameProviders(const std::vector<RepositorySettings> &one, const std::vector<RepositorySettings> &other)
+{
+    return std::equal(one.begin(), one.end(), other.begin(), other.end(),
+                      [](const RepositorySettings &a, const RepositorySettings &b) {
+                          return a.type == b.type && isAwsS3(a.s3) == isAwsS3(b.s3);
+                      });
 }
 
 } // namespace
@@ -122,26 +136,25 @@ bool BucketTrial::waitsForYou() const
 BucketTrial::Inputs BucketTrial::currentInputs() const
 {
     const Project &project = workspace_.document.project();
-    const Secrets &secrets = workspace_.vault.secrets();
-    return {project.id,
-            host(),
-            project.backup.type,
-            project.backup.s3,
-            project.backup.path,
-            secrets.value(QLatin1String(secret_name::s3Key)),
-            secrets.value(QLatin1String(secret_name::s3KeySecret))};
+    Secrets keys;
+    for (const Repository &repository : repositoriesOf(project)) {
+        for (const RequiredSecret &secret : repositorySecrets(repository, false)) {
+            if (!isRepositoryPassphrase(secret.name))
+                keys.insert(secret.name, workspace_.vault.secrets().value(secret.name));
+        }
+    }
+    return {project.id, host(), testedSettings(project.backup), keys};
 }
 
 bool BucketTrial::hasCompleteInputs() const
 {
-    const Inputs inputs = currentInputs();
-    if (inputs.s3.credentials == S3Credentials::Keys && (inputs.accessKey.isEmpty() || inputs.secretKey.isEmpty()))
+    static const QRegularExpression tested(QStringLiteral(R"(\Abackup\.(second\.)?(s3|azure|sftp|path))"));
+    const Secrets keys = currentInputs().keys;
+    if (std::any_of(keys.begin(), keys.end(), [](const Secret &key) { return key.isEmpty(); }))
         return false;
     const std::vector<Finding> &findings = workspace_.document.findings();
     return std::none_of(findings.begin(), findings.end(), [](const Finding &finding) {
-        return finding.severity == Severity::Problem
-               && (finding.field.startsWith(QLatin1String("backup.s3"))
-                   || finding.field == QLatin1String("backup.path"));
+        return finding.severity == Severity::Problem && finding.field.contains(tested);
     });
 }
 
@@ -158,8 +171,8 @@ void BucketTrial::followInputs()
             workspace_.knowledge.setRepositoryTried(tried, true); // withdraws the refusal
     }
     // Only a correction repeats the test. Another project or host is not contacted unasked, and one provider's key is not sent to another.
-    if (inputs.projectId != tested_.projectId || inputs.host != tested_.host || inputs.type != RepositoryType::S3
-        || isAwsS3(inputs.s3) != isAwsS3(tested_.s3) || workspace_.isReadOnly())
+    if (inputs.projectId != tested_.projectId || inputs.host != tested_.host
+        || !haveSameProviders(inputs.repositories, tested_.repositories) || workspace_.isReadOnly())
         willRepeat_ = false;
     if (willRepeat_)
         repeatTimer_.start();

@@ -18,7 +18,7 @@ struct TrialResult {
     QDateTime when;             ///< UTC
 };
 
-/// Tries the S3 repository from a PostgreSQL host, in the background: writes, reads, lists and deletes one small object.
+/// Tests each repository that has a server from a PostgreSQL host, in the background.
 /// A result is discarded when an input changes. After a failure, the test is then repeated as soon as the new input is complete and the
 /// window is idle, but not in read-only mode or for another provider.
 class BucketTrial final : public QObject {
@@ -45,11 +45,8 @@ private:
     struct Inputs {
         QString projectId;
         QString host;
-        RepositoryType type = RepositoryType::None;
-        S3Settings s3;
-        QString path;
-        Secret accessKey;
-        Secret secretKey;
+        std::vector<RepositorySettings> repositories;
+        Secrets keys;
         bool operator==(const Inputs &) const = default;
     };
     [[nodiscard]] Inputs currentInputs() const;

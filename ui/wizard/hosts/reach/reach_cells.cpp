@@ -1,6 +1,7 @@
 #include "ui/wizard/hosts/reach/reach_cells.h"
 
 #include "core/preflight/ports/port_holder.h"
+#include "core/project/repositories.h"
 
 #include <QCoreApplication>
 
@@ -128,6 +129,11 @@ ReachCell judged(std::vector<ReachPort> ports)
     return cell;
 }
 
+QString columnName(const Repository &repository)
+{
+    return storeAddress(repository).protocol + (repository.number == 2 ? QStringLiteral(" (2)") : QString());
+}
+
 } // namespace
 
 int ReachCell::open() const
@@ -151,10 +157,11 @@ std::vector<ReachEnd> reachTargets(const Project &project)
     std::vector<ReachEnd> ends;
     for (const Host &host : project.hosts)
         ends.push_back({ReachEnd::Kind::Host, host.name, {}});
-    const S3Settings &s3 = project.backup.s3;
-    if (!project.hosts.empty() && project.backup.type == RepositoryType::S3)
-        ends.push_back({ReachEnd::Kind::Outside, QStringLiteral("S3"),
-                        s3.uriStyle == S3UriStyle::Host ? s3.bucket + QLatin1Char('.') + s3.endpoint : s3.endpoint});
+    for (const Repository &repository : repositoriesOf(project)) {
+        const StoreAddress store = storeAddress(repository);
+        if (!project.hosts.empty() && !store.protocol.isEmpty())
+            ends.push_back({ReachEnd::Kind::Outside, columnName(repository), store.host});
+    }
     return ends;
 }
 
@@ -171,8 +178,10 @@ ReachCell reachCell(const Project &project, const HostKnowledge &knowledge, cons
         return {};
     std::vector<ReachPort> ports;
     if (to.kind == ReachEnd::Kind::Outside) {
-        if (source->has(Role::Postgres))
-            ports.push_back({project.backup.s3.port, to.name, State::Waiting, Tr::tr("not tested"), {}});
+        for (const Repository &repository : repositoriesOf(project)) {
+            if (source->has(Role::Postgres) && columnName(repository) == to.name)
+                ports.push_back({storeAddress(repository).port, to.name, State::Waiting, Tr::tr("not tested"), {}});
+        }
     } else {
         if (from.name == to.name)
             return {ReachKind::Self, State::Off, {}};
