@@ -102,7 +102,7 @@ if(NOT HOWDAH_SANITIZE)
     set(scenarios bare-reboot debian-12 operations-12 monitor-12 deploy failures operations operations-more monitor window firewall cold-start red-hat ubuntu update
         update-el9 take-over take-over-el9 take-over-patroni)
     set(scenarios_second tls break-in interruptions refusals fresh-copy older-timeline frozen-patroni settings room another-postgres set-by-hand new-address rotation growth
-        restore-faults restore-targets member-faults leader-lock health-checks differing-members take-over-files watchdog
+        restore-faults restore-targets repositories member-faults leader-lock health-checks differing-members take-over-files watchdog
         restore-table
         third-leader disk-layout half-a-stanza external-etcd imports questions by-hand window-certificates window-restore)
     if(NOT HOWDAH_BUILD_DESKTOP)
