@@ -34,7 +34,7 @@ std::vector<GuideGroup> guideGroups()
           "update prod.howdah --at 02:00 --until 04:00", "rotate prod.howdah", "rotate prod.howdah database-owner/app",
           "renew prod.howdah --host pg2"}},
         {"Backup and recovery",
-         {"backup prod.howdah --type diff", "restore prod.howdah --to 2030-05-01T09:59:00+02:00 --only-copy",
+         {"backup prod.howdah --type diff --repo 2", "restore prod.howdah --to 2030-05-01T09:59:00+02:00 --only-copy",
           "restore prod.howdah --to 2030-05-01T09:59:00+02:00 --confirm prod",
           "restore prod.howdah --to-xid 759 --exclusive --confirm prod",
           "restore prod.howdah --latest --repo 2 --only-copy",

@@ -31,10 +31,10 @@ QString dataBeforeRestore(const QString &data, const QString &stamp)
 
 Command archiveWal(const Project &project)
 {
-    return Command::script(hostScript("archive_wal.sh"),
-                           {QString::number(project.postgres.port), project.packages.repository.binDir})
+    return Command::script(hostScript("archive_wal.sh"), {QString::number(project.postgres.port),
+                                                          project.packages.repository.binDir, project.cluster})
         .as(QStringLiteral("postgres"))
-        .within(180s)
+        .within(project.backup.second.type == RepositoryType::None ? 180s : 3600s)
         .shownAs(RecoveryText::tr("SELECT pg_switch_wal(), then wait until the WAL file is archived"));
 }
 

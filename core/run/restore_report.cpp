@@ -23,6 +23,10 @@ QStringList RestoreReport::sentences() const
                              momentText(QDateTime::fromString(lastCommit, Qt::ISODateWithMs))));
     if (!targetLsn.isEmpty())
         lines << RunText::tr("The recovery target was reached at LSN %1.").arg(targetLsn);
+    if (!archiveEnd.isEmpty())
+        lines << RunText::tr("The WAL of this timeline in repository %1 ends with segment %2.")
+                     .arg(repository)
+                     .arg(archiveEnd);
     lines << (unusable.isEmpty()
                   ? RunText::tr("All databases accept connections.")
                   : RunText::tr("These databases do not accept connections: %1.").arg(unusable.join(comma)));
@@ -48,7 +52,9 @@ std::optional<RestoreReport> parseRestoreReport(const QString &line)
                          list("damaged"),
                          list("unusable"),
                          list("subscriptions"),
-                         json[QLatin1String("target_lsn")].toString()};
+                         json[QLatin1String("target_lsn")].toString(),
+                         json[QLatin1String("repository")].toInt(1),
+                         json[QLatin1String("archive_end")].toString()};
 }
 
 QJsonObject toJson(const RestoreReport &report)
@@ -57,6 +63,8 @@ QJsonObject toJson(const RestoreReport &report)
             {QStringLiteral("timeline"), report.timeline},
             {QStringLiteral("last_commit"), report.lastCommit},
             {QStringLiteral("target_lsn"), report.targetLsn},
+            {QStringLiteral("repository"), report.repository},
+            {QStringLiteral("archive_end"), report.archiveEnd},
             {QStringLiteral("damaged_backups"), QJsonArray::fromStringList(report.damaged)}};
 }
 

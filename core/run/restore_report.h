@@ -16,6 +16,8 @@ struct RestoreReport {
     QStringList unusable;      ///< databases that do not open, and were known not to
     QStringList subscriptions; ///< that will miss changes
     QString targetLsn{};       ///< where an LSN, a transaction or a restore point was found
+    int repository = 1;        ///< the only one that was read
+    QString archiveEnd{};      ///< its last WAL segment along the timeline
 
     [[nodiscard]] QStringList sentences() const;
 };

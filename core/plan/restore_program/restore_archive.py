@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shlex
+import sys
 from typing import Dict, List, NamedTuple, Optional, Set
 
 from restore_common import Backup, COPY, ORDER, Stop, TIME, output_of, parse_lsn, parse_time, pgbackrest, program, run, time_text
@@ -20,6 +21,8 @@ class Archive:
     def __init__(self, scratch: str) -> None:
         self.scratch = scratch
         stanza = json.loads(output_of(run(pgbackrest("--stanza=" + ORDER["stanza"], "--output=json", "info"))))[0]
+        if stanza["status"]["code"] == 99:  # pgBackRest could not read the repository, which is not the same as an empty one
+            sys.exit("could not read repository %s: %s" % (os.environ.get("PGBACKREST_REPO"), stanza["repo"][0]["status"]["message"]))
         if not stanza["backup"]:
             raise Stop("restore-no-backup", stanza["status"]["message"].replace("\n", " "))
         system = stanza["backup"][-1]["database"]["id"]

@@ -174,6 +174,7 @@ class Restore:
                 write_synced(COPY + "/postgresql.auto.conf", self.auto_conf)
             self.report.update(backup=backup["label"], timeline=self.timeline, unusable=sorted(self.unusable),
                                last_commit=time_text(self.last_commit) if self.last_commit else "")
+            self.report.update(repository=ORDER["repository"], archive_end="".join(self.archive.path(self.timeline)[-1:]))
             print("howdah-restored " + json.dumps(self.report))
             return
         if self.report["damaged"]:

@@ -1,7 +1,8 @@
 # shellcheck shell=sh
-# PORT BIN-DIRECTORY: switches to a new WAL segment, and waits until the previous one is archived.
+# PORT BIN-DIRECTORY STANZA: switches to a new WAL segment, and waits until the previous one is archived.
 . core/tools/scripts/find_psql.sh
 . core/tools/scripts/psql.sh
+. core/tools/scripts/repositories.sh
 find_psql "$2"
 psql_session /var/run/postgresql "$1"
 run_psql -c 'SELECT txid_current()' >/dev/null
@@ -14,6 +15,14 @@ waits() {
 tries=0
 while waits; do
     tries=$((tries + 1))
+    if [ "$tries" -eq 6 ] && has_two_repositories; then
+        responding=$(responding_repositories "$3")
+        if [ "$responding" = 1 ] || [ "$responding" = 2 ]; then
+            echo "repository $((3 - responding)) does not respond; archiving to repository $responding only"
+            archive_waiting_wal "$3" "$responding" "$(run_psql -c 'SHOW data_directory')/pg_wal"
+            exit
+        fi
+    fi
     if [ "$tries" -gt 240 ]; then
         echo "could not archive WAL file $file within 2 minutes" >&2
         exit 1

@@ -140,7 +140,9 @@ bool Simulation::usesRepository(const Step &step, const Command &command, const 
 {
     HostFacts &host = facts[step.host];
     const QString shown = command.display();
-    if (shown.contains(QLatin1String(" stanza-create ("))) {
+    if (shown.endsWith(QLatin1String("(with a temporary configuration)"))) {
+        EXPECT_TRUE(command.hasInput());
+    } else if (shown.contains(QLatin1String(" stanza-create ("))) {
         pgbackrest(shown.section(" (", 0, 0).split(' '));
     } else if (shown.startsWith(QLatin1String("pgbackrest repo-ls"))) {
         EXPECT_FALSE(host.patroni) << "too late: the cluster is made";
@@ -242,7 +244,7 @@ void Simulation::runProgram(const Step &step, const Command &command)
     else if (program.startsWith(QLatin1String("/usr/local/lib/howdah/firewall_")))
         runNftablesScript(host, program);
     else if (program == QLatin1String("rm"))
-        host.files.remove(argv.last());
+        host.files.removeIf([&](const auto &file) { return argv.contains(file.key()); });
     else if (program == QLatin1String("haproxy"))
         EXPECT_TRUE(argv.contains("-c")) << "only to check the configuration";
     else if (program == QLatin1String("pgbackrest"))
@@ -412,7 +414,8 @@ void Simulation::memberRuns(const Host &host)
                                 storedPassword(Secret(account["password"].toString()), "of the server"));
     found.postgres = leads ? server : facts[leader].postgres;
     if (!leads)
-        found.backupInfo = facts[leader].backupInfo;
+        std::tie(found.backupInfo, found.secondBackupInfo) =
+            std::tie(facts[leader].backupInfo, facts[leader].secondBackupInfo);
 }
 
 void Simulation::restore(HostFacts &host, const QStringList &args)
@@ -438,17 +441,20 @@ void Simulation::setConfig(const QJsonObject &config)
 
 void Simulation::pgbackrest(const QStringList &argv)
 {
+    const auto update = [&](std::optional<QJsonArray> &info, bool getsBackup) {
+        QJsonObject stanza = info && !info->isEmpty() ? info->first().toObject() : QJsonObject();
+        stanza.insert("name", argv[1].section('=', 1));
+        if (getsBackup && argv.last() == QLatin1String("backup"))
+            stanza.insert("backup", QJsonArray{QJsonObject{{"type", "full"}, {"label", "20261122-010000F"}}});
+        stanza.insert("status", QJsonObject{{"code", stanza.contains("backup") ? 0 : 2}});
+        info = QJsonArray{stanza};
+    };
     for (HostFacts &host : facts) {
         if (!host.patroni)
             continue;
-        QJsonObject stanza =
-            host.backupInfo && !host.backupInfo->isEmpty() ? host.backupInfo->first().toObject() : QJsonObject();
-        stanza.insert("name", argv[1].section('=', 1));
-        const bool isBackup = argv.last() == QLatin1String("backup");
-        if (isBackup)
-            stanza.insert("backup", QJsonArray{QJsonObject{{"type", "full"}, {"label", "20261122-010000F"}}});
-        stanza.insert("status", QJsonObject{{"code", stanza.contains("backup") ? 0 : 2}});
-        host.backupInfo = QJsonArray{stanza};
+        update(host.backupInfo, !argv.contains("--repo=2"));
+        if (project.backup.second.type != RepositoryType::None)
+            update(host.secondBackupInfo, argv.contains("--repo=2"));
     }
 }
 

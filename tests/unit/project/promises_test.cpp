@@ -172,7 +172,8 @@ TEST(Promises, SecretsKeepTheirNames)
     using namespace secret_name;
     QStringList names{authority,      authorityKey,       nextAuthorityKey, revoked, hostCertificate("pg1"),
                       hostKey("pg1"), replaced(superuser)};
-    for (const char *file : {"bucket.howdah", "company.howdah"}) {
+    for (const char *file :
+         {"bucket.howdah", "company.howdah", "azure-sftp.howdah", "sftp-azure.howdah", "sftp-s3.howdah"}) {
         const Result<Project> project = loadProject(folder() + file);
         ASSERT_TRUE(project) << describe(project.error()).toStdString();
         for (const RequiredSecret &secret : requiredSecrets(*project))

@@ -81,6 +81,30 @@ std::shared_ptr<ui::Workspace> askingWorkspace()
     return workspace;
 }
 
+TEST(BackupsPage, TheSecondRepositoryHasItsOwnSettingsAndKey)
+{
+    const Shown shown(sampleProject());
+    const RepositorySettings first = shown.project().backup;
+    auto *type = qobject_cast<QComboBox *>(shown.editor("backup.second.type"));
+    EXPECT_FALSE(type->isVisible()) << "it is folded away";
+    type->setCurrentText("SFTP");
+    Q_EMIT type->activated(type->currentIndex());
+    ASSERT_TRUE(shown.page->reveal("backup.second.sftp.host"));
+    QTest::keyClicks(shown.editor("backup.second.sftp.host"), "vault");
+    EXPECT_EQ(shown.project().backup.second.sftp.host, "vault");
+    EXPECT_TRUE(static_cast<const RepositorySettings &>(shown.project().backup) == first);
+    EXPECT_FALSE(shown.editor("backup.second.s3.bucket")->isVisible());
+
+    const QTemporaryDir folder;
+    auto *path = shown.editor("backup2/sftp-key")->findChild<QLineEdit *>();
+    for (const QByteArray content : {"ssh-ed25519 AAAA", "-----END OPENSSH PRIVATE KEY-----"}) {
+        QFile file(folder.filePath(QString::number(content.size())));
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly) && file.write(content) > 0 && file.flush());
+        path->setText(file.fileName());
+        EXPECT_EQ(shown.workspace->vault.secrets().contains("backup2/sftp-key"), content.contains("PRIVATE"));
+    }
+}
+
 TEST(BackupsPage, FieldsAreSeenWithTheirRepository)
 {
     const Shown shown(sampleProject());

@@ -91,6 +91,18 @@ Project otherStorage()
     return project;
 }
 
+Project sftpAndAzure()
+{
+    Project project = sampleProject();
+    project.backup.type = RepositoryType::Sftp;
+    project.backup.sftp = {"vault.example.net", 22, "backup",
+                           "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGZha2VmYWtlZmFrZWZha2VmYWtlZmFrZWZha2VmYWtl"};
+    project.backup.second.type = RepositoryType::Azure;
+    project.backup.second.azure.account = "examplebackups";
+    project.backup.second.azure.container = "postgres";
+    return project;
+}
+
 /// AWS S3 was just chosen in a new project.
 std::shared_ptr<ui::Workspace> awsChosen()
 {
@@ -121,6 +133,9 @@ std::vector<Scene> backupsScenes()
         pageScene("backups-aws-new", &awsChosen),
         pageScene("backups-other-s3", [] { return plain(otherStorage()); }),
         pageScene("backups-shared", [] { return plain(sharedDirectory()); }),
+        pageScene("backups-sftp", [] { return plain(sftpAndAzure()); }),
+        pageScene(
+            "backups-second", [] { return plain(sftpAndAzure()); }, 1),
         pageScene("backups-broken", [] { return plain(brokenProject()); }),
         pageScene(
             "backups-broken-end", [] { return plain(brokenProject()); }, 1),
