@@ -200,7 +200,7 @@ void addSchedule(const PlanContext &context, const Host &host, const Repository 
     const QString &cluster = context.project.cluster;
     const bool hasSecond = context.project.backup.second.type != RepositoryType::None;
     TemplateValues values;
-    values.flags = {{QStringLiteral("second"), repository.number == 2}};
+    values.flags = {{QStringLiteral("second"), repository.number == 2}, {QStringLiteral("single"), !hasSecond}};
     values.text = {{QStringLiteral("cluster"), cluster},
                    {QStringLiteral("unit"), repository.unitPrefix(cluster)},
                    {QStringLiteral("repository"), QString::number(repository.number)},
