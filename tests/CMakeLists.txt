@@ -104,7 +104,7 @@ if(NOT HOWDAH_SANITIZE)
     set(scenarios_second tls break-in interruptions refusals fresh-copy older-timeline frozen-patroni settings room another-postgres set-by-hand new-address rotation growth
         restore-faults restore-targets repositories member-faults leader-lock health-checks differing-members take-over-files watchdog
         restore-table
-        third-leader disk-layout half-a-stanza external-etcd imports questions by-hand window-certificates window-restore)
+        third-leader clone disk-layout half-a-stanza external-etcd imports questions by-hand window-certificates window-restore)
     if(NOT HOWDAH_BUILD_DESKTOP)
         list(REMOVE_ITEM scenarios monitor-12 monitor window)
         list(REMOVE_ITEM scenarios_second by-hand window-certificates window-restore)
@@ -173,7 +173,7 @@ if(NOT HOWDAH_SANITIZE)
     # These take long: tests/run.sh --long runs them.
     set_tests_properties(lab-operations-12 lab-operations-more lab-firewall lab-cold-start lab-external-etcd lab-imports lab-growth lab-rotation lab-room
         lab-set-by-hand lab-new-address lab-another-postgres lab-red-hat lab-ubuntu lab-update lab-update-el9 lab-take-over lab-take-over-el9
-        lab-take-over-patroni lab-disk-layout lab-third-leader lab-take-over-files lab-differing-members PROPERTIES LABELS long)
+        lab-take-over-patroni lab-clone lab-disk-layout lab-third-leader lab-take-over-files lab-differing-members PROPERTIES LABELS long)
     set_tests_properties(lab-deploy PROPERTIES FIXTURES_SETUP lab-cluster)
     set_tests_properties(lab-failures lab-operations lab-operations-more PROPERTIES FIXTURES_REQUIRED "lab;lab-cluster")
     set_tests_properties(lab-questions PROPERTIES LABELS long)

@@ -44,7 +44,8 @@ std::vector<GuideGroup> guideGroups()
           "recover prod.howdah --dry-run"}},
         {"Migrate",
          {"import hosts.cfg -o prod.howdah", "adopt db1.example.com db2.example.com -o prod.howdah",
-          "give-back prod.howdah"}},
+          "give-back prod.howdah", "clone prod.howdah staging.howdah",
+          "clone prod.howdah staging.howdah --to 2030-05-01T09:59:00+02:00"}},
     };
 }
 

@@ -2,6 +2,7 @@
 #include "app/howdahctl/command_guide.h"
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/commands/adopt_commands.h"
+#include "app/howdahctl/commands/clone_command.h"
 #include "app/howdahctl/commands/copies_command.h"
 #include "app/howdahctl/commands/operation_commands.h"
 #include "app/howdahctl/commands/restore_command.h"
@@ -226,6 +227,7 @@ int main(int argc, char **argv)
 
     RestoreCommand restore(app, arguments, common, code);
     CopiesCommand copies(app, arguments, common, code);
+    CloneCommand clone(app, arguments, common, code);
     const OperationCommands operations(app, arguments, common, code);
     AdoptCommands adoption(app, arguments, common, code);
 

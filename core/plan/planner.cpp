@@ -10,6 +10,7 @@
 #include "core/plan/recipes/os/locale.h"
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/patroni/await_member.h"
+#include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
@@ -135,6 +136,9 @@ Result<PlanInputs> readPlanInputs(const Project &project, Secrets secrets)
             return fail(text.error());
         (repository.number == 2 ? inputs.secondBackupCa : inputs.backupCa) = *text;
     }
+    // Only the first deployment of a clone needs it, and refuses to go without.
+    if (const QString ca = caFileOf(project.backup.source.repository); !ca.isEmpty())
+        inputs.sourceCa = readNamed(ca, "backup.source").value_or(QByteArray());
     if (project.packages.source == PackageSource::Custom && !project.packages.repository.keyFile.isEmpty()) {
         Result<QByteArray> text = readNamed(project.packages.repository.keyFile, "packages.repository.key_file");
         if (!text)
@@ -232,6 +236,7 @@ FactRequest factRequest(const Project &project, const Host &host)
                 request.directories << QStringLiteral("/usr/bin/") + QLatin1String(program);
         }
         askForBackups(project, request);
+        askForClone(project, request);
     }
     for (QStringList *list :
          {&request.packages, &request.files, &request.directories, &request.units, &request.dataDirectories}) {
@@ -276,6 +281,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planEtcd(context, builder);
     planRevocation(context, builder);
     planStartFromBackup(context, builder);
+    planClone(context, builder);
     planPasswords(context, builder);
     planOtherServers(context, builder);
     planRequirements(context, builder);

@@ -13,6 +13,17 @@ namespace howdah {
 
 namespace {
 
+QJsonObject withClone(QJsonObject order, const std::optional<CloneOrder> &clone)
+{
+    if (!clone)
+        return order;
+    order.insert(QStringLiteral("stanza"), clone->stanza);
+    order.insert(QStringLiteral("clone"), QJsonObject{{QStringLiteral("config"), clone->config},
+                                                      {QStringLiteral("roles"), clone->rolesSql},
+                                                      {QStringLiteral("version"), clone->version}});
+    return order;
+}
+
 Command verifiedRestoreCommand(const Project &project, const char *mode, const VerifiedRestore &restore)
 {
     QJsonArray roles;
@@ -45,7 +56,8 @@ Command verifiedRestoreCommand(const Project &project, const char *mode, const V
                             {QStringLiteral("roles"), roles}};
     return Command::script(
         hostScript("run_restore_program.sh"),
-        {hostScript("verified_restore.py"), QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact))});
+        {hostScript("verified_restore.py"),
+         QString::fromUtf8(QJsonDocument(withClone(order, restore.clone)).toJson(QJsonDocument::Compact))});
 }
 
 } // namespace

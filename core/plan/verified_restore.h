@@ -7,6 +7,14 @@
 
 namespace howdah {
 
+/// The input of restore_program/restore_clone.py. It removes every file in the directory of `config`.
+struct CloneOrder {
+    QString stanza;
+    QString config;   ///< pgBackRest's configuration file for the source's repository
+    QString rolesSql; ///< a file with statements that run on the restored data
+    int version = 0;  ///< of the host's PostgreSQL
+};
+
 /// The input of restore_program/verified_restore.py, which both `restore` and `backup.start_from_backup` run.
 struct VerifiedRestore {
     QString directory; ///< receives the restored data
@@ -16,7 +24,8 @@ struct VerifiedRestore {
     bool onlyCopy = false;
     QString accepted{}; ///< the text of incompleteRestoreFile(), if the DBA has accepted that loss
     int repository = 1;
-    bool seed = false; ///< start from reflinks to the member's files, where its filesystems have them
+    bool seed = false;                 ///< start from reflinks to the member's files, where its filesystems have them
+    std::optional<CloneOrder> clone{}; ///< restore the backups of another cluster
 };
 
 /// Restores the newest intact backup, replays WAL, and verifies the result. The repository is not changed.

@@ -1,5 +1,6 @@
 #include "core/project/required_secrets.h"
 
+#include "core/project/clone/clone_source.h"
 #include "core/project/near_words.h"
 #include "core/project/repositories.h"
 
@@ -75,7 +76,7 @@ std::vector<StraySecret> straySecrets(const Project &project, const QStringList 
     std::vector<StraySecret> strays;
     for (const QString &name : stored) {
         const bool isHowdahsOwn = name.startsWith(QLatin1String("tls/")) || name.startsWith(QLatin1String("replaced/"));
-        if (isHowdahsOwn || required.contains(name))
+        if (isHowdahsOwn || isSourceSecret(name) || required.contains(name))
             continue;
         const QString meant = nearestWord(name, missing);
         strays.push_back({name, meant, !meant.isEmpty() && isSameButForSpelling(name, meant)});

@@ -28,10 +28,11 @@ qsizetype sectionOf(const Finding &finding)
 std::vector<Finding> validate(const Project &project)
 {
     rules::Findings findings;
-    for (const auto check : {rules::checkIdentity, rules::checkHosts, rules::checkAddresses, rules::checkTopology,
-                             rules::checkPorts, rules::checkDisks, rules::checkPackages, rules::checkPostgres,
-                             rules::checkHba, rules::checkDatabases, rules::checkSlots, rules::checkParameters,
-                             rules::checkPatroni, rules::checkBackup, rules::checkHaproxy, rules::checkSecurity})
+    for (const auto check :
+         {rules::checkIdentity, rules::checkHosts, rules::checkAddresses, rules::checkTopology, rules::checkPorts,
+          rules::checkDisks, rules::checkPackages, rules::checkPostgres, rules::checkHba, rules::checkDatabases,
+          rules::checkSlots, rules::checkParameters, rules::checkPatroni, rules::checkBackup, rules::checkCloneSource,
+          rules::checkHaproxy, rules::checkSecurity})
         check(project, findings);
     std::vector<Finding> found = findings.take();
     std::stable_sort(found.begin(), found.end(), [](const Finding &a, const Finding &b) {

@@ -3,6 +3,8 @@
 #include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/terminal/console.h"
 
+#include <algorithm>
+
 namespace howdah::ctl {
 
 void TargetOptions::addTo(CLI::App *command, Arguments &arguments)
@@ -20,6 +22,11 @@ void TargetOptions::addTo(CLI::App *command, Arguments &arguments)
         {command->add_flag("--latest", "Recovery target: the end of the WAL archive"), TargetKind::Latest}};
     command->add_flag("--exclusive", exclusive_,
                       "With --to-lsn or --to-xid: stop just before the target, not just after it");
+}
+
+bool TargetOptions::isGiven() const
+{
+    return exclusive_ || std::ranges::any_of(options_, [](const auto &option) { return option.first->count() > 0; });
 }
 
 Result<RecoveryTarget> TargetOptions::target() const

@@ -14,6 +14,7 @@ public:
     Q_DISABLE_COPY_MOVE(TargetOptions)
 
     void addTo(CLI::App *command, Arguments &arguments);
+    [[nodiscard]] bool isGiven() const; ///< any of the options
     /// A usage error unless exactly one valid target was given.
     [[nodiscard]] Result<RecoveryTarget> target() const;
 

@@ -13,6 +13,7 @@ import sys
 import tempfile
 
 from restore_archive import fetch_command
+from restore_clone import clone_from_source
 from restore_common import COPY, ORDER, Stop, pgbackrest
 from restore_replay import Restore
 from restore_server import Server
@@ -34,6 +35,8 @@ def main() -> None:
         try:
             if ORDER["mode"] == "publish":
                 publish(scratch)
+            elif "clone" in ORDER:
+                clone_from_source(scratch)
             else:
                 restore = Restore(scratch)
                 restore.run()

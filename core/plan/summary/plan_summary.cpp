@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/recipes/os/disk_recipe.h"
+#include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/summary/summary_parts.h"
 #include "core/plan/verified_restore.h"
 #include "core/project/repositories.h"
@@ -175,6 +176,9 @@ PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, con
     PlanBuilder refusals; // the plan already has them
     const std::optional<PlanContext> context = learnContext(project, facts, noInputs, refusals);
     summary.headline = headlinePattern(plan, context && context->initialized).arg(project.cluster);
+    if (context && clonesSource(*context) && plan.blocked.empty())
+        summary.headline =
+            SummaryText::tr("Create cluster %1 as a clone of %2").arg(project.cluster, project.backup.source.cluster);
     if (!context || context->leader == nullptr)
         return summary;
     summary.postgresVersion = context->platformOf(*context->leader).postgresVersion;

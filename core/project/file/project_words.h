@@ -27,6 +27,9 @@ inline constexpr Table<RepositoryType> repositoryType = {{"none", RepositoryType
                                                          {"posix", RepositoryType::Posix},
                                                          {"azure", RepositoryType::Azure},
                                                          {"sftp", RepositoryType::Sftp}};
+inline constexpr Table<TargetKind> targetKind = {{"latest", TargetKind::Latest}, {"time", TargetKind::Time},
+                                                 {"lsn", TargetKind::Lsn},       {"xid", TargetKind::Xid},
+                                                 {"name", TargetKind::Name},     {"backup", TargetKind::Backup}};
 inline constexpr Table<AzureKeyType> azureKeyType = {{"shared", AzureKeyType::Shared}, {"sas", AzureKeyType::Sas}};
 inline constexpr Table<S3UriStyle> uriStyle = {{"host", S3UriStyle::Host}, {"path", S3UriStyle::Path}};
 inline constexpr Table<S3Credentials> credentials = {{"keys", S3Credentials::Keys},

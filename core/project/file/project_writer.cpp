@@ -314,6 +314,16 @@ MapWriter repositoryMap(const RepositorySettings &repository, bool alwaysType = 
     return map;
 }
 
+MapWriter cloneSourceMap(const CloneSource &source)
+{
+    MapWriter map = repositoryMap(source.repository);
+    map.add(QStringLiteral("cluster"), source.cluster);
+    map.add(QStringLiteral("target_type"), source.target.kind, TargetKind::Latest, words::targetKind);
+    map.add(QStringLiteral("target"), source.target.value);
+    map.addSwitch(QStringLiteral("target_exclusive"), source.target.exclusive, false);
+    return map;
+}
+
 MapWriter backupMap(const BackupSettings &backup)
 {
     const BackupSettings standard;
@@ -322,6 +332,7 @@ MapWriter backupMap(const BackupSettings &backup)
     map.addSwitch(QStringLiteral("start_from_backup"), backup.startFromBackup, standard.startFromBackup);
     map.add(QStringLiteral("start_from_repository"), backup.startFromRepository, standard.startFromRepository);
     map.add(QStringLiteral("second"), repositoryMap(backup.second));
+    map.add(QStringLiteral("source"), cloneSourceMap(backup.source));
     return map;
 }
 

@@ -215,6 +215,15 @@ void readRetentionAndSchedules(MapReader &map, RepositorySettings &repository)
     map.text(QStringLiteral("differential_schedule"), repository.differentialSchedule);
 }
 
+void readCloneSource(MapReader &map, CloneSource &source)
+{
+    map.text(QStringLiteral("cluster"), source.cluster);
+    readRepository(map, source.repository);
+    map.choice(QStringLiteral("target_type"), source.target.kind, words::targetKind);
+    map.text(QStringLiteral("target"), source.target.value);
+    map.boolean(QStringLiteral("target_exclusive"), source.target.exclusive);
+}
+
 void readBackup(MapReader &map, BackupSettings &backup)
 {
     readRepository(map, backup);
@@ -227,6 +236,7 @@ void readBackup(MapReader &map, BackupSettings &backup)
         readRepository(second, backup.second);
         readRetentionAndSchedules(second, backup.second);
     });
+    map.map(QStringLiteral("source"), [&](MapReader &source) { readCloneSource(source, backup.source); });
 }
 
 void readHaproxy(MapReader &map, HaproxySettings &haproxy)

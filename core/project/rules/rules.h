@@ -43,6 +43,7 @@ void checkPatroni(const Project &project, Findings &findings);
 void checkBackup(const Project &project, Findings &findings);
 /// Where the repository is and how it is reached; not its retention or schedules.
 void checkRepositoryLocation(const Project &project, const Repository &repository, Findings &findings);
+void checkCloneSource(const Project &project, Findings &findings);
 void checkHaproxy(const Project &project, Findings &findings);
 void checkSecurity(const Project &project, Findings &findings);
 

@@ -82,6 +82,11 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the repository has no suitable backup (%1)"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the repository path, the credentials and the passphrase. As "
                                             "postgres on a member, pgbackrest info lists the backups.")},
+    {u"^howdah-error clone-version (\\S+) (\\d+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "the backups of the source cluster are of PostgreSQL %1, but the clone runs PostgreSQL %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Nothing was restored. Set postgres.version to %1 and deploy again. If the "
+                                            "distribution lacks that version, also set packages.source to pgdg.")},
 
     // What the wait for a member has found out; the services complain of other things meanwhile.
     {u"^howdah-error data-unreadable (.+): (.+)",

@@ -54,7 +54,9 @@ Result<> DeployWorkflow::beforeRun(const Prepared &prepared)
 
 Result<> DeployWorkflow::converged(const Prepared &prepared)
 {
-    return finishRotation(prepared, *store_);
+    if (Result<> finished = finishRotation(prepared, *store_); !finished)
+        return finished;
+    return removeSourceSecrets(prepared, *store_);
 }
 
 } // namespace howdah

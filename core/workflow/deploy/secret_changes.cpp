@@ -1,6 +1,7 @@
 #include "core/workflow/deploy/secret_changes.h"
 
 #include "core/plan/rotation.h"
+#include "core/project/clone/clone_source.h"
 #include "core/project/tls_names.h"
 #include "core/secrets/generate.h"
 #include "core/tls/cluster_certificates.h"
@@ -148,6 +149,17 @@ Result<> finishRotation(const Snapshot &snapshot, SecretStore &store)
         return fail(stored.error());
     return forgetReplacedSecrets(*stored, snapshot.inputs.secrets) ? store.store(snapshot.project.id, *stored)
                                                                    : Result<>();
+}
+
+Result<> removeSourceSecrets(const Snapshot &snapshot, SecretStore &store)
+{
+    if (std::ranges::none_of(snapshot.inputs.secrets.keys(), isSourceSecret))
+        return {};
+    Result<Secrets> stored = store.load(snapshot.project.id);
+    if (!stored)
+        return fail(stored.error());
+    stored->removeIf([](const Secrets::iterator &secret) { return isSourceSecret(secret.key()); });
+    return store.store(snapshot.project.id, *stored);
 }
 
 } // namespace howdah

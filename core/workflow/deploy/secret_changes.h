@@ -27,5 +27,7 @@ struct SecretChanges {
 [[nodiscard]] Result<> storeSecretChanges(const SecretChanges &changes, const Snapshot &snapshot, SecretStore &store);
 /// After a deployment that put the snapshot's secrets into effect: removes the values that they replaced.
 [[nodiscard]] Result<> finishRotation(const Snapshot &snapshot, SecretStore &store);
+/// After a deployment: a clone that has its data keeps no access to its source's repository.
+[[nodiscard]] Result<> removeSourceSecrets(const Snapshot &snapshot, SecretStore &store);
 
 } // namespace howdah

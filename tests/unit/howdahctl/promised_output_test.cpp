@@ -89,7 +89,7 @@ protected:
     {
         const QStringList common{"asked.howdah", "--no-input",    "--secrets",
                                  "secrets",      "--known-hosts", sshd_.knownHostsFile()};
-        return runHowdahctl(sshd_.path({}), arguments.mid(0, 1) + common + arguments.mid(1));
+        return runHowdahctl(sshd_.path({}), arguments.first().split(' ') + common + arguments.mid(1));
     }
 
     /// What the command prints, with this exit code.
@@ -104,6 +104,7 @@ protected:
 
     [[nodiscard]] QByteArray content(const QString &name) const { return contentOf(sshd_.path(name)); }
     [[nodiscard]] bool exists(const QString &name) const { return QFile::exists(sshd_.path(name)); }
+    void put(const QString &name, const QByteArray &text) const { write(sshd_.path(name), text); }
     void storeSecrets(const QByteArray &json) const { write(sshd_.path("secrets"), json); }
 
 private:
@@ -128,6 +129,26 @@ TEST_F(PromisedOutput, OfPlan)
     project("main", 1, "backup: {type: posix}\n");
     const QJsonValue restore = ask(6, {"restore", "--to", "2020-01-01T00:00:00Z", "--dry-run"});
     expectPromised("plan.txt", {steps, blocked, restore});
+}
+
+TEST_F(PromisedOutput, OfClone)
+{
+    answer("127.0.0.1", recorded("hosts/debian12-fresh"));
+    project("shop", 1, "# a comment\n");
+    put("prod.howdah", "howdah: 1\nid: 5c1d7e0a-3b52-4f6e-9a41-7d2c8e9f0b13\ncluster: prod\n"
+                       "hosts: [{name: db1, address: 127.0.0.9, roles: [postgres, etcd]}]\n"
+                       "backup: {type: posix, encrypt: true}\n");
+    put("prod.secrets", R"({"backup/cipher-pass": "fake-passphrase", "postgres/superuser": "fake-password"})");
+    const QByteArray before = content("asked.howdah");
+    EXPECT_EQ(run({"clone prod.howdah", "--source-secrets", "secrets"}).code, 2);
+    EXPECT_EQ(run({"clone prod.howdah", "--source-secrets", "prod.secrets", "--repo", "2"}).code, 4);
+    EXPECT_EQ(content("asked.howdah"), before);
+
+    expectPromised("clone.txt", {ask(0, {"clone prod.howdah", "--source-secrets", "prod.secrets", "--to-lsn", "0/1"})});
+    EXPECT_TRUE(content("asked.howdah").contains("target_type: lsn"));
+    EXPECT_EQ(content("asked.howdah.before-clone"), before);
+    EXPECT_EQ(QJsonDocument::fromJson(content("secrets")).object(),
+              (QJsonObject{{"source/cipher-pass", "fake-passphrase"}}));
 }
 
 TEST_F(PromisedOutput, OfCheck)

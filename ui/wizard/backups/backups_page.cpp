@@ -5,6 +5,7 @@
 #include "ui/document/finding_messages.h"
 #include "ui/wizard/backups/backups_meaning.h"
 #include "ui/wizard/backups/bucket_card.h"
+#include "ui/wizard/backups/clone/clone_fold.h"
 #include "ui/wizard/backups/repository_fields.h"
 
 namespace howdah::ui {
@@ -30,6 +31,7 @@ BackupsPage::BackupsPage(Workspace &workspace, QWidget *parent)
     first_->addLocation(addForm({}));
     addSide(bucket_); // beside the form, so that messages in the form do not move its button
     addSide(meaning_);
+    addCloneFold(*this, workspace);
 
     first_->addSchedule(advanced(tr("Schedule and retention")));
     options_ = advanced(tr("Repository options"));

@@ -4,6 +4,7 @@
 #include "core/plan/recipes/packages/hidden_packages.h"
 #include "core/plan/recipes/packages/package_sources.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/project/clone/clone_source.h"
 
 #include "core/project/repositories.h"
 #include "core/resource/act.h"
@@ -38,7 +39,7 @@ Act vendorsPrograms(const Project &project)
 {
     const QString &binDir = project.packages.repository.binDir;
     QStringList programs{QStringLiteral("patroni"), QStringLiteral("patronictl")};
-    if (project.backup.type != RepositoryType::None)
+    if (project.backup.type != RepositoryType::None || isClone(project))
         programs << QStringLiteral("pgbackrest");
     const auto isThere = [](const HostFacts &facts, const QString &program) {
         return facts.file(QStringLiteral("/usr/bin/") + program).kind != FileKind::Absent;
@@ -68,9 +69,10 @@ Result<QStringList> wantedPackages(const Project &project, const Host &host, con
         names += platform->packagesOf(Component::Postgresql) + platform->packagesOf(Component::Patroni);
         for (const QString &extension : project.postgres.extensions)
             names << platform->packageOfExtension(extension);
-        if (project.backup.type != RepositoryType::None)
+        if (project.backup.type != RepositoryType::None || isClone(project))
             names += platform->packagesOf(Component::PgBackRest);
-        if (usesHttps(project.backup) || usesHttps(project.backup.second))
+        if (usesHttps(project.backup) || usesHttps(project.backup.second)
+            || usesHttps(project.backup.source.repository))
             names << QStringLiteral("ca-certificates");
         if (!hasLocale(facts, project.postgres.locale))
             names << platform->packageOfLocale(project.postgres.locale);

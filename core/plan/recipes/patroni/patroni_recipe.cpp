@@ -8,6 +8,7 @@
 #include "core/plan/recipes/patroni/member_tags.h"
 #include "core/plan/recipes/patroni/patroni_files.h"
 #include "core/plan/recipes/patroni/shown_certificate.h"
+#include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/pgbackrest/start_from_backup.h"
 #include "core/plan/recipes/recipes.h"
@@ -348,7 +349,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     if (!runs)
         plan.add(std::move(before));
 
-    if (leads && !runs)
+    if (leads && !runs && !clonesSource(context))
         refuseOldBackups(context, step);
     const OnChange takeOver = howToApply(context, facts, settings);
     const bool starts = step.add(Service{context.paths.patroniUnit(), takeOver, unitChanges, true, 60s});

@@ -1,5 +1,6 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/pgbackrest/start_from_backup.h"
@@ -159,7 +160,8 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
 QStringList firstBackupWords(const PlanContext &context, const Repository &repository)
 {
     QStringList words{QStringLiteral("--type=full"), QStringLiteral("backup")};
-    const bool isEmpty = !context.initialized && !context.project.hasAdoptedHost() && !startsFromBackup(context);
+    const bool isEmpty = !context.initialized && !context.project.hasAdoptedHost() && !startsFromBackup(context)
+                         && !clonesSource(context);
     if (repository.number != 1)
         words.prepend(QStringLiteral("--repo=%1").arg(repository.number));
     if (repository.type != RepositoryType::Posix && isEmpty)

@@ -1,7 +1,9 @@
 #include "core/facts/host/upstream_version.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/project/clone/clone_source.h"
 #include "core/project/repositories.h"
 
 #include <algorithm>
@@ -61,9 +63,12 @@ void refuseUnsupportedBucket(const PlanContext &context, PlanBuilder &plan)
 {
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         const QVersionNumber version = pgbackrestVersion(context, *member);
-        if (version.isNull() || context.project.backup.type == RepositoryType::None)
+        std::vector<Repository> repositories = repositoriesOf(context.project);
+        if (member == context.leader && clonesSource(context))
+            repositories.push_back(sourceRepository(context.project));
+        if (version.isNull() || repositories.empty())
             continue;
-        for (const Repository &repository : repositoriesOf(context.project)) {
+        for (const Repository &repository : repositories) {
             if (const std::optional<Error> error = unsupportedBy(version, member->name, repository))
                 return plan.refuse(*error);
         }

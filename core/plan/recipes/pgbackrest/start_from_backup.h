@@ -5,6 +5,9 @@
 
 namespace howdah {
 
+/// A Patroni that runs, or starts with its host, would create a cluster of its own during the restore.
+void refuseRunningPatroni(const PlanContext &context, StepBuilder &step);
+
 /// Is every member's data directory empty, or not there?
 [[nodiscard]] bool hasNoData(const PlanContext &context);
 

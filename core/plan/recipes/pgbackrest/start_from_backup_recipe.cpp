@@ -16,22 +16,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A Patroni that runs, or starts with its host, would make a cluster of its own while the data are copied.
-void refuseRunningPatroni(const PlanContext &context, StepBuilder &step)
-{
-    const QString unit = context.paths.patroniUnit();
-    for (const Host *member : context.project.withRole(Role::Postgres)) {
-        const UnitFact found = context.factsOf(*member).unit(unit);
-        if (found.active == QLatin1String("active") || found.enabled == QLatin1String("enabled"))
-            step.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("Patroni is running or enabled on %1, and would initialize an empty cluster "
-                                           "before the backup is restored")
-                                  .arg(member->name),
-                              PlanText::tr("on %1, run: systemctl disable --now %2").arg(member->name, unit),
-                              {}});
-    }
-}
-
 /// An earlier attempt that could not replay the whole archive makes the next one a loss, which requires the typed cluster name.
 struct RestoreFromBackup {
     const Project *project;
@@ -69,6 +53,21 @@ struct RestoreFromBackup {
 };
 
 } // namespace
+
+void refuseRunningPatroni(const PlanContext &context, StepBuilder &step)
+{
+    const QString unit = context.paths.patroniUnit();
+    for (const Host *member : context.project.withRole(Role::Postgres)) {
+        const UnitFact found = context.factsOf(*member).unit(unit);
+        if (found.active == QLatin1String("active") || found.enabled == QLatin1String("enabled"))
+            step.refuse(Error{ErrorKind::Blocked,
+                              PlanText::tr("Patroni is running or enabled on %1, and would initialize an empty cluster "
+                                           "before the backup is restored")
+                                  .arg(member->name),
+                              PlanText::tr("on %1, run: systemctl disable --now %2").arg(member->name, unit),
+                              {}});
+    }
+}
 
 bool hasNoData(const PlanContext &context)
 {

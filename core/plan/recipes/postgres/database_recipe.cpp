@@ -1,6 +1,7 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/patroni/await_member.h"
+#include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/recipes/pgbackrest/start_from_backup.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
@@ -92,7 +93,7 @@ void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
     const HostFacts &facts = context.factsOf(*context.leader);
     const bool serverAnswers = context.initialized && facts.postgres && !facts.postgres->inRecovery;
     const bool mayBeUnfinished = !context.initialized && mayBeIncomplete(context, *context.leader);
-    const bool isRestored = startsFromBackup(context); // perhaps of a cluster with other roles
+    const bool isRestored = startsFromBackup(context) || clonesSource(context); // perhaps of a cluster with other roles
     if (!serverAnswers && !mayBeUnfinished && !isRestored)
         return;
     StepBuilder step(stepId(*context.leader, "roles"), facts,

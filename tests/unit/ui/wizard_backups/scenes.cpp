@@ -7,6 +7,7 @@
 #include "tests/unit/ui/wizard_backups/recorded_host.h"
 #include "ui/wizard/backups/backups_page.h"
 #include "ui/wizard/backups/bucket_card.h"
+#include "ui/wizard/backups/clone/clone_dialog.h"
 
 #include <QScrollArea>
 #include <QScrollBar>
@@ -83,6 +84,15 @@ Project sharedDirectory()
     return project;
 }
 
+Project cloneOfProduction()
+{
+    Project project = sampleProject();
+    project.backup.source = {
+        "production", static_cast<const RepositorySettings &>(project.backup), {TargetKind::Name, "before_migration"}};
+    project.backup.type = RepositoryType::None;
+    return project;
+}
+
 Project otherStorage()
 {
     Project project = sampleProject();
@@ -130,6 +140,17 @@ std::vector<Scene> backupsScenes()
         pageScene("backups-normal", [] { return plain(sampleProject()); }),
         pageScene(
             "backups-normal-end", [] { return plain(sampleProject()); }, 1),
+        pageScene("backups-clone", [] { return plain(cloneOfProduction()); }),
+        {"backups-clone-dialog",
+         [](std::shared_ptr<void> &keep) -> QWidget * {
+             const std::shared_ptr<ui::Workspace> workspace = plain(sampleProject());
+             keep = workspace;
+             auto *dialog = new ui::CloneDialog(*workspace);
+             dialog->setAttribute(Qt::WA_DeleteOnClose, false);
+             dialog->findChild<QComboBox *>("kind")->setCurrentIndex(1);
+             dialog->accept();
+             return dialog;
+         }},
         pageScene("backups-aws-new", &awsChosen),
         pageScene("backups-other-s3", [] { return plain(otherStorage()); }),
         pageScene("backups-shared", [] { return plain(sharedDirectory()); }),
