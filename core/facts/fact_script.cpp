@@ -97,6 +97,7 @@ QByteArray factScript(const FactRequest &request)
     head += variable(QStringLiteral("check_databases"), request.health ? hostScript("check_databases.sh") : QString());
     head +=
         variable(QStringLiteral("check_repository"), request.health ? hostScript("check_repository.sh") : QString());
+    head += variable(QStringLiteral("measure_data"), request.sizes ? hostScript("measure_data.sh") : QString());
     head += variable(QStringLiteral("time_sync"), request.timeSync ? 1 : 0);
     head += variable(QStringLiteral("firewall"), request.firewall);
     head += variable(QStringLiteral("firewalld_policy"), firewalldPolicyName(request.firewall));

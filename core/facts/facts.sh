@@ -7,8 +7,8 @@
 # answers of slow services, is gone when it ends.
 #
 # fact_script.cpp puts a head before it: candidates, upgrades, bin_dir, rest_port, etcd_port, postgres_port, password_roles, stanza, tls, live,
-# only_patroni, history, proxies, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, check_databases, check_repository, and a function
-# with_LIST for each list of the request, which runs its arguments with the entries appended.
+# only_patroni, history, proxies, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, check_databases, check_repository, measure_data, and a
+# function with_LIST for each list of the request, which runs its arguments with the entries appended.
 #
 # Output: noise, then "howdah-facts 1 MARK", then sections "== MARK NAME" with bytes up to the next one, "== MARK end" last.
 # MARK is made here and known to nobody else, so no tool's output and no file's content is taken for a frame.
@@ -421,10 +421,12 @@ the_rest() {
     if [ "$recovery" = 0 ]; then
         with_data_directories control_data
         with_data_directories old_copies
+        [ -z "$measure_data" ] || with_data_directories job data-parts bounded 60 sh -c "$measure_data" sh
     else
         with_data_directories with_kept control_data
         with_data_directories with_kept wal_ends
         with_data_directories recovering
+        with_data_directories working_copies
         etcd_store
     fi
 }

@@ -13,6 +13,7 @@
 #include "core/facts/live/live_parser.h"
 #include "core/facts/live/service_parser.h"
 #include "core/facts/member/requirements.h"
+#include "core/facts/postgres/data_parts_parser.h"
 #include "core/facts/postgres/other_servers_parser.h"
 #include "core/facts/postgres/postgres_parser.h"
 #include "core/facts/postgres/recovery_parser.h"
@@ -177,6 +178,7 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
     facts.control = std::move(*control);
     for (const QByteArray &directory : entries(sections.body("old-copies")))
         facts.oldCopies << text(directory);
+    parseDataParts(sections.body("data-parts"), facts);
     Result<QMap<QString, WalFact>> wal = parseWal(sections.body("wal"));
     if (!wal)
         return fail(wal.error());

@@ -11,20 +11,7 @@
 
 namespace howdah {
 
-namespace {
-
-QJsonObject withClone(QJsonObject order, const std::optional<CloneOrder> &clone)
-{
-    if (!clone)
-        return order;
-    order.insert(QStringLiteral("stanza"), clone->stanza);
-    order.insert(QStringLiteral("clone"), QJsonObject{{QStringLiteral("config"), clone->config},
-                                                      {QStringLiteral("roles"), clone->rolesSql},
-                                                      {QStringLiteral("version"), clone->version}});
-    return order;
-}
-
-Command verifiedRestoreCommand(const Project &project, const char *mode, const VerifiedRestore &restore)
+QJsonObject restoreProgramOrder(const Project &project, const char *mode, const VerifiedRestore &restore)
 {
     QJsonArray roles;
     for (const PasswordRole &account : passwordRoles(project))
@@ -54,6 +41,25 @@ Command verifiedRestoreCommand(const Project &project, const char *mode, const V
                             {QStringLiteral("tablespaces"), tablespaces},
                             {QStringLiteral("damaged_file"), damagedBackupFile(project)},
                             {QStringLiteral("roles"), roles}};
+    return order;
+}
+
+namespace {
+
+QJsonObject withClone(QJsonObject order, const std::optional<CloneOrder> &clone)
+{
+    if (!clone)
+        return order;
+    order.insert(QStringLiteral("stanza"), clone->stanza);
+    order.insert(QStringLiteral("clone"), QJsonObject{{QStringLiteral("config"), clone->config},
+                                                      {QStringLiteral("roles"), clone->rolesSql},
+                                                      {QStringLiteral("version"), clone->version}});
+    return order;
+}
+
+Command verifiedRestoreCommand(const Project &project, const char *mode, const VerifiedRestore &restore)
+{
+    const QJsonObject order = restoreProgramOrder(project, mode, restore);
     return Command::script(
         hostScript("run_restore_program.sh"),
         {hostScript("verified_restore.py"),

@@ -28,6 +28,8 @@ struct VerifiedRestore {
     std::optional<CloneOrder> clone{}; ///< restore the backups of another cluster
 };
 
+/// The JSON argument that all programs in restore_program take.
+[[nodiscard]] QJsonObject restoreProgramOrder(const Project &project, const char *mode, const VerifiedRestore &restore);
 /// Restores the newest intact backup, replays WAL, and verifies the result. The repository is not changed.
 [[nodiscard]] Command restoreAndVerify(const Project &project, const VerifiedRestore &restore);
 /// Archives the new timeline of verified data.

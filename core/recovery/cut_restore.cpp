@@ -1,6 +1,7 @@
 #include "core/recovery/cut_restore.h"
 
 #include "core/cluster/operation/operation_parts.h"
+#include "core/recovery/restore_commands.h"
 
 #include <algorithm>
 
@@ -31,7 +32,7 @@ std::optional<Error> refusedCutRestore(const RecoveryLook &look)
     for (const MemberFound &member : look.members) {
         if (member.data == DataFound::Renamed)
             isAnyRenamed = true;
-        else if (member.data != DataFound::Cluster)
+        else if (member.data != DataFound::Cluster && !member.hasWorkingCopy)
             unseen << member.name;
     }
     if (!look.leader.isEmpty() || !isAnyRenamed || unseen.isEmpty() || standsCopy(look))
@@ -82,6 +83,36 @@ QString meaningOfCutRestore(const std::vector<RecoveryStep> &settling, const Mem
     return goesBack ? Words::tr("A restore was interrupted before it changed any data. The cluster continues with its "
                                 "previous data, and you can run the same restore again.")
                     : QString();
+}
+
+void addRejoinSteps(const MemberFound &member, const QString &leader, std::vector<RecoveryStep> &steps)
+{
+    if (member.hasWorkingCopy)
+        steps.push_back({RecoveryAct::DiscardData, member.name,
+                         Words::tr("Remove %2 on %1").arg(member.name, workingCopy(member.dataDirectory)),
+                         Words::tr("an interrupted restore has left it, and reinitializing the member needs its space"),
+                         member.dataDirectory});
+    if (member.data != DataFound::Renamed)
+        return;
+    if (std::ranges::none_of(steps, [](const RecoveryStep &step) { return step.act == RecoveryAct::Checkpoint; }))
+        steps.push_back({RecoveryAct::Checkpoint, leader, Words::tr("Run a checkpoint on %1").arg(leader),
+                         Words::tr("pg_rewind reads the new timeline from the control file")});
+    steps.push_back({RecoveryAct::RewindMember, member.name, Words::tr("Rewind %1 and start it").arg(member.name),
+                     member.renamedTo.endsWith(inPlaceMark)
+                         ? Words::tr("pg_rewind overwrites its previous data")
+                         : Words::tr("pg_rewind runs on a copy of its previous data"),
+                     member.dataDirectory, member.renamedTo, leader});
+}
+
+std::vector<Loss> overwrittenData(const std::vector<RecoveryStep> &steps)
+{
+    std::vector<Loss> losses;
+    for (const RecoveryStep &step : steps) {
+        if (step.act == RecoveryAct::RewindMember && step.renamedTo.endsWith(inPlaceMark))
+            losses.push_back(
+                {Words::tr("the data that %1 had before the in-place restore").arg(step.host), {step.renamedTo}});
+    }
+    return losses;
 }
 
 std::vector<RecoveryStep> openRestored(const MemberFound &member)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/guard.h"
 #include "core/recovery/recovery_look.h"
 #include "core/recovery/recovery_step.h"
 
@@ -16,6 +17,11 @@ namespace howdah {
 
 /// What that means for the cluster, which goes on from `newest`; "" = there was no such restore.
 [[nodiscard]] QString meaningOfCutRestore(const std::vector<RecoveryStep> &settling, const MemberFound &newest);
+
+/// Adds what comes before a member without data is started. Its disk may have no space for a new copy beside what the restore has left.
+void addRejoinSteps(const MemberFound &member, const QString &leader, std::vector<RecoveryStep> &steps);
+/// What those steps destroy. A working copy is no loss.
+[[nodiscard]] std::vector<Loss> overwrittenData(const std::vector<RecoveryStep> &steps);
 
 /// What comes before Patroni on a member, whose data may be restored ones: these end their recovery at the moment that they were restored to.
 [[nodiscard]] std::vector<RecoveryStep> openRestored(const MemberFound &member);

@@ -19,6 +19,23 @@ QString name(RecoveryVerdict verdict)
     return QStringLiteral("refused");
 }
 
+QJsonValue costJson(const RestoreCost &cost)
+{
+    if (cost.methodText.isEmpty())
+        return {};
+    QJsonArray space;
+    for (const RestoreSpace &disk : cost.space)
+        space.append(QJsonObject{{QStringLiteral("member"), disk.member},
+                                 {QStringLiteral("mount_point"), disk.mountPoint},
+                                 {QStringLiteral("needed"), disk.needed},
+                                 {QStringLiteral("available"), disk.available}});
+    const char *copy = cost.method == RestoreMethod::Reflink ? "reflink" : "full-copy";
+    return QJsonObject{
+        {QStringLiteral("method"), QLatin1String(cost.method == RestoreMethod::InPlace ? "in-place" : copy)},
+        {QStringLiteral("space"), space},
+        {QStringLiteral("offers_in_place"), cost.offersInPlace}};
+}
+
 } // namespace
 
 QJsonObject toJson(const RecoveryPicture &picture)
@@ -44,6 +61,7 @@ QJsonObject toJson(const RecoveryPicture &picture)
             {QStringLiteral("means"), QJsonArray::fromStringList(picture.forecast.effects)},
             {QStringLiteral("confirm"), picture.forecast.peril.isNone() ? QString() : picture.forecast.peril.name},
             {QStringLiteral("steps"), steps},
+            {QStringLiteral("cost"), costJson(picture.cost)},
             {QStringLiteral("refused"), refused ? QJsonValue(describe(*refused)) : QJsonValue()}};
 }
 

@@ -86,6 +86,16 @@ void addRenamed(MemberFound &member, const QStringList &directories, const HostF
     }
 }
 
+void addWorkingCopy(MemberFound &member, const QStringList &directories, const HostFacts &facts)
+{
+    for (const QString &directory : directories) {
+        if (member.data == DataFound::Absent && facts.partialCopies.contains(workingCopy(directory))) {
+            member.hasWorkingCopy = true;
+            member.dataDirectory = directory;
+        }
+    }
+}
+
 void addFaults(MemberFound &member, const Project &project, const QStringList &directories, const HostFacts &facts)
 {
     if (!facts.live)
@@ -146,6 +156,7 @@ MemberFound memberFrom(const Project &project, const Host &host, const ClusterFa
     member.recovering = project.backup.type != RepositoryType::None && !member.postgresRuns
                         && (isBeingOpened(facts) || (facts.recovering.contains(member.dataDirectory) && !member.led()));
     addRenamed(member, directories, facts);
+    addWorkingCopy(member, directories, facts);
     addRunning(member, facts);
     addFaults(member, project, directories, facts);
     return member;

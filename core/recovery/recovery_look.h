@@ -51,7 +51,8 @@ struct MemberFound {
     QString unmounted{};    ///< the mount point of its data, if nothing is mounted there; `data` is Unreadable then
     bool isInFstab = false; ///< that mount point
     QString fullDisk{};     ///< the mount point of its data, if it is full
-    QString failure{};      ///< the error that keeps PostgreSQL down, from its log
+    bool hasWorkingCopy = false; ///< instead of data: an in-place restore was interrupted
+    QString failure{};           ///< the error that keeps PostgreSQL down, from its log
 
     [[nodiscard]] bool answered() const { return silence.isEmpty(); }
     [[nodiscard]] bool isOff() const { return !patroniRuns; }

@@ -151,6 +151,7 @@ void addFollowers(const RecoveryLook &look, const QString &first, const QString 
                                          .arg(member.name)});
             isBackedUp = true;
         }
+        addRejoinSteps(member, first, picture.steps);
         if (member.holds(identifier))
             picture.steps.push_back(starting(member, Words::tr("it rejoins as a replica")));
         else if (hasNoData(member))
@@ -393,7 +394,7 @@ void addMeaning(const RecoveryLook &look, const std::vector<const MemberFound *>
 /// What may be lost by going on without those who could not be read, and what is by rewinding those who went another way.
 std::vector<Loss> lossesOf(const RecoveryLook &look, const RecoveryPicture &picture)
 {
-    std::vector<Loss> losses;
+    std::vector<Loss> losses = overwrittenData(picture.steps);
     if (etcdIsLost(picture))
         losses.push_back(
             {picture.etcd.survivor.isEmpty()

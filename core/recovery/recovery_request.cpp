@@ -26,4 +26,11 @@ FactRequest recoveryRequest(const Project &project, const Host &host)
     return request;
 }
 
+FactRequest restoreRequest(const Project &project, const Host &host)
+{
+    FactRequest request = watchRequest(project, host, Look::Repository);
+    request.sizes = host.has(Role::Postgres);
+    return request;
+}
+
 } // namespace howdah

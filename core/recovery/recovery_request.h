@@ -8,6 +8,9 @@ namespace howdah {
 /// What must be known of a host to judge a cluster that is down: what its services say now, and what lies in its data. Reading changes nothing.
 [[nodiscard]] FactRequest recoveryRequest(const Project &project, const Host &host);
 
+/// What must be known of a host to plan a restore: the repository, and the size and layout of its data.
+[[nodiscard]] FactRequest restoreRequest(const Project &project, const Host &host);
+
 /// Where the host's etcd keeps its data.
 [[nodiscard]] QString etcdDataDirectory(const Project &project);
 

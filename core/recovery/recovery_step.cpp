@@ -25,6 +25,10 @@ QString name(RecoveryAct act)
     case RecoveryAct::EndRecovery: return QStringLiteral("end-recovery");
     case RecoveryAct::PutDataBack: return QStringLiteral("put-data-back");
     case RecoveryAct::BackUp: return QStringLiteral("back-up");
+    case RecoveryAct::ReleaseData: return QStringLiteral("release-data");
+    case RecoveryAct::Checkpoint: return QStringLiteral("checkpoint");
+    case RecoveryAct::RewindMember: return QStringLiteral("rewind-member");
+    case RecoveryAct::DiscardData: return QStringLiteral("discard-data");
     case RecoveryAct::AwaitMember: break;
     }
     return QStringLiteral("await-member");

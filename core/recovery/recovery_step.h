@@ -26,8 +26,12 @@ enum class RecoveryAct {
     TakeCopy,       ///< renames it to the data's place
     EndRecovery,    ///< opens restored data at their moment: a new timeline begins
     BackUp,
+    ReleaseData, ///< in place: stops a replica and makes its data the restore's working copy
+    Checkpoint,
+    RewindMember, ///< creates a replica from its renamed data with pg_rewind, and starts it
     // Of a recovery after a restore that was cut short.
-    PutDataBack ///< gives renamed data their name again
+    PutDataBack, ///< gives renamed data their name again
+    DiscardData  ///< removes the working copy of an in-place restore
 };
 
 /// One step of a recovery, in the order in which they stand in a picture.
@@ -37,7 +41,8 @@ struct RecoveryStep {
     QString title;       ///< "Start Patroni on pg2"
     QString reason;      ///< why, and why now
     QString directory{}; ///< the host's data, of a step that is about them
-    QString renamedTo{}; ///< where they are, of RecoveryAct::PutDataBack
+    QString renamedTo{}; ///< where they are, of RecoveryAct::PutDataBack, and of RewindMember in a recovery
+    QString source{};    ///< the leader, of RecoveryAct::RewindMember
     bool operator==(const RecoveryStep &) const = default;
 };
 

@@ -7,6 +7,9 @@
 #include "core/tools/host_script.h"
 #include "core/tools/tool_calls.h"
 
+#include <QJsonDocument>
+#include <QJsonObject>
+
 namespace howdah {
 
 namespace {
@@ -14,11 +17,29 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto endName = "restore-end";
+constexpr auto restoreCopyName = "restore-copy";
+constexpr auto rewindName = "restore-rewind";
+
+QString serviceOf(const char *name)
+{
+    DetachedUnit unit;
+    unit.name = QLatin1String(name);
+    return unit.service();
+}
+
+Command renameData(const Project &project, const QString &data, const QString &to)
+{
+    return Command::script(hostScript("rename_data.sh"), {data, to, ClusterPaths(project.cluster).patroniUnit()})
+        .within(720s)
+        .shownAs(QStringLiteral("mv %1 %2").arg(data, to));
+}
 
 } // namespace
 
 QString restoredCopy(const QString &data, const RestoreOrder &order)
 {
+    if (order.inPlace)
+        return workingCopy(data);
     return QStringLiteral("%1.restored-%2%3")
         .arg(data, (order.temporary ? QStringLiteral("temporary-") : QString()) + fileNamePart(order.target),
              order.timeline > 0 ? QStringLiteral("-on-%1").arg(order.timeline) : QString());
@@ -27,6 +48,11 @@ QString restoredCopy(const QString &data, const RestoreOrder &order)
 QString dataBeforeRestore(const QString &data, const QString &stamp)
 {
     return QStringLiteral("%1.before-restore-%2").arg(data, stamp);
+}
+
+QString workingCopy(const QString &data)
+{
+    return data + QStringLiteral(".restoring");
 }
 
 Command archiveWal(const Project &project)
@@ -46,18 +72,21 @@ Command restoreCopy(const Project &project, const RestoreOrder &order, const QSt
                                       .target = order.target,
                                       .timeline = order.timeline > 0 ? order.timeline : order.leaderTimeline,
                                       .onlyCopy = order.onlyCopy,
-                                      .repository = order.repository})
-        .detached(QStringLiteral("restore-copy"))
+                                      .repository = order.repository,
+                                      .seed = true})
+        .detached(QLatin1String(restoreCopyName))
         .shownAs(RecoveryText::tr("pgbackrest --pg1-path=%1 restore, then replay WAL to %2")
                      .arg(copy, describe(order.target)));
 }
 
 Command putDataAside(const Project &project, const QString &data, const QString &stamp)
 {
-    const QString kept = dataBeforeRestore(data, stamp);
-    return Command::script(hostScript("rename_data.sh"), {data, kept, ClusterPaths(project.cluster).patroniUnit()})
-        .within(720s)
-        .shownAs(QStringLiteral("mv %1 %2").arg(data, kept));
+    return renameData(project, data, dataBeforeRestore(data, stamp));
+}
+
+Command releaseData(const Project &project, const QString &data)
+{
+    return renameData(project, data, workingCopy(data));
 }
 
 Command putDataBack(const QString &data, const QString &renamedTo)
@@ -73,7 +102,8 @@ Command takeCopy(const Project &project, const RestoreOrder &order, const QStrin
     return Command::script(hostScript("swap_in_restored_data.sh"),
                            {data, kept, ClusterPaths(project.cluster).patroniUnit(), copy})
         .within(720s)
-        .shownAs(QStringLiteral("mv %1 %2 && mv %3 %1").arg(data, kept, copy));
+        .shownAs(order.inPlace ? QStringLiteral("mv %1 %2").arg(copy, data)
+                               : QStringLiteral("mv %1 %2 && mv %3 %1").arg(data, kept, copy));
 }
 
 Command endRecovery(const Project &project, const QString &data)
@@ -85,9 +115,7 @@ Command endRecovery(const Project &project, const QString &data)
 
 QString endRecoveryUnit()
 {
-    DetachedUnit unit;
-    unit.name = QLatin1String(endName);
-    return unit.service();
+    return serviceOf(endName);
 }
 
 Command fullBackup(const Project &project)
@@ -96,6 +124,52 @@ Command fullBackup(const Project &project)
                           {QStringLiteral("--type=full"), QStringLiteral("--no-expire-auto"), QStringLiteral("backup")})
         .detached(QStringLiteral("restore-backup"))
         .within(48h);
+}
+
+Command backUpNewTimeline(const Project &project)
+{
+    return Command::script(hostScript("back_up_new_timeline.sh"), {project.cluster, damagedBackupFile(project)})
+        .as(QStringLiteral("postgres"))
+        .detached(QStringLiteral("restore-backup"))
+        .within(48h)
+        .shownAs(
+            QStringLiteral("pgbackrest --stanza=%1 --type=diff --delta --no-expire-auto backup").arg(project.cluster));
+}
+
+Command checkpoint(const Project &project)
+{
+    return Command::script(hostScript("checkpoint.sh"),
+                           {QString::number(project.postgres.port), project.packages.repository.binDir})
+        .as(QStringLiteral("postgres"))
+        .within(1h)
+        .shownAs(QStringLiteral("CHECKPOINT"));
+}
+
+Command rewindMember(const Project &project, const QString &data, const QString &kept, const QString &source,
+                     int repository)
+{
+    const bool inPlace = kept.endsWith(inPlaceMark);
+    const QString copy = inPlace ? workingCopy(data) : data + QStringLiteral(".rewinding");
+    const Host *leader = project.findHost(source);
+    QJsonObject order = restoreProgramOrder(
+        project, "rewind", {.directory = copy, .binDir = project.packages.repository.binDir, .repository = repository});
+    order.insert(QStringLiteral("original"), inPlace ? QString() : kept);
+    order.insert(QStringLiteral("source"), leader == nullptr ? QString() : leader->memberAddress());
+    return Command::script(hostScript("rewind_member.sh"),
+                           {hostScript("rewind_member.py"),
+                            QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact)), data, kept, copy})
+        .detached(QLatin1String(rewindName))
+        .within(48h)
+        .shownAs(QStringLiteral("%1 %2 %3 && pg_rewind --target-pgdata=%3 --restore-target-wal && mv %3 %4")
+                     .arg(inPlace ? QStringLiteral("mv") : QStringLiteral("cp -a --reflink=auto"), kept, copy, data));
+}
+
+Command discardWorkingCopy(const QString &data)
+{
+    return Command::script(hostScript("discard_working_copy.sh"),
+                           {data, serviceOf(restoreCopyName), serviceOf(rewindName)})
+        .within(1h)
+        .shownAs(RecoveryText::tr("remove %1 with its tablespaces and WAL").arg(workingCopy(data)));
 }
 
 } // namespace howdah

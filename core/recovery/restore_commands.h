@@ -5,12 +5,16 @@
 
 namespace howdah {
 
-// What a restore runs on the hosts. Each may be cut at any point and repeated; no data is removed by any. `data` is the host's data
+// What a restore runs on the hosts. Each may be interrupted at any point and repeated. Only an in-place restore removes data. `data` is the host's data
 // directory; `stamp`, "20261123-101500", stands in the name of what was there before.
 
 /// Where the copy lies, by its moment: asked for again, it is gone on with.
 [[nodiscard]] QString restoredCopy(const QString &data, const RestoreOrder &order);
 [[nodiscard]] QString dataBeforeRestore(const QString &data, const QString &stamp);
+/// The directory that an in-place restore works on. It is never the only copy of any data, so `recover` may remove it.
+[[nodiscard]] QString workingCopy(const QString &data);
+/// Ends the stamp of an in-place restore. `recover` knows by it that the renamed data was not going to be kept.
+inline constexpr QLatin1String inPlaceMark("-in-place");
 
 /// On the leader: writes a record that is younger than every moment until now, and waits until the repository has it. Without it,
 /// recovery would look in vain for the end of a quiet hour.
@@ -20,6 +24,8 @@ namespace howdah {
 /// Of a member whose Patroni was stopped: waits for the end of its server, and keeps Patroni from starting with the host, which would copy data
 /// from a backup of what is left behind.
 [[nodiscard]] Command putDataAside(const Project &project, const QString &data, const QString &stamp);
+/// As putDataAside(), but the data becomes the working copy of an in-place restore.
+[[nodiscard]] Command releaseData(const Project &project, const QString &data);
 /// `renamedTo`: where the data are.
 [[nodiscard]] Command putDataBack(const QString &data, const QString &renamedTo);
 /// Puts the data aside and the copy in their place. Patroni does not start with the host until the copy has been opened.
@@ -30,5 +36,14 @@ namespace howdah {
 [[nodiscard]] QString endRecoveryUnit(); ///< in which that runs, be Howdah there or not
 /// Keeps the backups that retention would remove after it: one of them may be wanted for another try. Detached.
 [[nodiscard]] Command fullBackup(const Project &project);
+/// The same, but differential unless the restore has met a damaged backup.
+[[nodiscard]] Command backUpNewTimeline(const Project &project);
+[[nodiscard]] Command checkpoint(const Project &project);
+/// Creates `data` from the renamed data `kept` and the member `source`, which is the leader. If pg_rewind fails, the command succeeds and `data`
+/// stays absent. `kept` is overwritten only if its name ends with inPlaceMark. Detached.
+[[nodiscard]] Command rewindMember(const Project &project, const QString &data, const QString &kept,
+                                   const QString &source, int repository);
+/// Removes workingCopy() with its parts, if `data` does not exist.
+[[nodiscard]] Command discardWorkingCopy(const QString &data);
 
 } // namespace howdah

@@ -6,6 +6,8 @@
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/member_detail.h"
 #include "core/plan/context.h"
+#include "core/recovery/restore_method/restore_space.h"
+#include "core/recovery/restore_method/restore_steps.h"
 #include "core/recovery/restore_target.h"
 
 namespace howdah {
@@ -16,40 +18,47 @@ namespace {
 class Restoring {
 public:
     Restoring(const Project &project, const ClusterFacts &facts, RestoreOrder order, const QDateTime &now)
-        : project_(project), facts_(facts), status_(clusterStatus(project, facts)), order_(std::move(order))
+        : project_(project),
+          facts_(facts),
+          status_(clusterStatus(project, facts)),
+          order_(withLeaderTimeline(std::move(order))),
+          target_(assessTarget(project_, status_, facts_, order_, now)),
+          sizing_(project_, status_, facts_, target_.backup)
     {
         if (order_.on.isEmpty())
-            order_.on = roomiest();
-        order_.leaderTimeline = leaderTimeline(status_, facts_);
-        target_ = assessTarget(project_, status_, facts_, order_, now);
+            order_.on = sizing_.bestMember(order_);
+        cost_ = sizing_.cost(order_);
     }
 
     RecoveryPicture picture();
 
 private:
-    [[nodiscard]] QString dataOf(const QString &member) const;
+    [[nodiscard]] RestoreOrder withLeaderTimeline(RestoreOrder order) const;
+    [[nodiscard]] QString dataOf(const QString &member) const { return sizing_.dataOf(member, order_); }
     [[nodiscard]] std::optional<qint64> roomOn(const QString &member) const;
-    [[nodiscard]] qint64 needed() const;
-    [[nodiscard]] QString roomiest() const;
-    [[nodiscard]] QStringList others() const;
+    [[nodiscard]] RestoreMembers members() const;
     [[nodiscard]] std::optional<Error> refusedCluster() const;
     [[nodiscard]] std::optional<Error> refusedTarget() const { return target_.refused; }
+    [[nodiscard]] std::optional<Error> refusedInPlace() const;
+    [[nodiscard]] std::optional<Error> refusedLayout() const { return sizing_.refusedLayout(order_); }
     [[nodiscard]] std::optional<Error> refusedRoom() const;
     [[nodiscard]] QStringList found() const;
     [[nodiscard]] QStringList effects() const;
-    [[nodiscard]] std::vector<RecoveryStep> steps() const;
+    [[nodiscard]] std::vector<Loss> losses() const;
 
     const Project &project_;
     const ClusterFacts &facts_;
     const ClusterStatus status_;
     RestoreOrder order_;
-    TargetAssessment target_;
+    const TargetAssessment target_;
+    const RestoreSizing sizing_;
+    RestoreCost cost_;
 };
 
-QString Restoring::dataOf(const QString &member) const
+RestoreOrder Restoring::withLeaderTimeline(RestoreOrder order) const
 {
-    const auto facts = facts_.constFind(member);
-    return facts == facts_.constEnd() || facts->control.isEmpty() ? QString() : facts->control.firstKey();
+    order.leaderTimeline = leaderTimeline(status_, facts_);
+    return order;
 }
 
 std::optional<qint64> Restoring::roomOn(const QString &member) const
@@ -59,36 +68,15 @@ std::optional<qint64> Restoring::roomOn(const QString &member) const
     return mount == nullptr ? std::nullopt : std::optional(mount->available);
 }
 
-/// A tenth more than the databases had at the last backup: they grow, and the log is replayed there.
-qint64 Restoring::needed() const
+RestoreMembers Restoring::members() const
 {
-    return status_.backups.empty() ? 0 : status_.backups.back().databaseSize / 10 * 11;
-}
-
-/// A replica, where there is one: the copying takes the host's disk and network.
-QString Restoring::roomiest() const
-{
-    QString best;
+    RestoreMembers members{status_.leader, {}, {}};
     for (const MemberStatus &member : status_.members) {
-        const bool better =
-            best.isEmpty() || best == status_.leader || roomOn(member.name).value_or(0) > roomOn(best).value_or(0);
-        if (member.name != status_.leader && !dataOf(member.name).isEmpty() && !member.noFailover && better)
-            best = member.name;
-    }
-    return best.isEmpty() ? status_.leader : best;
-}
-
-/// All but the one that makes the copy; the leader last, so that its data are the newest that are put aside.
-QStringList Restoring::others() const
-{
-    QStringList names;
-    for (const MemberStatus &member : status_.members) {
+        members.data.insert(member.name, dataOf(member.name));
         if (member.name != order_.on && member.name != status_.leader)
-            names << member.name;
+            members.replicas << member.name;
     }
-    if (status_.leader != order_.on)
-        names << status_.leader;
-    return names;
+    return members;
 }
 
 std::optional<Error> Restoring::refusedCluster() const
@@ -107,8 +95,13 @@ std::optional<Error> Restoring::refusedCluster() const
         const bool concerned = !order_.onlyCopy || member.name == order_.on;
         if (!member.inProject && (concerned || member.name == status_.leader))
             return notInProject(member.name);
-        if (concerned && dataOf(member.name).isEmpty())
-            away << member.name;
+        if (!concerned || !dataOf(member.name).isEmpty())
+            continue;
+        if (sizing_.hasOnlyWorkingCopy(member.name))
+            return refusal(
+                Words::tr("an interrupted restore has left %1 without data").arg(member.name),
+                Words::tr("continue on that member with --in-place, or reinitialize it with howdahctl recover"));
+        away << member.name;
     }
     if (!away.isEmpty())
         return refusal(Words::tr("could not inspect the data directory on %1").arg(away.join(QStringLiteral(", "))),
@@ -125,21 +118,32 @@ std::optional<Error> Restoring::refusedCluster() const
     return std::nullopt;
 }
 
+std::optional<Error> Restoring::refusedInPlace() const
+{
+    if (order_.inPlace && order_.onlyCopy)
+        return refusal(Words::tr("a restore cannot be both in place and only a copy"), Words::tr("choose one of them"));
+    if (order_.inPlace && order_.on == status_.leader)
+        return refusal(
+            Words::tr("an in-place restore cannot run on the leader %1, whose data must stay untouched").arg(order_.on),
+            Words::tr("run it on a replica that can become the leader; add one if there is none"));
+    return std::nullopt;
+}
+
 std::optional<Error> Restoring::refusedRoom() const
 {
     QStringList tight;
-    for (const MemberStatus &member : status_.members) {
-        const bool concerned = !order_.onlyCopy || member.name == order_.on;
-        if (const std::optional<qint64> room = roomOn(member.name); concerned && room && *room < needed())
-            tight << Words::tr("%1 has %2 free").arg(member.name, bytesText(*room));
+    for (const RestoreSpace &space : cost_.space) {
+        if (!space.fits())
+            tight << Words::tr("%1 has %2 free on %3 and needs %4")
+                         .arg(space.member, bytesText(space.available), space.mountPoint, bytesText(space.needed));
     }
     if (tight.isEmpty())
         return std::nullopt;
-    return refusal(
-        Words::tr("not enough disk space for the restored data directory, which needs %1: %2")
-            .arg(bytesText(needed()), tight.join(QStringLiteral(", "))),
-        Words::tr(
-            "free space on those disks or enlarge them; the existing data directories are kept, not overwritten"));
+    return refusal(Words::tr("not enough disk space for the restore: %1").arg(tight.join(QStringLiteral(", "))),
+                   cost_.offersInPlace
+                       ? Words::tr("free space or enlarge the disks, or restore in place (--in-place), which does not "
+                                   "keep the current data directories")
+                       : Words::tr("free space or enlarge the disks"));
 }
 
 QStringList Restoring::found() const
@@ -158,80 +162,46 @@ QStringList Restoring::found() const
 
 QStringList Restoring::effects() const
 {
-    QStringList lines{Words::tr("The cluster stays available while %1 restores the backup and replays WAL. %2")
-                          .arg(order_.on, copyEstimate(status_).text)};
+    const QString &on = order_.on;
+    const QString amount = cost_.method == RestoreMethod::FullCopy
+                               ? copyEstimate(status_).text
+                               : Words::tr("It starts from that member’s files and downloads only what differs.");
+    QStringList lines{
+        Words::tr("The cluster stays available while %1 restores the backup and replays WAL. %2").arg(on, amount)};
     if (order_.onlyCopy)
         return lines
                << Words::tr(
                       "The restored data directory is placed next to the current one on %1. Nothing else is changed.")
-                      .arg(order_.on);
+                      .arg(on);
+    if (order_.inPlace)
+        lines << Words::tr("%1 is not a replica during that time. If the restore fails, it must be reinitialized.")
+                     .arg(on);
     lines << Words::tr("PostgreSQL is then stopped on all members until %1 becomes the leader with the restored data. "
-                       "Expect a few minutes of downtime.")
-                 .arg(order_.on);
-    if (others().size() == 1)
-        lines << Words::tr("%1 runs without a replica until a new backup is taken and %2 is reinitialized.")
-                     .arg(order_.on, others().first());
-    else if (!others().isEmpty())
-        lines << Words::tr(
-                     "%1 runs without replicas until a new backup is taken and the other members are reinitialized.")
-                     .arg(order_.on);
-    if (project_.patroni.synchronousMode == SynchronousMode::Strict && !others().isEmpty())
+                       "Expect about a minute of downtime.")
+                 .arg(on);
+    if (status_.members.size() > 1)
+        lines << Words::tr("%1 runs without replicas until the other members are rewound or reinitialized.").arg(on);
+    if (project_.patroni.synchronousMode == SynchronousMode::Strict && status_.members.size() > 1)
         lines << Words::tr("Writes are blocked until a replica is available, because synchronous mode is strict.");
+    if (order_.inPlace)
+        return lines << Words::tr(
+                            "No current data directory is kept. The one on %1 is overwritten last, after the restored "
+                            "data is verified and backed up. The previous state then exists only in the repository.")
+                            .arg(status_.leader);
     return lines << Words::tr(
                "The current data directories are renamed and kept on the members until you remove them.");
 }
 
-std::vector<RecoveryStep> Restoring::steps() const
+std::vector<Loss> Restoring::losses() const
 {
-    const QString &on = order_.on;
-    std::vector<RecoveryStep> steps{
-        {RecoveryAct::ArchiveWal, status_.leader, Words::tr("Archive the current WAL on %1").arg(status_.leader),
-         Words::tr("recovery can detect the recovery target only if later WAL has been archived")},
-        {RecoveryAct::RestoreCopy, on,
-         Words::tr("Restore to %2 on %1 and verify the result").arg(on, describe(order_.target)),
-         Words::tr("the restore uses a separate directory; the cluster stays available"), dataOf(on)}};
-    if (order_.onlyCopy)
-        return steps;
-    const auto add = [&](RecoveryAct act, const QString &host, const QString &title, const QString &reason) {
-        steps.push_back({act, host, title, reason, dataOf(host)});
-    };
-    const QStringList others = this->others();
-    QStringList stopping = others;
-    stopping.removeOne(status_.leader);
-    if (on != status_.leader)
-        stopping << on;
-    stopping << status_.leader;
-    for (const QString &name : std::as_const(stopping)) {
-        if (name == status_.leader)
-            add(RecoveryAct::ArchiveWal, name, Words::tr("Archive the remaining WAL on %1").arg(name),
-                Words::tr("allows you to recover to the state before this restore"));
-        add(RecoveryAct::StopPatroni, name, Words::tr("Stop Patroni on %1").arg(name),
-            name == status_.leader ? Words::tr("the leader is stopped last; downtime starts here")
-                                   : Words::tr("prevents it from being promoted"));
-    }
-    for (const QString &name : others)
-        add(RecoveryAct::PutDataAside, name, Words::tr("Rename the data directory on %1").arg(name),
-            Words::tr("the directory contains changes made after the recovery target, and is kept"));
-    add(RecoveryAct::ForgetPosition, {}, Words::tr("Clear the last leader position from etcd"),
-        Words::tr("Patroni does not promote a member that is behind that position"));
-    add(RecoveryAct::TakeCopy, on, Words::tr("Swap in the restored data directory on %1").arg(on),
-        Words::tr("the current data directory is renamed"));
-    add(RecoveryAct::EndRecovery, on, Words::tr("Archive the new timeline on %1").arg(on),
-        Words::tr("the repository is not changed before this step"));
-    add(RecoveryAct::StartPatroni, on, Words::tr("Start Patroni on %1").arg(on),
-        Words::tr("this is the only member with data"));
-    add(RecoveryAct::AwaitLeader, on, Words::tr("Wait for %1 to become the leader").arg(on),
-        Words::tr("downtime ends here"));
-    add(RecoveryAct::BackUp, on, Words::tr("Take a full backup"),
-        Words::tr("the replicas are initialized from this backup; older backups could recover them to the abandoned "
-                  "timeline"));
-    for (const QString &name : others)
-        add(RecoveryAct::StartPatroni, name, Words::tr("Start Patroni on %1").arg(name),
-            Words::tr("the member is reinitialized with the restored data"));
-    for (const QString &name : others)
-        add(RecoveryAct::AwaitMember, name, Words::tr("Wait for %1 to rejoin as a replica").arg(name),
-            Words::tr("restores the cluster’s redundancy"));
-    return steps;
+    QStringList details{target_.lostSpan,
+                        Words::tr("system identifier %1")
+                            .arg(facts_.value(status_.leader).control.value(dataOf(status_.leader)).systemIdentifier)};
+    details.removeAll(QString());
+    std::vector<Loss> losses{{target_.lost, details}};
+    if (order_.inPlace)
+        losses.push_back({Words::tr("the current data directories of all members"), {}});
+    return losses;
 }
 
 RecoveryPicture Restoring::picture()
@@ -239,9 +209,11 @@ RecoveryPicture Restoring::picture()
     RecoveryPicture picture;
     picture.restore = order_;
     picture.found = found();
+    picture.cost = cost_;
     OperationForecast &forecast = picture.forecast;
     forecast.title = target_.title;
-    for (const auto check : {&Restoring::refusedCluster, &Restoring::refusedTarget, &Restoring::refusedRoom}) {
+    for (const auto check : {&Restoring::refusedCluster, &Restoring::refusedTarget, &Restoring::refusedInPlace,
+                             &Restoring::refusedLayout, &Restoring::refusedRoom}) {
         if (!forecast.refused)
             forecast.refused = (this->*check)();
     }
@@ -251,17 +223,11 @@ RecoveryPicture Restoring::picture()
     }
     picture.verdict = RecoveryVerdict::Restore;
     picture.summary = forecast.title + QLatin1Char('.');
-    picture.steps = steps();
+    picture.steps = restoreSteps(order_, members());
     forecast.effects = target_.effects + effects();
     forecast.danger = order_.onlyCopy ? 1 : 3;
-    if (!order_.onlyCopy) {
-        QStringList details{
-            target_.lostSpan,
-            Words::tr("system identifier %1")
-                .arg(facts_.value(status_.leader).control.value(dataOf(status_.leader)).systemIdentifier)};
-        details.removeAll(QString());
-        forecast.peril = {project_.cluster, {{target_.lost, details}}};
-    }
+    if (!order_.onlyCopy)
+        forecast.peril = {project_.cluster, losses()};
     return picture;
 }
 
@@ -277,7 +243,7 @@ int leaderTimeline(const ClusterStatus &status, const ClusterFacts &facts)
 
 // The copy is promoted with an empty archive_command, so it can be verified while its new timeline waits in pg_wal. If the restore is interrupted,
 // `recover` repairs it (cut_restore.h): before the copy has replaced a data directory, the old ones get their names back, because only the old
-// leader has the last rows; afterwards the restore is completed. No replica is built before there is a backup on the new timeline.
+// leader has the last rows; afterwards the restore is completed. No replica is reinitialized before there is a backup on the new timeline.
 RecoveryPicture restorePicture(const Project &project, const ClusterFacts &facts, RestoreOrder order,
                                const QDateTime &now)
 {

@@ -23,6 +23,10 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
         return facts;
     if (!facts.health && !(facts.live && facts.live->inRecovery))
         facts.health = before->health;
+    if (facts.dataParts.empty()) {
+        facts.dataParts = before->dataParts;
+        facts.partialCopies = before->partialCopies;
+    }
     switch (sample.look) {
     case Look::Repository: return facts;
     case Look::Services:

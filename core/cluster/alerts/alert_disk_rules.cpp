@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/restore_reserve.h"
 #include "core/project/layout/disk_layout.h"
 
 #include <algorithm>
@@ -102,6 +103,39 @@ void addDisk(const QString &host, const Disk &disk, const AlertLimits &limits, s
     }
 }
 
+/// The filesystems without reflinks that cannot hold a second copy of their data, as "pg1:/data1".
+QStringList tooSmallForRestore(const HostFacts &facts)
+{
+    QStringList names;
+    for (const Mount &mount : facts.mounts) {
+        qint64 copied = 0;
+        for (const DataPart &part : facts.dataParts) {
+            if (!part.hasReflinks && part.link != QLatin1String("pg_wal") && mountOf(part.path, facts) == &mount)
+                copied += std::max<qint64>(part.size, 0);
+        }
+        if (copied > 0 && fullCopySpace(copied) + restoreReserve(mount) > mount.available)
+            names << facts.host + QLatin1Char(':') + mount.target;
+    }
+    return names;
+}
+
+void addRestoreSpace(const AlertInput &input, std::vector<Alert> &found)
+{
+    QStringList names;
+    for (const HostFacts &facts : input.facts)
+        names << tooSmallForRestore(facts);
+    if (names.isEmpty() || input.project.backup.type == RepositoryType::None || input.project.isForeign())
+        return;
+    found.push_back(alertOn(
+        {}, AlertKind::RestoreSpace, AlertLevel::Warning,
+        AlertText::tr("A restore cannot keep the current data: a second copy does not fit on %1.")
+            .arg(names.join(QStringLiteral(", "))),
+        AlertText::tr("these filesystems have no reflinks"),
+        input.project.withRole(Role::Postgres).size() > 1
+            ? AlertText::tr("Enlarge the disks. Until then, point-in-time recovery is possible only with --in-place.")
+            : AlertText::tr("Enlarge the disks. Until then, point-in-time recovery is not possible on this member.")));
+}
+
 } // namespace
 
 void addDisks(const AlertSight &sight, std::vector<Alert> &found)
@@ -112,6 +146,7 @@ void addDisks(const AlertSight &sight, std::vector<Alert> &found)
         for (const Disk &disk : host != nullptr ? disksOf(input.project, *host, *facts) : std::vector<Disk>())
             addDisk(facts.key(), disk, sight.limits, found);
     }
+    addRestoreSpace(input, found);
 }
 
 } // namespace howdah

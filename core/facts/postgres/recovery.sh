@@ -10,7 +10,8 @@ with_kept() {
     call=$1
     shift
     for dir; do
-        [ ! -e "$dir" ] || continue
+        # An in-place restore has used the data up, so what was renamed is of an earlier restore.
+        [ ! -e "$dir" ] && [ ! -d "$dir.restoring" ] || continue
         last=
         for kept in "$dir".before-restore-*; do [ ! -d "$kept" ] || last=$kept; done
         [ -z "$last" ] || set -- "$@" "$last"
@@ -23,6 +24,14 @@ recovering() {
     frame recovering
     for dir; do
         if [ -f "$dir/recovery.signal" ] && [ ! -f "$dir/standby.signal" ]; then printf '%s\0' "$dir"; fi
+    done
+}
+
+# In the format of measure_data.sh.
+working_copies() {
+    frame data-parts
+    for dir; do
+        [ ! -d "$dir.restoring" ] || printf 'copy\0%s\0%s\0\0\0' "$dir.restoring" 0
     done
 }
 

@@ -7,7 +7,7 @@ import signal
 import subprocess
 import sys
 import time
-from typing import Dict, List
+from typing import Any, Dict, List
 
 from restore_common import Backup, COPY, Damaged, ORDER, Stop, output_of, pgbackrest, program, run, write_synced
 from restore_layout import LIVE, SUFFIX, clear_directory, create_copy_directory, has_live_data, link_part, manifest_links, prepare_parts, refuse_shared_parts
@@ -26,9 +26,13 @@ def links_in_backup(backup: Backup) -> Dict[str, Dict[str, str]]:
     raise Damaged()
 
 
-def run_with_progress(argv: List[str], directories: List[str], total: int) -> int:
-    """Turns pgBackRest's line for each file into "howdah-progress DONE TOTAL RATE", in bytes and bytes per second."""
-    process = subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace", start_new_session=True)
+def run_watched(argv: List[str], directories: List[str], total: int = 0, **options: Any) -> int:
+    """Runs a program that writes to the directories, and returns its exit code.
+
+    pgBackRest's line for each file becomes "howdah-progress DONE TOTAL RATE", in bytes and bytes per second.
+    """
+    process = subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace", start_new_session=True,
+                               **options)
     watch = SpaceWatch(directories, lambda: os.killpg(process.pid, signal.SIGKILL))
     began, reported = time.monotonic(), 0.0
     try:
@@ -74,7 +78,7 @@ def restore_files(backup: Backup, target: List[str]) -> bytes:
     argv = ["pgbackrest", "--stanza=" + ORDER["stanza"], "--pg1-path=" + COPY, "--delta", "--set=" + backup["label"], *maps,
             "--log-level-console=detail", *target, *([] if "--type=immediate" in target else ["--target-timeline=current"]),
             *(["--target-action=promote"] if target else []), "restore"]
-    status = run_with_progress(argv, [COPY, *parts.values()], backup.get("info", {}).get("size", 0))
+    status = run_watched(argv, [COPY, *parts.values()], backup.get("info", {}).get("size", 0))
     if status in DAMAGE_CODES:
         raise Damaged()
     if status != 0:

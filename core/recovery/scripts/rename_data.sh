@@ -4,4 +4,5 @@
 . core/recovery/scripts/await_shutdown.sh
 systemctl -q disable "$3"
 sync -f /etc/systemd/system # on another filesystem than the data: a power cut must not keep only the rename
+[ ! -d "$data" ] || remove_data_copy "$data" .restoring # a leftover would hide KEPT from recover
 move_data_aside "$data" "${kept#"$data"}"

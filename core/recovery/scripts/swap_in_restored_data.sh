@@ -3,7 +3,13 @@
 . core/tools/scripts/data_layout.sh
 . core/recovery/scripts/await_shutdown.sh
 copy=$4
-if [ ! -d "$copy" ] && [ ! -d "$kept" ]; then
+if [ "$copy" = "$data.restoring" ]; then # in place, nothing is kept
+    is_swapped() { [ -d "$data" ] && [ ! -e "$data/standby.signal" ]; }
+else
+    is_swapped() { [ -d "$data" ] && [ -d "$kept" ]; }
+    [ ! -d "$data" ] || remove_data_copy "$data" .restoring # a leftover would hide KEPT from recover
+fi
+if [ ! -d "$copy" ] && ! is_swapped; then
     echo "the restored data directory $copy no longer exists" >&2
     exit 1
 fi

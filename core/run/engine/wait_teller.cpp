@@ -1,6 +1,9 @@
 #include "core/run/engine/wait_teller.h"
 
+#include "core/base/amount.h"
 #include "core/run/run_text.h"
+
+#include <QRegularExpression>
 
 namespace howdah {
 
@@ -27,6 +30,28 @@ QString awaited(const QString &word, const QString &detail)
     return {};
 }
 
+/// "howdah-progress DONE TOTAL RATE" of restore_files.py.
+std::optional<TransferProgress> transferIn(const QString &line)
+{
+    static const QRegularExpression form(QStringLiteral(R"re(^howdah-progress (\d{1,18}) (\d{1,18}) (\d{1,18})$)re"));
+    const QRegularExpressionMatch match = form.match(line);
+    if (!match.hasMatch())
+        return std::nullopt;
+    const qint64 total = match.captured(2).toLongLong();
+    const qint64 done = std::min(match.captured(1).toLongLong(), total);
+    const qint64 rate = match.captured(3).toLongLong();
+    return TransferProgress{done, total, rate, rate > 0 ? (total - done) / rate : -1};
+}
+
+QString transferText(const TransferProgress &progress)
+{
+    if (progress.rate == 0)
+        return RunText::tr("Restored %1 of %2").arg(bytesText(progress.done), bytesText(progress.total));
+    return RunText::tr("Restored %1 of %2 at %3/s; about %4 left")
+        .arg(bytesText(progress.done), bytesText(progress.total), bytesText(progress.rate),
+             spanText(progress.secondsLeft));
+}
+
 } // namespace
 
 WaitTeller::WaitTeller(const Step &step, EventStream &events, std::chrono::milliseconds interval)
@@ -42,6 +67,7 @@ void WaitTeller::begin(const Change &change)
     const std::scoped_lock lock(mutex_);
     summary_ = change.summary;
     change_ = &change;
+    transfer_.reset();
     began_ = Clock::now();
     due_ = began_ + interval_;
     wakes_.notify_one();
@@ -50,6 +76,14 @@ void WaitTeller::begin(const Change &change)
 bool WaitTeller::takes(const QString &redactedLine)
 {
     constexpr QLatin1Char space(' ');
+    if (const std::optional<TransferProgress> transfer = transferIn(redactedLine)) {
+        const std::scoped_lock lock(mutex_);
+        transfer_ = transfer;
+        summary_ = transferText(*transfer);
+        say(summary_);
+        due_ = Clock::now() + interval_;
+        return true;
+    }
     if (change_ != nullptr && change_->progress)
         report(change_->progress(redactedLine));
     if (!redactedLine.startsWith(QLatin1String("howdah-waits ")))
@@ -68,6 +102,7 @@ void WaitTeller::report(const QString &progress)
     const std::scoped_lock lock(mutex_);
     if (progress.isEmpty() || std::exchange(summary_, progress) == progress)
         return;
+    transfer_.reset();
     say(events_.redacted(progress));
     due_ = Clock::now() + interval_;
 }
@@ -90,7 +125,7 @@ void WaitTeller::say(const QString &what)
     constexpr qsizetype longest = 200;
     const QString brief = what.size() > longest ? what.left(longest) + QStringLiteral(" …") : what;
     events_.emitEvent(StepLog{step_.id, step_.host, LogLevel::Wait,
-                              QStringLiteral("%1 (%2 s)").arg(brief, QString::number(seconds))});
+                              QStringLiteral("%1 (%2 s)").arg(brief, QString::number(seconds)), transfer_});
 }
 
 } // namespace howdah

@@ -14,7 +14,7 @@ public:
     WaitTeller(const Step &step, EventStream &events, std::chrono::milliseconds interval);
 
     void begin(const Change &change);
-    /// A script that knows better prints "howdah-waits WORD [DETAIL]" about every ten seconds. False: it is no such line.
+    /// A script that knows better prints "howdah-waits WORD [DETAIL]" about every ten seconds, or "howdah-progress". False: it is no such line.
     bool takes(const QString &redactedLine);
     /// Shows this progress now, and instead of the summary from now on. Ignores "" and a repetition.
     void report(const QString &progress);
@@ -31,6 +31,7 @@ private:
     std::mutex mutex_;
     std::condition_variable_any wakes_;
     QString summary_;
+    std::optional<TransferProgress> transfer_; ///< while `summary_` describes it
     const Change *change_ = nullptr;
     Clock::time_point began_ = Clock::now();
     Clock::time_point due_ = began_ + interval_;

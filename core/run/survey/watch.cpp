@@ -72,6 +72,7 @@ FactRequest healthRequest(const Project &project, const Host &host)
 {
     FactRequest request = watchRequest(project, host, Look::Repository);
     request.health = host.has(Role::Postgres);
+    request.sizes = request.health;
     return request;
 }
 
@@ -144,9 +145,11 @@ Result<HostFacts> ClusterWatch::ask(const Host &host, Look look, Talk &talk, con
     }
     const auto now = std::chrono::steady_clock::now();
     const bool checksHealth = look == Look::Repository && !talk.isReplica && now >= talk.healthDue;
-    Result<HostFacts> facts =
-        gatherFacts(host.name, checksHealth ? healthRequest(project_, host) : watchRequest(project_, host, look),
-                    *talk.transport, stop);
+    FactRequest request = checksHealth ? healthRequest(project_, host) : watchRequest(project_, host, look);
+    constexpr int measuresEvery = 8; // reads of the repository, which is about five minutes
+    request.sizes = host.has(Role::Postgres) && look == Look::Repository
+                    && (talk.wholeLooks - 1) % (options_.backupsEvery * measuresEvery) == 0;
+    Result<HostFacts> facts = gatherFacts(host.name, request, *talk.transport, stop);
     if (!facts)
         return facts;
     if (facts->live)

@@ -24,6 +24,13 @@ Command startPatroniUnit(const Project &project)
         .shownAs(QStringLiteral("systemctl start ") + project.patroniUnit());
 }
 
+Command startPatroniIfRewound(const Project &project, const QString &data)
+{
+    return Command::script(hostScript("start_patroni.sh"), {project.patroniUnit(), data})
+        .within(std::chrono::seconds(120))
+        .shownAs(QStringLiteral("test ! -d %1 || systemctl start %2").arg(data, project.patroniUnit()));
+}
+
 Command stopPatroniUnit(const Project &project)
 {
     return Command::program({QStringLiteral("systemctl"), QStringLiteral("stop"), project.patroniUnit()})
@@ -32,6 +39,8 @@ Command stopPatroniUnit(const Project &project)
 
 QString restoreProgress(const QString &line)
 {
+    if (line == QLatin1String("howdah-not-rewound"))
+        return WorkflowText::tr("pg_rewind failed; the member will be reinitialized");
     static const QRegularExpression milestone(
         QStringLiteral("(?:INFO: (?:repo\\d+: )?|LOG:  )(restore backup set .*|restore size .*|recovery stopping .*|"
                        "selected new timeline .*|new backup label .*)"));
@@ -46,10 +55,15 @@ bool isEssential(RecoveryAct act)
            || act == RecoveryAct::DefragmentEtcd || act == RecoveryAct::DisarmEtcd || act == RecoveryAct::BackUp;
 }
 
+QString stampOf(const RestoreOrder &order, const QString &stamp)
+{
+    return order.inPlace ? stamp + inPlaceMark : stamp;
+}
+
 class RecoveryPlanner {
 public:
     RecoveryPlanner(const Project &project, const RecoveryPicture &picture, const QString &stamp)
-        : project_(project), picture_(picture), stamp_(stamp)
+        : project_(project), picture_(picture), stamp_(stampOf(picture.restore, stamp))
     {}
 
     [[nodiscard]] Plan plan() const
@@ -103,7 +117,16 @@ private:
         case RecoveryAct::TakeCopy: return {takeCopy(project_, picture_.restore, step.directory, stamp_)};
         case RecoveryAct::EndRecovery: return {endRecovery(project_, step.directory)};
         case RecoveryAct::PutDataBack: return {putDataBack(step.directory, step.renamedTo)};
-        case RecoveryAct::BackUp: return {fullBackup(project_)};
+        case RecoveryAct::BackUp:
+            return {picture_.verdict == RecoveryVerdict::Restore ? backUpNewTimeline(project_) : fullBackup(project_)};
+        case RecoveryAct::ReleaseData: return {stopPatroniUnit(project_), releaseData(project_, step.directory)};
+        case RecoveryAct::Checkpoint: return {checkpoint(project_)};
+        case RecoveryAct::RewindMember:
+            return {rewindMember(project_, step.directory,
+                                 step.renamedTo.isEmpty() ? dataBeforeRestore(step.directory, stamp_) : step.renamedTo,
+                                 step.source, picture_.restore.repository),
+                    startPatroniIfRewound(project_, step.directory)};
+        case RecoveryAct::DiscardData: return {discardWorkingCopy(step.directory)};
         case RecoveryAct::RejoinEtcd:
         case RecoveryAct::AwaitQuorum:
         case RecoveryAct::AwaitLeader:
@@ -168,7 +191,7 @@ private:
 
     const Project &project_;
     const RecoveryPicture &picture_;
-    const QString &stamp_;
+    const QString stamp_;
 };
 
 } // namespace
@@ -185,7 +208,7 @@ QString keptBy(const RecoveryStep &step, const Project &project, const RestoreOr
     const QString host = step.host + QLatin1Char(':');
     if (step.act == RecoveryAct::KeepEtcdData)
         return host + keptEtcdData(project, stamp);
-    if (step.act == RecoveryAct::PutDataAside || step.act == RecoveryAct::TakeCopy)
+    if (!order.inPlace && (step.act == RecoveryAct::PutDataAside || step.act == RecoveryAct::TakeCopy))
         return host + dataBeforeRestore(step.directory, stamp);
     if (step.act == RecoveryAct::RestoreCopy && order.onlyCopy)
         return host + restoredCopy(step.directory, order);

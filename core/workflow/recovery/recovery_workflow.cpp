@@ -57,10 +57,16 @@ RecoveryResult resultOfSteps(const Prepared &prepared, const RecoveryPicture &pi
 Error withClusterState(Error error, const RecoveryStep &step, const RecoveryPicture &picture, const RunReport &report,
                        const QStringList &kept, bool wasDown)
 {
-    if (step.act == RecoveryAct::RestoreCopy) {
+    const bool isBeforeSwap = step.act == RecoveryAct::RestoreCopy || step.act == RecoveryAct::ReleaseData;
+    if (picture.restore.inPlace && (isBeforeSwap || report.undo == RunReport::Undo::Done)) {
+        error.what +=
+            WorkflowText::tr("; the cluster has its previous data, but %1 is not a replica").arg(picture.restore.on);
+        appendHint(error, WorkflowText::tr(
+                              "Repeat the in-place restore to continue, or run howdahctl recover to reinitialize %1.")
+                              .arg(picture.restore.on));
+    } else if (isBeforeSwap) {
         error.what += WorkflowText::tr("; the cluster was not changed");
-        appendHint(error, WorkflowText::tr("Any files that were restored remain in %1; a restore to the same target on "
-                                           "that member reuses them.")
+        appendHint(error, WorkflowText::tr("If files remain in %1, a restore to the same target reuses them.")
                               .arg(step.host + QLatin1Char(':') + restoredCopy(step.directory, picture.restore)));
     } else if (report.undo == RunReport::Undo::Done) {
         error.what += WorkflowText::tr("; Patroni was started again with the previous data");
@@ -116,11 +122,11 @@ WorkflowInfo RecoveryWorkflow::info(const Project &project) const
 Result<Survey> RecoveryWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
 {
     if (restore_)
-        return requireAnyHost(session.project(), session.survey({.live = true}, stop));
+        return requireAnyHost(session.project(), session.survey({.live = true, .request = restoreRequest}, stop));
     return session.survey({.live = true, .request = recoveryRequest}, stop);
 }
 
-/// The member with the most free space can be another one a moment later.
+/// The best member can be another one a moment later.
 Result<> RecoveryWorkflow::decide(Snapshot &snapshot, ClusterSession &, const std::stop_token &)
 {
     if (restore_)
@@ -178,7 +184,7 @@ Outcome RecoveryWorkflow::verify(const Prepared &prepared, const RunReport &repo
             return {withClusterState(*failure, step, planned, report, result.kept, wasDown)};
         result.open << describe(*failure)
                     << WorkflowText::tr(
-                           "%1 has no replicas yet; run howdahctl recover to take the backup and start the replicas")
+                           "%1 has no backup yet; run howdahctl recover to take it and to start the remaining replicas")
                            .arg(step.host);
     }
     const Result<Survey> found = session.survey({.live = true}, stop);

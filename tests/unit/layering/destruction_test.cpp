@@ -207,10 +207,17 @@ qsizetype placeIn(const QString &path, const char *head, const char *text)
 TEST(Destruction, DataGiveWayToARestoreInOnePlace)
 {
     expectOnlyIn(QStringLiteral(R"(--type=time\b)"), {QStringLiteral("core/plan/restore_program/restore_replay.py")});
-    expectOnlyIn(QStringLiteral(R"(\b(rename_data|swap_in_restored_data)\.sh\b)"),
+    expectOnlyIn(QStringLiteral(R"(\b(rename_data|swap_in_restored_data|rewind_member|discard_working_copy)\.sh\b)"),
                  {QStringLiteral("core/recovery/restore_commands.cpp")});
-    expectOnlyIn(QStringLiteral(R"((putDataAside|takeCopy|endRecovery)\((?!const ))"),
+    expectOnlyIn(QStringLiteral(
+                     R"((putDataAside|takeCopy|endRecovery|releaseData|rewindMember|discardWorkingCopy)\((?!const ))"),
                  {QStringLiteral("core/workflow/recovery/recovery_plan.cpp")});
+}
+
+// The restore program removes only the directories of the copy that it is creating.
+TEST(Destruction, PythonRemovesDirectoriesInOnePlace)
+{
+    expectOnlyIn(QStringLiteral(R"(\brmtree\()"), {QStringLiteral("core/plan/restore_program/restore_layout.py")});
 }
 
 TEST(Destruction, TheExecutorAsksTheGuardBeforeAnyStep)

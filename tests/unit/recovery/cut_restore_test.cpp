@@ -54,9 +54,10 @@ TEST_F(CutRestore, ACopyInTheirPlaceIsOpenedAtItsMoment)
     found_.takeCopy();
     const RecoveryPicture picture = found_.picture();
     EXPECT_EQ(picture.newest, "pg3");
-    EXPECT_EQ(stepsOf(picture), (QStringList{"end-recovery pg3", "forget-position", "start-patroni pg3",
-                                             "await-leader pg3", "back-up pg3", "start-patroni pg1",
-                                             "start-patroni pg2", "await-member pg1", "await-member pg2"}));
+    EXPECT_EQ(stepsOf(picture),
+              (QStringList{"end-recovery pg3", "forget-position", "start-patroni pg3", "await-leader pg3",
+                           "back-up pg3", "checkpoint pg3", "rewind-member pg1", "start-patroni pg1",
+                           "rewind-member pg2", "start-patroni pg2", "await-member pg1", "await-member pg2"}));
     EXPECT_EQ(picture.steps.front().directory, "/data1/data_demo");
     EXPECT_THAT(effects(), HasSubstr("from the recovery target of that restore"));
     EXPECT_THAT(picture.summary.toStdString(), HasSubstr("pg3 has the restored data directory and is started first"));
@@ -125,8 +126,34 @@ TEST_F(CutRestore, WithALeaderTheOthersCopyHim)
         found_.rename(number);
         found_.member(number).patroniRuns = false;
     }
-    EXPECT_EQ(stepsOf(found_.picture()), (QStringList{"back-up pg3", "start-patroni pg1", "start-patroni pg2",
-                                                      "await-member pg1", "await-member pg2"}));
+    EXPECT_EQ(stepsOf(found_.picture()),
+              (QStringList{"back-up pg3", "checkpoint pg3", "rewind-member pg1", "start-patroni pg1",
+                           "rewind-member pg2", "start-patroni pg2", "await-member pg1", "await-member pg2"}));
+}
+
+TEST_F(CutRestore, OverwritingDataThatAnInPlaceRestoreRenamedNeedsConsent)
+{
+    found_.takeCopy();
+    EXPECT_TRUE(found_.picture().forecast.peril.isNone());
+    found_.member(1).renamedTo += "-in-place";
+    EXPECT_EQ(found_.picture().forecast.peril.losses.size(), 1U);
+}
+
+TEST_F(CutRestore, AnInPlaceRestoreIsRevertedUntilItsCopyIsSwappedIn)
+{
+    for (int number : {1, 2}) {
+        found_.rename(number);
+        found_.member(number).renamedTo += "-in-place";
+    }
+    found_.member(3).data = DataFound::Absent;
+    found_.member(3).position.reset();
+    found_.member(3).patroniEnabled = false;
+    found_.member(3).hasWorkingCopy = true;
+    const RecoveryPicture picture = found_.picture();
+    EXPECT_EQ(stepsOf(picture), (QStringList{"put-data-back pg1", "put-data-back pg2", "start-patroni pg1",
+                                             "await-leader pg1", "start-patroni pg2", "back-up pg1", "discard-data pg3",
+                                             "start-patroni pg3", "await-member pg2", "await-member pg3"}));
+    EXPECT_TRUE(picture.forecast.peril.isNone());
 }
 
 } // namespace

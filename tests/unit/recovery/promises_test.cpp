@@ -3,6 +3,7 @@
 #include "core/recovery/recovery_json.h"
 #include "tests/support/promised_fields.h"
 #include "tests/unit/recovery/found.h"
+#include "tests/unit/recovery/restorable_cluster.h"
 
 #include <gtest/gtest.h>
 
@@ -22,7 +23,8 @@ TEST(Promises, OfARecovery)
             nobody.lose(number);
         return nobody;
     }();
-    expectPromised("recover.txt", {toJson(silent.picture()), toJson(foreign.picture()), toJson(refused.picture())});
+    expectPromised("recover.txt", {toJson(silent.picture()), toJson(foreign.picture()), toJson(refused.picture()),
+                                   toJson(RestorableCluster().picture())});
 }
 
 TEST(Promises, WordsOfTheSteps)

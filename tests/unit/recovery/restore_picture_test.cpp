@@ -38,12 +38,13 @@ TEST_F(RestorePicture, NothingIsStoppedBeforeTheCopyIsThere)
 {
     const RecoveryPicture found = picture();
     ASSERT_FALSE(found.forecast.refused) << found.forecast.refused->what.toStdString();
-    EXPECT_EQ(
-        stepsOf(found),
-        (QStringList{"archive-wal pg1", "restore-copy pg3", "stop-patroni pg2", "stop-patroni pg3", "archive-wal pg1",
-                     "stop-patroni pg1", "put-data-aside pg2", "put-data-aside pg1", "forget-position", "take-copy pg3",
-                     "end-recovery pg3", "start-patroni pg3", "await-leader pg3", "back-up pg3", "start-patroni pg2",
-                     "start-patroni pg1", "await-member pg2", "await-member pg1"}));
+    EXPECT_EQ(stepsOf(found),
+              (QStringList{"archive-wal pg1",  "restore-copy pg3",  "stop-patroni pg2",   "stop-patroni pg3",
+                           "archive-wal pg1",  "stop-patroni pg1",  "put-data-aside pg2", "put-data-aside pg1",
+                           "forget-position",  "take-copy pg3",     "end-recovery pg3",   "start-patroni pg3",
+                           "await-leader pg3", "checkpoint pg3",    "rewind-member pg2",  "rewind-member pg1",
+                           "back-up pg3",      "start-patroni pg2", "start-patroni pg1",  "await-member pg2",
+                           "await-member pg1"}));
     EXPECT_EQ(found.steps[1].directory, "/data1/data_demo");
 }
 

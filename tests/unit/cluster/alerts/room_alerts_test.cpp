@@ -30,6 +30,20 @@ TEST(RoomAlerts, AServerThatLetsNobodyInIsNotHealthyThoughPatroniSaysThatItRuns)
     EXPECT_TRUE(cluster.status().isHealthy()) << "it answers";
 }
 
+TEST(RoomAlerts, ADiskWithoutReflinksWarnsOnceACopyDoesNotFit)
+{
+    constexpr qint64 gib = 1LL << 30;
+    LiveCluster cluster;
+    HostFacts &facts = cluster.facts["pg2"];
+    facts.mounts.push_back({"/dev/vdz", "/indexes", "ext4", "rw", 100 * gib, 55 * gib});
+    facts.dataParts = {{"pg_tblspc/16384", "/indexes/demo", 45 * gib}};
+    EXPECT_FALSE(cluster.alert(Kind::RestoreSpace));
+    facts.dataParts.front().size = 47 * gib;
+    EXPECT_TRUE(cluster.alert(Kind::RestoreSpace).value().what.contains("pg2:/indexes"));
+    facts.dataParts.front().hasReflinks = true;
+    EXPECT_FALSE(cluster.alert(Kind::RestoreSpace));
+}
+
 TEST(RoomAlerts, ConnectionsAreCountedAgainstWhatClientsMayHave)
 {
     LiveCluster cluster;

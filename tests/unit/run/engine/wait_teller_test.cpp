@@ -63,5 +63,23 @@ TEST(WaitTeller, what_a_script_waits_for_is_worded_and_is_no_evidence_of_its_fai
     EXPECT_FALSE(report->errors.at(0).evidence.contains("start failed"));
 }
 
+TEST(WaitTeller, a_transfer_is_reported_with_bytes_rate_and_time_left)
+{
+    const auto host = std::make_shared<ScriptedTransport>(
+        [](const Command &, const std::stop_token &, const OutputSink &sink) -> Result<CommandOutput> {
+            sink(Stream::Out, "howdah-progress 0 2048 0\nhowdah-progress 1024 2048 128\nhowdah-progress -1 2 x\n");
+            return CommandOutput{};
+        });
+    std::vector<TransferProgress> reported;
+    const RunEventSink sink = [&](const RunEvent &event) {
+        if (const auto *log = std::get_if<StepLog>(&event.what); log != nullptr && log->progress)
+            reported.push_back(*log->progress);
+    };
+    ExecutorOptions options;
+    options.tellEvery = 1h;
+    ASSERT_TRUE(execute(planOf({step("pg1/restore")}), {{"pg1", host}}, {}, Redactor(), sink, {}, options));
+    EXPECT_THAT(reported, ElementsAre(TransferProgress{0, 2048, 0, -1}, TransferProgress{1024, 2048, 128, 8}));
+}
+
 } // namespace
 } // namespace howdah::test::wait_teller_test

@@ -92,6 +92,14 @@ TEST_F(Restore, AFailedCopyLeavesTheClusterUnchanged)
     EXPECT_FALSE(result_);
 }
 
+TEST_F(Restore, AFailedInPlaceRestoreTouchesOnlyItsReplica)
+{
+    order_.inPlace = true;
+    fails("pg2", "detached restore-copy");
+    EXPECT_THAT(errorOf(restore()), HasSubstr("pg2 is not a replica"));
+    EXPECT_EQ(ran("systemctl|mv "), "pg2: systemctl stop, pg2: mv /data1/data_demo /data1/data_demo.restoring");
+}
+
 TEST_F(Restore, IsUndoneUntilTheCopyHasReplacedTheData)
 {
     fails("pg1", "mv /data1/data_demo " + oldData);
@@ -134,21 +142,21 @@ TEST_F(Restore, AStopWaitsUntilTheClusterHasALeaderAgain)
     EXPECT_EQ(outcome.run.value().finishedSteps.last(), "pg2/await-leader");
 }
 
-TEST_F(Restore, NoReplicaStartsWithoutANewBackup)
+TEST_F(Restore, NoReplicaIsReinitializedWithoutANewBackup)
 {
     fails("pg2", "detached restore-backup");
     const Outcome outcome = restore();
     EXPECT_EQ(errorKindOf(outcome), ErrorKind::NotConverged);
-    EXPECT_THAT(errorOf(outcome), HasSubstr("pg2 has no replicas yet"));
-    EXPECT_EQ(ran("systemctl start"), "pg2: systemctl start");
+    EXPECT_THAT(errorOf(outcome), HasSubstr("pg2 has no backup yet"));
+    EXPECT_EQ(ran(": systemctl start"), "pg2: systemctl start");
 }
 
 TEST_F(Restore, AReplicaThatDoesNotStartIsReportedAtTheEnd)
 {
     fails("pg3", "systemctl start");
     EXPECT_EQ(errorKindOf(restore()), ErrorKind::NotConverged);
-    EXPECT_EQ(result_.value().open.size(), 1);
-    EXPECT_EQ(ran("systemctl start"), "pg2: systemctl start, pg3: systemctl start, pg1: systemctl start");
+    EXPECT_EQ(result_.value().open.size(), 2) << "after the rewind, and after the backup";
+    EXPECT_EQ(ran(": systemctl start"), "pg2: systemctl start, pg3: systemctl start, pg1: systemctl start");
 }
 
 const std::vector<ClusterState> changedClusters{{.leader = "pg3"}, {.leader = {}}, {.timeline = 5}, {.paused = true}};
