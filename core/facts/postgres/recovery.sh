@@ -11,7 +11,7 @@ with_kept() {
     shift
     for dir; do
         # An in-place restore has used the data up, so what was renamed is of an earlier restore.
-        [ ! -e "$dir" ] && [ ! -d "$dir.restoring" ] || continue
+        if [ -e "$dir" ] || [ -d "$dir.restoring" ]; then continue; fi
         last=
         for kept in "$dir".before-restore-*; do [ ! -d "$kept" ] || last=$kept; done
         [ -z "$last" ] || set -- "$@" "$last"
