@@ -174,6 +174,10 @@ if(NOT HOWDAH_SANITIZE)
     set_tests_properties(lab-operations-12 lab-operations-more lab-firewall lab-cold-start lab-external-etcd lab-imports lab-growth lab-rotation lab-room
         lab-set-by-hand lab-new-address lab-another-postgres lab-red-hat lab-ubuntu lab-update lab-update-el9 lab-take-over lab-take-over-el9
         lab-take-over-patroni lab-clone lab-disk-layout lab-third-leader lab-take-over-files lab-differing-members PROPERTIES LABELS long)
+    # Three clusters and five power cuts take longer than the others may.
+    add_test(NAME lab-restore-layout COMMAND ${tries} restore-layout 3000 "${CMAKE_SOURCE_DIR}/tests/lab/apart" second "${scenarios_folder}/restore-layout")
+    set_tests_properties(lab-restore-layout PROPERTIES LABELS long RESOURCE_LOCK second-lab TIMEOUT 6200 COST 900 FIXTURES_REQUIRED lab
+        ENVIRONMENT "${environment}")
     set_tests_properties(lab-deploy PROPERTIES FIXTURES_SETUP lab-cluster)
     set_tests_properties(lab-failures lab-operations lab-operations-more PROPERTIES FIXTURES_REQUIRED "lab;lab-cluster")
     set_tests_properties(lab-questions PROPERTIES LABELS long)
