@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/plan/context.h"
+#include "core/recovery/recovery_request.h"
 #include "core/recovery/restore_commands.h"
 #include "core/recovery/restore_picture.h"
 #include "core/tools/host_script.h"
@@ -67,7 +68,7 @@ WorkflowInfo ExtractWorkflow::info(const Project &project) const
 
 Result<Survey> ExtractWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
 {
-    return requireAnyHost(session.project(), session.survey({.live = true}, stop));
+    return requireAnyHost(session.project(), session.survey({.live = true, .request = restoreRequest}, stop));
 }
 
 /// The member with the most free space can be another one a moment later.
