@@ -25,7 +25,8 @@ case " $* " in
 *' repo-ls '*) ls archive | sed "/history/! s|.*|wal/&-$(printf %040d 0)|" ;;
 *'/backup.manifest '*) printf '\n[backup:target]\n' ;;
 *' repo-get '*) cat "archive/${last##*/}" ;;
-*' restore '*) echo 17 >copy/PG_VERSION && : >copy/postgresql.auto.conf ;;
+*' restore '*) echo 17 >copy/PG_VERSION && : >copy/postgresql.auto.conf &&
+    mkdir -p copy/pg_wal && printf '1\t0/3000200\tno recovery target specified\n' >copy/pg_wal/00000002.history ;;
 *' archive-get '*)
     if [ -s "$previous.errors" ]; then
         read -r code <"$previous.errors" && sed -i 1d "$previous.errors" && exit "$code"
@@ -79,8 +80,8 @@ protected:
                                 minute));
     }
 
-    /// The output of a restore to the end of the archive.
-    [[nodiscard]] std::string restore() const
+    /// The output of a restore, by default to the end of the archive.
+    [[nodiscard]] std::string restore(const char *kind = "latest", const char *value = "", int timeline = 0) const
     {
         const QJsonObject order{{"mode", "restore"},
                                 {"stanza", "prod"},
@@ -88,10 +89,10 @@ protected:
                                 {"copy", folder_.filePath("copy")},
                                 {"bin", folder_.path()},
                                 {"target", 0},
-                                {"timeline", 0},
+                                {"timeline", timeline},
                                 {"only_copy", true},
-                                {"target_kind", "latest"},
-                                {"target_value", ""},
+                                {"target_kind", kind},
+                                {"target_value", value},
                                 {"repository", 1},
                                 {"accepted", ""},
                                 {"incomplete_file", folder_.filePath("incomplete")}};
@@ -140,6 +141,30 @@ TEST_F(VerifiedRestore, ATimelineThatEndedBeforeTheNextCommitIsIgnored)
     write("archive/00000002.history", "1\t0/2000000\tno recovery target specified\n");
     archive(2, 2, 15);
     EXPECT_THAT(restore(), HasSubstr(complete));
+}
+
+TEST_F(VerifiedRestore, ATransactionOrRestorePointIsFoundInTheArchive)
+{
+    const auto record = [](int xid, int offset, const char *text) {
+        return QString::asprintf("rmgr: X len (rec/tot): 34/34, tx: %10d, lsn: 0/0200%04d, prev 0/0, desc: %s\n", xid,
+                                 offset, text);
+    };
+    write("archive/000000010000000000000002",
+          record(759, 10, "PREPARE gid g") + record(0, 20, "COMMIT_PREPARED 759: 1970-01-01 00:19:00.000000 UTC")
+              + record(75, 30, "COMMIT 1970-01-01 00:20:00.000000 UTC") + record(0, 40, "RESTORE_POINT a.b")
+              + record(0, 50, "RESTORE_POINT a.b") + record(0, 60, "RESTORE_POINT a.bc")
+              + record(0, 70, "RESTORE_POINT axb"));
+    EXPECT_THAT(restore("xid", "759"), HasSubstr(R"("target_lsn": "0/2000020")"));
+    EXPECT_THAT(restore("xid", "4294967371"), HasSubstr(R"("target_lsn": "0/2000030")")); // 75 in epoch 1
+    EXPECT_THAT(restore("name", "a.b"), HasSubstr(R"("target_lsn": "0/2000050")"));
+    EXPECT_THAT(restore("xid", "59"), HasSubstr("restore-no-target 000000010000000000000001 000000010000000000000003"));
+}
+
+TEST_F(VerifiedRestore, AMissingSegmentIsReportedForEveryTarget)
+{
+    ASSERT_TRUE(QFile::remove(folder_.filePath("archive/000000010000000000000002")));
+    EXPECT_THAT(restore("name", "a"), HasSubstr("restore-target-gap 000000010000000000000002"));
+    EXPECT_THAT(restore("latest", "", 1), HasSubstr("restore-gap 000000010000000000000002 1970-01-01T00:10:00.000Z"));
 }
 
 } // namespace howdah::test::verified_restore_test
