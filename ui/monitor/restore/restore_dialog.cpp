@@ -139,7 +139,7 @@ void RestoreDialog::addSource()
     for (const Host *host : monitor.project().withRole(Role::Postgres))
         on_->addItem(host->name, host->name);
     for (const Repository &repository : repositoriesOf(monitor.project()))
-        repository_->addItem(QString::number(repository.number));
+        repository_->addItem(QStringLiteral("%1: %2").arg(repository.number).arg(locationText(repository)));
     walTimeline_->addItem(tr("Current"), 0);
     for (const LeftBranch &branch : abandonedTimelines(monitor))
         walTimeline_->addItem(tr("%1, abandoned at %2").arg(branch.timeline).arg(momentText(branch.until)),
