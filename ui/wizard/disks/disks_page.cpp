@@ -189,7 +189,7 @@ QWidget *DisksPage::makeDevices()
     tree_->setUniformRowHeights(true);
     tree_->setIndentation(14);
     tree_->setAllColumnsShowFocus(true);
-    tree_->setMinimumHeight(84);
+    tree_->setMinimumHeight(100);
     new EmptyText(tree_, tr("Add database hosts on the Hosts page to see their devices here."));
     tree_->header()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     deviceCard_->fill(tree_);

@@ -15,7 +15,7 @@ namespace howdah::ui {
 namespace {
 
 constexpr int rowHeight = 44;
-constexpr int mostRows = 4; // more of them scroll
+constexpr int mostRows = 3; // more of them scroll
 
 void prepare(QTableView *table, MountModel *model, Workspace &workspace)
 {
