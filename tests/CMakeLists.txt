@@ -103,7 +103,7 @@ if(NOT HOWDAH_SANITIZE)
         update-el9 take-over take-over-el9 take-over-patroni)
     set(scenarios_second tls break-in interruptions refusals fresh-copy older-timeline frozen-patroni settings room another-postgres set-by-hand new-address rotation growth
         restore-faults restore-targets repositories member-faults leader-lock health-checks differing-members take-over-files watchdog
-        restore-table
+        restore-table restore-test
         third-leader clone disk-layout half-a-stanza external-etcd imports questions by-hand window-certificates window-restore)
     if(NOT HOWDAH_BUILD_DESKTOP)
         list(REMOVE_ITEM scenarios monitor-12 monitor window)

@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/cluster/journal/events.h"
 #include "core/cluster/status/restorable.h"
+#include "core/cluster/status/restore_tests.h"
 #include "core/project/repositories.h"
 
 namespace howdah::audit {
@@ -75,6 +76,34 @@ ReportSection backups(const AuditEvidence &evidence, const ClusterStatus &status
                                     bytesText(backup.databaseSize),
                                     bytesText(backup.repositorySize),
                                     backup.failed ? HistoryText::tr("found") : HistoryText::tr("none found")};
+    return section;
+}
+
+ReportSection restoreTests(const AuditEvidence &evidence, const ClusterStatus &status)
+{
+    ReportSection section{HistoryText::tr("Restore tests"),
+                          {HistoryText::tr("Finished"), HistoryText::tr("Repository"), HistoryText::tr("Outcome")},
+                          HistoryText::tr("The members have no record of a restore test.")};
+    const QString &schedule = evidence.project.backup.test.schedule;
+    section.notes << (schedule.isEmpty() || status.restoreTests.empty()
+                          ? HistoryText::tr("The project schedules no restore tests.")
+                          : HistoryText::tr("Schedule in the project: %1.").arg(schedule));
+    for (const MemberStatus &member : status.members) {
+        if (member.inProject && !evidence.facts.contains(member.name))
+            section.lacks << HistoryText::tr("Could not read the records on %1.").arg(member.name);
+    }
+    // Without the detail of a failure: the error of a query can quote table data.
+    for (const RestoreTestStatus &test : status.restoreTests) {
+        const auto add = [&](const RestoreTestRun &run, const QString &outcome) {
+            section.rows << QStringList{timeText(run.finished), QString::number(test.repository), outcome};
+        };
+        if (test.lastPassed)
+            add(*test.lastPassed, HistoryText::tr("passed: %1").arg(restoreTestSummary(*test.lastPassed)));
+        if (test.last && test.last->result == RestoreTestResult::Failed)
+            add(*test.last, HistoryText::tr("failed: %1").arg(restoreTestCause(*test.last)));
+        if (test.last && test.last->result == RestoreTestResult::Skipped)
+            add(*test.last, HistoryText::tr("skipped: %1").arg(restoreTestCause(*test.last)));
+    }
     return section;
 }
 

@@ -20,6 +20,7 @@ namespace howdah::audit {
 // What has happened.
 [[nodiscard]] ReportSection backups(const AuditEvidence &evidence, const ClusterStatus &status);
 [[nodiscard]] ReportSection restores(const AuditEvidence &evidence);
+[[nodiscard]] ReportSection restoreTests(const AuditEvidence &evidence, const ClusterStatus &status);
 [[nodiscard]] ReportSection leaders(const AuditEvidence &evidence);
 [[nodiscard]] ReportSection problems(const AuditEvidence &evidence);
 [[nodiscard]] ReportSection operations(const AuditEvidence &evidence);

@@ -18,6 +18,7 @@
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/unread_settings.h"
+#include "core/plan/restore_test/restore_test_files.h"
 #include "core/plan/verified_restore.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/tls_names.h"
@@ -237,6 +238,7 @@ FactRequest factRequest(const Project &project, const Host &host)
         }
         askForBackups(project, request);
         askForClone(project, request);
+        askForRestoreTests(project, request);
     }
     for (QStringList *list :
          {&request.packages, &request.files, &request.directories, &request.units, &request.dataDirectories}) {
@@ -292,6 +294,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planHaproxy(context, builder);
     planBackups(context, builder);
     planRepositoryAccess(context, builder);
+    planRestoreTests(context, builder);
     planRestarts(context, builder);
     planDatabases(context, builder);
     planDynamicConfig(context, builder);

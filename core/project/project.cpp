@@ -1,5 +1,6 @@
 #include "core/project/project.h"
 
+#include "core/project/layout/restore_test_names.h"
 #include "core/project/services.h"
 
 #include <QUuid>
@@ -83,6 +84,7 @@ Project newProject()
     project.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     // Not the default of the format: what earlier projects back up to is not encrypted, and cannot be afterwards.
     project.backup.encrypt = true;
+    project.backup.test.schedule = QLatin1String(weeklyRestoreTest);
     return project;
 }
 

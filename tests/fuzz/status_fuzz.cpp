@@ -5,6 +5,7 @@
 #include "core/cluster/rest_request.h"
 #include "core/cluster/status/cluster_status.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/restore_tests.h"
 #include "core/facts/live/service_parser.h"
 #include "tests/fuzz/bytes.h"
 #include "tests/fuzz/parts.h"
@@ -64,8 +65,10 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     using namespace howdah;
     const QByteArrayList answers = fuzz::parts(fuzz::bytes(data, size));
-    for (const QByteArray &answer : answers)
+    for (const QByteArray &answer : answers) {
         (void)parseRestAnswer(answer);
+        (void)toJson(std::vector{parseRestoreTestRecord(answer)});
+    }
     const HostFacts facts = factsOf(answers);
 
     Project project = fuzz::demo();

@@ -6,6 +6,7 @@
 #include "ui/document/connection_dialog.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/recovery_dialog.h"
+#include "ui/monitor/backups/restore_test_dialog.h"
 #include "ui/monitor/copies/kept_copies_dialog.h"
 #include "ui/monitor/history/report_window.h"
 #include "ui/monitor/inspector/ssh_terminal.h"
@@ -85,6 +86,8 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
                     [this] { open(new ServiceDialog(workspace_, member_, window_)); });
     backUp =
         make(QStringLiteral("backup"), tr("&Back up now…"), [this] { open(new BackupDialog(workspace_, window_)); });
+    testRestore = make(QStringLiteral("backup"), tr("Te&st restore…"),
+                       [this] { open(new RestoreTestDialog(workspace_, window_)); });
     restore = make(QStringLiteral("edit-undo"), tr("Poin&t-in-time recovery…"), [this] { restoreTo({}); });
     keptCopies = make(QStringLiteral("document-open"), tr("&Kept copies…"), [this] {
         auto *dialog = new KeptCopiesDialog(workspace_, readOnly_, window_);
@@ -294,6 +297,10 @@ void MonitorActions::updateBackups()
     else if (status.unreachable.contains(status.leader) || project.findHost(status.leader) == nullptr)
         backup.refused = uncheckedLeader(status);
     judge(backUp, backup);
+    OperationForecast test{tr("Test that the newest backup of %1 can be restored").arg(project.cluster), {}};
+    if (project.backup.type == RepositoryType::None)
+        test.refused = backup.refused;
+    judge(testRestore, test);
     OperationForecast back{
         tr("Point-in-time recovery (PITR) of %1, in place or to a separate directory").arg(project.cluster), {}};
     back.refused = backup.refused;

@@ -36,6 +36,7 @@ public:
     QAction *addReplica;
     QAction *replaceHost;
     QAction *backUp;
+    QAction *testRestore;
     QAction *restore;
     QAction *keptCopies;
     QAction *logs;          ///< changes nothing, as the next

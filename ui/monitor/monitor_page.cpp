@@ -322,6 +322,9 @@ QAction *MonitorPage::wayOut(const Alert &alert) const
     case AlertKind::BackupIncomplete:
     case AlertKind::ArchiveGap:
     case AlertKind::BackupOverdue: return actions_->backUp;
+    case AlertKind::RestoreTestFailed:
+    case AlertKind::RestoreTestSkipped:
+    case AlertKind::RestoreTestOverdue: return actions_->testRestore;
     default: return nullptr;
     }
 }

@@ -188,7 +188,7 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
         {actions.activity, actions.logs, actions.files, actions.terminal, actions.psql, actions.copyFacts});
 
     QMenu *backups = addProjectMenu(tr("&Backups"));
-    backups->addActions({actions.backUp, actions.restore, actions.keptCopies});
+    backups->addActions({actions.backUp, actions.testRestore, actions.restore, actions.keptCopies});
     backups->addSeparator();
     QAction *settings = add(*backups, "view-calendar-day", tr("&Repository, schedule and retention"));
     connect(settings, &QAction::triggered, this, [this] { Q_EMIT stepChosen(Step::Backups); });

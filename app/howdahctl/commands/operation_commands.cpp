@@ -1,6 +1,7 @@
 #include "app/howdahctl/commands/operation_commands.h"
 
 #include "app/howdahctl/commands/operate.h"
+#include "app/howdahctl/commands/verify_command.h"
 #include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/time_argument.h"
@@ -217,6 +218,7 @@ void OperationCommands::addRecords()
     backup->add_option("--repo", given_.backupRepository, "Repository: 1, or 2 for backup.second (default: 1)")
         ->check(CLI::Range(1, 2));
     backup->callback([this] { code_ = makeBackup(common_, given_.backupType, given_.backupRepository); });
+    addVerifyCommand(app_, arguments_, common_, code_);
 
     CLI::App *logs = app_.add_subcommand("logs", "Show the log of a service on a host");
     arguments_.common(logs, common_);

@@ -5,6 +5,7 @@
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/base/pause.h"
+#include "core/cluster/status/restorable.h"
 
 #include <QDeadlineTimer>
 #include <QJsonDocument>
@@ -16,15 +17,16 @@ namespace {
 using namespace std::chrono_literals;
 
 void show(const CommonOptions &common, const Project &project, const ClusterStatus &status,
-          const std::vector<Alert> &alerts)
+          const std::vector<Alert> &alerts, const ClusterFacts &facts)
 {
     if (common.json) {
         QJsonObject all = toJson(status);
         all.insert(QStringLiteral("alerts"), toJson(alerts));
+        all.insert(QStringLiteral("recoverable"), recoverableJson(status, facts));
         all.insert(QStringLiteral("healthy"), isHealthy(status, alerts));
         print(QString::fromUtf8(QJsonDocument(all).toJson(QJsonDocument::Compact)));
     } else {
-        print((statusText(project, status, isHealthy(status, alerts)) + alertText(alerts)).trimmed());
+        print((statusText(project, status, isHealthy(status, alerts), facts) + alertText(alerts)).trimmed());
     }
 }
 
@@ -51,7 +53,7 @@ int tellFound(const Session &session, const Survey &found, std::optional<std::ve
     const ClusterStatus status = clusterStatus(session.project(), found.facts);
     alerts = alertsOf({session.project(), status, found.facts, found.failures, QDateTime::currentDateTimeUtc()},
                       alerts ? &*alerts : nullptr);
-    show(common, session.project(), status, *alerts);
+    show(common, session.project(), status, *alerts, found.facts);
     return !answered ? ConnectError : isHealthy(status, *alerts) ? Success : Failed;
 }
 

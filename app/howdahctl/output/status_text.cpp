@@ -1,6 +1,8 @@
 #include "app/howdahctl/output/status_text.h"
 
 #include "core/cluster/config/setting_text.h"
+#include "core/cluster/status/restorable.h"
+#include "core/cluster/status/restore_tests.h"
 #include "core/project/connection_string.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
@@ -99,6 +101,28 @@ QString repositoryLines(const ClusterStatus &status)
     return text;
 }
 
+QString recoveryLines(const ClusterStatus &status, const ClusterFacts &facts)
+{
+    QString text;
+    for (const RestoreTestStatus &test : status.restoreTests) {
+        text += status.restoreTests.size() > 1 ? QStringLiteral("Recovery from repository %1\n").arg(test.repository)
+                                               : QStringLiteral("Recovery\n");
+        const Restorable window = restorable(status.withOnlyRepository(test.repository), facts);
+        if (window.since.isValid())
+            text += QStringLiteral("  recoverable from %1 to %2\n")
+                        .arg(window.since.toString(Qt::ISODate), window.until.toString(Qt::ISODate));
+        text += test.lastPassed
+                    ? QStringLiteral("  restore test passed at %1: %2\n")
+                          .arg(test.lastPassed->finished.toString(Qt::ISODate), restoreTestSummary(*test.lastPassed))
+                    : QStringLiteral("  no restore test has passed yet\n");
+        if (test.last && test.last->result != RestoreTestResult::Passed)
+            text += QStringLiteral("  restore test %1 at %2: %3\n")
+                        .arg(name(test.last->result), test.last->finished.toString(Qt::ISODate),
+                             restoreTestCause(*test.last));
+    }
+    return text;
+}
+
 } // namespace
 
 QString alertText(const std::vector<Alert> &alerts)
@@ -116,7 +140,7 @@ QString alertText(const std::vector<Alert> &alerts)
     return text.isEmpty() ? text : QStringLiteral("Alerts\n") + text;
 }
 
-QString statusText(const Project &project, const ClusterStatus &status, bool isHealthy)
+QString statusText(const Project &project, const ClusterStatus &status, bool isHealthy, const ClusterFacts &facts)
 {
     QString text = QStringLiteral("%1: %2%3\n")
                        .arg(status.cluster, isHealthy ? QStringLiteral("healthy") : QStringLiteral("NOT healthy"),
@@ -135,6 +159,7 @@ QString statusText(const Project &project, const ClusterStatus &status, bool isH
                                         : QStringLiteral("Backups\n");
         text += repositoryLines(status.withOnlyRepository(repository.number));
     }
+    text += recoveryLines(status, facts);
     if (!status.certificates.empty()) {
         const CertificateStatus &first = status.certificates.front();
         text += QStringLiteral("Certificates\n  valid until %1%2%3\n")

@@ -52,6 +52,8 @@ void addSlotAlerts(const AlertSight &sight, std::vector<Alert> &found);
 void addDatabaseAlerts(const AlertSight &sight, std::vector<Alert> &found);
 /// Why the repository cannot restore to the present.
 void addRestoreAlerts(const AlertSight &sight, std::vector<Alert> &found);
+/// Restore tests that failed, were skipped or are overdue.
+void addRestoreTestAlerts(const AlertSight &sight, std::vector<Alert> &found);
 void addSettings(const AlertSight &sight, std::vector<Alert> &found); ///< what PostgreSQL goes by
 /// Members that differ from the leader.
 void addMemberDifferences(const AlertSight &sight, std::vector<Alert> &found);

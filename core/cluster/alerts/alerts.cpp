@@ -67,6 +67,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addBalancers(sight, found);
         addBackupAlerts(sight, found);
         addRestoreAlerts(sight, found);
+        addRestoreTestAlerts(sight, found);
         addHostAlerts(sight, found);
     }
     for (Alert &alert : found) {

@@ -248,7 +248,8 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
     RunningCluster running{newProject(), {}};
     Project &project = running.project;
     project.ssh = access;
-    project.backup.encrypt = false; // whatever the cluster has, it is not ours to begin
+    project.backup.encrypt = false;       // whatever the cluster has, it is not ours to begin
+    project.backup.test.schedule.clear(); // the hosts may have no such timer
     project.patroni.restPort = restPort;
     takeSettings(project, facts);
 

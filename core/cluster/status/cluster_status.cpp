@@ -3,6 +3,7 @@
 #include "core/cluster/config/live_settings.h"
 #include "core/cluster/status/following.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/restore_tests.h"
 #include "core/facts/live/repository_access.h"
 #include "core/facts/member/member_comparison.h"
 #include "core/project/member_slot.h"
@@ -434,6 +435,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
                             return host.patroni && host.patroni->value(QLatin1String("pause")).toBool();
                         }));
     status.scheduled = scheduledIn(list);
+    status.restoreTests = restoreTestsOf(project, facts);
     for (const Host &host : project.hosts) {
         const HostFacts found = facts.value(host.name);
         if (!facts.contains(host.name))

@@ -1,5 +1,7 @@
 #include "core/cluster/status/cluster_status.h"
 
+#include "core/cluster/status/restore_tests.h"
+
 #include <algorithm>
 
 namespace howdah {
@@ -128,6 +130,7 @@ QJsonObject toJson(const ClusterStatus &status)
                        {QStringLiteral("repositories"), repositoriesJson(status)},
                        {QStringLiteral("archived"), QJsonObject{{QStringLiteral("from"), status.archivedFrom},
                                                                 {QStringLiteral("to"), status.archivedTo}}},
+                       {QStringLiteral("restore_tests"), toJson(status.restoreTests)},
                        {QStringLiteral("certificates"), certificates},
                        {QStringLiteral("unreachable"), QJsonArray::fromStringList(status.unreachable)}};
 }

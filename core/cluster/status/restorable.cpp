@@ -31,4 +31,16 @@ Restorable restorable(const ClusterStatus &status, const ClusterFacts &facts)
     return found;
 }
 
+QJsonArray recoverableJson(const ClusterStatus &status, const ClusterFacts &facts)
+{
+    QJsonArray windows;
+    for (const int number : {1, 2}) {
+        if (const Restorable window = restorable(status.withOnlyRepository(number), facts); window.since.isValid())
+            windows.append(QJsonObject{{QStringLiteral("repository"), number},
+                                       {QStringLiteral("from"), window.since.toString(Qt::ISODate)},
+                                       {QStringLiteral("to"), window.until.toString(Qt::ISODate)}});
+    }
+    return windows;
+}
+
 } // namespace howdah

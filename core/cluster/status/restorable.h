@@ -18,5 +18,7 @@ struct Restorable {
 
 /// Pure.
 [[nodiscard]] Restorable restorable(const ClusterStatus &status, const ClusterFacts &facts);
+/// The recoverable window of each repository that has one.
+[[nodiscard]] QJsonArray recoverableJson(const ClusterStatus &status, const ClusterFacts &facts);
 
 } // namespace howdah

@@ -35,6 +35,7 @@ void planLostSlots(const PlanContext &context, PlanBuilder &plan);     ///< <hos
 void planHaproxy(const PlanContext &context, PlanBuilder &plan);       ///< <host>/haproxy
 
 void planRepositoryAccess(const PlanContext &context, PlanBuilder &plan); ///< <host>/repository-access
+void planRestoreTests(const PlanContext &context, PlanBuilder &plan);     ///< <host>/restore-test
 
 /// Restarts the host, unless nothing on it asks for that when the time has come.
 [[nodiscard]] Command rebootIfNeeded();

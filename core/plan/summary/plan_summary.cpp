@@ -165,6 +165,9 @@ PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, con
     summary.hosts = hostLines(project);
     summary.endpoints = endpointLines(project);
     summary.backups = backupLines(project);
+    if (QString schedule = project.backup.test.schedule;
+        !schedule.isEmpty() && project.backup.type != RepositoryType::None)
+        summary.backups << SummaryText::tr("Restore test: %1").arg(schedule.remove(QStringLiteral(" *-*-*")));
     for (const Finding &finding : validate(project)) {
         if (finding.severity == Severity::Warning)
             summary.warnings.push_back({finding.text, finding.hint});

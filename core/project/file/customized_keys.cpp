@@ -1,6 +1,7 @@
 #include "core/project/file/customized_keys.h"
 
 #include "core/project/file/project_writer.h"
+#include "core/project/layout/restore_test_names.h"
 
 namespace howdah {
 
@@ -26,6 +27,7 @@ QStringList customizedKeys(const Project &project)
     Project standard;
     standard.hosts = project.hosts;
     standard.backup.type = project.backup.type;
+    standard.backup.test.schedule = QLatin1String(weeklyRestoreTest);
     const YamlValue defaults = projectDocument(standard);
     QStringList keys;
     collectCustomized(projectDocument(project), &defaults, {}, keys);

@@ -324,6 +324,16 @@ MapWriter cloneSourceMap(const CloneSource &source)
     return map;
 }
 
+MapWriter restoreTestMap(const RestoreTestSettings &test)
+{
+    MapWriter map;
+    map.add(QStringLiteral("schedule"), test.schedule);
+    map.add(QStringLiteral("host"), test.host);
+    map.add(QStringLiteral("sql"), test.sql);
+    map.add(QStringLiteral("database"), test.database, RestoreTestSettings().database);
+    return map;
+}
+
 MapWriter backupMap(const BackupSettings &backup)
 {
     const BackupSettings standard;
@@ -333,6 +343,7 @@ MapWriter backupMap(const BackupSettings &backup)
     map.add(QStringLiteral("start_from_repository"), backup.startFromRepository, standard.startFromRepository);
     map.add(QStringLiteral("second"), repositoryMap(backup.second));
     map.add(QStringLiteral("source"), cloneSourceMap(backup.source));
+    map.add(QStringLiteral("test"), restoreTestMap(backup.test));
     return map;
 }
 

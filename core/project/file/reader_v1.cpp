@@ -237,6 +237,12 @@ void readBackup(MapReader &map, BackupSettings &backup)
         readRetentionAndSchedules(second, backup.second);
     });
     map.map(QStringLiteral("source"), [&](MapReader &source) { readCloneSource(source, backup.source); });
+    map.map(QStringLiteral("test"), [&](MapReader &test) {
+        test.text(QStringLiteral("schedule"), backup.test.schedule);
+        test.text(QStringLiteral("host"), backup.test.host);
+        test.text(QStringLiteral("sql"), backup.test.sql);
+        test.text(QStringLiteral("database"), backup.test.database);
+    });
 }
 
 void readHaproxy(MapReader &map, HaproxySettings &haproxy)

@@ -86,6 +86,28 @@ void checkSecondRepository(const Project &project, Findings &findings)
                          Text::tr("Use another store, preferably at another site or provider."));
 }
 
+void checkRestoreTest(const Project &project, Findings &findings)
+{
+    constexpr qsizetype longestSql = 8000; // it is passed in one argument
+    const RestoreTestSettings &test = project.backup.test;
+    checkSchedule(test.schedule, QStringLiteral("backup.test.schedule"), findings);
+    const Host *host = project.findHost(test.host);
+    if (!test.host.isEmpty() && (host == nullptr || !host->has(Role::Postgres)))
+        findings.problem(
+            "restore-test", QStringLiteral("backup.test.host"),
+            Text::tr("the restore test host \"%1\" is not a PostgreSQL host of the project").arg(test.host),
+            Text::tr("Name a host that has the role postgres, or leave the setting empty."));
+    if (test.sql.toUtf8().size() > longestSql || test.sql.contains(QChar::Null))
+        findings.problem("restore-test", QStringLiteral("backup.test.sql"),
+                         Text::tr("the SQL of the restore test is longer than %1 bytes or contains a null character")
+                             .arg(longestSql),
+                         Text::tr("Create a function in the database, and call it here."));
+    if (test.database.isEmpty() || test.database.toUtf8().size() > 63 || test.database.contains(QChar::Null))
+        findings.problem("restore-test", QStringLiteral("backup.test.database"),
+                         Text::tr("\"%1\" is not a valid database name").arg(test.database),
+                         Text::tr("Name the database in which backup.test.sql runs."));
+}
+
 } // namespace
 
 void checkBackup(const Project &project, Findings &findings)
@@ -107,6 +129,7 @@ void checkBackup(const Project &project, Findings &findings)
         checkRetention(repository, findings);
         checkSchedules(repository, findings);
     }
+    checkRestoreTest(project, findings);
 }
 
 } // namespace howdah::rules

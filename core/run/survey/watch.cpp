@@ -4,6 +4,7 @@
 #include "core/plan/context.h"
 #include "core/plan/planner.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
+#include "core/plan/restore_test/restore_test_files.h"
 #include "core/project/tls_names.h"
 #include "core/run/survey/survey.h"
 
@@ -56,6 +57,8 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
         for (const QString &stanza : {project.cluster, QStringLiteral("all")})
             request.directories << QStringLiteral("%1/%2.stop").arg(locks, stanza);
     }
+    if (host.has(Role::Postgres))
+        askForRestoreTestResults(project, request);
     request.postgresPort = whole.postgresPort;
     request.proxies = whole.proxies;
     if (look == Look::Repository) {

@@ -2,6 +2,7 @@
 
 #include "core/adopt/adoption.h"
 #include "core/plan/recipes/adoption/take_over.h"
+#include "core/project/layout/restore_test_names.h"
 #include "core/resource/act.h"
 #include "core/resource/originals.h"
 #include "core/resource/service.h"
@@ -43,6 +44,8 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
     for (const char *type : {"full", "diff", "repo2_full", "repo2_diff"})
         step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
                                 AdoptText::tr("the original server uses its own backup method")});
+    step.add(StoppedService{RestoreTestNames(context.project).timer(),
+                            AdoptText::tr("the original server uses its own backup method")});
     plan.add(std::move(step));
 }
 

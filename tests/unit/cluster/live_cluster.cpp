@@ -2,6 +2,8 @@
 
 #include "core/tls/certificate.h"
 
+#include <QJsonDocument>
+
 namespace howdah::test {
 
 LiveCluster::LiveCluster()
@@ -69,6 +71,26 @@ LiveCluster::LiveCluster()
         {"primary", "BACKEND", "UP", "", 84, 1000, 300},     {"replicas", "FRONTEND", "OPEN", "", 41, 90, 0},
         {"replicas", "pg1", "DOWN", "L7STS/503", 0, 0, 300}, {"replicas", "pg2", "UP", "L7OK/200", 40, 80, 300},
         {"replicas", "pg3", "UP", "L7OK/200", 1, 10, 300}};
+}
+
+void LiveCluster::recordRestoreTest(const QString &host, const QString &result, const QDateTime &finished,
+                                    const QString &reason)
+{
+    std::optional<Secret> &content = facts[host].files["/var/lib/howdah-restore-test/demo/repo1.json"].content;
+    QJsonObject record = QJsonDocument::fromJson(content ? content->reveal() : QByteArray()).object();
+    const QJsonObject run{{"result", result},
+                          {"host", host},
+                          {"finished", finished.toSecsSinceEpoch()},
+                          {"seconds", 95},
+                          {"backup", "20261122-020000F"},
+                          {"checks", QJsonArray{"restore", "amcheck"}},
+                          {"reason", reason},
+                          {"detail", reason.isEmpty() ? "" : "ERROR:  key (42) is missing"}};
+    record["repository"] = 1;
+    record["last"] = run;
+    if (result == "passed")
+        record["last_passed"] = run;
+    content = Secret(QJsonDocument(record).toJson());
 }
 
 void LiveCluster::lose(const QString &host)

@@ -17,6 +17,9 @@ struct LiveCluster {
     QDateTime leaderSeen;
 
     void lose(const QString &host);
+    /// As restore_test_record.py does for repository 1.
+    void recordRestoreTest(const QString &host, const QString &result, const QDateTime &finished,
+                           const QString &reason = {});
     void setList(const std::function<void(QJsonObject &member)> &change); ///< in everybody's list of members
     [[nodiscard]] ClusterStatus status() const { return clusterStatus(project, facts); }
     [[nodiscard]] std::vector<Alert> alerts(const std::vector<Alert> *before = nullptr) const;

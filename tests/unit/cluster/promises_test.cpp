@@ -20,6 +20,7 @@ LiveCluster rich()
     LiveCluster cluster;
     cluster.facts["pg1"].files.insert("/etc/howdah/demo/postgres.pem", certificateUntil(cluster.now.addDays(900)));
     cluster.facts["pg1"].etcd->errors = QStringList{"memberID:1 alarm:CORRUPT "};
+    cluster.recordRestoreTest("pg2", "passed", cluster.now);
     cluster.facts["pg1"].live->replication = {{"pg2", "streaming", "async", 4096, 8192, 12}};
     cluster.facts["pg1"].patroni->insert("xlog", QJsonObject{{"location", 4096}});
     cluster.facts["pg3"].patroni->insert("xlog", QJsonObject{{"replayed_location", 8192}});
@@ -38,7 +39,8 @@ LiveCluster poor()
 
 TEST(Promises, OfTheStatus)
 {
-    expectPromised("status.txt", {toJson(rich().status()), toJson(poor().status())});
+    expectPromised("status.txt", {toJson(rich().status()), toJson(poor().status())},
+                   {"restore_tests[].last", "restore_tests[].last_passed"});
 }
 
 TEST(Promises, OfTheAlerts)

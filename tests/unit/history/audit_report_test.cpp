@@ -44,6 +44,16 @@ TEST_F(Audit, TellsWhatTheHostsHaveAndWhichOneDiffers)
     EXPECT_THAT(rows("Backups"), HasSubstr("2026-11-22 02:00:00|20261122-020000F|full"));
 }
 
+TEST_F(Audit, ListsRestoreTestsWithoutTheTextOfAnError)
+{
+    cluster_.recordRestoreTest("pg2", "passed", cluster_.now.addDays(-7));
+    cluster_.recordRestoreTest("pg3", "failed", cluster_.now, "sql");
+    evidence_.facts = cluster_.facts;
+    EXPECT_THAT(rows("Restore tests"), HasSubstr("2026-11-15 12:00:00|1|passed: backup 20261122-020000F"));
+    EXPECT_THAT(rows("Restore tests"), HasSubstr("2026-11-22 12:00:00|1|failed: the SQL"));
+    EXPECT_THAT(html(), Not(HasSubstr("key (42)")));
+}
+
 TEST_F(Audit, NeverTellsAsNoneWhatCouldNotBeRead)
 {
     for (const Host &host : cluster_.project.hosts)

@@ -62,6 +62,9 @@ QString wayOutText(const Alert &alert)
     case AlertKind::BackupIncomplete:
     case AlertKind::ArchiveGap:
     case AlertKind::BackupOverdue: return WatchPanel::tr("Back up now…");
+    case AlertKind::RestoreTestFailed:
+    case AlertKind::RestoreTestSkipped:
+    case AlertKind::RestoreTestOverdue: return WatchPanel::tr("Test restore…");
     case AlertKind::Timeline:
     case AlertKind::Ahead: return WatchPanel::tr("Reinitialize %1…").arg(alert.host);
     case AlertKind::MemberMissing:

@@ -4,6 +4,7 @@
 #include "core/recovery/restorable_stretches.h"
 #include "ui/monitor/alerts/event_lanes.h"
 #include "ui/monitor/backups/backup_model.h"
+#include "ui/monitor/backups/restore_test_bar.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"
@@ -56,6 +57,7 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
       until_(new ChipLabel),
       since_(new ChipLabel),
       count_(new ChipLabel),
+      tests_(new RestoreTestBar),
       stack_(new QStackedWidget),
       none_(textLabel()),
       setUp_(new QPushButton(tr("Set &up backups…"))),
@@ -80,6 +82,7 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     chips->addWidget(copies);
     body()->addWidget(until_, 0, Qt::AlignLeft); // a line of its own: it may have a cause to tell
     body()->addLayout(chips);
+    body()->addWidget(tests_);
 
     auto *time = new Card(tr("Last two weeks"));
     time->setNote(tr("leaders, backups and restorable time ranges"));
@@ -113,6 +116,7 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     body()->addWidget(stack_, 1);
 
     connect(backUp_, &QPushButton::clicked, this, &BackupView::backupRequested);
+    connect(tests_, &RestoreTestBar::testRequested, this, &BackupView::testRequested);
     connect(restore_, &QPushButton::clicked, this, [this] {
         Q_EMIT restoreRequested(chosenMoment());
         table_->clearSelection(); // the next restore begins with the moment that this one tries
@@ -155,6 +159,7 @@ void BackupView::refresh()
     setUp_->setVisible(!exists);
     stack_->setCurrentIndex(exists && any ? 0 : 1);
     showChips(now);
+    tests_->refresh(monitor, readOnly_);
     const bool first = model_->rowCount() == 0;
     model_->setBackups(monitor.status().backups);
     if (first && any) {

@@ -13,6 +13,7 @@ namespace howdah::ui {
 class BackupModel;
 class ChipLabel;
 class EventLanes;
+class RestoreTestBar;
 
 /// To which moments the cluster's backups lead back, and the backups themselves.
 class BackupView final : public Page {
@@ -26,6 +27,7 @@ public:
 
 Q_SIGNALS:
     void backupRequested();
+    void testRequested();
     /// To what was chosen on the page, UTC; invalid = nothing was.
     void restoreRequested(const QDateTime &moment);
     void copiesRequested();
@@ -44,6 +46,7 @@ private:
     ChipLabel *until_;
     ChipLabel *since_;
     ChipLabel *count_;
+    RestoreTestBar *tests_;
     QStackedWidget *stack_;
     QLabel *none_;
     QPushButton *setUp_;

@@ -3,6 +3,7 @@
 #include "core/workflow/backup/backup_workflow.h"
 #include "core/workflow/operation/operation_workflow.h"
 #include "core/workflow/runner.h"
+#include "core/workflow/verify/verify_workflow.h"
 #include "ui/document/hand_over.h"
 #include "ui/widgets/text.h"
 
@@ -98,6 +99,12 @@ void OperationRun::backUp(const QString &type, int repository)
     Prepared reviewed = planWorkflow(*workflow, monitorSnapshot(workspace_));
     reviewed.forecast.title = tr("%1 backup").arg(type); // a refused plan has no step to take the title from
     launch(workflow, reviewed, {}, {});
+}
+
+void OperationRun::testRestore(int repository)
+{
+    const auto workflow = std::make_shared<VerifyWorkflow>(repository);
+    launch(workflow, planWorkflow(*workflow, monitorSnapshot(workspace_)), {}, {});
 }
 
 void OperationRun::recover(const std::shared_ptr<Workflow> &workflow, Prepared reviewed, const Consent &consent)

@@ -62,6 +62,8 @@ Project withNewHost(Project project, const Host &host, const QString &replaced)
     std::erase_if(project.disks.allowWipe, [&](const WipePermission &wipe) { return wipe.host == replaced; });
     std::erase_if(project.postgres.stopOtherServers,
                   [&](const ServerToStop &server) { return server.host == replaced; });
+    if (project.backup.test.host == replaced)
+        project.backup.test.host = host.name;
     // The setting only selects the host that bootstraps a new cluster.
     if (project.postgres.firstLeader == replaced)
         project.postgres.firstLeader.clear();

@@ -7,6 +7,7 @@
 #include "ui/wizard/backups/bucket_card.h"
 #include "ui/wizard/backups/clone/clone_fold.h"
 #include "ui/wizard/backups/repository_fields.h"
+#include "ui/wizard/backups/restore_test_fields.h"
 
 namespace howdah::ui {
 
@@ -41,6 +42,7 @@ BackupsPage::BackupsPage(Workspace &workspace, QWidget *parent)
     second_->addLocation(second);
     second_->addOptions(second);
     second_->addSchedule(second);
+    addRestoreTestFields(*this, *bindings_);
     connect(&workspace.document, &ProjectDocument::changed, this, &BackupsPage::follow);
     follow();
 }

@@ -140,6 +140,8 @@ void removeHosts(Project &project, const QList<int> &rows)
         std::erase_if(project.disks.allowWipe, [&](const WipePermission &wipe) { return wipe.host == name; });
         if (project.postgres.firstLeader == name)
             project.postgres.firstLeader.clear();
+        if (project.backup.test.host == name)
+            project.backup.test.host.clear();
     }
     if (hadAdoptedHost && !project.hasAdoptedHost())
         project.postgres.adopted = true;
@@ -159,6 +161,8 @@ void renameHost(Project &project, int row, const QString &name)
     }
     if (!before.isEmpty() && project.postgres.firstLeader == before)
         project.postgres.firstLeader = name;
+    if (!before.isEmpty() && project.backup.test.host == before)
+        project.backup.test.host = name;
 }
 
 void setRole(Project &project, int row, Role role, bool has)

@@ -260,6 +260,11 @@ INSTANTIATE_TEST_SUITE_P(
          "backup.differential_schedule"},
         {"ScheduleInjection", [](P &p) { p.backup.differentialSchedule = q("daily\nUnit=x"); }, "schedule",
          "backup.differential_schedule"},
+        {"TestSchedule", [](P &p) { p.backup.test.schedule = q("daily\nUnit=x"); }, "schedule", "backup.test.schedule"},
+        {"TestHostUnknown", [](P &p) { p.backup.test.host = q("nowhere"); }, "restore-test", "backup.test.host"},
+        {"TestHostMember", [](P &p) { p.backup.test.host = p.hosts[0].name; }, "", ""},
+        {"TestSqlTooLong", [](P &p) { p.backup.test.sql.fill(u'x', 8001); }, "restore-test", "backup.test.sql"},
+        {"TestNoDatabase", [](P &p) { p.backup.test.database.clear(); }, "restore-test", "backup.test.database"},
         {"NoSchedules",
          [](P &p) {
              p.backup.fullSchedule.clear();

@@ -11,6 +11,7 @@
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/backup_view.h"
 #include "ui/monitor/backups/recovery_dialog.h"
+#include "ui/monitor/backups/restore_test_dialog.h"
 #include "ui/monitor/copies/kept_copies_dialog.h"
 #include "ui/monitor/history/logs_tab.h"
 #include "ui/monitor/history/report_window.h"
@@ -482,6 +483,7 @@ std::vector<Scene> monitorDialogScenes()
                    return made;
                }),
         dialog("backup", plain, [](ui::Workspace &workspace) { return new ui::BackupDialog(workspace); }),
+        dialog("restore-test", plain, [](ui::Workspace &workspace) { return new ui::RestoreTestDialog(workspace); }),
     };
 }
 

@@ -325,6 +325,13 @@ TEST(BackupsPage, EveryKeyIsEditable)
     expectEditable(*shown.page, shown.workspace->document, {"backup.path"});
 }
 
+TEST(BackupsPage, TheRestoreTestIsEditable)
+{
+    const Shown shown(sampleProject());
+    expectEditable(*shown.page, shown.workspace->document,
+                   {"backup.test.schedule", "backup.test.host", "backup.test.sql", "backup.test.database"});
+}
+
 TEST(BackupsPage, ShowingAProjectChangesNothing)
 {
     expectShowingChangesNothing<BackupsPage>();

@@ -4,6 +4,7 @@
 #include "tests/support/ui/scene.h"
 #include "tests/unit/ui/monitor/scripted_cluster.h"
 #include "ui/monitor/backups/backup_dialog.h"
+#include "ui/monitor/backups/restore_test_dialog.h"
 #include "ui/monitor/operations/danger_head.h"
 #include "ui/monitor/operations/failover_dialog.h"
 #include "ui/monitor/operations/operation_dialog.h"
@@ -125,6 +126,14 @@ TEST_F(RunViews, ThePreviewOfABackupHasTheWholeScript)
     const QString text = preview().join('\n');
     EXPECT_TRUE(text.contains("# systemctl start pgbackrest_prod@full.service"));
     EXPECT_TRUE(text.contains("exec-condition"));
+}
+
+TEST_F(RunViews, ThePreviewOfARestoreTestStartsItsUnitOnAReplica)
+{
+    open<ui::RestoreTestDialog>();
+    const QStringList entries = preview().filter("# systemctl start restore_test_prod@manual.service");
+    ASSERT_EQ(entries.size(), 1);
+    EXPECT_FALSE(entries[0].startsWith("pg1: "));
 }
 
 TEST_F(RunViews, ThePreviewOfARestoreHasTheUndoCommands)

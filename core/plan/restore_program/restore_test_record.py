@@ -1,0 +1,84 @@
+"""The results of restore tests on this host: one JSON file for each repository, which core/cluster/status/restore_tests.cpp reads."""
+
+import contextlib
+import fcntl
+import json
+import os
+import time
+from typing import IO, Any, Dict, Iterator, Optional
+
+from restore_common import ORDER, write_synced
+from restore_sandbox import as_root
+
+TEST: Dict[str, Any] = ORDER["test"]
+RUNNING: str = TEST["state"] + "/running.json"  # exists from the start of a test until its files are removed
+
+Run = Dict[str, Any]
+
+
+def new_run() -> Run:
+    """What is recorded if the test never finishes. It is dated at its start, so it does not hide the result of a member that took over."""
+    return dict(repository=ORDER["repository"], host=TEST["host"], result="skipped", reason="interrupted", detail="", finished=round(time.time()),
+                seconds=0, backup="", recovered_to=0, checks=[])
+
+
+@contextlib.contextmanager
+def lock_state(wait: bool) -> Iterator[bool]:
+    """The scheduled and the manual test share one directory."""
+    with as_root():
+        file = open(TEST["state"] + "/lock", "w")
+    with file:
+        try:
+            fcntl.flock(file, fcntl.LOCK_EX | (0 if wait else fcntl.LOCK_NB))
+            is_locked = True
+        except BlockingIOError:
+            is_locked = False
+        yield is_locked
+
+
+def read_state(path: str) -> Dict[str, Any]:
+    """The last line counts."""
+    try:
+        with as_root(), open(path, "rb") as file:
+            return dict(json.loads(file.read(65536).splitlines()[-1].decode()))
+    except (OSError, ValueError, TypeError, IndexError):
+        return {}
+
+
+def save_run(result: Run) -> None:
+    path = "%s/repo%d.json" % (TEST["state"], result["repository"])
+    record = dict(read_state(path), version=1, repository=result["repository"])
+    last = record.get("last")
+    if result["reason"] == "interrupted" and isinstance(last, dict) and last.get("result") == "failed":
+        return  # the failure still stands
+    record["last"] = dict(result, detail=" ".join(result["detail"].split())[:400].encode("utf-8", "replace").decode())
+    if result["result"] == "passed":
+        record["last_passed"] = record["last"]
+    with as_root():
+        write_synced(path + ".new", json.dumps(record, sort_keys=True).encode() + b"\n")
+        os.rename(path + ".new", path)
+
+
+def start_run(result: Run) -> IO[str]:
+    with as_root():
+        write_synced(RUNNING, json.dumps(result).encode() + b"\n")
+        return open(RUNNING, "r+")
+
+
+def note_interruption(marker: IO[str], reason: str) -> None:
+    """Uses the open file, because only the main thread may change the user ID."""
+    print("stopping the test: " + reason)
+    marker.write(json.dumps(dict(json.loads(marker.read()), detail=reason)) + "\n")
+    marker.flush()
+
+
+def unfinished_run() -> Run:
+    return read_state(RUNNING)
+
+
+def end_run(result: Optional[Run]) -> None:
+    if result:
+        save_run(result)
+        print("repository %(repository)d: %(result)s %(reason)s" % result)
+    with as_root():
+        os.unlink(RUNNING)
