@@ -63,9 +63,11 @@ CloneDialog::CloneDialog(Workspace &workspace, QWidget *parent)
     kind_->addItem(tr("Transaction ID"), static_cast<int>(TargetKind::Xid));
     secrets_->edit()->setPlaceholderText(tr("Only if this computer does not store the source's secrets"));
     passphrase_->setEchoMode(QLineEdit::Password);
-    const auto addRow = [this](const QString &label, QWidget *editor, QWidget *typedInto, const char *name) {
-        form_->addRow(label, editor);
-        typedInto->setObjectName(QLatin1String(name));
+    const auto addRow = [this](const QString &label, QWidget *editor, QWidget *typedInto, const char *id) {
+        auto *name = new QLabel(label);
+        name->setBuddy(typedInto);
+        form_->addRow(name, editor);
+        typedInto->setObjectName(QLatin1String(id));
         typedInto->setAccessibleName(QString(label).remove(QLatin1Char('&')));
     };
     addRow(tr("&Source project"), source_, source_->edit(), "source");
