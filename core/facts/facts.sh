@@ -421,7 +421,7 @@ the_rest() {
     if [ "$recovery" = 0 ]; then
         with_data_directories control_data
         with_data_directories old_copies
-        [ -z "$measure_data" ] || with_data_directories job data-parts bounded 60 sh -c "$measure_data" sh
+        [ -z "$measure_data" ] || with_data_directories job data-parts bounded 15 sh -c "$measure_data" sh
     else
         with_data_directories with_kept control_data
         with_data_directories with_kept wal_ends

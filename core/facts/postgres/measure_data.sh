@@ -3,7 +3,7 @@
 # A record has five entries: the link ("" for the directory itself, "copy" for a copy), the path, bytes, whether it has reflinks, the obstacle.
 . core/tools/scripts/data_layout.sh
 
-bytes_in() { timeout -k 1 10 du -sxb --exclude="$1/pg_wal" "$1/" | cut -f 1; }
+bytes_in() { timeout -k 1 5 du -sxb --exclude="$1/pg_wal" "$1/" | cut -f 1; }
 
 has_reflinks() {
     case $(stat -f -c %T "$1") in

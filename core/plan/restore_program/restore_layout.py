@@ -32,7 +32,10 @@ def links_of(directory: str) -> Dict[str, str]:
     links = {}
     for link in glob.glob(glob.escape(directory) + "/pg_tblspc/[0-9]*") + [directory + "/pg_wal"]:
         if directory and os.path.islink(link):
-            target = os.readlink(link).rstrip("/")
+            try:
+                target = os.readlink(link).rstrip("/")
+            except FileNotFoundError:  # a running server has just dropped the tablespace
+                continue
             links[link[len(directory) + 1:]] = target if os.path.isabs(target) and not os.path.islink(target) else os.path.realpath(link)
     return links
 

@@ -2,7 +2,7 @@
 
 The WAL record has the tablespace's location, so the copy would link to the original's directory and write there, whatever --tablespace-map says.
 The replaying server therefore sees read-only filesystems, and fails at such a record. It is started again with the copy's part mounted on that
-location, and the link is corrected once it has stopped.
+location, and the link is corrected as soon as it exists.
 """
 
 import os
@@ -10,7 +10,7 @@ import re
 from typing import Any, Dict
 
 from restore_common import COPY, Stop
-from restore_layout import LIVE, clear_directory, copy_directories, create_part, links_of, live_directories, point_link, remove_unlinked_parts
+from restore_layout import LIVE, clear_directory, copy_directories, create_part, links_of, live_directories, point_link
 from restore_sandbox import can_confine, confined_environment, confinement
 
 
@@ -39,15 +39,15 @@ class Redirects:
             os.makedirs(location, 0o700, exist_ok=True)
         except OSError:
             raise Stop("restore-directory", location)
-        self.parts[location] = create_part(location)
+        self.parts[location] = create_part(os.path.realpath(location) if os.path.islink(location) else location)
         if self.parts[location] not in links_of(COPY).values():
             clear_directory(self.parts[location])
         print("replaying tablespace %s into %s" % (location, self.parts[location]))
         return True
 
     def correct_links(self) -> None:
-        for link in links_of(COPY):
-            location = os.readlink(COPY + "/" + link)
-            if location in self.parts:
-                point_link(link, self.parts[location])
-        remove_unlinked_parts(self.parts.values())
+        """The server sees the same files at both paths, so this is safe while it runs."""
+        for link, location in links_of(COPY).items():
+            for redirected, part in self.parts.items():
+                if os.path.realpath(redirected) == os.path.realpath(location):
+                    point_link(link, part)

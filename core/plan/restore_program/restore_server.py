@@ -58,6 +58,8 @@ class Server:
         while self.process.poll() is None or self.restarts():
             if run([program("pg_isready"), "-h", self.socket, "-p", str(ORDER["port"]), "-U", "postgres"]).returncode == 0:
                 return True
+            if self.redirects:
+                self.redirects.correct_links()
             time.sleep(0.2)
         return False
 
@@ -77,7 +79,7 @@ class Server:
         self.reader.join()
         if self.redirects:
             self.redirects.correct_links()
-            remove_unlinked_parts(self.parts)  # of tablespaces that the replay has dropped
+            remove_unlinked_parts([*self.parts, *self.redirects.parts.values()])  # of tablespaces that the replay has dropped
         self.watch.end()
         if SUFFIX:
             refuse_shared_parts()
