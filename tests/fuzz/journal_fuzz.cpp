@@ -5,6 +5,8 @@
 #include "core/run/journal/event_json.h"
 #include "core/run/lock/run_lock_script.h"
 #include "core/secrets/secrets_json.h"
+#include "core/workflow/copies/kept_copy.h"
+#include "core/workflow/extract/extract_report.h"
 #include "tests/fuzz/bytes.h"
 
 #include <QJsonDocument>
@@ -58,6 +60,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     using namespace howdah;
     const QByteArray bytes = fuzz::bytes(data, size);
+    (void)parseExtractReport("howdah-extracted " + bytes);
+    if (const std::optional<KeptCopy> copy = keptCopyAt({}, QString::fromUtf8(bytes)))
+        fuzz::require(copy->suffix.startsWith(QLatin1Char('.')) && !copy->suffix.contains(QLatin1Char('/')));
     for (const QByteArray &line : bytes.split('\n')) {
         readBack(QJsonDocument::fromJson(line).object());
         (void)parseUnitHeader(line);

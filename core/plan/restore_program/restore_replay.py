@@ -69,7 +69,7 @@ class Restore:
 
     def inspect(self, server: Server) -> None:
         subscriptions = output_of(psql(server.socket, "SELECT subname FROM pg_subscription ORDER BY 1"))
-        self.report["subscriptions"] = values_of(subscriptions) if not self.is_rebuild and "clone" not in ORDER else []
+        self.report["subscriptions"] = values_of(subscriptions) if not self.is_rebuild and "clone" not in ORDER and not ORDER["only_copy"] else []
         self.unusable = unusable_databases(server.socket)
         if not ORDER["only_copy"]:
             apply_passwords(server)

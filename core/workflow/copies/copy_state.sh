@@ -2,11 +2,9 @@
 
 # COPY: whether a server or a restore is working in it.
 copy_is_in_use() (
-    real=$(readlink -m "$1")
-    for process in /proc/[0-9]*; do
-        { read -r name <"$process/comm"; } 2>/dev/null || continue
-        case $name in postgres | postmaster | pg_* | pgbackrest | cp | python*) ;; *) continue ;; esac
-        if [ "$(readlink "$process/cwd")" = "$real" ] || grep -qsaF -e "$1" "$process/cmdline"; then exit 0; fi
+    for found in $(find /proc/[0-9]*/cwd -maxdepth 0 -lname "$(readlink -m "$1")" 2>/dev/null || :) $(grep -lsaF -e "$1" /proc/[0-9]*/cmdline || :); do
+        { read -r name <"${found%/*}/comm"; } 2>/dev/null || continue
+        case $name in postgres | postmaster | pg_* | pgbackrest | cp | python*) exit 0 ;; esac
     done
     exit 1
 )
