@@ -120,6 +120,14 @@ QString endRecoveryUnit()
 
 Command fullBackup(const Project &project)
 {
+    if (project.backup.second.type != RepositoryType::None)
+        return Command::script(hostScript("back_up_new_timeline.sh"),
+                               {project.cluster, damagedBackupFile(project), QStringLiteral("full")})
+            .as(QStringLiteral("postgres"))
+            .detached(QStringLiteral("restore-backup"))
+            .within(48h)
+            .shownAs(QStringLiteral("pgbackrest --stanza=%1 --repo={1,2} --type=full --no-expire-auto backup")
+                         .arg(project.cluster));
     return pgbackrestCall(project.cluster,
                           {QStringLiteral("--type=full"), QStringLiteral("--no-expire-auto"), QStringLiteral("backup")})
         .detached(QStringLiteral("restore-backup"))

@@ -15,13 +15,13 @@ waits() {
 tries=0
 while waits; do
     tries=$((tries + 1))
-    if [ "$tries" -eq 6 ] && has_two_repositories; then
-        responding=$(responding_repositories "$3")
-        if [ "$responding" = 1 ] || [ "$responding" = 2 ]; then
-            echo "repository $((3 - responding)) does not respond; archiving to repository $responding only"
-            archive_waiting_wal "$3" "$responding" "$(run_psql -c 'SHOW data_directory')/pg_wal"
-            exit
-        fi
+    if [ "$tries" -eq 6 ] && has_two_repositories && only=$(only_responding_repository "$3") && [ -n "$only" ]; then
+        echo "repository $((3 - only)) does not respond; archiving to repository $only only"
+        scratch=$(mktemp -d)
+        trap 'rm -rf "$scratch"' EXIT
+        trap 'exit 1' HUP INT TERM PIPE
+        archive_waiting_wal "$3" "$only" "$scratch"
+        exit
     fi
     if [ "$tries" -gt 240 ]; then
         echo "could not archive WAL file $file within 2 minutes" >&2

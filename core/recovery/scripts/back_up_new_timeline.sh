@@ -1,9 +1,27 @@
 # shellcheck shell=sh
-# STANZA DAMAGED-FILE: takes a differential backup, or a full one if the restore has skipped a damaged backup.
+# STANZA DAMAGED-FILE [full]: takes a differential backup, or a full one if the restore has skipped a damaged backup.
 # --delta compares checksums, because the restore has set the timestamps of the files back.
 . core/tools/scripts/pgbackrest.sh
-stanza=$1 damaged=$2
-kind='diff'
+. core/tools/scripts/repositories.sh
+stanza=$1 damaged=$2 kind=${3:-diff}
 [ ! -e "$damaged" ] || kind=full
-run_pgbackrest "$stanza" --type="$kind" --delta --no-expire-auto backup
+back_up() { run_pgbackrest "$stanza" "$@" --type="$kind" --delta --no-expire-auto backup; }
+
+if ! has_two_repositories; then
+    back_up
+elif only=$(only_responding_repository "$stanza") && [ -n "$only" ]; then
+    echo "repository $((3 - only)) does not respond; take a full backup to it when it is back"
+    scratch=$(mktemp -d)
+    trap 'rm -rf "$scratch"' EXIT
+    trap 'exit 1' HUP INT TERM
+    # The backup waits for its WAL.
+    while [ -d "$scratch" ]; do
+        archive_waiting_wal "$stanza" "$only" "$scratch" || true
+        sleep 2
+    done >/dev/null 2>&1 &
+    back_up --repo="$only"
+else
+    back_up --repo=1
+    back_up --repo=2
+fi
 rm -f "$damaged"

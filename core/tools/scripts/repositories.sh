@@ -5,31 +5,30 @@
 
 has_two_repositories() { grep -qs '^repo2-path=' /etc/pgbackrest.conf; }
 
-# STANZA NUMBER ARGUMENT…
-list_repository() (
-    pgbackrest_wrapper='timeout -k 1 60'
-    listed_stanza=$1 listed_number=$2
-    shift 2
-    query_pgbackrest '' --repo="$listed_number" --io-timeout=5 "$@" repo-ls "archive/$listed_stanza" </dev/null
+# STANZA: prints the number of the only repository that responds; nothing if both or neither do.
+only_responding_repository() (
+    pgbackrest_wrapper='timeout -k 1 30'
+    responding=
+    for number in 1 2; do
+        if query_pgbackrest '' --repo=$number --io-timeout=5 repo-ls "archive/$1" 2>/dev/null </dev/null | grep -qx archive.info; then
+            responding=$responding$number
+        fi
+    done
+    [ "$responding" = 12 ] || echo "$responding"
 )
 
-# STANZA: prints the numbers of the repositories that respond.
-responding_repositories() {
-    for responding in 1 2; do
-        if list_repository "$1" "$responding" 2>/dev/null | grep -qx archive.info; then echo "$responding"; fi
-    done
-}
-
-# STANZA NUMBER WAL-DIRECTORY: archives the waiting files to only that repository. They stay marked as waiting, for the other one.
+# STANZA NUMBER SCRATCH: archives the waiting files to only that repository. They stay marked as waiting, for the other one.
+# SCRATCH is a private directory that receives a configuration with secrets; the caller removes it.
 archive_waiting_wal() (
-    stored=$(list_repository "$1" "$2" --recurse) || exit
-    for ready in "$3"/archive_status/*.ready; do
+    # archive-push has no --repo. In asynchronous mode it takes the same lock as the server's, so that the two never write one file at once.
+    sed -e "/^repo$((3 - $2))-/d" -e 's/^repo2-/repo1-/' /etc/pgbackrest.conf >"$3/new.conf"
+    mv "$3/new.conf" "$3/pgbackrest.conf"
+    wal=$(sed -n 's/^pg1-path=//p' /etc/pgbackrest.conf)/pg_wal
+    for ready in "$wal"/archive_status/*.ready; do
         name=${ready##*/}
-        name=${name%.ready}
         [ -e "$ready" ] || continue
-        case $stored in *"/$name-"*) continue ;; esac
-        # archive-push has no --repo. 45: the repository has another member's version of a timeline's last segment.
-        sed -e "/^repo$((3 - $2))-/d" -e 's/^repo2-/repo1-/' /etc/pgbackrest.conf |
-            query_pgbackrest "$1" --config=/dev/stdin --no-archive-async archive-push "$3/$name" || [ $? -eq 45 ] || [ ! -e "$ready" ] || exit
+        # 45: the repository has another member's version of a timeline's last segment.
+        query_pgbackrest "$1" --config="$3/pgbackrest.conf" --spool-path="$3" --archive-timeout=300 archive-push "$wal/${name%.ready}" </dev/null ||
+            [ $? -eq 45 ] || [ ! -e "$ready" ] || exit
     done
 )
