@@ -94,6 +94,19 @@ Result<> Session::requireKnownNames(const QStringList &stored) const
     return {};
 }
 
+std::optional<Error> refusalToPrompt(const RequiredSecret &required)
+{
+    if (!required.name.endsWith(QLatin1String("/sftp-key")))
+        return std::nullopt;
+    return Error{
+        ErrorKind::Usage,
+        QStringLiteral("the %1 is required, and cannot be entered at a prompt").arg(required.label),
+        QStringLiteral("store the content of the key file as \"%1\" in the secrets (--secrets FILE), or choose "
+                       "the file in the desktop app; then deploy")
+            .arg(required.name),
+        {}};
+}
+
 Result<PlanInputs> Session::planInputs() const
 {
     Result<Secrets> secrets = secrets_->load(project_.id);
@@ -106,6 +119,8 @@ Result<PlanInputs> Session::planInputs() const
     for (const RequiredSecret &required : requiredSecrets(project_)) {
         if (required.generated || secrets->contains(required.name))
             continue;
+        if (const std::optional<Error> error = refusalToPrompt(required))
+            return fail(*error);
         const std::optional<Secret> value = common_.noInput ? std::nullopt : promptSecret(required.label, stop());
         if (!value)
             return fail(

@@ -6,6 +6,7 @@
 #include "core/base/redactor.h"
 #include "core/plan/planner.h"
 #include "core/project/purpose.h"
+#include "core/project/required_secrets.h"
 #include "core/secrets/secret_store.h"
 #include "core/workflow/cluster_session.h"
 
@@ -62,5 +63,8 @@ private:
 
 /// A line a finding: "problem  hosts[1].address: …".
 [[nodiscard]] QString describe(const Finding &finding);
+
+/// A private key has several lines. Pasted at a prompt, all but the first would reach the shell.
+[[nodiscard]] std::optional<Error> refusalToPrompt(const RequiredSecret &required);
 
 } // namespace howdah::ctl

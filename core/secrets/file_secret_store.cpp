@@ -18,7 +18,8 @@ constexpr QFile::Permissions others =
 Result<Secrets> withoutLineBreaks(Secrets secrets, const QString &path)
 {
     for (auto it = secrets.begin(); it != secrets.end(); ++it) {
-        if (it.key().startsWith(QLatin1String("tls/"))) // keys and certificates have lines
+        // Keys and certificates have lines.
+        if (it.key().startsWith(QLatin1String("tls/")) || it.key().endsWith(QLatin1String("/sftp-key")))
             continue;
         QByteArray value = it.value().reveal();
         while (value.endsWith('\n') || value.endsWith('\r'))

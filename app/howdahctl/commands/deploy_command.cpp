@@ -16,6 +16,8 @@ namespace {
 
 Result<Secret> askNewSecret(const Session &session, const RequiredSecret &required)
 {
+    if (const std::optional<Error> error = refusalToPrompt(required))
+        return fail(*error);
     const std::optional<Secret> value =
         session.common().noInput ? std::nullopt
                                  : promptSecret(QStringLiteral("New %1").arg(required.label), session.stop());

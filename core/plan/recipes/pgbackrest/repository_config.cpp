@@ -87,6 +87,16 @@ QByteArray knownHostsOf(const SftpSettings &sftp)
     return text;
 }
 
+/// A key that was pasted into a field of one line has spaces for its line feeds. OpenSSH also requires the final one.
+Secret withPemLines(const Secret &key)
+{
+    const QByteArrayList parts = key.reveal().trimmed().replace("-----", "\t").split('\t');
+    if (parts.size() != 5) // nothing, BEGIN, base64, END, nothing
+        return key;
+    const QByteArray body = parts[2].simplified().replace(' ', '\n');
+    return Secret("-----" + parts[1] + "-----\n" + body + "\n-----" + parts[3] + "-----\n");
+}
+
 } // namespace
 
 QByteArray repositoryConfig(const Repository &repository, const Secrets &secrets)
@@ -103,8 +113,7 @@ std::vector<ManagedFile> repositoryFiles(const Repository &repository, const Sec
 {
     if (repository.type == RepositoryType::Sftp) {
         const QString postgres = QStringLiteral("postgres");
-        // OpenSSH rejects a key without a final line feed.
-        const Secret key(secrets.value(repository.secret(secret_name::sftpKey)).reveal().trimmed() + '\n');
+        const Secret key = withPemLines(secrets.value(repository.secret(secret_name::sftpKey)));
         return {{sftpKeyFile(repository), key, postgres, postgres, 0600},
                 {repositoryFile(repository, knownHostsSuffix), Secret(knownHostsOf(repository.sftp))}};
     }

@@ -80,9 +80,13 @@ TEST(Repositories, ASecondHasItsOwnKeysAndTimersAndCanBeRemoved)
 TEST(Repositories, ANewKeyIsTestedAndANewPassphraseIsRefused)
 {
     Simulation simulation = converged(withSftpSecond());
-    simulation.inputs.secrets["backup2/sftp-key"] = Secret(QStringLiteral("another"));
+    simulation.inputs.secrets["backup2/sftp-key"] =
+        Secret(QStringLiteral("-----BEGIN FAKE KEY----- pasted intoOneLine -----END FAKE KEY-----"));
     EXPECT_TRUE(waitsFor(simulation.plan(), "pg3/patroni", "pg2/repository-test"));
     EXPECT_FALSE(has(simulation.plan(), "pg1/first-backup-repo2"));
+    simulation.run();
+    EXPECT_EQ(contentIn(simulation.facts["pg1"], "/etc/pgbackrest-repo2-sftp-key"),
+              "-----BEGIN FAKE KEY-----\npasted\nintoOneLine\n-----END FAKE KEY-----\n");
 
     simulation.inputs.secrets["backup2/cipher-pass"] = Secret(QStringLiteral("another"));
     const Plan plan = simulation.plan();
