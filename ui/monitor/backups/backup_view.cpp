@@ -84,7 +84,7 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     body()->addLayout(chips);
     body()->addWidget(tests_);
 
-    auto *time = new Card(tr("Last two weeks"));
+    auto *time = new Card(tr("Recent history"));
     time->setNote(tr("leaders, backups and restorable time ranges"));
     time->fill(lanes_);
     table_->setModel(model_);
@@ -167,7 +167,9 @@ void BackupView::refresh()
         table_->selectionModel()->setCurrentIndex(model_->index(0, 0), QItemSelectionModel::NoUpdate);
     }
     const QDateTime end = QDateTime::fromMSecsSinceEpoch(now, Qt::UTC);
-    const QDateTime begin = end.addDays(-shownDays);
+    // The days before the oldest backup would only take space from today.
+    const QDateTime oldest = any ? QDateTime::fromSecsSinceEpoch(monitor.status().backups.front().stopped) : end;
+    const QDateTime begin = std::max(end.addDays(-shownDays), std::min(oldest, end).addSecs(-3600));
     std::vector<ClusterEvent> events = monitor.events(begin, end);
     const std::vector<ClusterEvent> stretches =
         restorableStretches(restorable(monitor.status(), monitor.facts()), leftBranchesOf(monitor));

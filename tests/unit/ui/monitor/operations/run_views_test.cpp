@@ -191,6 +191,26 @@ TEST_F(RunViews, ARestoreThatWasPlannedFromTheMonitorRunsAndNamesTheStepThatFail
     EXPECT_TRUE(cluster_.workspace->monitor.log().entries().back().isRestore);
 }
 
+TEST_F(RunViews, StopCancelsARestore)
+{
+    const auto isArchiving = std::make_shared<std::atomic_bool>(false);
+    const auto archives = [isArchiving](const Command &command) {
+        const bool matches = command.display().contains("pg_switch_wal");
+        if (matches)
+            *isArchiving = true;
+        return matches;
+    };
+    cluster_.host("pg1").expect({.matches = archives, .delay = std::chrono::seconds(100)});
+    open<ui::RestoreDialog>(false).look();
+    EXPECT_EQ(button("Stop"), nullptr);
+    press("Restore");
+    ASSERT_TRUE(waitUntil([&] { return isArchiving->load(); }));
+    run("Stop");
+    EXPECT_EQ(button("Stopping…"), nullptr);
+    EXPECT_NE(button("Check again"), nullptr);
+    EXPECT_FALSE(logOf("pg1").contains("pgbackrest"));
+}
+
 TEST_F(RunViews, TheResultAndTheClockShowTheSameTime)
 {
     cluster_.host("pg2").expect({.contains = "8008", .out = "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled"});
