@@ -94,8 +94,23 @@ TEST_F(RestoreDialogs, WithoutRoomForACopyItSaysSo)
     sample_.host("pg2").mounts[1].available = 0;
     workspace_->monitor.replay(sample_.project, sample_.samples());
     dialog_->choose(ui::RestoreDialog::Choice::Cluster);
-    EXPECT_TRUE(says("Not enough disk space for the restored data directory"));
+    EXPECT_TRUE(says("Not enough disk space for the restore"));
     EXPECT_FALSE(canBegin());
+}
+
+TEST_F(RestoreDialogs, InPlaceIsOfferedIfACopyDoesNotFit)
+{
+    for (const char *member : {"pg1", "pg2", "pg3"})
+        sample_.host(member).mounts[1].available = qint64{10} << 30;
+    workspace_->monitor.replay(sample_.project, sample_.samples());
+    dialog_->look();
+    auto *inPlace = dialog_->findChild<QCheckBox *>("inPlace");
+    EXPECT_FALSE(inPlace->isVisible());
+    dialog_->choose(ui::RestoreDialog::Choice::Cluster);
+    ASSERT_TRUE(inPlace->isVisible());
+    inPlace->click();
+    EXPECT_TRUE(inPlace->isVisible());
+    EXPECT_TRUE(dialog_->findChild<ui::TypeToConfirm *>()->isVisible());
 }
 
 TEST_F(RestoreDialogs, AMomentWithoutABackupIsRefused)
