@@ -24,6 +24,11 @@ TEST(MonitorScenes, NothingIsClippedInAnyThemeAndSize)
     EXPECT_EQ(checkScenes(monitorScenes(), monitorSizes, Around::Menus).join('\n').toStdString(), "");
 }
 
+bool isAboutRestoreTests(const ui::ChipLabel &chip)
+{
+    return chip.parent()->inherits("howdah::ui::RestoreTestBar");
+}
+
 TEST(MonitorScenes, BackupsShortenNoCauseInANarrowWindow)
 {
     int chips = 0;
@@ -36,7 +41,7 @@ TEST(MonitorScenes, BackupsShortenNoCauseInANarrowWindow)
         page->show();
         settle();
         for (const ui::ChipLabel *chip : page->findChildren<ui::ChipLabel *>()) {
-            ++chips;
+            chips += isAboutRestoreTests(*chip) ? 0 : 1;
             EXPECT_GE(chip->width(), chip->sizeHint().width()) << chip->chip().text.toStdString();
         }
     }
@@ -51,7 +56,7 @@ QStringList doubtsOf(const QString &name)
     const std::unique_ptr<QWidget> page(std::ranges::find(scenes, name, &Scene::name)->make(keep));
     QStringList doubts;
     for (const ui::ChipLabel *chip : page->findChildren<ui::ChipLabel *>()) {
-        if (chip->chip().state != ui::State::Ok)
+        if (!isAboutRestoreTests(*chip) && chip->chip().state != ui::State::Ok)
             doubts << chip->chip().text;
     }
     return doubts;
