@@ -1,5 +1,6 @@
 #include "tests/unit/ui/monitor/scenes.h"
 
+#include "core/project/layout/restore_test_names.h"
 #include "core/workflow/recovery/recovery_workflow.h"
 #include "core/workflow/runner.h"
 #include "tests/support/ui/samples.h"
@@ -32,6 +33,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QJsonDocument>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QTreeWidget>
@@ -93,6 +95,18 @@ Scene backups(const QString &name, const std::function<Project()> &project, cons
                 sample.showIn(*workspace);
                 return new ui::BackupView(*workspace);
             }};
+}
+
+void restoreTestFailed(LiveSample &sample)
+{
+    const auto run = [](const char *result, qint64 daysAgo) {
+        return QJsonObject{{"result", result},
+                           {"host", "pg2"},
+                           {"seconds", 1500},
+                           {"finished", QDateTime::currentSecsSinceEpoch() - daysAgo * 86'400}};
+    };
+    const QJsonObject record{{"last", run("failed", 1)}, {"last_passed", run("passed", 8)}};
+    sample.host("pg2").files[RestoreTestNames(watched()).record(1)].content = Secret(QJsonDocument(record).toJson());
 }
 
 /// A full backup a week and a differential one a day; three days ago a restore took the cluster back by six hours.
@@ -302,6 +316,7 @@ std::vector<Scene> monitorScenes()
                 [](LiveSample &sample) { sample.host("pg1").live->archivedAt = sample.when / 1000 - 14; }),
         backups("backups-waiting", watched, archivingHangs),
         backups("backups-two-weeks", watched, twoWeeks),
+        backups("backups-test-failed", watched, restoreTestFailed),
         backups("backups-failing", watched, archivingFails),
         backups(
             "backups-none",
