@@ -116,6 +116,9 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
     expectOnlyIn(QStringLiteral(R"(\brm -(r|rf|fr|R)\b)"),
                  {QStringLiteral("core/facts/facts.sh"), QStringLiteral("core/cluster/proof.sh"),
                   QStringLiteral("core/plan/recipes/pgbackrest/create_stanza.sh"),
+                  QStringLiteral("core/plan/recipes/pgbackrest/trial_repository.sh"),
+                  QStringLiteral("core/recovery/scripts/archive_wal.sh"),
+                  QStringLiteral("core/recovery/scripts/back_up_new_timeline.sh"),
                   QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp"),
                   QStringLiteral("core/tools/scripts/data_layout.sh")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),

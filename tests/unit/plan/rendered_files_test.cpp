@@ -78,8 +78,10 @@ TEST_P(RenderedFile, is_as_the_golden)
 {
     const Rendered &file = GetParam();
     Simulation simulation(file.project());
-    if (std::string(file.golden).find("own_ca") != std::string::npos)
+    if (std::string(file.golden).find("own_ca") != std::string::npos) {
+        simulation.project.backup.s3.caFile = "ca.pem";
         simulation.inputs.backupCa = "-----BEGIN CERTIFICATE-----\n";
+    }
     simulation.run();
     const HostFacts &host = simulation.facts[file.host];
     const QByteArray content = contentIn(host, file.path);

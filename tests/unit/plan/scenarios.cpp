@@ -159,6 +159,7 @@ Simulation ownCa()
     project.backup.differentialSchedule.clear();
     project.patroni.synchronousMode = SynchronousMode::Strict;
     Simulation simulation(project);
+    simulation.project.backup.s3.caFile = "ca.pem";
     simulation.inputs.backupCa = "-----BEGIN CERTIFICATE-----\n…\n-----END CERTIFICATE-----\n";
     return simulation;
 }
