@@ -66,8 +66,12 @@ def divergence_is_listed_first(source: List[Tuple[int, int]], target: List[Tuple
     return not first or min(first) == min(lsn for _, lsn in source[common:] + target[common:])
 
 
+def query_source(connection: str, statement: str) -> "subprocess.CompletedProcess[str]":
+    return run([program("psql"), "-XAtqw", "-v", "ON_ERROR_STOP=1", "-d", connection], statement)
+
+
 def check_histories(connection: str) -> None:
-    source = output_of(run([program("psql"), "-XAtqw", "-v", "ON_ERROR_STOP=1", "-d", connection], NEWEST_HISTORY))
+    source = output_of(query_source(connection, NEWEST_HISTORY))
     names = sorted(name for name in os.listdir(COPY + "/pg_wal") if name.endswith(".history"))
     with open(COPY + "/pg_wal/" + names[-1] if names else os.devnull, errors="replace") as file:
         if not divergence_is_listed_first(timeline_ends(source), timeline_ends(file.read())):
@@ -91,6 +95,8 @@ def rewind(scratch: str) -> None:
     argv = [program("pg_rewind"), "--target-pgdata=" + COPY, "--source-server=" + connection, "--restore-target-wal", "--no-ensure-shutdown"]
     if run_watched(argv, directories, preexec_fn=confine, env=confined_environment(scratch)) != 0:
         sys.exit("pg_rewind failed")
+    # The member opens only once it has replayed to the leader's insert position. After a WAL switch, that takes one more record.
+    query_source(connection, "SET synchronous_commit = local; SELECT txid_current()")
     remove_unlinked_parts(directories[1:])
     refuse_shared_parts()
     write_synced(COPY + "/standby.signal", b"")
