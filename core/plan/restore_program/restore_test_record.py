@@ -51,6 +51,8 @@ def save_run(result: Run) -> None:
     last = record.get("last")
     if result["reason"] == "interrupted" and isinstance(last, dict) and last.get("result") == "failed":
         return  # the failure still stands
+    if isinstance(last, dict) and isinstance(last.get("finished"), int) and result["finished"] < last["finished"] <= time.time():
+        return  # another member's result, which a later test on this host has superseded
     record["last"] = dict(result, detail=" ".join(result["detail"].split())[:400].encode("utf-8", "replace").decode())
     if result["result"] == "passed":
         record["last_passed"] = record["last"]
