@@ -232,10 +232,12 @@ void addSchedule(const PlanContext &context, const Host &host, const Repository 
                          Secret(renderTemplate(QStringLiteral("pgbackrest_CLUSTER_TYPE.timer"), values))});
         timers << timer;
     }
+    const Files timerFiles{{files.end() - timers.size(), files.end()}};
+    const bool timersChange = std::holds_alternative<Change>(timerFiles.check(context.factsOf(host)));
     const bool filesChange = step.add(Files{files});
     if (!timers.isEmpty())
         step.add(Service{.unit = timers.first(),
-                         .onChange = filesChange ? OnChange::Restart : OnChange::Nothing,
+                         .onChange = timersChange ? OnChange::Restart : OnChange::Nothing,
                          .unitFileChanged = filesChange,
                          .alike = timers.mid(1)});
     for (const QString &timer : without)
