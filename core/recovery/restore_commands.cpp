@@ -55,6 +55,16 @@ QString workingCopy(const QString &data)
     return data + QStringLiteral(".restoring");
 }
 
+std::vector<Command> withRepositoryBypass(const Project &project, const Command &command)
+{
+    if (project.backup.second.type == RepositoryType::None)
+        return {command};
+    return {Command::script(hostScript("bypass_repository.sh"), {project.cluster})
+                .within(120s)
+                .shownAs(RecoveryText::tr("if one repository is down, bypass it in pgbackrest.conf until it responds")),
+            command};
+}
+
 Command archiveWal(const Project &project)
 {
     return Command::script(hostScript("archive_wal.sh"), {QString::number(project.postgres.port),

@@ -46,4 +46,7 @@ inline constexpr QLatin1String inPlaceMark("-in-place");
 /// Removes workingCopy() with its parts, if `data` does not exist.
 [[nodiscard]] Command discardWorkingCopy(const QString &data);
 
+/// The command, and before it, if the project has two repositories, one that keeps an outage of either from delaying PostgreSQL.
+[[nodiscard]] std::vector<Command> withRepositoryBypass(const Project &project, const Command &command);
+
 } // namespace howdah

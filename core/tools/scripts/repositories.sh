@@ -5,9 +5,15 @@
 
 has_two_repositories() { grep -qs '^repo2-path=' /etc/pgbackrest.conf; }
 
+# Prints the number of the repository that bypass_repository.sh has found to be down.
+bypassed_repository() { sed -n 's/^# Bypassed repository: //p' /etc/pgbackrest.conf; }
+
+pgbackrest_user=
 # STANZA: prints the number of the only repository that responds; nothing if both or neither do.
 only_responding_repository() (
-    pgbackrest_wrapper='timeout -k 1 30'
+    bypassed=$(bypassed_repository)
+    [ -z "$bypassed" ] || { echo $((3 - bypassed)) && exit; }
+    pgbackrest_wrapper="$pgbackrest_user timeout -k 1 30"
     responding=
     for number in 1 2; do
         if query_pgbackrest '' --repo=$number --io-timeout=5 repo-ls "archive/$1" 2>/dev/null </dev/null | grep -qx archive.info; then

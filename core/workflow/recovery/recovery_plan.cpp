@@ -101,7 +101,7 @@ private:
     [[nodiscard]] std::vector<Command> commandsFor(const RecoveryStep &step) const
     {
         switch (step.act) {
-        case RecoveryAct::StopPatroni: return {stopPatroniUnit(project_)};
+        case RecoveryAct::StopPatroni: return withRepositoryBypass(project_, stopPatroniUnit(project_));
         case RecoveryAct::StartPatroni: return {startPatroniUnit(project_)};
         case RecoveryAct::StartEtcd: return {startEtcd(project_)};
         case RecoveryAct::StopEtcd: return {stopEtcd(project_)};
@@ -110,7 +110,7 @@ private:
         case RecoveryAct::CompactEtcd: return {compactEtcd(project_)};
         case RecoveryAct::DefragmentEtcd: return {defragmentEtcd(project_)};
         case RecoveryAct::DisarmEtcd: return {disarmEtcd(project_)};
-        case RecoveryAct::ArchiveWal: return {archiveWal(project_)};
+        case RecoveryAct::ArchiveWal: return withRepositoryBypass(project_, archiveWal(project_));
         case RecoveryAct::RestoreCopy: return {restoreCopy(project_, picture_.restore, step.directory)};
         case RecoveryAct::PutDataAside: return {putDataAside(project_, step.directory, stamp_)};
         case RecoveryAct::ForgetPosition: return {forgetPosition(project_)};
