@@ -76,6 +76,9 @@ Result<RestAnswer> parseRestAnswer(const QByteArray &text)
             break;
         }
     }
+    // Python's default error page adds nothing to the status line.
+    if (answer.body.trimmed().toLower().startsWith("<!doctype html"))
+        answer.body = line.mid(words.first().size() + 1);
     return answer;
 }
 
