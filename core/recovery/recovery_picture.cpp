@@ -113,7 +113,8 @@ QString reasonFirst(const MemberFound &newest, const std::vector<const MemberFou
 
 RecoveryStep starting(const MemberFound &member, const QString &reason)
 {
-    return {RecoveryAct::StartPatroni, member.name, Words::tr("Start Patroni on %1").arg(member.name), reason};
+    return {RecoveryAct::StartPatroni, member.name, Words::tr("Start Patroni on %1").arg(member.name), reason,
+            member.data == DataFound::Renamed ? member.dataDirectory : QString()};
 }
 
 RecoveryStep awaiting(const MemberFound &member)

@@ -176,6 +176,13 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the restore was stopped because less than %1 was free on %2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Free space or enlarge the disk, or restore in place (howdahctl restore --in-place).")},
+    {u"^howdah-error reinitialize-space (.+)",
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "the member could not be rewound, and there is not enough disk space to reinitialize it next to %1"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "Enlarge the disk, or remove that copy (howdahctl copies --remove). Then run howdahctl recover.")},
     {u"^howdah-error restore-directory (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the restored data needs the directory %1, which is in use or cannot be created"),

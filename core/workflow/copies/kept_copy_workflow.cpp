@@ -11,9 +11,9 @@ namespace howdah {
 
 namespace {
 
-/// A restore disables Patroni before it renames a data directory. Until there is a leader again, `recover` may need any copy; afterwards it
-/// rewinds the members that are still without data. A cluster that is only down, perhaps with a full disk, does not count.
-bool mayBeInInterruptedRestore(const Snapshot &snapshot, const QString &member)
+/// A restore disables Patroni before it renames a data directory. Until there is a leader again, `recover` may need any copy.
+/// A cluster that is only down, perhaps with a full disk, does not count.
+bool mayBeInInterruptedRestore(const Snapshot &snapshot)
 {
     const Project &project = snapshot.project;
     const auto isDisabled = [&](const QString &name) {
@@ -21,7 +21,7 @@ bool mayBeInInterruptedRestore(const Snapshot &snapshot, const QString &member)
     };
     const auto lacksData = [&](const QString &name) { return snapshot.facts.value(name).control.isEmpty(); };
     if (!clusterStatus(project, snapshot.facts).leader.isEmpty())
-        return isDisabled(member) && lacksData(member);
+        return false;
     return std::ranges::any_of(project.withRole(Role::Postgres),
                                [&](const Host *host) { return isDisabled(host->name) || lacksData(host->name); });
 }
@@ -65,7 +65,7 @@ std::optional<Error> KeptCopyWorkflow::refused(const Snapshot &snapshot) const
             WorkflowText::tr("Wait for the restore to finish, or stop that server."));
     if (action_ == Action::Close)
         return std::nullopt;
-    if (copy_.kind != KeptCopy::Kind::BeforeGiveBack && mayBeInInterruptedRestore(snapshot, copy_.host))
+    if (copy_.kind != KeptCopy::Kind::BeforeGiveBack && mayBeInInterruptedRestore(snapshot))
         return refusal(WorkflowText::tr("%1 may be needed to finish or revert an interrupted restore: a member is "
                                         "unreachable, disabled or without data")
                            .arg(location),

@@ -17,16 +17,16 @@ namespace howdah {
 namespace {
 
 /// A restore disables the unit, so a member that is started is enabled again.
-Command startPatroniUnit(const Project &project)
+Command startPatroniUnit(const Project &project, const QString &data = {})
 {
-    return Command::script(hostScript("start_patroni.sh"), {project.patroniUnit()})
+    return Command::script(hostScript("start_patroni.sh"), {project.patroniUnit(), data})
         .within(std::chrono::seconds(120))
         .shownAs(QStringLiteral("systemctl start ") + project.patroniUnit());
 }
 
 Command startPatroniIfRewound(const Project &project, const QString &data)
 {
-    return Command::script(hostScript("start_patroni.sh"), {project.patroniUnit(), data})
+    return Command::script(hostScript("start_patroni.sh"), {project.patroniUnit(), data, QStringLiteral("if-present")})
         .within(std::chrono::seconds(120))
         .shownAs(QStringLiteral("test ! -d %1 || systemctl start %2").arg(data, project.patroniUnit()));
 }
@@ -102,7 +102,7 @@ private:
     {
         switch (step.act) {
         case RecoveryAct::StopPatroni: return withRepositoryBypass(project_, stopPatroniUnit(project_));
-        case RecoveryAct::StartPatroni: return {startPatroniUnit(project_)};
+        case RecoveryAct::StartPatroni: return {startPatroniUnit(project_, step.directory)};
         case RecoveryAct::StartEtcd: return {startEtcd(project_)};
         case RecoveryAct::StopEtcd: return {stopEtcd(project_)};
         case RecoveryAct::KeepEtcdData: return {keepEtcdData(project_, stamp_)};

@@ -114,6 +114,18 @@ TEST(RestoreCommands, ACopyThatLinksToTheOriginalIsNotSwappedIn)
     disks.expectContent({}, "old");
 }
 
+TEST(RestoreCommands, AMemberIsNotReinitializedNextToKeptDataWithoutSpace)
+{
+    const Disks disks;
+    ASSERT_EQ(disks.run(putDataAside(Found().project, disks.data, stamp)).status, 0);
+    const Command start = Command::script(hostScript("start_patroni.sh"), {"patroni_demo.service", disks.data});
+    writeProgram(disks.folder.path(), "du", "echo 300");
+    writeProgram(disks.folder.path(), "df", "echo 2000 999 /data1");
+    EXPECT_THAT(disks.run(start).err.toStdString(), HasSubstr("howdah-error reinitialize-space"));
+    writeProgram(disks.folder.path(), "df", "echo 2000 1000 /data1");
+    EXPECT_EQ(disks.run(start).status, 0);
+}
+
 TEST(RestoreCommands, ATablespaceWithForeignFilesIsNotRenamed)
 {
     const Disks disks;
