@@ -21,6 +21,7 @@ for data; do
         part=$directory${link:+/$link} obstacle=
         if [ -z "$link" ] || [ -L "$part" ]; then
             obstacle=$(part_obstacle "$directory" "$link")
+            if [ -z "$link" ] && [ -L "$part" ]; then obstacle=symlink; fi # its copies would be on the disk of the link
             [ -z "$link" ] || part=$(data_part "$directory" "$link")
         elif mountpoint -q "$part"; then
             obstacle=mount-point

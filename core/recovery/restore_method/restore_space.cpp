@@ -57,6 +57,8 @@ QString obstacleText(const DataPart &part)
         return Words::tr("it is a mount point");
     if (part.obstacle == QLatin1String("nested"))
         return Words::tr("it is inside the data directory or another tablespace, or contains one");
+    if (part.obstacle == QLatin1String("symlink"))
+        return Words::tr("it is a symbolic link");
     if (part.obstacle == QLatin1String("owner"))
         return Words::tr("postgres does not own it");
     if (part.obstacle == QLatin1String("shared"))

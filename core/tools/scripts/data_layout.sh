@@ -86,10 +86,13 @@ refuse_shared_parts() (
 suffix_part() (
     part=$(data_part "$1" "$2")
     part=${part%"$3"}
-    [ -e "$part$3" ] || mv -T "$part" "$part$3"
+    if [ ! -e "$part$3" ]; then
+        [ "$(stat -c %u "$part")" = "$(stat -L -c %u "$1")" ] || layout_error "howdah-error data-part $part (owner)"
+        mv -T "$part" "$part$3"
+    fi
     [ -d "$part" ] || mkdir -m 700 "$part"
     is_empty_directory "$part" || layout_error "both $part and $part$3 contain files; move the one that does not belong to $1 elsewhere"
-    chown --reference="$part$3" "$part"
+    chown -h --reference="$part$3" "$part"
     sync "$part" "$(dirname "$part")"
     point_link "$1" "$2" "$part$3"
 )
@@ -98,6 +101,7 @@ suffix_part() (
 revert_partial_move() (
     [ -f "$1.moving-in" ] || exit 0
     read -r suffix links <"$1.moving-in" || links=
+    case $suffix$links in */.*) links= ;; esac # postgres can write this file
     if [ ! -e "$1" ] && [ -d "$1$suffix" ]; then
         for link in $links; do suffix_part "$1$suffix" "$link" "$suffix"; done
     fi

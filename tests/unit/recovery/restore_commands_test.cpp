@@ -134,6 +134,15 @@ TEST(RestoreCommands, ATablespaceWithForeignFilesIsNotRenamed)
     disks.expectContent({}, "old");
 }
 
+TEST(RestoreCommands, ALinkedDataDirectoryIsAnObstacle)
+{
+    const Disks disks;
+    const QString link = disks.folder.filePath("link");
+    QFile::link(disks.data, link);
+    EXPECT_TRUE(disks.run(Command::script(hostScript("measure_data.sh"), {link})).out.contains("symlink"));
+    EXPECT_FALSE(disks.run(Command::script(hostScript("measure_data.sh"), {disks.data})).out.contains("symlink"));
+}
+
 TEST(RestoreCommands, TheWorkingCopyIsDiscardedOnlyOnAMemberWithoutData)
 {
     const Disks disks;

@@ -73,6 +73,16 @@ protected:
 
 } // namespace
 
+TEST_F(CopyLeader, SparesTheTablespaceOfAnotherVersionIfTheDataIsIncomplete)
+{
+    createLinkedData(data(), "wal");
+    QFile::remove(data() + "/PG_VERSION");
+    QDir().mkpath(host_.filePath("space/PG_13_1"));
+    test::writeProgram(host_.path(), "pg_controldata", "echo 'pg_controldata (PostgreSQL) 17.2'");
+    std::ignore = copy("--keep_data=True");
+    EXPECT_EQ(QDir(host_.filePath("space")).entryList(QDir::Dirs | QDir::NoDotAndDotDot), QStringList{"PG_13_1"});
+}
+
 TEST_F(CopyLeader, starts_the_copy_once_before_it_is_anybodys_data)
 {
     const ScriptRun run = copy();
