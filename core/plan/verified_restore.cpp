@@ -73,6 +73,11 @@ Command restoreAndVerify(const Project &project, const VerifiedRestore &restore)
     return verifiedRestoreCommand(project, "restore", restore).within(std::chrono::hours(24 * 7));
 }
 
+Command prepareInPlace(const Project &project, const VerifiedRestore &restore)
+{
+    return verifiedRestoreCommand(project, "prepare", restore).within(std::chrono::hours(24));
+}
+
 Command publishTimeline(const Project &project, const QString &directory, const QString &binDir)
 {
     return verifiedRestoreCommand(project, "publish", {directory, binDir}).within(std::chrono::hours(24));

@@ -32,6 +32,8 @@ struct VerifiedRestore {
 [[nodiscard]] QJsonObject restoreProgramOrder(const Project &project, const char *mode, const VerifiedRestore &restore);
 /// Restores the newest intact backup, replays WAL, and verifies the result. The repository is not changed.
 [[nodiscard]] Command restoreAndVerify(const Project &project, const VerifiedRestore &restore);
+/// On the running member's data directory: finds the target in the archive, and saves what the restore needs to know of the member.
+[[nodiscard]] Command prepareInPlace(const Project &project, const VerifiedRestore &restore);
 /// Archives the new timeline of verified data.
 [[nodiscard]] Command publishTimeline(const Project &project, const QString &directory, const QString &binDir);
 /// Where a restore without a target records what it could not reach. A reboot removes the file.

@@ -129,10 +129,11 @@ bool hasNoData(const MemberFound &member)
 }
 
 /// A restore takes away a member's data and keeps it from starting with its host until there is a backup to copy them from: those from
-/// before lead to what was left behind.
+/// before lead to what was left behind. After an in-place restore, no previous data is overwritten before that backup either.
 bool awaitsBackup(const RecoveryLook &look, const MemberFound &member)
 {
-    return look.copiesBackups && !member.patroniEnabled && hasNoData(member);
+    return (look.copiesBackups || member.renamedTo.endsWith(inPlaceMark)) && !member.patroniEnabled
+           && hasNoData(member);
 }
 
 /// The others, when there is a leader.

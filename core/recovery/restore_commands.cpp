@@ -34,6 +34,17 @@ Command renameData(const Project &project, const QString &data, const QString &t
         .shownAs(QStringLiteral("mv %1 %2").arg(data, to));
 }
 
+VerifiedRestore verifiedRestoreOf(const Project &project, const RestoreOrder &order, const QString &directory)
+{
+    return {.directory = directory,
+            .binDir = project.packages.repository.binDir,
+            .target = order.target,
+            .timeline = order.timeline > 0 ? order.timeline : order.leaderTimeline,
+            .onlyCopy = order.onlyCopy,
+            .repository = order.repository,
+            .seed = true};
+}
+
 } // namespace
 
 QString restoredCopy(const QString &data, const RestoreOrder &order)
@@ -77,13 +88,7 @@ Command archiveWal(const Project &project)
 Command restoreCopy(const Project &project, const RestoreOrder &order, const QString &data)
 {
     const QString copy = restoredCopy(data, order);
-    return restoreAndVerify(project, {.directory = copy,
-                                      .binDir = project.packages.repository.binDir,
-                                      .target = order.target,
-                                      .timeline = order.timeline > 0 ? order.timeline : order.leaderTimeline,
-                                      .onlyCopy = order.onlyCopy,
-                                      .repository = order.repository,
-                                      .seed = true})
+    return restoreAndVerify(project, verifiedRestoreOf(project, order, copy))
         .detached(QLatin1String(restoreCopyName))
         .shownAs(RecoveryText::tr("pgbackrest --pg1-path=%1 restore, then replay WAL to %2")
                      .arg(copy, describe(order.target)));
@@ -92,6 +97,13 @@ Command restoreCopy(const Project &project, const RestoreOrder &order, const QSt
 Command putDataAside(const Project &project, const QString &data, const QString &stamp)
 {
     return renameData(project, data, dataBeforeRestore(data, stamp));
+}
+
+Command prepareRelease(const Project &project, const RestoreOrder &order, const QString &data)
+{
+    return prepareInPlace(project, verifiedRestoreOf(project, order, data))
+        .detached(QStringLiteral("restore-prepare"))
+        .shownAs(RecoveryText::tr("find the recovery target in the archive, and save the current role passwords"));
 }
 
 Command releaseData(const Project &project, const QString &data)

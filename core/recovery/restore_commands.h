@@ -26,6 +26,8 @@ inline constexpr QLatin1String inPlaceMark("-in-place");
 [[nodiscard]] Command putDataAside(const Project &project, const QString &data, const QString &stamp);
 /// As putDataAside(), but the data becomes the working copy of an in-place restore.
 [[nodiscard]] Command releaseData(const Project &project, const QString &data);
+/// Runs before releaseData(), while the member is still a replica.
+[[nodiscard]] Command prepareRelease(const Project &project, const RestoreOrder &order, const QString &data);
 /// `renamedTo`: where the data are.
 [[nodiscard]] Command putDataBack(const QString &data, const QString &renamedTo);
 /// Puts the data aside and the copy in their place. Patroni does not start with the host until the copy has been opened.

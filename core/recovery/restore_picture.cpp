@@ -126,6 +126,10 @@ std::optional<Error> Restoring::refusedInPlace() const
         return refusal(
             Words::tr("an in-place restore cannot run on the leader %1, whose data must stay untouched").arg(order_.on),
             Words::tr("run it on a replica that can become the leader; add one if there is none"));
+    if (order_.inPlace && status_.members.size() == 2 && project_.patroni.synchronousMode == SynchronousMode::Strict)
+        return refusal(
+            Words::tr("an in-place restore stops the only replica, so strict synchronous mode would block all writes"),
+            Words::tr("set patroni.synchronous_mode to on and deploy, or add a member"));
     return std::nullopt;
 }
 

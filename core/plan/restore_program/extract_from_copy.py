@@ -72,9 +72,7 @@ def main() -> None:
             return
         with tempfile.TemporaryDirectory(prefix="howdah-extract.") as scratch:
             # Reading sets hint bits, which writes WAL and unshares the blocks of a reflink copy. That WAL is discarded.
-            server = Server(scratch, archive_command="true", autovacuum="off")
-            server.watch.end()
-            server.watch = SpaceWatch(copy_directories(), lambda: server.process.send_signal(signal.SIGQUIT))
+            server = Server(scratch, watched=True, archive_command="true", autovacuum="off")
             try:
                 if not server.opens():
                     sys.exit(1)

@@ -34,6 +34,9 @@ class Archive:
         self.commits: Dict[str, List[Commit]] = {}
         self.size = 0  # of a segment; known once a backup is restored
 
+    def read_segment_size(self) -> None:
+        self.size = int(re.findall(r"Bytes per WAL segment: *(\d+)", output_of(run([program("pg_controldata"), COPY])))[0])
+
     def forks(self, timeline: int) -> List[Fork]:
         """Where each ancestor of the timeline ends, oldest first."""
         if self.histories.get(timeline, []) is None:

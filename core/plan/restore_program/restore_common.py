@@ -13,8 +13,8 @@ COPY: str = ORDER["copy"]
 TIME = r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)(?:\.(\d+))?"
 
 # Every pgBackRest that this program or its server starts reads only this repository. With a fallback to the other one, an outage would look
-# like the end of the archive. archive-push writes to both.
-if ORDER.get("mode") != "publish":
+# like the end of the archive. archive-push writes to both, and repository 0 stands for either.
+if ORDER.get("mode") != "publish" and ORDER.get("repository", 1):
     os.environ["PGBACKREST_REPO"] = str(ORDER.get("repository", 1))
 
 Backup = Dict[str, Any]  # an entry of "pgbackrest info"

@@ -7,10 +7,10 @@ import sys
 from typing import Any, Dict, List, Optional
 
 from restore_archive import Archive, fetch_command
-from restore_common import Backup, COPY, Damaged, ORDER, Stop, TIME, Unsuitable, output_of, parse_lsn, parse_time, program, psql, run, time_text, values_of, write_synced
+from restore_common import Backup, COPY, Damaged, ORDER, Stop, TIME, Unsuitable, output_of, parse_lsn, parse_time, psql, run, time_text, values_of, write_synced
 from restore_files import restore_files
 from restore_search import find_target
-from restore_server import Server, apply_passwords, unusable_databases
+from restore_server import Server, apply_passwords, live_state, unusable_databases
 
 
 def postgres_time(seconds: float) -> str:
@@ -36,8 +36,7 @@ class Restore:
         """Restores, replays, promotes and inspects the copy. False: the WAL ends before the target."""
         self.auto_conf = restore_files(backup, target)
         archive = self.archive
-        control = output_of(run([program("pg_controldata"), COPY]))
-        archive.size = int(re.findall(r"Bytes per WAL segment: *(\d+)", control)[0])
+        archive.read_segment_size()
         self.timeline = self.timeline or archive.active_timeline()
         gap = archive.first_gap(self.timeline, backup)
         if gap and archive.number(gap) <= archive.number(backup["archive"]["stop"]):
@@ -120,7 +119,7 @@ class Restore:
                 is_after_backup = commit and commit.lsn // self.archive.size > self.archive.number(backup["archive"]["stop"])
                 self.replay(backup, ["--type=lsn", "--target=%X/%X" % divmod(commit.lsn, 1 << 32)] if commit and is_after_backup else ["--type=immediate"])
         # A database that the running cluster cannot open either does not prevent the restore.
-        tolerated = set(unusable_databases(ORDER["live_socket"])) if self.unusable else set()
+        tolerated = set(live_state()["unusable"]) if self.unusable else set()
         for name in sorted(set(self.unusable) - tolerated):
             raise Stop("restore-database", "%s %s" % (json.dumps(name), self.unusable[name]))
         self.record_target(postgres_time(self.reached(backup) + 0.001 if self.target is None else self.target))

@@ -1,15 +1,17 @@
 """Runs an isolated PostgreSQL server on a restored data directory."""
 
+import json
 import os
 import re
 import signal
 import subprocess
+import sys
 import threading
 import time
 from typing import Any, Dict, List, Optional
 
 from restore_common import COPY, ORDER, output_of, program, psql, run, values_of, write_synced
-from restore_layout import SUFFIX, copy_directories, patroni_settings, refuse_shared_parts, remove_unlinked_parts
+from restore_layout import LIVE, SUFFIX, copy_directories, patroni_settings, refuse_shared_parts, remove_unlinked_parts
 from restore_redirect import Redirects
 from restore_space import SpaceWatch
 
@@ -17,12 +19,16 @@ from restore_space import SpaceWatch
 ISOLATION = dict(listen_addresses="", ssl="off", hot_standby="off", huge_pages="off", shared_buffers="128MB", max_worker_processes="0",
                  max_logical_replication_workers="0", synchronous_standby_names="", logging_collector="off", log_destination="stderr",
                  log_timezone="UTC", timezone="UTC", lc_messages="C", ident_file=COPY + "/pg_ident.conf")
+SAVED_STATE = LIVE + ".saved-state"
 
 
 class Server:
-    """PostgreSQL on the copy, reachable only through a socket in the private scratch directory."""
+    """PostgreSQL on the copy, reachable only through a socket in the private scratch directory.
 
-    def __init__(self, scratch: str, **settings: str) -> None:
+    While it replays WAL, or with `watched`, the copy is stopped and removed before it fills a disk.
+    """
+
+    def __init__(self, scratch: str, *, watched: bool = False, **settings: str) -> None:
         self.socket = scratch
         self.lines: List[str] = []
         write_synced(scratch + "/hba", b"local all postgres trust\n")
@@ -34,6 +40,7 @@ class Server:
         self.parts = copy_directories()[1:]
         is_replay = SUFFIX and not SUFFIX.startswith(".before-") and os.path.exists(COPY + "/recovery.signal")
         self.redirects = Redirects(scratch) if is_replay else None
+        self.is_watched = watched or bool(is_replay)
         self.start()
 
     def start(self) -> None:
@@ -42,7 +49,7 @@ class Server:
         self.process = subprocess.Popen(self.argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace", **options)
         self.reader = threading.Thread(target=self.read_log)
         self.reader.start()
-        growing = [*copy_directories(), *self.redirects.parts.values()] if self.redirects else []
+        growing = [*copy_directories(), *(self.redirects.parts.values() if self.redirects else [])] if self.is_watched else []
         self.watch = SpaceWatch(growing, lambda: self.process.send_signal(signal.SIGQUIT))
 
     def read_log(self) -> None:
@@ -101,10 +108,28 @@ def unusable_databases(socket: str) -> Dict[str, str]:
     return errors
 
 
+def live_state() -> Dict[str, List[str]]:
+    """What a restore needs to know of the running member. An in-place restore has stopped that member, and reads the saved state."""
+    if SUFFIX == ".restoring" and os.path.exists(SAVED_STATE):
+        with open(SAVED_STATE) as file:
+            return dict(json.load(file))
+    verifiers = psql(ORDER["live_socket"], "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL")
+    return {"verifiers": values_of(verifiers.stdout), "unusable": sorted(unusable_databases(ORDER["live_socket"]))}
+
+
+def save_live_state() -> None:
+    state = live_state()
+    if not state["verifiers"]:
+        sys.exit("could not read the roles of the running member; start it, or choose another one")
+    os.umask(0o077)
+    write_synced(SAVED_STATE, json.dumps(state).encode())
+    output_of(run(["sync", os.path.dirname(SAVED_STATE)]))
+
+
 def apply_passwords(server: Server) -> None:
     """The backup may predate a rotation. The running member's verifiers are preferred; Patroni's file has the passwords of its own roles."""
     passwords = {account["username"]: account["password"] for account in patroni_settings()["authentication"].values()}
-    live = values_of(psql(ORDER["live_socket"], "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL").stdout)
+    live = live_state()["verifiers"]
     passwords.update((role, verifier) for role, verifier in zip(live[::2], live[1::2]) if role in ORDER["roles"])
 
     def literal(text: str) -> str:

@@ -19,7 +19,7 @@ from restore_test_record import TEST, Run
 
 CLONE_NEWNET = 0x40000000
 # The data is discarded, so it need not be durable. Frequent restartpoints keep pg_wal small.
-TEST_SETTINGS = dict(archive_command="", autovacuum="off", fsync="off", max_wal_size="256MB", min_wal_size="128MB", wal_keep_size="0")
+TEST_SETTINGS = dict(archive_command="true", autovacuum="off", fsync="off", max_wal_size="256MB", min_wal_size="128MB", wal_keep_size="0")
 WAL_ALLOWANCE = 256 << 20
 
 
@@ -72,13 +72,14 @@ def verify_repository(result: Run) -> None:
 
 def replay(scratch: str, archive: Archive, backup: Backup, result: Run) -> None:
     """Stops at the segment that was the last one at the start: at low priority, the replay might never catch up with a busy leader."""
-    archive.size = int(re.findall(r"Bytes per WAL segment: *(\d+)", output_of(run([program("pg_controldata"), COPY])))[0])
+    archive.read_segment_size()
     timeline = archive.active_timeline()
     gap = archive.first_gap(timeline, backup)
     last = archive.segment(timeline, archive.number(gap) - 1) if gap else archive.path(timeline)[-1]
     limit = 'case %%f in *.history) ;; *) [ ! "$(echo %%f | cut -c 9-)" \\> %s ] || exit 1 ;; esac; ' % last[8:]
     is_own = int(backup["archive"]["start"][:8], 16) == timeline  # its history file may predate the archive
-    server = Server(scratch, restore_command=limit + fetch_command(), recovery_target_timeline="current" if is_own else str(timeline), **TEST_SETTINGS)
+    server = Server(scratch, watched=True, restore_command=limit + fetch_command(),
+                    recovery_target_timeline="current" if is_own else str(timeline), **TEST_SETTINGS)
     try:
         is_open = server.opens()
     finally:
@@ -156,7 +157,7 @@ def restore_and_check(scratch: str, result: Run) -> None:
     replay(scratch, archive, backup, result)
     result["checks"].append("restore")
     with without_network():
-        server = Server(scratch, **TEST_SETTINGS)
+        server = Server(scratch, watched=True, **TEST_SETTINGS)
         try:
             if not server.opens():
                 raise Stop("restore-start", "".join(server.lines[-3:]))

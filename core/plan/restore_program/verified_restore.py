@@ -8,15 +8,29 @@ the mode "publish": its new timeline waits in pg_wal. An interrupted run can be 
 The result is one line, "howdah-restored JSON" (core/run/restore_report.cpp) or "howdah-error CODE DETAIL" (core/run/diagnosis/diagnosis_patterns.cpp).
 """
 
+import os
 import shlex
 import sys
 import tempfile
 
-from restore_archive import fetch_command
+from restore_archive import Archive, fetch_command
 from restore_clone import clone_from_source
 from restore_common import COPY, ORDER, Stop, pgbackrest
+from restore_layout import has_live_data
 from restore_replay import Restore
-from restore_server import Server
+from restore_search import find_target
+from restore_server import SAVED_STATE, Server, save_live_state
+
+
+def prepare_in_place(scratch: str) -> None:
+    """Runs on the member's own data, before it is given up. A mistyped target must not cost a replica."""
+    if not has_live_data():  # the restore is being resumed
+        return
+    archive = Archive(scratch)
+    if ORDER["target_kind"] in ("lsn", "xid", "name"):
+        archive.read_segment_size()
+        find_target(archive, ORDER["timeline"], ORDER["target_kind"], ORDER["target_value"])
+    save_live_state()
 
 
 def publish(scratch: str) -> None:
@@ -28,6 +42,8 @@ def publish(scratch: str) -> None:
             sys.exit(1)
     finally:
         server.stop()
+    if os.path.exists(SAVED_STATE):
+        os.unlink(SAVED_STATE)
 
 
 def main() -> None:
@@ -35,6 +51,8 @@ def main() -> None:
         try:
             if ORDER["mode"] == "publish":
                 publish(scratch)
+            elif ORDER["mode"] == "prepare":
+                prepare_in_place(scratch)
             elif "clone" in ORDER:
                 clone_from_source(scratch)
             else:

@@ -119,12 +119,15 @@ private:
         case RecoveryAct::PutDataBack: return {putDataBack(step.directory, step.renamedTo)};
         case RecoveryAct::BackUp:
             return {picture_.verdict == RecoveryVerdict::Restore ? backUpNewTimeline(project_) : fullBackup(project_)};
-        case RecoveryAct::ReleaseData: return {stopPatroniUnit(project_), releaseData(project_, step.directory)};
+        case RecoveryAct::ReleaseData:
+            return {prepareRelease(project_, picture_.restore, step.directory), stopPatroniUnit(project_),
+                    releaseData(project_, step.directory)};
         case RecoveryAct::Checkpoint: return {checkpoint(project_)};
         case RecoveryAct::RewindMember:
             return {rewindMember(project_, step.directory,
                                  step.renamedTo.isEmpty() ? dataBeforeRestore(step.directory, stamp_) : step.renamedTo,
-                                 step.source, picture_.restore.repository),
+                                 step.source,
+                                 picture_.verdict == RecoveryVerdict::Restore ? picture_.restore.repository : 0),
                     startPatroniIfRewound(project_, step.directory)};
         case RecoveryAct::DiscardData: return {discardWorkingCopy(step.directory)};
         case RecoveryAct::RejoinEtcd:

@@ -131,6 +131,16 @@ TEST_F(CutRestore, WithALeaderTheOthersCopyHim)
                            "rewind-member pg2", "start-patroni pg2", "await-member pg1", "await-member pg2"}));
 }
 
+TEST_F(CutRestore, DataOfAnInPlaceRestoreIsOverwrittenOnlyAfterABackup)
+{
+    found_.letLead(3);
+    found_.look.copiesBackups = false;
+    found_.rename(1);
+    found_.member(1).patroniRuns = false;
+    found_.member(1).renamedTo += "-in-place";
+    EXPECT_EQ(stepsOf(found_.picture()).first(), "back-up pg3");
+}
+
 TEST_F(CutRestore, OverwritingDataThatAnInPlaceRestoreRenamedNeedsConsent)
 {
     found_.takeCopy();
