@@ -43,10 +43,15 @@ QString locationText(const RepositorySettings &repository)
     return {};
 }
 
+QString locationId(const RepositorySettings &repository)
+{
+    return storeIdentity(repository).join(QLatin1Char(' ')) + QLatin1Char('/')
+           + repository.path.split(QLatin1Char('/'), Qt::SkipEmptyParts).join(QLatin1Char('/'));
+}
+
 bool isSameLocation(const RepositorySettings &a, const RepositorySettings &b)
 {
-    const auto parts = [](const QString &path) { return path.split(QLatin1Char('/'), Qt::SkipEmptyParts); };
-    return a.type == b.type && storeIdentity(a) == storeIdentity(b) && parts(a.path) == parts(b.path);
+    return a.type == b.type && locationId(a) == locationId(b);
 }
 
 QString caFileOf(const RepositorySettings &repository)

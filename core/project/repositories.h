@@ -62,6 +62,9 @@ struct Repository : RepositorySettings {
 /// Do both name the same directory of the same store?
 [[nodiscard]] bool isSameLocation(const RepositorySettings &a, const RepositorySettings &b);
 
+/// The same for all settings that name the same location.
+[[nodiscard]] QString locationId(const RepositorySettings &repository);
+
 /// The local CA file of an S3 or Azure repository; "" = none.
 [[nodiscard]] QString caFileOf(const RepositorySettings &repository);
 

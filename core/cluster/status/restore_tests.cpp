@@ -8,6 +8,8 @@
 #include <QJsonDocument>
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace howdah {
 
 namespace {
@@ -54,10 +56,30 @@ std::optional<RestoreTestRun> recordedRun(const QJsonValue &json, const QDateTim
     return run;
 }
 
+/// A test that was skipped does not clear a failure, unless pgbackrest verify has checked what had failed. restore_test_record.py does the same.
+bool leavesStanding(const RestoreTestRun &run, const RestoreTestRun &failure)
+{
+    const bool isVerified =
+        run.reason == QLatin1String("no-space")
+        && (failure.reason.contains(QLatin1String("backup")) || failure.reason.startsWith(QLatin1String("repository")));
+    return run.result == RestoreTestResult::Skipped && failure.result == RestoreTestResult::Failed && !isVerified;
+}
+
 void keepLaterRun(std::optional<RestoreTestRun> &kept, const std::optional<RestoreTestRun> &other)
 {
     if (other && (!kept || other->finished > kept->finished))
         kept = other;
+}
+
+std::optional<RestoreTestRun> decisiveRun(std::vector<RestoreTestRun> runs)
+{
+    std::sort(runs.begin(), runs.end(), [](const auto &a, const auto &b) { return a.finished < b.finished; });
+    std::optional<RestoreTestRun> last;
+    for (const RestoreTestRun &run : runs) {
+        if (!last || !leavesStanding(run, *last))
+            last = run;
+    }
+    return last;
 }
 
 QByteArray recordedBytes(const HostFacts &facts, const QString &path)
@@ -73,12 +95,14 @@ QJsonValue isoTimeOrNull(const QDateTime &time)
 
 } // namespace
 
-RestoreTestStatus parseRestoreTestRecord(const QByteArray &json, const QDateTime &now)
+RestoreTestStatus parseRestoreTestRecord(const QByteArray &json, const QDateTime &now, const QString &location)
 {
     RestoreTestStatus status;
     if (json.size() > largestTestRecord)
         return status;
     const QJsonObject record = QJsonDocument::fromJson(json).object();
+    if (!location.isEmpty() && record[QLatin1String("location")].toString(location) != location)
+        return status;
     status.repository = record[QLatin1String("repository")].toInt();
     status.last = recordedRun(record[QLatin1String("last")], now);
     status.lastPassed = recordedRun(record[QLatin1String("last_passed")], now);
@@ -94,11 +118,15 @@ std::vector<RestoreTestStatus> restoreTestsOf(const Project &project, const Clus
     for (const Repository &repository : repositoriesOf(project)) {
         RestoreTestStatus &test = tests.emplace_back();
         test.repository = repository.number;
+        std::vector<RestoreTestRun> runs;
         for (const HostFacts &host : facts) {
             const QDateTime now = host.clock > 0 ? QDateTime::fromMSecsSinceEpoch(host.clock, Qt::UTC) : QDateTime();
-            const RestoreTestStatus own =
-                parseRestoreTestRecord(recordedBytes(host, names.record(repository.number)), now);
-            keepLaterRun(test.last, own.last);
+            const RestoreTestStatus own = parseRestoreTestRecord(recordedBytes(host, names.record(repository.number)),
+                                                                 now, locationId(repository));
+            for (const std::optional<RestoreTestRun> &run : {own.last, own.lastPassed}) {
+                if (run)
+                    runs.push_back(*run);
+            }
             keepLaterRun(test.lastPassed, own.lastPassed);
             const QDateTime since =
                 recordedTime(recordedBytes(host, names.scheduledSince()).trimmed().toLongLong(), now);
@@ -106,6 +134,7 @@ std::vector<RestoreTestStatus> restoreTestsOf(const Project &project, const Clus
             if (isScheduled && since.isValid() && (!test.scheduledSince.isValid() || since < test.scheduledSince))
                 test.scheduledSince = since;
         }
+        test.last = decisiveRun(std::move(runs));
     }
     return tests;
 }

@@ -8,7 +8,8 @@ namespace howdah {
 
 /// Reads the record that a member keeps for one repository (core/plan/restore_program/restore_test_record.py). It is untrusted
 /// input: a run that is malformed, or that finished well after `now`, is left out. `now` may be invalid.
-[[nodiscard]] RestoreTestStatus parseRestoreTestRecord(const QByteArray &json, const QDateTime &now = {});
+[[nodiscard]] RestoreTestStatus parseRestoreTestRecord(const QByteArray &json, const QDateTime &now = {},
+                                                       const QString &location = {});
 
 /// For each repository, the latest runs that any member has recorded. Pure.
 [[nodiscard]] std::vector<RestoreTestStatus> restoreTestsOf(const Project &project, const ClusterFacts &facts);

@@ -12,6 +12,7 @@ from restore_sandbox import as_root
 
 TEST: Dict[str, Any] = ORDER["test"]
 RUNNING: str = TEST["state"] + "/running.json"  # exists from the start of a test until its files are removed
+VERIFIABLE = ("no-backup", "backup-damaged", "repository-damaged", "repository-unreadable")  # pgbackrest verify can clear these failures
 
 Run = Dict[str, Any]
 
@@ -47,10 +48,13 @@ def read_state(path: str) -> Dict[str, Any]:
 
 def save_run(result: Run) -> None:
     path = "%s/repo%d.json" % (TEST["state"], result["repository"])
-    record = dict(read_state(path), version=1, repository=result["repository"])
+    location = TEST["locations"][str(result["repository"])]
+    earlier = read_state(path)
+    record = dict(earlier if earlier.get("location") == location else {}, version=1, repository=result["repository"], location=location)
     last = record.get("last")
-    if result["reason"] == "interrupted" and isinstance(last, dict) and last.get("result") == "failed":
-        return  # the failure still stands
+    if result["result"] == "skipped" and isinstance(last, dict) and last.get("result") == "failed":
+        if result["reason"] != "no-space" or last.get("reason") not in VERIFIABLE:
+            return  # the failure still stands
     if isinstance(last, dict) and isinstance(last.get("finished"), int) and result["finished"] < last["finished"] <= time.time():
         return  # another member's result, which a later test on this host has superseded
     record["last"] = dict(result, detail=" ".join(result["detail"].split())[:400].encode("utf-8", "replace").decode())

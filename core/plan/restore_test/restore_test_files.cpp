@@ -18,7 +18,9 @@ QByteArray restoreTestProgram(const Project &project, const RestoreTestOrder &or
 {
     const RestoreTestSettings &settings = project.backup.test;
     QJsonArray repositories;
+    QJsonObject locations;
     for (const Repository &repository : repositoriesOf(project)) {
+        locations.insert(QString::number(repository.number), locationId(repository));
         if (order.repository == 0 || order.repository == repository.number)
             repositories.append(repository.number);
     }
@@ -34,6 +36,7 @@ QByteArray restoreTestProgram(const Project &project, const RestoreTestOrder &or
                             {QStringLiteral("members"), members},
                             {QStringLiteral("state"), RestoreTestNames(project).stateDirectory()},
                             {QStringLiteral("repositories"), repositories},
+                            {QStringLiteral("locations"), locations},
                             {QStringLiteral("shared_schedule"), isShared ? settings.schedule : QString()},
                             {QStringLiteral("sql"), settings.sql},
                             {QStringLiteral("database"), settings.database}});

@@ -72,8 +72,8 @@ QJsonObject keptCopyJson(const Project &project, const KeptCopy &copy)
 
 QString KeptCopy::unit() const
 {
-    // The path of a socket is limited to 107 bytes.
-    return QStringLiteral("howdah-copy-")
+    // The path of a socket is limited to 107 bytes. A unit named howdah-* would count as an unfinished change.
+    return QStringLiteral("kept-copy-")
            + QString::fromLatin1(QCryptographicHash::hash(path().toUtf8(), QCryptographicHash::Sha256).toHex().left(8));
 }
 

@@ -52,6 +52,25 @@ TEST_F(RestoreTestAlerts, TheLatestRunOfAnyMemberCounts)
     EXPECT_EQ(raised(), "");
 }
 
+TEST_F(RestoreTestAlerts, ASkippedTestDoesNotClearAFailure)
+{
+    recordRestoreTest("pg2", "failed", now.addDays(-2), "backup-damaged");
+    recordRestoreTest("pg3", "skipped", now.addDays(-1), "interrupted");
+    EXPECT_EQ(raised(), "restore-test-failed problem");
+    recordRestoreTest("pg3", "skipped", now, "no-space");
+    EXPECT_EQ(raised(), "") << "pgbackrest verify has found the repository intact";
+    recordRestoreTest("pg2", "failed", now.addDays(-2), "amcheck");
+    EXPECT_EQ(raised(), "restore-test-failed problem");
+}
+
+TEST(RestoreTestRecord, AppliesOnlyToTheLocationThatWasTested)
+{
+    const QByteArray json =
+        R"({"location": "/old", "last": {"result": "passed", "finished": 1795000000, "seconds": 3}})";
+    EXPECT_TRUE(parseRestoreTestRecord(json, {}, "/old").last);
+    EXPECT_FALSE(parseRestoreTestRecord(json, {}, "/new").last);
+}
+
 TEST_F(RestoreTestAlerts, AVerifiedRepositoryIsNotAPassedTest)
 {
     schedule(now.addDays(-30));

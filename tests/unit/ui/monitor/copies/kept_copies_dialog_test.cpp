@@ -56,7 +56,7 @@ TEST_F(KeptCopiesDialogs, RemovalAsksForTheClusterName)
 TEST_F(KeptCopiesDialogs, AnOpenCopyShowsItsCommandAndCannotBeRemoved)
 {
     show(KeptCopy::State::Open);
-    EXPECT_TRUE(says("psql -h /run/howdah-copy-"));
+    EXPECT_TRUE(says("psql -h /run/kept-copy-"));
     EXPECT_TRUE(button("Stop server").isEnabled());
     EXPECT_FALSE(button("Remove…").isEnabled());
 }
