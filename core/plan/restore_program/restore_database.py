@@ -17,8 +17,15 @@ class RecoveredDatabase:
             "WHERE relkind IN ('r', 'p') AND relpersistence <> 't' AND nspname !~ '^(pg_|information_schema$|_timescaledb_)' "
             "AND NOT EXISTS (SELECT FROM pg_inherits WHERE inhrelid = c.oid) "
             "AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e') ORDER BY 1")
+        # ONLY keeps the count away from foreign partitions. The chunks of a hypertable may be compressed, so they are read through it.
+        counted = source.column(
+            "SELECT CASE WHEN EXISTS (SELECT FROM pg_inherits JOIN pg_class k ON k.oid = inhrelid WHERE inhparent = c.oid "
+            "AND k.relnamespace::regnamespace::text ~ '^_timescaledb_') THEN '' ELSE 'ONLY ' END || c.oid::regclass::text "
+            "FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace "
+            "WHERE relkind = 'r' AND relpersistence <> 't' AND nspname !~ '^(pg_|information_schema$|_timescaledb_)' "
+            "AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')")
         self.report: Dict[str, Any] = {
-            "tables": len(tables), "rows": source.count_rows([table["name"] for table in tables]),
+            "tables": len(tables), "rows": source.count_rows(counted),
             "unlogged": [table["name"] for table in tables if table["relpersistence"] == "u"],
             "subscriptions": source.column("SELECT subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid "
                                            "WHERE datname = current_database() ORDER BY 1")}
