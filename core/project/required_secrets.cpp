@@ -51,8 +51,8 @@ std::vector<RequiredSecret> requiredSecrets(const Project &project)
         generated(secret_name::databaseOwner(owner), Words::tr("password of the database owner %1").arg(owner));
     const BackupSettings &backup = project.backup;
     for (const Repository &repository : repositoriesOf(project)) {
-        const bool hasBackups = backup.startFromBackup && backup.startFromRepository == repository.number;
-        for (const RequiredSecret &secret : repositorySecrets(repository, hasBackups))
+        // The new cluster also archives to the repository that it does not restore from, which a new passphrase would not open.
+        for (const RequiredSecret &secret : repositorySecrets(repository, backup.startFromBackup))
             secrets.push_back(secret);
     }
     if (project.packages.source == PackageSource::Custom && !project.packages.repository.user.isEmpty())
