@@ -18,9 +18,7 @@ from typing import Any, Dict, List, Union
 
 from restore_common import ORDER, Stop
 from restore_database import RecoveredDatabase
-from restore_layout import copy_directories
 from restore_server import Server
-from restore_space import SpaceWatch
 from restore_table import RecoveredTable, check_table_destination
 from restore_transfer import Connection, MIB, sql_name, transfer
 
