@@ -110,7 +110,7 @@ TEST_F(Backup, DoesNotStartIfTheRepositoryHangs)
         const QTemporaryDir programs;
         writeProgram(programs.path(), "timeout", "exit " + status + '\n');
         writeProgram(programs.path(), "pgbackrest", "exit " + status + '\n');
-        const ScriptRun listed = runHere(listRepository(project), {}, programs.path());
+        const ScriptRun listed = runHere(listRepository(project, 1), {}, programs.path());
         repositoryAnswers(listed.status, listed.err);
         EXPECT_THAT(errorOf(backUp()),
                     testing::ContainsRegex("/srv/backups.*is not responding, so no backup was started"));
@@ -122,7 +122,7 @@ TEST_F(Backup, AUnitThatWasSkippedIsNoBackup)
     const QTemporaryDir programs;
     writeProgram(programs.path(), "systemctl", "case $* in *Result*) echo exec-condition ;; esac\n");
     writeProgram(programs.path(), "journalctl", "exit 0\n");
-    const ScriptRun started = runHere(startBackup(project, "full"), {}, programs.path());
+    const ScriptRun started = runHere(startBackup(project, "full", 1), {}, programs.path());
     backupFails({started.status, started.out, started.err});
     EXPECT_THAT(errorOf(backUp()), HasSubstr("no backup was taken"));
 }
