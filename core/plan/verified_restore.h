@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/plan/plan.h"
-#include "core/plan/recovery_target.h"
 #include "core/project/project.h"
+#include "core/project/target/recovery_target.h"
 #include "core/remote/command.h"
 
 namespace howdah {

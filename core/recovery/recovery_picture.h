@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/cluster/operation/operation.h"
-#include "core/plan/recovery_target.h"
+#include "core/project/target/recovery_target.h"
 #include "core/recovery/etcd_picture.h"
 
 namespace howdah {

@@ -7,9 +7,9 @@
 
 #include "core/base/whole_file.h"
 #include "core/plan/recipes/pgbackrest/clone_recipe.h"
-#include "core/plan/recovery_target.h"
 #include "core/project/clone/clone_source.h"
 #include "core/project/file/project_file.h"
+#include "core/project/target/recovery_target.h"
 
 #include <QFile>
 #include <QFileInfo>

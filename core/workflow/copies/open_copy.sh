@@ -49,7 +49,8 @@ start_server() {
 }
 
 state=$(copy_state "$copy" "$unit")
-case $state in in-use | incomplete) layout_error "howdah-error copy-$state $copy" ;; esac
+[ "$state" != in-use ] || layout_error "howdah-error copy-in-use $copy"
+[ "$state" != incomplete ] || layout_error "howdah-error copy-incomplete $copy"
 version=$(head -n 1 "$copy/PG_VERSION" | tr -cd 0-9)
 for bin in "$custom_bin" "/usr/lib/postgresql/$version/bin" "/usr/pgsql-$version/bin" /usr/bin; do
     if [ -n "$bin" ] && [ -x "$bin/postgres" ]; then break; fi

@@ -80,9 +80,9 @@ TEST(Template, the_folder_is_found)
 
 TEST(Template, nothing_is_escaped)
 {
-    const QByteArray text =
-        renderTemplate("pgbackrest_CLUSTER_TYPE.timer",
-                       {{{"cluster", "a&b"}, {"type", "<full>"}, {"schedule", "\"x\" '{{y}}'"}}, {}, {}});
+    const QByteArray text = renderTemplate(
+        "pgbackrest_CLUSTER_TYPE.timer",
+        {{{"cluster", "a&b"}, {"unit", "u"}, {"type", "<full>"}, {"schedule", "\"x\" '{{y}}'"}}, {}, {}});
     EXPECT_TRUE(text.contains("a&b")) << text.toStdString();
     EXPECT_TRUE(text.contains("<full>"));
     EXPECT_TRUE(text.contains("OnCalendar=\"x\" '{{y}}'\n")) << "what fills a template is no template";

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/cluster/status/cluster_status.h"
-#include "core/plan/recovery_target.h"
+#include "core/project/target/recovery_target.h"
 
 #include <QWidget>
 

@@ -133,7 +133,8 @@ DisksPage::DisksPage(Workspace &workspace, QWidget *parent)
 QWidget *DisksPage::makeMounts()
 {
     mountCard_ = new Card(tr("Mount points"));
-    for (const char *field : {"disks.mode", "disks.mount_points", "hosts[].devices"})
+    for (const char *field : {"disks.mode", "disks.mount_points", "hosts[].devices", "postgres.wal_parent",
+                              "postgres.temp_parent", "postgres.tablespaces", "etcd.data_parent"})
         labelField(QLatin1String(field), tr("Mount points"), tr("Disks"));
     labelField(QStringLiteral("disks.allow_wipe"), tr("Devices found"), tr("Disks"));
     mode_->addItem(tr("No data disk"), static_cast<int>(DiskMode::None));

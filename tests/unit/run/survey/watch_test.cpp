@@ -28,13 +28,14 @@ Project twoHosts()
     return project;
 }
 
-TEST(WatchRequest, AsksForCertificatesAndFstabAndNoOtherFiles)
+TEST(WatchRequest, AsksForCertificatesFstabAndTestResultsOnly)
 {
     const Project project = twoHosts();
     const FactRequest request = watchRequest(project, project.hosts.front(), Look::Services);
     EXPECT_EQ(request.files.filter(QStringLiteral(".pem")).size(), 2);
     EXPECT_TRUE(request.files.contains("/etc/fstab"));
-    EXPECT_EQ(request.files.size(), 3) << "and no keys";
+    EXPECT_EQ(request.files.filter(QStringLiteral("restore-test")).size(), 2);
+    EXPECT_EQ(request.files.size(), 5) << "and no keys";
     EXPECT_EQ(request.packages, QStringList{"patroni"}) << "whose version is compared with the one that runs";
     EXPECT_EQ(request.restPort, 8008);
     EXPECT_TRUE(request.stanza.isEmpty());

@@ -18,7 +18,7 @@ protected:
     void repositoryAnswers(int status = 0, const QByteArray &err = {})
     {
         host("pg1").expect(
-            {.display = "pgbackrest repo-ls backup/demo", .as = "postgres", .err = err, .status = status});
+            {.display = "pgbackrest --repo=1 repo-ls backup/demo", .as = "postgres", .err = err, .status = status});
     }
 
     void backupFails(const CommandOutput &output, const QByteArray &journal = {})

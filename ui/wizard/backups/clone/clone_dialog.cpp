@@ -1,8 +1,8 @@
 #include "ui/wizard/backups/clone/clone_dialog.h"
 
-#include "core/plan/recovery_target.h"
 #include "core/project/clone/clone_source.h"
 #include "core/project/file/project_file.h"
+#include "core/project/target/recovery_target.h"
 #include "core/secrets/chosen_secret_store.h"
 #include "core/secrets/file_secret_store.h"
 #include "core/secrets/keychain_secret_store.h"

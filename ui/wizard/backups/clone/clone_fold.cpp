@@ -1,7 +1,7 @@
 #include "ui/wizard/backups/clone/clone_fold.h"
 
-#include "core/plan/recovery_target.h"
 #include "core/project/repositories.h"
+#include "core/project/target/recovery_target.h"
 #include "ui/widgets/forms/fold.h"
 #include "ui/widgets/forms/form_page.h"
 #include "ui/widgets/text.h"

@@ -1,8 +1,8 @@
-#include "core/plan/recovery_target.h"
+#include "core/project/target/recovery_target.h"
 
 #include "core/base/moment.h"
-#include "core/plan/plan_text.h"
 
+#include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QRegularExpression>
 
@@ -11,6 +11,10 @@
 namespace howdah {
 
 namespace {
+
+struct TargetText {
+    Q_DECLARE_TR_FUNCTIONS(howdah::TargetText)
+};
 
 Result<RecoveryTarget> invalidTarget(const QString &what, const QString &hint)
 {
@@ -22,8 +26,8 @@ Result<RecoveryTarget> parseLsnTarget(const QString &text)
     static const QRegularExpression form(QStringLiteral("\\A([0-9A-Fa-f]{1,8})/([0-9A-Fa-f]{1,8})\\z"));
     const QRegularExpressionMatch match = form.match(text);
     if (!match.hasMatch())
-        return invalidTarget(PlanText::tr("invalid LSN \"%1\"").arg(text),
-                             PlanText::tr("Enter two hexadecimal numbers with a slash, for example 0/3000060."));
+        return invalidTarget(TargetText::tr("invalid LSN \"%1\"").arg(text),
+                             TargetText::tr("Enter two hexadecimal numbers with a slash, for example 0/3000060."));
     const auto half = [&](int part) { return QString::number(match.captured(part).toUInt(nullptr, 16), 16).toUpper(); };
     return RecoveryTarget{TargetKind::Lsn, half(1) + QLatin1Char('/') + half(2)};
 }
@@ -34,8 +38,8 @@ Result<RecoveryTarget> parseXidTarget(const QString &text)
     static const QRegularExpression form(QStringLiteral("\\A[0-9]{1,19}\\z"));
     const quint64 xid = form.match(text).hasMatch() ? text.toULongLong() : 0;
     if (static_cast<quint32>(xid) < 3)
-        return invalidTarget(PlanText::tr("invalid transaction ID \"%1\"").arg(text),
-                             PlanText::tr("Enter a number, as pg_current_xact_id() or pg_waldump shows it."));
+        return invalidTarget(TargetText::tr("invalid transaction ID \"%1\"").arg(text),
+                             TargetText::tr("Enter a number, as pg_current_xact_id() or pg_waldump shows it."));
     return RecoveryTarget{TargetKind::Xid, QString::number(xid)};
 }
 
@@ -44,8 +48,8 @@ Result<RecoveryTarget> parseNameTarget(const QString &text)
     const bool hasControl = std::ranges::any_of(text, [](QChar one) { return one.category() == QChar::Other_Control; });
     if (text.isEmpty() || text.toUtf8().size() > 63 || hasControl)
         return invalidTarget(
-            PlanText::tr("invalid restore point name"),
-            PlanText::tr("Enter the name given to pg_create_restore_point(): 1 to 63 bytes, no control characters."));
+            TargetText::tr("invalid restore point name"),
+            TargetText::tr("Enter the name given to pg_create_restore_point(): 1 to 63 bytes, no control characters."));
     return RecoveryTarget{TargetKind::Name, text};
 }
 
@@ -53,8 +57,8 @@ Result<RecoveryTarget> parseBackupTarget(const QString &text)
 {
     static const QRegularExpression form(QStringLiteral("\\A[0-9]{8}-[0-9]{6}F(_[0-9]{8}-[0-9]{6}[DI])?\\z"));
     if (!form.match(text).hasMatch())
-        return invalidTarget(PlanText::tr("invalid backup label \"%1\"").arg(text),
-                             PlanText::tr("Enter a pgBackRest label, for example 20260501-020000F."));
+        return invalidTarget(TargetText::tr("invalid backup label \"%1\"").arg(text),
+                             TargetText::tr("Enter a pgBackRest label, for example 20260501-020000F."));
     return RecoveryTarget{TargetKind::Backup, text};
 }
 
@@ -83,23 +87,23 @@ Result<RecoveryTarget> parseRecoveryTarget(TargetKind kind, const QString &text,
     }
     if (const std::optional<QDateTime> time = readMoment(text, now))
         return timeTarget(*time);
-    return invalidTarget(PlanText::tr("invalid time \"%1\"").arg(text),
-                         PlanText::tr("Enter ISO 8601 with a time zone, for example 2026-05-01T04:00:00+02:00."));
+    return invalidTarget(TargetText::tr("invalid time \"%1\"").arg(text),
+                         TargetText::tr("Enter ISO 8601 with a time zone, for example 2026-05-01T04:00:00+02:00."));
 }
 
 QString describe(const RecoveryTarget &target)
 {
     switch (target.kind) {
-    case TargetKind::Latest: return PlanText::tr("the end of the WAL archive");
+    case TargetKind::Latest: return TargetText::tr("the end of the WAL archive");
     case TargetKind::Lsn:
-        return (target.exclusive ? PlanText::tr("the point just before LSN %1") : PlanText::tr("LSN %1"))
+        return (target.exclusive ? TargetText::tr("the point just before LSN %1") : TargetText::tr("LSN %1"))
             .arg(target.value);
     case TargetKind::Xid:
-        return (target.exclusive ? PlanText::tr("the point just before transaction %1")
-                                 : PlanText::tr("transaction %1"))
+        return (target.exclusive ? TargetText::tr("the point just before transaction %1")
+                                 : TargetText::tr("transaction %1"))
             .arg(target.value);
-    case TargetKind::Name: return PlanText::tr("restore point \"%1\"").arg(target.value);
-    case TargetKind::Backup: return PlanText::tr("the end of backup %1").arg(target.value);
+    case TargetKind::Name: return TargetText::tr("restore point \"%1\"").arg(target.value);
+    case TargetKind::Backup: return TargetText::tr("the end of backup %1").arg(target.value);
     case TargetKind::Time: break;
     }
     return momentText(targetTime(target));
