@@ -982,10 +982,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Diese Rollen haben md5-Passwörter, die weiter gelten: %1.</translation>
     </message>
     <message>
-        <source>Tablespaces are not moved. On a new member, these directories must exist, be empty and be owned by postgres: %1.</source>
-        <translation>Tablespaces bleiben, wo sie sind. Ein neues Mitglied braucht diese Verzeichnisse, leer und im Besitz von postgres: %1.</translation>
-    </message>
-    <message>
         <source>The publishers of these subscriptions must accept connections from every member: %1.</source>
         <translation>Die Publisher dieser Subskriptionen müssen jedes Mitglied hereinlassen: %1.</translation>
     </message>
@@ -1138,20 +1134,12 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>mv %1 %1.before-give-back-&lt;Zeit&gt;</translation>
     </message>
     <message>
-        <source>The restore and reinit commands are not available for a cluster with tablespaces.</source>
-        <translation>Die Befehle restore und reinit sind für einen Cluster mit Tablespaces nicht verfügbar.</translation>
-    </message>
-    <message>
         <source>pgBackRest is configured on %1. If you add a backup section to the project, Howdah replaces /etc/pgbackrest.conf and keeps the original. Otherwise, archiving fails after the adoption until you set pg1-path to the new data directory in these files: %2.</source>
         <translation>Auf %1 ist pgBackRest konfiguriert. Wenn Sie einen Abschnitt backup ergänzen, ersetzt Howdah /etc/pgbackrest.conf und bewahrt das Original auf. Andernfalls schlägt die Archivierung nach der Übernahme fehl, bis Sie pg1-path hier auf das neue Datenverzeichnis setzen: %2.</translation>
     </message>
     <message>
         <source>PostgreSQL on %1 will start without these environment variables: %3. If archive_command or an extension needs them, set them on every member in a systemd drop-in for patroni_%2.service.</source>
         <translation>PostgreSQL auf %1 wird ohne seine bisherigen Umgebungsvariablen starten. Wenn archive_command oder eine Erweiterung sie braucht, setzen Sie sie auf jedem Mitglied in einem systemd-Drop-in für patroni_%2.service: %3.</translation>
-    </message>
-    <message>
-        <source>pg_wal on %1 is a link to %2. The adoption keeps the link, but new members, restore and reinit store WAL in the data directory.</source>
-        <translation>pg_wal auf %1 ist ein Link auf %2. Die Übernahme behält den Link, aber neue Mitglieder, restore und reinit speichern WAL im Datenverzeichnis.</translation>
     </message>
     <message>
         <source>The configuration of %1 will be replaced with the primary’s. They differ in: %2.</source>
@@ -1204,6 +1192,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>only the original primary has the original configuration; if it is still a member, restore its &quot;adopt&quot; key in the project file</source>
         <translation>nur der ursprüngliche Primary hat die ursprüngliche Konfiguration; wenn er noch Mitglied ist, tragen Sie seinen Schlüssel „adopt“ wieder in die Projektdatei ein</translation>
+    </message>
+    <message>
+        <source>Tablespaces are not moved. A new member needs the disks of these directories: %1.</source>
+        <translation>Tablespaces werden nicht verschoben. Ein neues Mitglied benötigt die Datenträger dieser Verzeichnisse: %1.</translation>
+    </message>
+    <message>
+        <source>pg_wal on %1 is a link to %2. The link is kept, and a new member gets the leader&apos;s link unless you set postgres.wal_parent.</source>
+        <translation>pg_wal auf %1 ist ein Link auf %2. Der Link bleibt erhalten, und ein neues Mitglied erhält den Link des Leaders, sofern Sie postgres.wal_parent nicht setzen.</translation>
     </message>
 </context>
 <context>
@@ -1992,10 +1988,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>es gibt keinen anderen Load-Balancer: Ist er aus, sind Clients ausgesperrt, die über ihn kommen</translation>
     </message>
     <message>
-        <source>old data directories are using space (%1); remove those that you no longer need</source>
-        <translation>daneben liegen alte Kopien der Daten (%1): Entfernen Sie die, die niemand braucht</translation>
-    </message>
-    <message>
         <source>Run a rolling update: howdahctl update PROJECT.</source>
         <translation>In Kraft setzen, ein Host nach dem anderen: howdahctl update PROJECT.</translation>
     </message>
@@ -2170,10 +2162,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>PostgreSQL cannot start on %1: %2 is not mounted.</source>
         <translation>PostgreSQL kann auf %1 nicht starten: %2 ist nicht eingehängt.</translation>
-    </message>
-    <message>
-        <source>the data directory is on that disk, which was unmounted or was not available in time at boot</source>
-        <translation>das Datenverzeichnis liegt auf dieser Platte, die beim Booten fehlte, zu spät erschien oder ausgehängt wurde</translation>
     </message>
     <message>
         <source>PostgreSQL is down on %1: %2 is full.</source>
@@ -2407,6 +2395,90 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Patroni requires a watchdog and cannot use /dev/watchdog</source>
         <translation>Patroni verlangt einen Watchdog und kann /dev/watchdog nicht benutzen</translation>
     </message>
+    <message>
+        <source>repository %1 (%2) is not receiving WAL; pg_wal grows until both repositories have every WAL file</source>
+        <translation>Repository %1 (%2) erhält kein WAL; pg_wal wächst, bis beide Repositorys jede WAL-Datei haben</translation>
+    </message>
+    <message>
+        <source>If the outage will outlast the free space, remove that repository from the project and deploy.</source>
+        <translation>Wenn der freie Speicherplatz für die Dauer des Ausfalls nicht reicht, entfernen Sie dieses Repository aus dem Projekt und deployen Sie.</translation>
+    </message>
+    <message>
+        <source>This concerns repository %1 (%2).</source>
+        <translation>Dies betrifft Repository %1 (%2).</translation>
+    </message>
+    <message>
+        <source>%1: %2 links to %3, which is missing, empty or unreadable.</source>
+        <translation>%1: %2 verweist auf %3, das fehlt, leer oder nicht lesbar ist.</translation>
+    </message>
+    <message>
+        <source>the disk of that directory is not mounted, or its files were lost</source>
+        <translation>der Datenträger dieses Verzeichnisses ist nicht eingehängt, oder seine Dateien sind verloren</translation>
+    </message>
+    <message>
+        <source>Mount the disk on %1. If the files are lost, switch over if %1 is the leader, then reinitialize %1.</source>
+        <translation>Hängen Sie den Datenträger auf %1 ein. Sind die Dateien verloren, führen Sie einen Switchover aus, falls %1 der Leader ist, und initialisieren Sie %1 dann neu.</translation>
+    </message>
+    <message>
+        <source>old data directories are using space (%1); remove those that you no longer need with howdahctl copies</source>
+        <translation>alte Datenverzeichnisse belegen Platz (%1); entfernen Sie nicht mehr benötigte mit howdahctl copies</translation>
+    </message>
+    <message>
+        <source>A restore cannot keep the current data: a second copy does not fit on %1.</source>
+        <translation>Eine Wiederherstellung kann die aktuellen Daten nicht aufbewahren: Eine zweite Kopie passt nicht auf %1.</translation>
+    </message>
+    <message>
+        <source>these filesystems have no reflinks</source>
+        <translation>diese Dateisysteme unterstützen keine Reflinks</translation>
+    </message>
+    <message>
+        <source>Enlarge the disks. Until then, point-in-time recovery is possible only with --in-place.</source>
+        <translation>Vergrößern Sie die Datenträger. Bis dahin ist Point-in-Time-Recovery nur mit --in-place möglich.</translation>
+    </message>
+    <message>
+        <source>Enlarge the disks. Until then, point-in-time recovery is not possible on this member.</source>
+        <translation>Vergrößern Sie die Datenträger. Bis dahin ist auf diesem Mitglied kein Point-in-Time-Recovery möglich.</translation>
+    </message>
+    <message>
+        <source>part of the member&apos;s data is on that disk, which was unmounted or was not available in time at boot</source>
+        <translation>ein Teil der Daten des Mitglieds liegt auf diesem Datenträger, der ausgehängt wurde oder beim Start nicht rechtzeitig verfügbar war</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is down on %1: the tablespace directory %2 is missing.</source>
+        <translation>PostgreSQL läuft auf %1 nicht: Das Tablespace-Verzeichnis %2 fehlt.</translation>
+    </message>
+    <message>
+        <source>On %1, mount the disk for that directory, and run: sudo install -d -o postgres -g postgres -m 700 %2. Patroni then starts PostgreSQL again.</source>
+        <translation>Hängen Sie auf %1 den Datenträger für dieses Verzeichnis ein und führen Sie aus: sudo install -d -o postgres -g postgres -m 700 %2. Patroni startet PostgreSQL dann wieder.</translation>
+    </message>
+    <message>
+        <source>Take a full backup now: howdahctl backup PROJECT --type full --repo 2.</source>
+        <translation>Erstellen Sie jetzt ein Vollbackup: howdahctl backup PROJECT --type full --repo 2.</translation>
+    </message>
+    <message>
+        <source>The restore test of repository %1 failed on %2: %3.</source>
+        <translation>Der Restore-Test von Repository %1 ist auf %2 fehlgeschlagen: %3.</translation>
+    </message>
+    <message>
+        <source>The restore test of repository %1 was skipped on %2: %3.</source>
+        <translation>Der Restore-Test von Repository %1 wurde auf %2 übersprungen: %3.</translation>
+    </message>
+    <message>
+        <source>The restore test of repository %1 that was due at %2 has no result.</source>
+        <translation>Der Restore-Test von Repository %1, der am %2 fällig war, hat kein Ergebnis.</translation>
+    </message>
+    <message>
+        <source>a test is still running</source>
+        <translation>ein Test läuft noch</translation>
+    </message>
+    <message>
+        <source>Check the log on the members with journalctl -u &apos;restore_test_*&apos;, or run the test now.</source>
+        <translation>Prüfen Sie das Log auf den Mitgliedern mit journalctl -u &apos;restore_test_*&apos;, oder starten Sie den Test jetzt.</translation>
+    </message>
+    <message>
+        <source>scheduled restore tests do not run there</source>
+        <translation>geplante Restore-Tests laufen dort nicht</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -2430,6 +2502,57 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>.</source>
         <comment>decimal mark</comment>
         <translation>,</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::CloneText</name>
+    <message>
+        <source>the clone and its source have the same project id, so they would share their secrets</source>
+        <translation>der Klon und seine Quelle haben dieselbe Projekt-ID und würden daher ihre Geheimnisse teilen</translation>
+    </message>
+    <message>
+        <source>Create a new project for the clone instead of copying the source&apos;s file.</source>
+        <translation>Legen Sie für den Klon ein neues Projekt an, statt die Datei der Quelle zu kopieren.</translation>
+    </message>
+    <message>
+        <source>host %1 (%2) is host %3 of the source cluster %4</source>
+        <translation>Host %1 (%2) ist Host %3 des Quellclusters %4</translation>
+    </message>
+    <message>
+        <source>Give the clone hosts of its own.</source>
+        <translation>Geben Sie dem Klon eigene Hosts.</translation>
+    </message>
+    <message>
+        <source>the clone would write its backups into those of the source cluster %1 (%2)</source>
+        <translation>der Klon würde seine Backups in die des Quellclusters %1 schreiben (%2)</translation>
+    </message>
+    <message>
+        <source>Set a different %1 in the clone.</source>
+        <translation>Setzen Sie im Klon einen anderen Wert für %1.</translation>
+    </message>
+    <message>
+        <source>the source cluster %1 has no repository %2</source>
+        <translation>der Quellcluster %1 hat kein Repository %2</translation>
+    </message>
+    <message>
+        <source>A clone is restored from backups. Choose a repository that the source has.</source>
+        <translation>Ein Klon wird aus Backups wiederhergestellt. Wählen Sie ein Repository, das die Quelle hat.</translation>
+    </message>
+    <message>
+        <source>the source cluster %1 runs PostgreSQL %2, but the clone would run PostgreSQL %3</source>
+        <translation>der Quellcluster %1 verwendet PostgreSQL %2, der Klon würde aber PostgreSQL %3 verwenden</translation>
+    </message>
+    <message>
+        <source>Set postgres.version to %1 in the clone.</source>
+        <translation>Setzen Sie im Klon postgres.version auf %1.</translation>
+    </message>
+    <message>
+        <source>the secrets of the source cluster %1 do not contain &quot;%2&quot; (%3)</source>
+        <translation>die Geheimnisse des Quellclusters %1 enthalten „%2“ nicht (%3)</translation>
+    </message>
+    <message>
+        <source>Specify the secrets file of the source cluster.</source>
+        <translation>Geben Sie die Geheimnisdatei des Quellclusters an.</translation>
     </message>
 </context>
 <context>
@@ -2701,6 +2824,98 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>To resume writes sooner, fail over to %1, which has free space: howdahctl failover PROJECT %1. Commits that %1 has not received are lost.</source>
         <translation>Um früher wieder schreiben zu können, führen Sie einen Failover auf %1 aus, wo Platz frei ist: howdahctl failover PROJECT %1. Commits, die %1 nicht erhalten hat, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>WAL replay</source>
+        <translation>WAL-Replay</translation>
+    </message>
+    <message>
+        <source>no pg_amcheck (not installed)</source>
+        <translation>ohne pg_amcheck (nicht installiert)</translation>
+    </message>
+    <message>
+        <source>custom SQL</source>
+        <translation>eigenes SQL</translation>
+    </message>
+    <message>
+        <source>backup %1 restored and checked on %2 in %3: %4</source>
+        <translation>Backup %1 auf %2 in %3 wiederhergestellt und geprüft: %4</translation>
+    </message>
+    <message>
+        <source>the repository has no backup</source>
+        <translation>das Repository enthält kein Backup</translation>
+    </message>
+    <message>
+        <source>the repository could not be read</source>
+        <translation>das Repository konnte nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>pgbackrest verify found damaged or missing files</source>
+        <translation>pgbackrest verify hat beschädigte oder fehlende Dateien gefunden</translation>
+    </message>
+    <message>
+        <source>the newest backup is damaged</source>
+        <translation>das neueste Backup ist beschädigt</translation>
+    </message>
+    <message>
+        <source>the archived WAL could not be replayed to its end</source>
+        <translation>das archivierte WAL konnte nicht bis zum Ende eingespielt werden</translation>
+    </message>
+    <message>
+        <source>a restored database does not accept connections</source>
+        <translation>eine wiederhergestellte Datenbank nimmt keine Verbindungen an</translation>
+    </message>
+    <message>
+        <source>pg_amcheck reported errors in the restored data</source>
+        <translation>pg_amcheck hat Fehler in den wiederhergestellten Daten gemeldet</translation>
+    </message>
+    <message>
+        <source>pg_checksums reported errors in the restored data</source>
+        <translation>pg_checksums hat Fehler in den wiederhergestellten Daten gemeldet</translation>
+    </message>
+    <message>
+        <source>the SQL in backup.test.sql raised an error</source>
+        <translation>das SQL in backup.test.sql hat einen Fehler ausgelöst</translation>
+    </message>
+    <message>
+        <source>there is not enough disk space, so nothing was restored; only pgbackrest verify was run, and it found no errors</source>
+        <translation>der Speicherplatz reicht nicht, daher wurde nichts wiederhergestellt; nur pgbackrest verify lief und fand keine Fehler</translation>
+    </message>
+    <message>
+        <source>the test was interrupted</source>
+        <translation>der Test wurde unterbrochen</translation>
+    </message>
+    <message>
+        <source>the restore did not complete</source>
+        <translation>die Wiederherstellung wurde nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Take a full backup now, then run the restore test again.</source>
+        <translation>Erstellen Sie jetzt ein volles Backup und wiederholen Sie den Restore-Test.</translation>
+    </message>
+    <message>
+        <source>Take a full backup now. The test fails until the damaged files have expired.</source>
+        <translation>Erstellen Sie jetzt ein volles Backup. Der Test schlägt fehl, bis die beschädigten Dateien abgelaufen sind.</translation>
+    </message>
+    <message>
+        <source>Check the same objects on the leader. If they are intact there, take a full backup and run the restore test again.</source>
+        <translation>Prüfen Sie dieselben Objekte auf dem Leader. Sind sie dort intakt, erstellen Sie ein volles Backup und wiederholen Sie den Restore-Test.</translation>
+    </message>
+    <message>
+        <source>Check the data, or correct backup.test.sql and deploy. Then run the restore test again.</source>
+        <translation>Prüfen Sie die Daten, oder korrigieren Sie backup.test.sql und stellen Sie neu bereit. Wiederholen Sie dann den Restore-Test.</translation>
+    </message>
+    <message>
+        <source>Free or add disk space on one member, then run the restore test again.</source>
+        <translation>Schaffen Sie auf einem Mitglied Speicherplatz und wiederholen Sie den Restore-Test.</translation>
+    </message>
+    <message>
+        <source>Run the restore test again.</source>
+        <translation>Wiederholen Sie den Restore-Test.</translation>
+    </message>
+    <message>
+        <source>Check the log on %1 with journalctl -u &apos;restore_test_*&apos;, then run the restore test again.</source>
+        <translation>Prüfen Sie das Log auf %1 mit journalctl -u &apos;restore_test_*&apos; und wiederholen Sie den Restore-Test.</translation>
     </message>
 </context>
 <context>
@@ -3168,14 +3383,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>If the member is a replica, reinitialize it (howdahctl reinit). To return the cluster to that timeline, run howdahctl restore with --timeline.</source>
         <translation>Eine Replika: Kopieren Sie sie neu (howdahctl reinit). Um dorthin zurückzukehren: howdahctl restore mit --timeline.</translation>
-    </message>
-    <message>
-        <source>the cluster has tablespaces, which cannot be restored to a separate directory</source>
-        <translation>der Cluster hat Tablespaces, und die lassen sich nicht neben ihm wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Restore manually: stop Patroni on all members, then run pgbackrest restore with --tablespace-map.</source>
-        <translation>Stellen Sie ihn von Hand wieder her: pgbackrest restore mit --tablespace-map, während Patroni auf allen Mitgliedern angehalten ist.</translation>
     </message>
     <message>
         <source>sudo requires a password</source>
@@ -3872,6 +4079,226 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Check the file&apos;s owner and mode, and check dmesg for AppArmor or SELinux denials.</source>
         <translation>Prüfen Sie Besitzer und Rechte, und ob AppArmor oder SELinux es verbietet (dmesg).</translation>
+    </message>
+    <message>
+        <source>the repository&apos;s server cannot be reached</source>
+        <translation>der Server des Repositorys ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Check that the server is running, and that every PostgreSQL host can connect to its port. No member uses the new settings yet.</source>
+        <translation>Prüfen Sie, ob der Server läuft und ob jeder PostgreSQL-Host seinen Port erreicht. Noch verwendet kein Mitglied die neuen Einstellungen.</translation>
+    </message>
+    <message>
+        <source>the recovery target is not in the archived WAL from segment %1 to %2</source>
+        <translation>das Wiederherstellungsziel liegt nicht im archivierten WAL von Segment %1 bis %2</translation>
+    </message>
+    <message>
+        <source>Check the target. If it is on a timeline that an earlier restore abandoned, specify that timeline (--timeline).</source>
+        <translation>Prüfen Sie das Ziel. Liegt es auf einer Timeline, die eine frühere Wiederherstellung verlassen hat, geben Sie diese an (--timeline).</translation>
+    </message>
+    <message>
+        <source>the recovery target was not found; it may be in WAL segment %1, which is missing from the repository</source>
+        <translation>das Wiederherstellungsziel wurde nicht gefunden; es kann im WAL-Segment %1 liegen, das im Repository fehlt</translation>
+    </message>
+    <message>
+        <source>Check the target, or put the segment back.</source>
+        <translation>Prüfen Sie das Ziel, oder legen Sie das Segment zurück.</translation>
+    </message>
+    <message>
+        <source>no backup ends before the recovery target at LSN %1</source>
+        <translation>keine Sicherung endet vor dem Wiederherstellungsziel bei LSN %1</translation>
+    </message>
+    <message>
+        <source>Choose a later target, or restore the oldest backup (--backup).</source>
+        <translation>Wählen Sie ein späteres Ziel, oder stellen Sie die älteste Sicherung wieder her (--backup).</translation>
+    </message>
+    <message>
+        <source>the backups of the source cluster are of PostgreSQL %1, but the clone runs PostgreSQL %2</source>
+        <translation>die Backups des Quellclusters stammen von PostgreSQL %1, der Klon verwendet aber PostgreSQL %2</translation>
+    </message>
+    <message>
+        <source>Nothing was restored. Set postgres.version to %1 and deploy again. If the distribution lacks that version, also set packages.source to pgdg.</source>
+        <translation>Es wurde nichts wiederhergestellt. Setzen Sie postgres.version auf %1 und stellen Sie erneut bereit. Fehlt diese Version in der Distribution, setzen Sie außerdem packages.source auf pgdg.</translation>
+    </message>
+    <message>
+        <source>tablespace %1 is newer than the backup, and this host does not allow the mount namespace that keeps WAL replay away from it</source>
+        <translation>der Tablespace %1 ist neuer als das Backup, und dieser Host erlaubt den Mount-Namespace nicht, der ihn beim Einspielen des WAL schützt</translation>
+    </message>
+    <message>
+        <source>Take a backup and choose a later recovery target, or restore on a host that allows mounts.</source>
+        <translation>Erstellen Sie ein Backup und wählen Sie ein späteres Wiederherstellungsziel, oder stellen Sie auf einem Host wieder her, der Mounts erlaubt.</translation>
+    </message>
+    <message>
+        <source>the restore was stopped because less than %1 was free on %2</source>
+        <translation>die Wiederherstellung wurde angehalten, weil auf %2 weniger als %1 frei war</translation>
+    </message>
+    <message>
+        <source>Free space or enlarge the disk, or restore in place (howdahctl restore --in-place).</source>
+        <translation>Geben Sie Platz frei, vergrößern Sie den Datenträger, oder stellen Sie in-place wieder her (howdahctl restore --in-place).</translation>
+    </message>
+    <message>
+        <source>the member could not be rewound, and there is not enough disk space to reinitialize it next to %1</source>
+        <translation>pg_rewind ist für das Mitglied fehlgeschlagen, und der Speicherplatz reicht nicht, um es neben %1 neu zu initialisieren</translation>
+    </message>
+    <message>
+        <source>Enlarge the disk, or remove that copy (howdahctl copies --remove). Then run howdahctl recover.</source>
+        <translation>Vergrößern Sie den Datenträger oder entfernen Sie diese Kopie (howdahctl copies --remove). Führen Sie dann howdahctl recover aus.</translation>
+    </message>
+    <message>
+        <source>the restored data needs the directory %1, which is in use or cannot be created</source>
+        <translation>die wiederhergestellten Daten brauchen das Verzeichnis %1, das belegt ist oder nicht angelegt werden kann</translation>
+    </message>
+    <message>
+        <source>Create it as an empty directory that postgres owns and that is not a mount point, then try again.</source>
+        <translation>Legen Sie es als leeres Verzeichnis an, das postgres gehört und kein Einhängepunkt ist, und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be renamed (%2)</source>
+        <translation>%1 kann nicht umbenannt werden (%2)</translation>
+    </message>
+    <message>
+        <source>The data directory, pg_wal and each tablespace need their own directory, which postgres owns and which is not a mount point. See Tablespaces and WAL in the restore manual.</source>
+        <translation>Das Datenverzeichnis, pg_wal und jeder Tablespace brauchen ein eigenes Verzeichnis, das postgres gehört und kein Einhängepunkt ist. Siehe „Tablespaces and WAL“ im Handbuch zur Wiederherstellung.</translation>
+    </message>
+    <message>
+        <source>%1 leads into the original data, so using the copy would change the original</source>
+        <translation>%1 führt in die Originaldaten; die Kopie zu verwenden würde daher das Original verändern</translation>
+    </message>
+    <message>
+        <source>Remove that link, then run the restore again.</source>
+        <translation>Entfernen Sie diesen Link, und führen Sie die Wiederherstellung erneut aus.</translation>
+    </message>
+    <message>
+        <source>%1 already exists in the running cluster</source>
+        <translation>%1 existiert im laufenden Cluster bereits</translation>
+    </message>
+    <message>
+        <source>Choose another name; Howdah does not overwrite a table or database.</source>
+        <translation>Wählen Sie einen anderen Namen; Howdah überschreibt keine Tabelle und keine Datenbank.</translation>
+    </message>
+    <message>
+        <source>%1 does not exist in the running cluster</source>
+        <translation>%1 existiert im laufenden Cluster nicht</translation>
+    </message>
+    <message>
+        <source>Create it (CREATE %1), or recover to a dump file.</source>
+        <translation>Legen Sie das Objekt an (CREATE %1) oder stellen Sie in eine Dump-Datei wieder her.</translation>
+    </message>
+    <message>
+        <source>%1 does not exist at the recovery target</source>
+        <translation>%1 existiert am Wiederherstellungsziel nicht</translation>
+    </message>
+    <message>
+        <source>Check the name and the schema, or choose a target at which it still existed.</source>
+        <translation>Prüfen Sie Name und Schema oder wählen Sie ein Ziel, an dem das Objekt noch existierte.</translation>
+    </message>
+    <message>
+        <source>%1 is a TimescaleDB hypertable, which pg_dump cannot dump by itself</source>
+        <translation>%1 ist eine TimescaleDB-Hypertable, die pg_dump nicht einzeln sichern kann</translation>
+    </message>
+    <message>
+        <source>Recover the whole database under a new name.</source>
+        <translation>Stellen Sie die ganze Datenbank unter einem neuen Namen wieder her.</translation>
+    </message>
+    <message>
+        <source>%1 is not an ordinary or partitioned table, or it belongs to an extension or to the system</source>
+        <translation>%1 ist keine gewöhnliche oder partitionierte Tabelle oder gehört zu einer Erweiterung oder zum System</translation>
+    </message>
+    <message>
+        <source>this member is no longer the leader, so nothing was loaded</source>
+        <translation>dieses Mitglied ist nicht mehr der Leader, daher wurde nichts geladen</translation>
+    </message>
+    <message>
+        <source>Run the recovery again; it uses the new leader.</source>
+        <translation>Starten Sie die Wiederherstellung erneut; sie verwendet den neuen Leader.</translation>
+    </message>
+    <message>
+        <source>not enough disk space for the load: it needs %1 on %2</source>
+        <translation>nicht genug Speicherplatz zum Laden: benötigt werden %1 auf %2</translation>
+    </message>
+    <message>
+        <source>Free disk space there, or recover to a dump file.</source>
+        <translation>Geben Sie dort Speicherplatz frei oder stellen Sie in eine Dump-Datei wieder her.</translation>
+    </message>
+    <message>
+        <source>the transfer was stopped, because the disk of %1 is almost full</source>
+        <translation>die Übertragung wurde angehalten, weil der Datenträger von %1 fast voll ist</translation>
+    </message>
+    <message>
+        <source>Free disk space there, then try again.</source>
+        <translation>Geben Sie dort Speicherplatz frei und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>the data could not be transferred, and nothing was added to the cluster: %1</source>
+        <translation>die Daten konnten nicht übertragen werden, und dem Cluster wurde nichts hinzugefügt: %1</translation>
+    </message>
+    <message>
+        <source>If a role, type, function or tablespace is missing, create it and try again. Otherwise recover to a dump file.</source>
+        <translation>Falls eine Rolle, ein Typ, eine Funktion oder ein Tablespace fehlt, legen Sie das Objekt an und versuchen Sie es erneut. Stellen Sie andernfalls in eine Dump-Datei wieder her.</translation>
+    </message>
+    <message>
+        <source>a server or a restore is using %1</source>
+        <translation>ein Server oder eine Wiederherstellung verwendet %1</translation>
+    </message>
+    <message>
+        <source>Close the copy (howdahctl copies --close), stop that server, or wait for the restore to finish.</source>
+        <translation>Schließen Sie die Kopie (howdahctl copies --close), stoppen Sie den Server oder warten Sie das Ende der Wiederherstellung ab.</translation>
+    </message>
+    <message>
+        <source>%1 is incomplete, because its restore or removal did not finish</source>
+        <translation>%1 ist unvollständig, weil die Wiederherstellung oder das Entfernen nicht abgeschlossen wurde</translation>
+    </message>
+    <message>
+        <source>Repeat the restore, or remove the copy.</source>
+        <translation>Wiederholen Sie die Wiederherstellung oder entfernen Sie die Kopie.</translation>
+    </message>
+    <message>
+        <source>%1 is a link into the member&apos;s current data, so nothing was removed</source>
+        <translation>%1 ist ein Link auf die aktuellen Daten des Mitglieds, daher wurde nichts entfernt</translation>
+    </message>
+    <message>
+        <source>Remove only that link on the host, then try again.</source>
+        <translation>Entfernen Sie auf dem Host nur diesen Link und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>the leader has the tablespace directory %1 on a disk that this host lacks</source>
+        <translation>der Leader hat das Tablespace-Verzeichnis %1 auf einem Datenträger, der diesem Host fehlt</translation>
+    </message>
+    <message>
+        <source>Mount a disk at the same mount point as on the leader, or create the directory with the owner postgres. Then deploy again.</source>
+        <translation>Hängen Sie einen Datenträger am selben Einhängepunkt wie auf dem Leader ein, oder legen Sie das Verzeichnis mit dem Eigentümer postgres an. Stellen Sie dann erneut bereit.</translation>
+    </message>
+    <message>
+        <source>the host key of SFTP server %1 is not the one in the project</source>
+        <translation>der Hostschlüssel des SFTP-Servers %1 ist nicht der aus dem Projekt</translation>
+    </message>
+    <message>
+        <source>Verify that this is the right server, then put all keys from its /etc/ssh/ssh_host_*_key.pub in the repository&apos;s sftp.host_key.</source>
+        <translation>Prüfen Sie, ob dies der richtige Server ist, und tragen Sie dann alle Schlüssel aus seinen Dateien /etc/ssh/ssh_host_*_key.pub in sftp.host_key des Repositorys ein.</translation>
+    </message>
+    <message>
+        <source>the SFTP server rejected the user or the private key</source>
+        <translation>der SFTP-Server hat den Benutzer oder den privaten Schlüssel abgelehnt</translation>
+    </message>
+    <message>
+        <source>Check the repository&apos;s sftp.user, and store a private key without a passphrase as its secret sftp-key.</source>
+        <translation>Prüfen Sie sftp.user des Repositorys, und speichern Sie einen privaten Schlüssel ohne Passphrase als dessen Geheimnis sftp-key.</translation>
+    </message>
+    <message>
+        <source>Azure rejected the key</source>
+        <translation>Azure hat den Schlüssel abgelehnt</translation>
+    </message>
+    <message>
+        <source>Correct the repository&apos;s secret azure-key. Also check azure.key_type, the account&apos;s firewall and the host&apos;s clock.</source>
+        <translation>Korrigieren Sie das Geheimnis azure-key des Repositorys. Prüfen Sie auch azure.key_type, die Firewall des Kontos und die Uhr des Hosts.</translation>
+    </message>
+    <message>
+        <source>the container does not exist</source>
+        <translation>der Container existiert nicht</translation>
+    </message>
+    <message>
+        <source>Create the container, or correct the repository&apos;s azure.container.</source>
+        <translation>Legen Sie den Container an, oder korrigieren Sie azure.container des Repositorys.</translation>
     </message>
 </context>
 <context>
@@ -4580,6 +5007,50 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>%1, %2 of %3 steps</source>
         <translation>%1, %2 von %3 Schritten</translation>
+    </message>
+    <message>
+        <source>Could not read the second repository. %1</source>
+        <translation>Das zweite Repository konnte nicht gelesen werden. %1</translation>
+    </message>
+    <message>
+        <source>%1 (repository %2)</source>
+        <translation>%1 (Repository %2)</translation>
+    </message>
+    <message>
+        <source>Restore tests</source>
+        <translation>Restore-Tests</translation>
+    </message>
+    <message>
+        <source>Repository</source>
+        <translation>Repository</translation>
+    </message>
+    <message>
+        <source>The members have no record of a restore test.</source>
+        <translation>Auf den Mitgliedern ist kein Restore-Test verzeichnet.</translation>
+    </message>
+    <message>
+        <source>The project schedules no restore tests.</source>
+        <translation>Das Projekt plant keine Restore-Tests.</translation>
+    </message>
+    <message>
+        <source>Schedule in the project: %1.</source>
+        <translation>Zeitplan im Projekt: %1.</translation>
+    </message>
+    <message>
+        <source>Could not read the records on %1.</source>
+        <translation>Die Ergebnisse auf %1 konnten nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>passed: %1</source>
+        <translation>erfolgreich: %1</translation>
+    </message>
+    <message>
+        <source>failed: %1</source>
+        <translation>fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>skipped: %1</source>
+        <translation>übersprungen: %1</translation>
     </message>
 </context>
 <context>
@@ -6292,18 +6763,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>das älteste Backup endete am %1: wählen Sie einen Zeitpunkt danach</translation>
     </message>
     <message>
-        <source>%1 has %2 free</source>
-        <translation>%1 hat %2</translation>
-    </message>
-    <message>
-        <source>not enough disk space for the restored data directory, which needs %1: %2</source>
-        <translation>neben den Daten ist kein Platz für eine weitere Kopie, die %1 braucht: %2</translation>
-    </message>
-    <message>
-        <source>free space on those disks or enlarge them; the existing data directories are kept, not overwritten</source>
-        <translation>was die Mitglieder haben, bleibt und wird nicht überschrieben: schaffen Sie Platz auf diesen Platten, oder vergrößern Sie sie</translation>
-    </message>
-    <message>
         <source>, timeline %1</source>
         <translation>, Timeline %1</translation>
     </message>
@@ -6322,10 +6781,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>The restored data directory is placed next to the current one on %1. Nothing else is changed.</source>
         <translation>Die Kopie bleibt neben den Daten von %1; sonst ändert sich nichts.</translation>
-    </message>
-    <message>
-        <source>PostgreSQL is then stopped on all members until %1 becomes the leader with the restored data. Expect a few minutes of downtime.</source>
-        <translation>Dann ist PostgreSQL auf allen Mitgliedern aus, bis %1 mit den wiederhergestellten Daten Leader ist: einige Minuten.</translation>
     </message>
     <message>
         <source>Writes are blocked until a replica is available, because synchronous mode is strict.</source>
@@ -6392,14 +6847,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>der Cluster arbeitet wieder</translation>
     </message>
     <message>
-        <source>the replicas are initialized from this backup; older backups could recover them to the abandoned timeline</source>
-        <translation>die anderen werden daraus kopiert: ältere führen zu dem, was verlassen wurde</translation>
-    </message>
-    <message>
-        <source>the member is reinitialized with the restored data</source>
-        <translation>es kopiert die wiederhergestellten Daten</translation>
-    </message>
-    <message>
         <source>restores the cluster’s redundancy</source>
         <translation>dann ist der Cluster wieder vollständig</translation>
     </message>
@@ -6418,14 +6865,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>covers the last %1</source>
         <translation>das sind die letzten %1</translation>
-    </message>
-    <message>
-        <source>%1 runs without a replica until a new backup is taken and %2 is reinitialized.</source>
-        <translation>%1 arbeitet allein, bis ein Backup davon da ist und %2 es kopiert hat.</translation>
-    </message>
-    <message>
-        <source>%1 runs without replicas until a new backup is taken and the other members are reinitialized.</source>
-        <translation>%1 arbeitet allein, bis ein Backup davon da ist und die anderen es kopiert haben.</translation>
     </message>
     <message>
         <source>the member’s data directory must be prepared first</source>
@@ -6718,6 +7157,262 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>stopped</source>
         <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>Remove %2 on %1</source>
+        <translation>%2 auf %1 entfernen</translation>
+    </message>
+    <message>
+        <source>an interrupted restore has left it, and reinitializing the member needs its space</source>
+        <translation>es stammt von einer unterbrochenen Wiederherstellung, und die Neuinitialisierung des Mitglieds braucht den Platz</translation>
+    </message>
+    <message>
+        <source>Run a checkpoint on %1</source>
+        <translation>Einen Checkpoint auf %1 ausführen</translation>
+    </message>
+    <message>
+        <source>pg_rewind reads the new timeline from the control file</source>
+        <translation>pg_rewind liest die neue Timeline aus der Kontrolldatei</translation>
+    </message>
+    <message>
+        <source>Rewind %1 and start it</source>
+        <translation>%1 zurückspulen und starten</translation>
+    </message>
+    <message>
+        <source>pg_rewind overwrites its previous data</source>
+        <translation>pg_rewind überschreibt die bisherigen Daten</translation>
+    </message>
+    <message>
+        <source>pg_rewind runs on a copy of its previous data</source>
+        <translation>pg_rewind läuft auf einer Kopie der bisherigen Daten</translation>
+    </message>
+    <message>
+        <source>the data that %1 had before the in-place restore</source>
+        <translation>die Daten, die %1 vor der In-Place-Wiederherstellung hatte</translation>
+    </message>
+    <message>
+        <source>it is a mount point</source>
+        <translation>es ein Einhängepunkt ist</translation>
+    </message>
+    <message>
+        <source>it is inside the data directory or another tablespace, or contains one</source>
+        <translation>es im Datenverzeichnis oder in einem anderen Tablespace liegt oder eines davon enthält</translation>
+    </message>
+    <message>
+        <source>it is a symbolic link</source>
+        <translation>es ein symbolischer Link ist</translation>
+    </message>
+    <message>
+        <source>postgres does not own it</source>
+        <translation>es nicht postgres gehört</translation>
+    </message>
+    <message>
+        <source>it also contains files that do not belong to the tablespace</source>
+        <translation>es auch Dateien enthält, die nicht zum Tablespace gehören</translation>
+    </message>
+    <message>
+        <source>it does not exist</source>
+        <translation>es nicht existiert</translation>
+    </message>
+    <message>
+        <source>In place on %1; the current data is not kept</source>
+        <translation>In-Place auf %1; die aktuellen Daten werden nicht aufbewahrt</translation>
+    </message>
+    <message>
+        <source>Reflink copy on %1; only changed data is downloaded</source>
+        <translation>Reflink-Kopie auf %1; nur geänderte Daten werden heruntergeladen</translation>
+    </message>
+    <message>
+        <source>Full copy on %1</source>
+        <translation>Vollständige Kopie auf %1</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>About a minute, after the data is restored</source>
+        <translation>Etwa eine Minute, nachdem die Daten wiederhergestellt sind</translation>
+    </message>
+    <message>
+        <source>a restore cannot replace %1 on %2, because %3</source>
+        <translation>eine Wiederherstellung kann %1 auf %2 nicht ersetzen, weil %3</translation>
+    </message>
+    <message>
+        <source>give it a directory of its own below the mount point; see Tablespaces and WAL in the restore manual</source>
+        <translation>verwenden Sie ein eigenes Verzeichnis unterhalb des Einhängepunkts; siehe „Tablespaces and WAL“ im Handbuch zur Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>Take replica %1 out of the cluster</source>
+        <translation>Replikat %1 aus dem Cluster nehmen</translation>
+    </message>
+    <message>
+        <source>its data directory is overwritten by the restore</source>
+        <translation>die Wiederherstellung überschreibt sein Datenverzeichnis</translation>
+    </message>
+    <message>
+        <source>%1 is not changed; the cluster stays available</source>
+        <translation>%1 wird nicht verändert; der Cluster bleibt verfügbar</translation>
+    </message>
+    <message>
+        <source>it is kept until the restored data is in service</source>
+        <translation>es wird aufbewahrt, bis die wiederhergestellten Daten in Betrieb sind</translation>
+    </message>
+    <message>
+        <source>it has been verified</source>
+        <translation>es wurde geprüft</translation>
+    </message>
+    <message>
+        <source>a member that could not be rewound is reinitialized</source>
+        <translation>ein Mitglied, das nicht zurückgespult werden konnte, wird neu initialisiert</translation>
+    </message>
+    <message>
+        <source>Back up the new timeline</source>
+        <translation>Die neue Timeline sichern</translation>
+    </message>
+    <message>
+        <source>older backups could recover a reinitialized member to the abandoned timeline</source>
+        <translation>ältere Backups könnten ein neu initialisiertes Mitglied auf die aufgegebene Timeline führen</translation>
+    </message>
+    <message>
+        <source>an interrupted restore has left %1 without data</source>
+        <translation>nach einer unterbrochenen Wiederherstellung hat %1 keine Daten</translation>
+    </message>
+    <message>
+        <source>continue on that member with --in-place, or reinitialize it with howdahctl recover</source>
+        <translation>setzen Sie sie auf diesem Mitglied mit --in-place fort, oder initialisieren Sie es mit howdahctl recover neu</translation>
+    </message>
+    <message>
+        <source>a restore cannot be both in place and only a copy</source>
+        <translation>eine Wiederherstellung kann nicht zugleich in-place und nur eine Kopie sein</translation>
+    </message>
+    <message>
+        <source>choose one of them</source>
+        <translation>wählen Sie eines von beiden</translation>
+    </message>
+    <message>
+        <source>an in-place restore cannot run on the leader %1, whose data must stay untouched</source>
+        <translation>eine In-Place-Wiederherstellung kann nicht auf dem Leader %1 laufen, dessen Daten unverändert bleiben müssen</translation>
+    </message>
+    <message>
+        <source>run it on a replica that can become the leader; add one if there is none</source>
+        <translation>führen Sie sie auf einem Replikat aus, das Leader werden kann; fügen Sie eines hinzu, falls es keines gibt</translation>
+    </message>
+    <message>
+        <source>an in-place restore stops the only replica, so strict synchronous mode would block all writes</source>
+        <translation>eine Wiederherstellung an Ort und Stelle stoppt das einzige Replikat; der strikte synchrone Modus würde alle Schreibzugriffe blockieren</translation>
+    </message>
+    <message>
+        <source>set patroni.synchronous_mode to on and deploy, or add a member</source>
+        <translation>setzen Sie patroni.synchronous_mode auf on und stellen Sie bereit, oder fügen Sie ein Mitglied hinzu</translation>
+    </message>
+    <message>
+        <source>%1 has %2 free on %3 and needs %4</source>
+        <translation>%1 hat %2 frei auf %3 und braucht %4</translation>
+    </message>
+    <message>
+        <source>not enough disk space for the restore: %1</source>
+        <translation>nicht genug Speicherplatz für die Wiederherstellung: %1</translation>
+    </message>
+    <message>
+        <source>free space or enlarge the disks, or restore in place (--in-place), which does not keep the current data directories</source>
+        <translation>geben Sie Platz frei, vergrößern Sie die Datenträger, oder stellen Sie in-place wieder her (--in-place); dabei werden die aktuellen Datenverzeichnisse nicht aufbewahrt</translation>
+    </message>
+    <message>
+        <source>free space or enlarge the disks</source>
+        <translation>geben Sie Platz frei, oder vergrößern Sie die Datenträger</translation>
+    </message>
+    <message>
+        <source>It starts from that member’s files and downloads only what differs.</source>
+        <translation>Sie geht von den Dateien dieses Mitglieds aus und lädt nur die Unterschiede herunter.</translation>
+    </message>
+    <message>
+        <source>%1 is not a replica during that time. If the restore fails, it must be reinitialized.</source>
+        <translation>%1 ist währenddessen kein Replikat. Wenn die Wiederherstellung fehlschlägt, muss es neu initialisiert werden.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is then stopped on all members until %1 becomes the leader with the restored data. Expect about a minute of downtime.</source>
+        <translation>Danach wird PostgreSQL auf allen Mitgliedern gestoppt, bis %1 mit den wiederhergestellten Daten Leader wird. Rechnen Sie mit etwa einer Minute Ausfallzeit.</translation>
+    </message>
+    <message>
+        <source>%1 runs without replicas until the other members are rewound or reinitialized.</source>
+        <translation>%1 läuft ohne Replikate, bis die anderen Mitglieder zurückgespult oder neu initialisiert sind.</translation>
+    </message>
+    <message>
+        <source>No current data directory is kept. The one on %1 is overwritten last, after the restored data is verified and backed up. The previous state then exists only in the repository.</source>
+        <translation>Kein aktuelles Datenverzeichnis wird aufbewahrt. Das auf %1 wird zuletzt überschrieben, nachdem die wiederhergestellten Daten geprüft und gesichert sind. Der vorherige Zustand existiert dann nur noch im Repository.</translation>
+    </message>
+    <message>
+        <source>the current data directories of all members</source>
+        <translation>die aktuellen Datenverzeichnisse aller Mitglieder</translation>
+    </message>
+    <message>
+        <source>%1 has no repository %2</source>
+        <translation>%1 hat kein Repository %2</translation>
+    </message>
+    <message>
+        <source>restore from repository 1</source>
+        <translation>stellen Sie aus Repository 1 wieder her</translation>
+    </message>
+    <message>
+        <source>could not read repository %1: %2</source>
+        <translation>Repository %1 konnte nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>restore from the other repository (--repo %1)</source>
+        <translation>stellen Sie aus dem anderen Repository wieder her (--repo %1)</translation>
+    </message>
+    <message>
+        <source>test access to the repository with howdahctl check</source>
+        <translation>prüfen Sie den Zugriff auf das Repository mit howdahctl check</translation>
+    </message>
+    <message>
+        <source>repository %1 has no intact backup %2</source>
+        <translation>Repository %1 hat keine intakte Sicherung %2</translation>
+    </message>
+    <message>
+        <source>the newest backups are %1</source>
+        <translation>die neuesten Sicherungen sind %1</translation>
+    </message>
+    <message>
+        <source>Transactions that committed at the target time are included.</source>
+        <translation>Transaktionen, die genau zur Zielzeit abgeschlossen wurden, sind enthalten.</translation>
+    </message>
+    <message>
+        <source>The WAL record at the target LSN is not included.</source>
+        <translation>Der WAL-Eintrag an der Ziel-LSN ist nicht enthalten.</translation>
+    </message>
+    <message>
+        <source>The WAL record at the target LSN is included.</source>
+        <translation>Der WAL-Eintrag an der Ziel-LSN ist enthalten.</translation>
+    </message>
+    <message>
+        <source>The transaction is not included. Those that committed before it are.</source>
+        <translation>Die Transaktion ist nicht enthalten, wohl aber alle davor abgeschlossenen.</translation>
+    </message>
+    <message>
+        <source>The transaction is included, as are those that committed before it.</source>
+        <translation>Die Transaktion ist enthalten, ebenso alle davor abgeschlossenen.</translation>
+    </message>
+    <message>
+        <source>If several restore points have this name, the newest is used.</source>
+        <translation>Haben mehrere Wiederherstellungspunkte diesen Namen, wird der neueste verwendet.</translation>
+    </message>
+    <message>
+        <source>Only the WAL that makes this backup consistent is replayed.</source>
+        <translation>Nur das WAL, das diese Sicherung konsistent macht, wird eingespielt.</translation>
+    </message>
+    <message>
+        <source>All archived WAL is replayed. Changes made while the restore runs may not be included.</source>
+        <translation>Das gesamte archivierte WAL wird eingespielt. Änderungen während der Wiederherstellung können fehlen.</translation>
+    </message>
+    <message>
+        <source>The WAL archive is searched for the target; an older backup is used if necessary.</source>
+        <translation>Das Ziel wird im WAL-Archiv gesucht; bei Bedarf wird eine ältere Sicherung verwendet.</translation>
+    </message>
+    <message>
+        <source>repository %1: the WAL archive ends with segment %2</source>
+        <translation>Repository %1: das WAL-Archiv endet mit Segment %2</translation>
     </message>
 </context>
 <context>
@@ -8057,10 +8752,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Zugriff auf das Backup-Repository prüfen</translation>
     </message>
     <message>
-        <source>Read the stanza from bucket %1</source>
-        <translation>Die Stanza aus dem Bucket %1 lesen</translation>
-    </message>
-    <message>
         <source>Compare the host with the leader</source>
         <translation>Den Host mit dem Leader vergleichen</translation>
     </message>
@@ -8196,6 +8887,214 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <source>add the host that has the data to the project; to create an empty cluster, remove &quot;adopted: true&quot; from the project file</source>
         <translation>fügen Sie den Host mit den Daten zum Projekt hinzu; um einen leeren Cluster zu erstellen, entfernen Sie „adopted: true“ aus der Projektdatei</translation>
     </message>
+    <message>
+        <source>etcd on %1 stores its data in %2, but the project specifies %3; a deployment does not move it</source>
+        <translation>etcd auf %1 speichert seine Daten in %2, aber das Projekt gibt %3 an; eine Bereitstellung verschiebt sie nicht</translation>
+    </message>
+    <message>
+        <source>revert etcd.data_parent, or move the data on one host at a time, as root: %1</source>
+        <translation>setzen Sie etcd.data_parent zurück, oder verschieben Sie die Daten Host für Host als root: %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2 links to %3, which is missing, empty or unreadable</source>
+        <translation>%1 auf %2 verweist auf %3, das fehlt, leer oder nicht lesbar ist</translation>
+    </message>
+    <message>
+        <source>mount the disk of that directory. If the disk is lost, stop %1 on that host, run mv %2 %2.old, and deploy again to reinitialize the member</source>
+        <translation>hängen Sie den Datenträger dieses Verzeichnisses ein. Ist er verloren, stoppen Sie %1 auf diesem Host, führen Sie mv %2 %2.old aus und stellen Sie erneut bereit, um das Mitglied neu zu initialisieren</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is not empty, but belongs to no data directory of this cluster</source>
+        <translation>%1 auf %2 ist nicht leer, gehört aber zu keinem Datenverzeichnis dieses Clusters</translation>
+    </message>
+    <message>
+        <source>%1 belongs on %2, which is not mounted on %3</source>
+        <translation>%1 gehört auf %2, das auf %3 nicht eingehängt ist</translation>
+    </message>
+    <message>
+        <source>on %1, run: sudo mount %2</source>
+        <translation>führen Sie auf %1 aus: sudo mount %2</translation>
+    </message>
+    <message>
+        <source>does not move the WAL of %1 to %2</source>
+        <translation>verschiebt das WAL von %1 nicht nach %2</translation>
+    </message>
+    <message>
+        <source>after the deployment, reinitialize each replica in turn, switch over, and reinitialize the former leader</source>
+        <translation>initialisieren Sie nach der Bereitstellung die Replikate nacheinander neu, führen Sie einen Switchover aus und initialisieren Sie den bisherigen Leader neu</translation>
+    </message>
+    <message>
+        <source>the leader %1 stores its WAL in %2, but %3 is not mounted on %4</source>
+        <translation>der Leader %1 speichert sein WAL in %2, aber %3 ist auf %4 nicht eingehängt</translation>
+    </message>
+    <message>
+        <source>mount a disk at %1, or set postgres.wal_parent</source>
+        <translation>hängen Sie einen Datenträger unter %1 ein oder setzen Sie postgres.wal_parent</translation>
+    </message>
+    <message>
+        <source>Create %1, as on the leader</source>
+        <translation>%1 wie auf dem Leader anlegen</translation>
+    </message>
+    <message>
+        <source>Require the disks of WAL and tablespaces</source>
+        <translation>Datenträger von WAL und Tablespaces voraussetzen</translation>
+    </message>
+    <message>
+        <source>Make %1 require the disks that the data directory links to</source>
+        <translation>%1 von den Datenträgern abhängig machen, auf die das Datenverzeichnis verweist</translation>
+    </message>
+    <message>
+        <source>write RequiresMountsFor to %1 for each link; systemctl daemon-reload</source>
+        <translation>RequiresMountsFor für jeden Link in %1 schreiben; systemctl daemon-reload</translation>
+    </message>
+    <message>
+        <source>Create the WAL and tablespace directories</source>
+        <translation>WAL- und Tablespace-Verzeichnisse anlegen</translation>
+    </message>
+    <message>
+        <source>tablespace %1 is stored in %2, but the project specifies %3; a deployment does not move tablespaces</source>
+        <translation>Tablespace %1 liegt in %2, aber das Projekt gibt %3 an; eine Bereitstellung verschiebt keine Tablespaces</translation>
+    </message>
+    <message>
+        <source>revert postgres.temp_parent, or drop that tablespace on the leader and deploy again</source>
+        <translation>setzen Sie postgres.temp_parent zurück, oder löschen Sie diesen Tablespace auf dem Leader und stellen Sie erneut bereit</translation>
+    </message>
+    <message>
+        <source>revert the parent. To move the data, add a tablespace with another name, deploy, and run ALTER TABLE ALL IN TABLESPACE and ALTER INDEX ALL IN TABLESPACE in each database</source>
+        <translation>setzen Sie parent zurück. Um die Daten zu verschieben, fügen Sie einen Tablespace mit anderem Namen hinzu, stellen Sie bereit und führen Sie in jeder Datenbank ALTER TABLE ALL IN TABLESPACE und ALTER INDEX ALL IN TABLESPACE aus</translation>
+    </message>
+    <message>
+        <source>Create tablespaces</source>
+        <translation>Tablespaces anlegen</translation>
+    </message>
+    <message>
+        <source>Create tablespace %1 in %2</source>
+        <translation>Tablespace %1 in %2 anlegen</translation>
+    </message>
+    <message>
+        <source>%1 is a member of the source cluster %2: it has %3</source>
+        <translation>%1 ist ein Mitglied des Quellclusters %2: Dort existiert %3</translation>
+    </message>
+    <message>
+        <source>Give the clone hosts of its own.</source>
+        <translation>Geben Sie dem Klon eigene Hosts.</translation>
+    </message>
+    <message>
+        <source>the clone needs the secret &quot;%1&quot; (%2) to read the backups of its source</source>
+        <translation>der Klon benötigt das Geheimnis „%1“ (%2), um die Backups seiner Quelle zu lesen</translation>
+    </message>
+    <message>
+        <source>Choose the source again, on the Backups page or with howdahctl clone.</source>
+        <translation>Wählen Sie die Quelle erneut, auf der Seite Backups oder mit howdahctl clone.</translation>
+    </message>
+    <message>
+        <source>could not read %1, the CA file of the source&apos;s repository</source>
+        <translation>%1, die CA-Datei des Repositorys der Quelle, konnte nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>Correct ca_file in backup.source, or put the file at that path.</source>
+        <translation>Korrigieren Sie ca_file in backup.source, oder legen Sie die Datei unter diesem Pfad ab.</translation>
+    </message>
+    <message>
+        <source>Restore cluster %1 from %2 to %3</source>
+        <translation>Cluster %1 aus %2 wiederherstellen, Ziel: %3</translation>
+    </message>
+    <message>
+        <source>pgbackrest --config=%1 --pg1-path=%2 restore, replay WAL, verify the result, remove the source&apos;s archive settings, disable subscriptions, and set the clone&apos;s passwords</source>
+        <translation>pgbackrest --config=%1 --pg1-path=%2 restore, WAL einspielen, das Ergebnis prüfen, die Archiveinstellungen der Quelle entfernen, Subskriptionen deaktivieren und die Passwörter des Klons setzen</translation>
+    </message>
+    <message>
+        <source>from the clone all changes to %1 that the restore cannot recover (recovery ends at %2)</source>
+        <translation>im Klon alle Änderungen an %1, die sich nicht wiederherstellen lassen (die Wiederherstellung endet bei %2)</translation>
+    </message>
+    <message>
+        <source>cluster %1 is already deployed: a member has data</source>
+        <translation>Cluster %1 ist bereits bereitgestellt: Ein Mitglied hat Daten</translation>
+    </message>
+    <message>
+        <source>Create a new project for the clone, with hosts that have no data.</source>
+        <translation>Legen Sie für den Klon ein neues Projekt mit Hosts ohne Daten an.</translation>
+    </message>
+    <message>
+        <source>Restore the backups of %1</source>
+        <translation>Die Backups von %1 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Create stanza %1 in %2</source>
+        <translation>Stanza %1 in %2 anlegen</translation>
+    </message>
+    <message>
+        <source>Take the first full backup to the second repository</source>
+        <translation>Erstes Vollbackup im zweiten Repository erstellen</translation>
+    </message>
+    <message>
+        <source>Remove unused repository settings</source>
+        <translation>Ungenutzte Repository-Einstellungen entfernen</translation>
+    </message>
+    <message>
+        <source>the project has no second repository</source>
+        <translation>das Projekt hat kein zweites Repository</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>pgBackRest %1 on %2 is too old for an SFTP repository, which requires 2.48 or later</source>
+        <translation>pgBackRest %1 auf %2 ist zu alt für ein SFTP-Repository, das 2.48 oder neuer erfordert</translation>
+    </message>
+    <message>
+        <source>install a later pgBackRest on every member (PGDG has one), or change %1</source>
+        <translation>installieren Sie auf jedem Mitglied ein neueres pgBackRest (PGDG bietet eines an), oder ändern Sie %1</translation>
+    </message>
+    <message>
+        <source>pgBackRest %1 on %2 cannot restore the cluster&apos;s block incremental backups</source>
+        <translation>pgBackRest %1 auf %2 kann die blockinkrementellen Backups des Clusters nicht wiederherstellen</translation>
+    </message>
+    <message>
+        <source>install the pgBackRest version of the other members on %1</source>
+        <translation>installieren Sie auf %1 die pgBackRest-Version der anderen Mitglieder</translation>
+    </message>
+    <message>
+        <source>Read the stanza from %1</source>
+        <translation>Stanza aus %1 lesen</translation>
+    </message>
+    <message>
+        <source>Test the new repository settings</source>
+        <translation>Neue Repository-Einstellungen testen</translation>
+    </message>
+    <message>
+        <source>List the backups in %1</source>
+        <translation>Backups in %1 auflisten</translation>
+    </message>
+    <message>
+        <source>Prepare the new repository</source>
+        <translation>Neues Repository vorbereiten</translation>
+    </message>
+    <message>
+        <source>%1 (with a temporary configuration)</source>
+        <translation>%1 (mit einer temporären Konfiguration)</translation>
+    </message>
+    <message>
+        <source>Schedule restore tests</source>
+        <translation>Restore-Tests planen</translation>
+    </message>
+    <message>
+        <source>Record the start of the schedule</source>
+        <translation>Beginn des Zeitplans festhalten</translation>
+    </message>
+    <message>
+        <source>Remove interrupted tests at boot</source>
+        <translation>Unterbrochene Tests beim Booten entfernen</translation>
+    </message>
+    <message>
+        <source>Disable scheduled restore tests</source>
+        <translation>Geplante Restore-Tests deaktivieren</translation>
+    </message>
+    <message>
+        <source>the project schedules no restore tests on this host</source>
+        <translation>das Projekt plant auf diesem Host keine Restore-Tests</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -8234,10 +9133,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>None</source>
         <translation>Keine</translation>
-    </message>
-    <message>
-        <source>S3 bucket %1 at %2</source>
-        <translation>S3-Bucket %1 bei %2</translation>
     </message>
     <message>
         <source>Directory %1</source>
@@ -8450,6 +9345,18 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>Clients of port %1 must change to port %2</source>
         <translation>Clients von Port %1 müssen auf Port %2 wechseln</translation>
+    </message>
+    <message>
+        <source>Second repository: %1</source>
+        <translation>Zweites Repository: %1</translation>
+    </message>
+    <message>
+        <source>Restore test: %1</source>
+        <translation>Restore-Test: %1</translation>
+    </message>
+    <message>
+        <source>Create cluster %1 as a clone of %2</source>
+        <translation>Cluster %1 als Klon von %2 erstellen</translation>
     </message>
 </context>
 <context>
@@ -9421,6 +10328,90 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <source>the bucket is encrypted with KMS: allow kms:GenerateDataKey and kms:Decrypt on its key</source>
         <translation>der Bucket ist mit KMS verschlüsselt: Erlauben Sie kms:GenerateDataKey und kms:Decrypt für seinen Schlüssel</translation>
     </message>
+    <message>
+        <source>%1 has no program to test %2 with; the deployment verifies access</source>
+        <translation>%1 hat kein Programm, um %2 zu testen; das Deployment prüft den Zugriff</translation>
+    </message>
+    <message>
+        <source>the server&apos;s host key is not the one in the project</source>
+        <translation>der Hostschlüssel des Servers ist nicht der aus dem Projekt</translation>
+    </message>
+    <message>
+        <source>verify that this is the right server, then put all keys from its /etc/ssh/ssh_host_*_key.pub in backup.sftp.host_key</source>
+        <translation>prüfen Sie, ob dies der richtige Server ist, und tragen Sie dann alle Schlüssel aus seinen Dateien /etc/ssh/ssh_host_*_key.pub in backup.sftp.host_key ein</translation>
+    </message>
+    <message>
+        <source>the server rejected the user or the private key</source>
+        <translation>der Server hat den Benutzer oder den privaten Schlüssel abgelehnt</translation>
+    </message>
+    <message>
+        <source>check backup.sftp.user, and store a private key without a passphrase as the secret backup/sftp-key</source>
+        <translation>prüfen Sie backup.sftp.user, und speichern Sie einen privaten Schlüssel ohne Passphrase als Geheimnis backup/sftp-key</translation>
+    </message>
+    <message>
+        <source>the container does not exist</source>
+        <translation>der Container existiert nicht</translation>
+    </message>
+    <message>
+        <source>create the container, or correct backup.azure.container</source>
+        <translation>legen Sie den Container an, oder korrigieren Sie backup.azure.container</translation>
+    </message>
+    <message>
+        <source>Azure rejected the key</source>
+        <translation>Azure hat den Schlüssel abgelehnt</translation>
+    </message>
+    <message>
+        <source>correct the secret backup/azure-key; also check backup.azure.key_type, the account&apos;s firewall and the host&apos;s clock</source>
+        <translation>korrigieren Sie das Geheimnis backup/azure-key; prüfen Sie auch backup.azure.key_type, die Firewall des Kontos und die Uhr des Hosts</translation>
+    </message>
+    <message>
+        <source>check backup.azure.endpoint, backup.azure.uri_style and backup.azure.ca_file</source>
+        <translation>prüfen Sie backup.azure.endpoint, backup.azure.uri_style und backup.azure.ca_file</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>keine Antwort</translation>
+    </message>
+    <message>
+        <source>check that the server is running, and that every PostgreSQL host can resolve its name and connect to its port</source>
+        <translation>prüfen Sie, ob der Server läuft und ob jeder PostgreSQL-Host seinen Namen auflösen und seinen Port erreichen kann</translation>
+    </message>
+    <message>
+        <source>the storage account has a hierarchical namespace, so pgBackRest cannot expire backups</source>
+        <translation>das Speicherkonto hat einen hierarchischen Namespace, daher kann pgBackRest abgelaufene Backups nicht entfernen</translation>
+    </message>
+    <message>
+        <source>use a storage account without a hierarchical namespace</source>
+        <translation>verwenden Sie ein Speicherkonto ohne hierarchischen Namespace</translation>
+    </message>
+    <message>
+        <source>can access %1</source>
+        <translation>kann auf %1 zugreifen</translation>
+    </message>
+    <message>
+        <source>the key for %1 is not in the secret store</source>
+        <translation>der Schlüssel für %1 ist nicht bei den Geheimnissen</translation>
+    </message>
+    <message>
+        <source>add %1 to the secret store (--secrets FILE)</source>
+        <translation>legen Sie %1 bei den Geheimnissen ab (--secrets DATEI)</translation>
+    </message>
+    <message>
+        <source>WAL is not yet stored in %1</source>
+        <translation>das WAL liegt noch nicht in %1</translation>
+    </message>
+    <message>
+        <source>After the deployment, reinitialize this member while it is a replica.</source>
+        <translation>Initialisieren Sie dieses Mitglied nach der Bereitstellung neu, während es ein Replikat ist.</translation>
+    </message>
+    <message>
+        <source>%1 is not in the project, but remains in use</source>
+        <translation>%1 steht nicht im Projekt, wird aber weiter verwendet</translation>
+    </message>
+    <message>
+        <source>Keep its disk. A deployment neither moves WAL nor drops a tablespace.</source>
+        <translation>Behalten Sie den Datenträger. Eine Bereitstellung verschiebt kein WAL und löscht keinen Tablespace.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ProjectReader</name>
@@ -9756,16 +10747,28 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>SELECT pg_switch_wal(), und warten, bis das Repository es hat</translation>
     </message>
     <message>
-        <source>pgbackrest --pg1-path=%1 --type=time --target=&apos;%2&apos; restore, then replay WAL</source>
-        <translation>pgbackrest --pg1-path=%1 --type=time --target=&apos;%2&apos; restore, und das Log einspielen</translation>
-    </message>
-    <message>
         <source>timeline %1, %2</source>
         <translation>Timeline %1, %2</translation>
     </message>
     <message>
         <source>start PostgreSQL once on %1 to archive the new timeline</source>
         <translation>PostgreSQL einmal auf %1 starten, um die neue Timeline zu archivieren</translation>
+    </message>
+    <message>
+        <source>if one repository is down, bypass it in pgbackrest.conf until it responds</source>
+        <translation>falls ein Repository ausgefallen ist, es in pgbackrest.conf umgehen, bis es antwortet</translation>
+    </message>
+    <message>
+        <source>pgbackrest --pg1-path=%1 restore, then replay WAL to %2</source>
+        <translation>pgbackrest --pg1-path=%1 restore, dann WAL einspielen bis %2</translation>
+    </message>
+    <message>
+        <source>find the recovery target in the archive, and save the current role passwords</source>
+        <translation>das Wiederherstellungsziel im Archiv suchen und die aktuellen Passwörter der Rollen sichern</translation>
+    </message>
+    <message>
+        <source>remove %1 with its tablespaces and WAL</source>
+        <translation>%1 mit Tablespaces und WAL entfernen</translation>
     </message>
 </context>
 <context>
@@ -10128,6 +11131,45 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     </message>
 </context>
 <context>
+    <name>howdah::RepositoryText</name>
+    <message>
+        <source>S3 bucket %1 at %2</source>
+        <translation>S3-Bucket %1 bei %2</translation>
+    </message>
+    <message>
+        <source>Azure container %1 of account %2</source>
+        <translation>Azure-Container %1 des Kontos %2</translation>
+    </message>
+    <message>
+        <source>S3 access key for bucket %1</source>
+        <translation>Zugriffsschlüssel für das S3-Bucket %1</translation>
+    </message>
+    <message>
+        <source>S3 secret key for bucket %1</source>
+        <translation>geheimer Schlüssel für das S3-Bucket %1</translation>
+    </message>
+    <message>
+        <source>SAS token for Azure storage account %1</source>
+        <translation>SAS-Token für das Azure-Speicherkonto %1</translation>
+    </message>
+    <message>
+        <source>access key of Azure storage account %1</source>
+        <translation>Zugriffsschlüssel des Azure-Speicherkontos %1</translation>
+    </message>
+    <message>
+        <source>private SSH key of %1 on %2</source>
+        <translation>privater SSH-Schlüssel von %1 auf %2</translation>
+    </message>
+    <message>
+        <source>passphrase of the second backup repository</source>
+        <translation>Passphrase des zweiten Backup-Repositorys</translation>
+    </message>
+    <message>
+        <source>passphrase of the backup repository</source>
+        <translation>Passphrase des Backup-Repositorys</translation>
+    </message>
+</context>
+<context>
     <name>howdah::RequiredSecrets</name>
     <message>
         <source>password of the PostgreSQL superuser</source>
@@ -10148,18 +11190,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>password of the database owner %1</source>
         <translation>Passwort des Datenbankbesitzers %1</translation>
-    </message>
-    <message>
-        <source>S3 access key for bucket %1</source>
-        <translation>Zugriffsschlüssel für das S3-Bucket %1</translation>
-    </message>
-    <message>
-        <source>S3 secret key for bucket %1</source>
-        <translation>geheimer Schlüssel für das S3-Bucket %1</translation>
-    </message>
-    <message>
-        <source>passphrase of the backup repository</source>
-        <translation>Passphrase des Backup-Repositorys</translation>
     </message>
     <message>
         <source>password of HAProxy statistics user %1</source>
@@ -10825,6 +11855,22 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>%1 on %2: timed out after %3 s while waiting until %4</source>
         <translation>%1 auf %2: Zeitüberschreitung nach %3 s beim Warten, bis %4</translation>
     </message>
+    <message>
+        <source>Restored %1 of %2</source>
+        <translation>%1 von %2 wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Restored %1 of %2 at %3/s; about %4 left</source>
+        <translation>%1 von %2 mit %3/s wiederhergestellt; noch etwa %4</translation>
+    </message>
+    <message>
+        <source>The recovery target was reached at LSN %1.</source>
+        <translation>Das Wiederherstellungsziel wurde bei LSN %1 erreicht.</translation>
+    </message>
+    <message>
+        <source>The WAL of this timeline in repository %1 ends with segment %2.</source>
+        <translation>Das WAL dieser Timeline in Repository %1 endet mit Segment %2.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Secrets</name>
@@ -10990,6 +12036,77 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>set with ALTER SYSTEM on this member; the value will not apply after a leader change</source>
         <translation>ALTER SYSTEM hat es dort gesetzt; ein anderer Leader hat es nicht</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::TargetText</name>
+    <message>
+        <source>invalid LSN &quot;%1&quot;</source>
+        <translation>ungültige LSN „%1“</translation>
+    </message>
+    <message>
+        <source>Enter two hexadecimal numbers with a slash, for example 0/3000060.</source>
+        <translation>Geben Sie zwei Hexadezimalzahlen mit Schrägstrich ein, zum Beispiel 0/3000060.</translation>
+    </message>
+    <message>
+        <source>invalid transaction ID &quot;%1&quot;</source>
+        <translation>ungültige Transaktions-ID „%1“</translation>
+    </message>
+    <message>
+        <source>Enter a number, as pg_current_xact_id() or pg_waldump shows it.</source>
+        <translation>Geben Sie eine Zahl ein, wie sie pg_current_xact_id() oder pg_waldump anzeigt.</translation>
+    </message>
+    <message>
+        <source>invalid restore point name</source>
+        <translation>ungültiger Name eines Wiederherstellungspunkts</translation>
+    </message>
+    <message>
+        <source>Enter the name given to pg_create_restore_point(): 1 to 63 bytes, no control characters.</source>
+        <translation>Geben Sie den an pg_create_restore_point() übergebenen Namen ein: 1 bis 63 Bytes, keine Steuerzeichen.</translation>
+    </message>
+    <message>
+        <source>invalid backup label &quot;%1&quot;</source>
+        <translation>ungültiges Label einer Sicherung: „%1“</translation>
+    </message>
+    <message>
+        <source>Enter a pgBackRest label, for example 20260501-020000F.</source>
+        <translation>Geben Sie ein Label von pgBackRest ein, zum Beispiel 20260501-020000F.</translation>
+    </message>
+    <message>
+        <source>invalid time &quot;%1&quot;</source>
+        <translation>ungültige Zeit „%1“</translation>
+    </message>
+    <message>
+        <source>Enter ISO 8601 with a time zone, for example 2026-05-01T04:00:00+02:00.</source>
+        <translation>Geben Sie ISO 8601 mit Zeitzone ein, zum Beispiel 2026-05-01T04:00:00+02:00.</translation>
+    </message>
+    <message>
+        <source>the end of the WAL archive</source>
+        <translation>Ende des WAL-Archivs</translation>
+    </message>
+    <message>
+        <source>the point just before LSN %1</source>
+        <translation>Position direkt vor LSN %1</translation>
+    </message>
+    <message>
+        <source>LSN %1</source>
+        <translation>LSN %1</translation>
+    </message>
+    <message>
+        <source>the point just before transaction %1</source>
+        <translation>Position direkt vor Transaktion %1</translation>
+    </message>
+    <message>
+        <source>transaction %1</source>
+        <translation>Transaktion %1</translation>
+    </message>
+    <message>
+        <source>restore point &quot;%1&quot;</source>
+        <translation>Wiederherstellungspunkt „%1“</translation>
+    </message>
+    <message>
+        <source>the end of backup %1</source>
+        <translation>Ende der Sicherung %1</translation>
     </message>
 </context>
 <context>
@@ -11628,10 +12745,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>; der Cluster wurde nicht geändert</translation>
     </message>
     <message>
-        <source>Any files that were restored remain in %1; a restore to the same target on that member reuses them.</source>
-        <translation>Bereits wiederhergestellte Dateien bleiben in %1; eine Wiederherstellung auf dasselbe Ziel auf diesem Mitglied verwendet sie weiter.</translation>
-    </message>
-    <message>
         <source>; Patroni was started again with the previous data</source>
         <translation>; Patroni wurde wieder mit den bisherigen Daten gestartet</translation>
     </message>
@@ -11672,10 +12785,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Prüfen Sie das mit howdahctl status; howdahctl recover zeigt, was noch fehlt.</translation>
     </message>
     <message>
-        <source>%1 has no replicas yet; run howdahctl recover to take the backup and start the replicas</source>
-        <translation>%1 hat noch keine Replikas; howdahctl recover erstellt das Backup und startet sie</translation>
-    </message>
-    <message>
         <source>waiting until %1; Howdah must keep running until then</source>
         <translation>Warten bis %1; Howdah muss bis dahin weiterlaufen</translation>
     </message>
@@ -11714,6 +12823,418 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>The hosts have changed since the plan was made; nothing was run</source>
         <translation>Die Hosts haben sich geändert, seit der Plan erstellt wurde; nichts wurde ausgeführt</translation>
+    </message>
+    <message>
+        <source>%1 has no second repository</source>
+        <translation>%1 hat kein zweites Repository</translation>
+    </message>
+    <message>
+        <source>Add backup.second to the project and deploy.</source>
+        <translation>Fügen Sie dem Projekt backup.second hinzu und deployen Sie.</translation>
+    </message>
+    <message>
+        <source>inspect the kept copies</source>
+        <translation>die aufbewahrten Kopien untersuchen</translation>
+    </message>
+    <message>
+        <source>could not inspect %1</source>
+        <translation>%1 konnte nicht untersucht werden</translation>
+    </message>
+    <message>
+        <source>restored from a backup</source>
+        <translation>aus einem Backup</translation>
+    </message>
+    <message>
+        <source>before a restore</source>
+        <translation>vor einer Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>before a reinitialization</source>
+        <translation>vor einer Neuinitialisierung</translation>
+    </message>
+    <message>
+        <source>before a give-back</source>
+        <translation>vor einer Rückgabe</translation>
+    </message>
+    <message>
+        <source>closed</source>
+        <translation>geschlossen</translation>
+    </message>
+    <message>
+        <source>open</source>
+        <translation>geöffnet</translation>
+    </message>
+    <message>
+        <source>in use</source>
+        <translation>in Verwendung</translation>
+    </message>
+    <message>
+        <source>incomplete</source>
+        <translation>unvollständig</translation>
+    </message>
+    <message>
+        <source>%1 exists on several hosts</source>
+        <translation>%1 existiert auf mehreren Hosts</translation>
+    </message>
+    <message>
+        <source>Specify one of: %1</source>
+        <translation>Geben Sie eine davon an: %1</translation>
+    </message>
+    <message>
+        <source>%1 is not a kept copy</source>
+        <translation>%1 ist keine aufbewahrte Kopie</translation>
+    </message>
+    <message>
+        <source>List the kept copies with howdahctl copies, and specify one as HOST:PATH.</source>
+        <translation>Listen Sie die aufbewahrten Kopien mit howdahctl copies auf und geben Sie eine als HOST:PATH an.</translation>
+    </message>
+    <message>
+        <source>Open %1</source>
+        <translation>%1 öffnen</translation>
+    </message>
+    <message>
+        <source>Close %1</source>
+        <translation>%1 schließen</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>%1 is in use by a restore or by a server that Howdah did not start</source>
+        <translation>%1 wird von einer Wiederherstellung oder von einem Server verwendet, den Howdah nicht gestartet hat</translation>
+    </message>
+    <message>
+        <source>Wait for the restore to finish, or stop that server.</source>
+        <translation>Warten Sie das Ende der Wiederherstellung ab oder stoppen Sie den Server.</translation>
+    </message>
+    <message>
+        <source>%1 may be needed to finish or revert an interrupted restore: a member is unreachable, disabled or without data</source>
+        <translation>%1 wird möglicherweise benötigt, um eine unterbrochene Wiederherstellung abzuschließen oder zurückzunehmen: Ein Mitglied ist nicht erreichbar, deaktiviert oder ohne Daten</translation>
+    </message>
+    <message>
+        <source>Run howdahctl recover first.</source>
+        <translation>Führen Sie zuerst howdahctl recover aus.</translation>
+    </message>
+    <message>
+        <source>%1 is open</source>
+        <translation>%1 ist geöffnet</translation>
+    </message>
+    <message>
+        <source>Close it first (howdahctl copies --close).</source>
+        <translation>Schließen Sie die Kopie zuerst (howdahctl copies --close).</translation>
+    </message>
+    <message>
+        <source>%1 is incomplete, because its restore or removal did not finish</source>
+        <translation>%1 ist unvollständig, weil die Wiederherstellung oder das Entfernen nicht abgeschlossen wurde</translation>
+    </message>
+    <message>
+        <source>Repeat the restore, or remove the copy.</source>
+        <translation>Wiederholen Sie die Wiederherstellung oder entfernen Sie die Kopie.</translation>
+    </message>
+    <message>
+        <source>the data in %1</source>
+        <translation>die Daten in %1</translation>
+    </message>
+    <message>
+        <source>closed: %1</source>
+        <translation>geschlossen: %1</translation>
+    </message>
+    <message>
+        <source>removed: %1</source>
+        <translation>entfernt: %1</translation>
+    </message>
+    <message>
+        <source>already open: %1</source>
+        <translation>bereits geöffnet: %1</translation>
+    </message>
+    <message>
+        <source>open read-only for %2 h: %1</source>
+        <translation>für %2 h zum Lesen geöffnet: %1</translation>
+    </message>
+    <message>
+        <source>To connect, run on %1:</source>
+        <translation>Führen Sie zum Verbinden auf %1 aus:</translation>
+    </message>
+    <message>
+        <source>remove %1 with its tablespaces and WAL</source>
+        <translation>%1 mit Tablespaces und WAL entfernen</translation>
+    </message>
+    <message>
+        <source>cannot write %1: %2</source>
+        <translation>%1 kann nicht geschrieben werden: %2</translation>
+    </message>
+    <message>
+        <source>%1 already exists</source>
+        <translation>%1 existiert bereits</translation>
+    </message>
+    <message>
+        <source>Choose another file name; Howdah does not overwrite a file.</source>
+        <translation>Wählen Sie einen anderen Dateinamen; Howdah überschreibt keine Datei.</translation>
+    </message>
+    <message>
+        <source>the downloaded dump has a wrong checksum</source>
+        <translation>der heruntergeladene Dump hat eine falsche Prüfsumme</translation>
+    </message>
+    <message>
+        <source>“%1” is not a table name</source>
+        <translation>„%1“ ist kein Tabellenname</translation>
+    </message>
+    <message>
+        <source>Write NAME or SCHEMA.NAME, with double quotes as in SQL: sales.&quot;Order Items&quot;.</source>
+        <translation>Schreiben Sie NAME oder SCHEMA.NAME, mit doppelten Anführungszeichen wie in SQL: sales.&quot;Order Items&quot;.</translation>
+    </message>
+    <message>
+        <source>the name “%1” is longer than 63 bytes or contains a control character</source>
+        <translation>der Name „%1“ ist länger als 63 Bytes oder enthält ein Steuerzeichen</translation>
+    </message>
+    <message>
+        <source>database %1</source>
+        <translation>Datenbank %1</translation>
+    </message>
+    <message>
+        <source>table %1 of database %2</source>
+        <translation>Tabelle %1 der Datenbank %2</translation>
+    </message>
+    <message>
+        <source>no database was specified</source>
+        <translation>es wurde keine Datenbank angegeben</translation>
+    </message>
+    <message>
+        <source>Specify the database to recover, or the one that contained the table.</source>
+        <translation>Geben Sie die wiederherzustellende Datenbank an oder die Datenbank, die die Tabelle enthielt.</translation>
+    </message>
+    <message>
+        <source>either a new name or a dump file is required</source>
+        <translation>ein neuer Name oder eine Dump-Datei ist erforderlich</translation>
+    </message>
+    <message>
+        <source>These tables are empty, because backups do not contain unlogged tables: %1.</source>
+        <translation>Diese Tabellen sind leer, weil Backups keine UNLOGGED-Tabellen enthalten: %1.</translation>
+    </message>
+    <message>
+        <source>The table is not attached to its former parent: %1.</source>
+        <translation>Die Tabelle ist nicht an ihre frühere Elterntabelle angehängt: %1.</translation>
+    </message>
+    <message>
+        <source>These triggers, rules and foreign keys were not recovered: %1.</source>
+        <translation>Diese Trigger, Regeln und Fremdschlüssel wurden nicht wiederhergestellt: %1.</translation>
+    </message>
+    <message>
+        <source>These subscriptions were not recovered: %1.</source>
+        <translation>Diese Subskriptionen wurden nicht wiederhergestellt: %1.</translation>
+    </message>
+    <message>
+        <source>TimescaleDB jobs that were paused: %1. Resume them with alter_job().</source>
+        <translation>Pausierte TimescaleDB-Jobs: %1. Setzen Sie sie mit alter_job() fort.</translation>
+    </message>
+    <message>
+        <source>A foreign key is incomplete (%1). To complete it, run: %2</source>
+        <translation>Ein Fremdschlüssel ist unvollständig (%1). Führen Sie zum Vervollständigen aus: %2</translation>
+    </message>
+    <message>
+        <source>Recover %1 as of %2</source>
+        <translation>%1 mit Stand %2 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>cannot load from %1: the restore must run on the leader, %2</source>
+        <translation>Laden von %1 ist nicht möglich: Die Wiederherstellung muss auf dem Leader %2 laufen</translation>
+    </message>
+    <message>
+        <source>omit the member, or recover to a dump file</source>
+        <translation>geben Sie kein Mitglied an oder stellen Sie in eine Dump-Datei wieder her</translation>
+    </message>
+    <message>
+        <source>%1 restores a temporary copy of the cluster, and removes it afterward. The cluster stays available.</source>
+        <translation>%1 stellt eine temporäre Kopie des Clusters wieder her und entfernt sie danach. Der Cluster bleibt verfügbar.</translation>
+    </message>
+    <message>
+        <source>The dump is saved on this computer as %1.</source>
+        <translation>Der Dump wird auf diesem Computer als %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>The data is loaded into the running cluster as %1. No existing data is changed.</source>
+        <translation>Die Daten werden als %1 in den laufenden Cluster geladen. Vorhandene Daten werden nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Check that the name %1 is free</source>
+        <translation>Prüfen, ob der Name %1 frei ist</translation>
+    </message>
+    <message>
+        <source>query the system catalogs</source>
+        <translation>die Systemkataloge abfragen</translation>
+    </message>
+    <message>
+        <source>Dump %1</source>
+        <translation>Dump von %1 erstellen</translation>
+    </message>
+    <message>
+        <source>Load %1 as %2</source>
+        <translation>%1 als %2 laden</translation>
+    </message>
+    <message>
+        <source>Remove the temporary copy</source>
+        <translation>Die temporäre Kopie entfernen</translation>
+    </message>
+    <message>
+        <source>downloading %1 from %2</source>
+        <translation>%1 werden von %2 heruntergeladen</translation>
+    </message>
+    <message>
+        <source>The complete dump remains on %1 as %2. Copy it from there, then remove it.</source>
+        <translation>Der vollständige Dump bleibt auf %1 als %2. Kopieren Sie ihn von dort und entfernen Sie ihn danach.</translation>
+    </message>
+    <message>
+        <source>could not remove %1 on %2</source>
+        <translation>%1 auf %2 konnte nicht entfernt werden</translation>
+    </message>
+    <message>
+        <source>The temporary copy %1 is kept; remove it with howdahctl copies --remove.</source>
+        <translation>Die temporäre Kopie %1 bleibt erhalten; entfernen Sie sie mit howdahctl copies --remove.</translation>
+    </message>
+    <message>
+        <source>the recovery on %1 reported no result</source>
+        <translation>die Wiederherstellung auf %1 hat kein Ergebnis gemeldet</translation>
+    </message>
+    <message>
+        <source>dumped %1 to %2 on this computer (%3)</source>
+        <translation>Dump von %1 auf diesem Computer als %2 gespeichert (%3)</translation>
+    </message>
+    <message>
+        <source>recovered %1 as %2</source>
+        <translation>%1 als %2 wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Tables: %1, rows: %2</source>
+        <translation>Tabellen: %1, Zeilen: %2</translation>
+    </message>
+    <message>
+        <source>Rows: %1</source>
+        <translation>Zeilen: %1</translation>
+    </message>
+    <message>
+        <source>pg_rewind failed; the member will be reinitialized</source>
+        <translation>pg_rewind ist fehlgeschlagen; das Mitglied wird neu initialisiert</translation>
+    </message>
+    <message>
+        <source>; the cluster has its previous data, but %1 is not a replica</source>
+        <translation>; der Cluster hat seine bisherigen Daten, aber %1 ist kein Replikat</translation>
+    </message>
+    <message>
+        <source>Repeat the in-place restore to continue, or run howdahctl recover to reinitialize %1.</source>
+        <translation>Wiederholen Sie die In-Place-Wiederherstellung, um sie fortzusetzen, oder initialisieren Sie %1 mit howdahctl recover neu.</translation>
+    </message>
+    <message>
+        <source>If files remain in %1, a restore to the same target reuses them.</source>
+        <translation>Falls Dateien in %1 verbleiben, verwendet eine Wiederherstellung zum selben Ziel sie weiter.</translation>
+    </message>
+    <message>
+        <source>To open or remove the copy, use howdahctl copies, or Backups &gt; Kept copies in the desktop app.</source>
+        <translation>Zum Öffnen oder Entfernen der Kopie verwenden Sie howdahctl copies oder in der Desktop-App Backups &gt; Aufbewahrte Kopien.</translation>
+    </message>
+    <message>
+        <source>%1 has no backup yet; run howdahctl recover to take it and to start the remaining replicas</source>
+        <translation>%1 hat noch kein Backup; führen Sie howdahctl recover aus, um es zu erstellen und die übrigen Replikate zu starten</translation>
+    </message>
+    <message>
+        <source>restoring backup %1 from repository %2</source>
+        <translation>Backup %1 wird aus Repository %2 wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>replaying WAL</source>
+        <translation>WAL wird eingespielt</translation>
+    </message>
+    <message>
+        <source>checking tables and indexes with pg_amcheck</source>
+        <translation>Tabellen und Indizes werden mit pg_amcheck geprüft</translation>
+    </message>
+    <message>
+        <source>running the SQL in backup.test.sql</source>
+        <translation>das SQL in backup.test.sql wird ausgeführt</translation>
+    </message>
+    <message>
+        <source>checking pages with pg_checksums</source>
+        <translation>Seiten werden mit pg_checksums geprüft</translation>
+    </message>
+    <message>
+        <source>not enough disk space for a restore; running only pgbackrest verify</source>
+        <translation>zu wenig Speicherplatz für eine Wiederherstellung; nur pgbackrest verify läuft</translation>
+    </message>
+    <message>
+        <source>removing the restored data</source>
+        <translation>die wiederhergestellten Daten werden entfernt</translation>
+    </message>
+    <message>
+        <source>the restore test of repository %1 passed: %2</source>
+        <translation>der Restore-Test von Repository %1 war erfolgreich: %2</translation>
+    </message>
+    <message>
+        <source>the restore test of repository %1 failed on %2: %3</source>
+        <translation>der Restore-Test von Repository %1 ist auf %2 fehlgeschlagen: %3</translation>
+    </message>
+    <message>
+        <source>the restore test of repository %1 was skipped on %2: %3</source>
+        <translation>der Restore-Test von Repository %1 wurde auf %2 übersprungen: %3</translation>
+    </message>
+    <message>
+        <source>%1 is not a PostgreSQL host of the project</source>
+        <translation>%1 ist kein PostgreSQL-Host des Projekts</translation>
+    </message>
+    <message>
+        <source>Name a host that has the role postgres.</source>
+        <translation>Geben Sie einen Host mit der Rolle postgres an.</translation>
+    </message>
+    <message>
+        <source>cannot run a restore test: no data directory was found on %1</source>
+        <translation>Restore-Test nicht möglich: Auf %1 wurde kein Datenverzeichnis gefunden</translation>
+    </message>
+    <message>
+        <source>any reachable member</source>
+        <translation>den erreichbaren Mitgliedern</translation>
+    </message>
+    <message>
+        <source>Check the members with howdahctl status.</source>
+        <translation>Prüfen Sie die Mitglieder mit howdahctl status.</translation>
+    </message>
+    <message>
+        <source>a restore test is already running on %1</source>
+        <translation>auf %1 läuft bereits ein Restore-Test</translation>
+    </message>
+    <message>
+        <source>Wait for its result, which howdahctl status shows.</source>
+        <translation>Warten Sie auf sein Ergebnis; howdahctl status zeigt es an.</translation>
+    </message>
+    <message>
+        <source>Restore the newest backup and check the data</source>
+        <translation>Neuestes Backup wiederherstellen und die Daten prüfen</translation>
+    </message>
+    <message>
+        <source>Restore test</source>
+        <translation>Restore-Test</translation>
+    </message>
+    <message>
+        <source>Restore test of %1</source>
+        <translation>Restore-Test von %1</translation>
+    </message>
+    <message>
+        <source>The newest backup is restored into a temporary directory on %1, checked, and removed. The cluster and the repository are not changed.</source>
+        <translation>Das neueste Backup wird auf %1 in einem temporären Verzeichnis wiederhergestellt, geprüft und wieder entfernt. Cluster und Repository bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>Without enough disk space, only the repository&apos;s checksums are verified.</source>
+        <translation>Reicht der Speicherplatz nicht, werden nur die Prüfsummen des Repositorys geprüft.</translation>
+    </message>
+    <message>
+        <source>The test runs at low priority, and continues on the host if you stop waiting for it.</source>
+        <translation>Der Test läuft mit niedriger Priorität und geht auf dem Host weiter, wenn Sie nicht mehr auf ihn warten.</translation>
+    </message>
+    <message>
+        <source>the restore test recorded no result</source>
+        <translation>der Restore-Test hat kein Ergebnis gespeichert</translation>
+    </message>
+    <message>
+        <source>Run the restore test again.</source>
+        <translation>Wiederholen Sie den Restore-Test.</translation>
     </message>
 </context>
 <context>
@@ -12974,6 +14495,158 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Exclude only these extensions: %1.</source>
         <translation>Schließen Sie nur diese Erweiterungen aus: %1.</translation>
     </message>
+    <message>
+        <source>the project has no repository %1</source>
+        <translation>das Projekt hat kein Repository %1</translation>
+    </message>
+    <message>
+        <source>Use 1, or 2 for the repository in backup.second.</source>
+        <translation>Verwenden Sie 1, oder 2 für das Repository in backup.second.</translation>
+    </message>
+    <message>
+        <source>the project has a second repository but no first one</source>
+        <translation>das Projekt hat ein zweites Repository, aber kein erstes</translation>
+    </message>
+    <message>
+        <source>Move the settings of backup.second to backup.</source>
+        <translation>Verschieben Sie die Einstellungen von backup.second nach backup.</translation>
+    </message>
+    <message>
+        <source>the second repository is in the same location as the first</source>
+        <translation>das zweite Repository liegt am selben Ort wie das erste</translation>
+    </message>
+    <message>
+        <source>Use another store, preferably at another site or provider.</source>
+        <translation>Verwenden Sie einen anderen Speicher, möglichst an einem anderen Standort oder bei einem anderen Anbieter.</translation>
+    </message>
+    <message>
+        <source>the restore test host &quot;%1&quot; is not a PostgreSQL host of the project</source>
+        <translation>der Host „%1“ für Restore-Tests ist kein PostgreSQL-Host des Projekts</translation>
+    </message>
+    <message>
+        <source>Name a host that has the role postgres, or leave the setting empty.</source>
+        <translation>Geben Sie einen Host mit der Rolle postgres an, oder lassen Sie die Einstellung leer.</translation>
+    </message>
+    <message>
+        <source>the SQL of the restore test is longer than %1 bytes or contains a null character</source>
+        <translation>das SQL des Restore-Tests ist länger als %1 Bytes oder enthält ein Nullzeichen</translation>
+    </message>
+    <message>
+        <source>Create a function in the database, and call it here.</source>
+        <translation>Legen Sie eine Funktion in der Datenbank an und rufen Sie sie hier auf.</translation>
+    </message>
+    <message>
+        <source>Name the database in which backup.test.sql runs.</source>
+        <translation>Geben Sie die Datenbank an, in der backup.test.sql läuft.</translation>
+    </message>
+    <message>
+        <source>Set a different %1.</source>
+        <translation>Setzen Sie einen anderen Wert für %1.</translation>
+    </message>
+    <message>
+        <source>the clone would write its backups into those of its source</source>
+        <translation>der Klon würde seine Backups in die seiner Quelle schreiben</translation>
+    </message>
+    <message>
+        <source>the clone stores its backups in the repository of its source, so its credentials can change the source&apos;s backups</source>
+        <translation>der Klon speichert seine Backups im Repository seiner Quelle; mit seinen Zugangsdaten lassen sich daher die Backups der Quelle ändern</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid name of a source cluster</source>
+        <translation>„%1“ ist kein gültiger Name eines Quellclusters</translation>
+    </message>
+    <message>
+        <source>Specify the name of the cluster to clone, which is also its pgBackRest stanza.</source>
+        <translation>Geben Sie den Namen des zu klonenden Clusters an; er ist auch dessen pgBackRest-Stanza.</translation>
+    </message>
+    <message>
+        <source>the recovery target of the clone has no type</source>
+        <translation>das Wiederherstellungsziel des Klons hat keinen Typ</translation>
+    </message>
+    <message>
+        <source>Set backup.source.target_type to time, lsn, xid, name or backup.</source>
+        <translation>Setzen Sie backup.source.target_type auf time, lsn, xid, name oder backup.</translation>
+    </message>
+    <message>
+        <source>the source cluster has no repository</source>
+        <translation>der Quellcluster hat kein Repository</translation>
+    </message>
+    <message>
+        <source>Specify the type and the location of the source&apos;s repository.</source>
+        <translation>Geben Sie Typ und Ort des Repositorys der Quelle an.</translation>
+    </message>
+    <message>
+        <source>%1 overlaps %2, which is reserved for other data</source>
+        <translation>%1 überschneidet sich mit %2, das für andere Daten reserviert ist</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid tablespace name</source>
+        <translation>„%1“ ist kein gültiger Tablespace-Name</translation>
+    </message>
+    <message>
+        <source>Use up to 63 lowercase letters, digits and underscores. Start with a letter, and not with pg_.</source>
+        <translation>Verwenden Sie bis zu 63 Kleinbuchstaben, Ziffern und Unterstriche. Beginnen Sie mit einem Buchstaben und nicht mit pg_.</translation>
+    </message>
+    <message>
+        <source>the tablespace name &quot;%1&quot; is already in use</source>
+        <translation>der Tablespace-Name „%1“ wird bereits verwendet</translation>
+    </message>
+    <message>
+        <source>Choose another name. %1 is reserved for temporary files.</source>
+        <translation>Wählen Sie einen anderen Namen. %1 ist für temporäre Dateien reserviert.</translation>
+    </message>
+    <message>
+        <source>the Azure repository has no storage account</source>
+        <translation>das Azure-Repository hat kein Speicherkonto</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid storage account name</source>
+        <translation>„%1“ ist kein gültiger Name eines Speicherkontos</translation>
+    </message>
+    <message>
+        <source>Use the name of the storage account: 3 to 24 lowercase letters and digits.</source>
+        <translation>Verwenden Sie den Namen des Speicherkontos: 3 bis 24 Kleinbuchstaben und Ziffern.</translation>
+    </message>
+    <message>
+        <source>the Azure repository has no container</source>
+        <translation>das Azure-Repository hat keinen Container</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid container name</source>
+        <translation>„%1“ ist kein gültiger Containername</translation>
+    </message>
+    <message>
+        <source>Specify an existing container: 3 to 63 lowercase letters, digits and dashes.</source>
+        <translation>Geben Sie einen vorhandenen Container an: 3 bis 63 Kleinbuchstaben, Ziffern und Bindestriche.</translation>
+    </message>
+    <message>
+        <source>Specify a host name without the account, such as blob.core.windows.net.</source>
+        <translation>Geben Sie einen Hostnamen ohne das Konto an, etwa blob.core.windows.net.</translation>
+    </message>
+    <message>
+        <source>the SFTP repository has no host</source>
+        <translation>das SFTP-Repository hat keinen Host</translation>
+    </message>
+    <message>
+        <source>Specify the host name or IP address of the SFTP server.</source>
+        <translation>Geben Sie den Hostnamen oder die IP-Adresse des SFTP-Servers an.</translation>
+    </message>
+    <message>
+        <source>the SFTP repository has no user</source>
+        <translation>das SFTP-Repository hat keinen Benutzer</translation>
+    </message>
+    <message>
+        <source>Specify the account on the SFTP server that owns the backups.</source>
+        <translation>Geben Sie das Konto auf dem SFTP-Server an, dem die Backups gehören.</translation>
+    </message>
+    <message>
+        <source>the public host key of the SFTP server is missing or invalid</source>
+        <translation>der öffentliche Hostschlüssel des SFTP-Servers fehlt oder ist ungültig</translation>
+    </message>
+    <message>
+        <source>Copy the output of cat /etc/ssh/ssh_host_*_key.pub on that server. A fingerprint is not sufficient.</source>
+        <translation>Kopieren Sie die Ausgabe von cat /etc/ssh/ssh_host_*_key.pub auf diesem Server. Ein Fingerabdruck genügt nicht.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AccessForm</name>
@@ -13254,6 +14927,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Backing up %1</source>
         <translation>%1 wird gesichert</translation>
     </message>
+    <message>
+        <source>Repository</source>
+        <translation>Repository</translation>
+    </message>
+    <message>
+        <source>&amp;Repository</source>
+        <translation>&amp;Repository</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::BackupModel</name>
@@ -13289,6 +14970,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Required WAL</source>
         <translation>Benötigtes WAL</translation>
     </message>
+    <message>
+        <source>%1 (repository 2)</source>
+        <translation>%1 (Repository 2)</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::BackupView</name>
@@ -13311,10 +14996,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Set &amp;up backups…</source>
         <translation>Backups &amp;einrichten…</translation>
-    </message>
-    <message>
-        <source>Last two weeks</source>
-        <translation>Letzte zwei Wochen</translation>
     </message>
     <message>
         <source>Backups in the repository, newest first</source>
@@ -13399,6 +15080,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
             <numerusform>Seit %1, mit %n Lücken durch Wiederherstellungen</numerusform>
         </translation>
     </message>
+    <message>
+        <source>&amp;Kept copies…</source>
+        <translation>Aufbewahrte &amp;Kopien…</translation>
+    </message>
+    <message>
+        <source>Recent history</source>
+        <translation>Letzter Verlauf</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::BackupsPage</name>
@@ -13455,166 +15144,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Was das bedeutet</translation>
     </message>
     <message>
-        <source>None: no backups</source>
-        <translation>Keines: keine Backups</translation>
-    </message>
-    <message>
-        <source>A directory that all hosts share</source>
-        <translation>Ein gemeinsames Verzeichnis aller Hosts</translation>
-    </message>
-    <message>
-        <source>&amp;Repository</source>
-        <translation>&amp;Repository</translation>
-    </message>
-    <message>
-        <source>Choose the repository</source>
-        <translation>Repository wählen</translation>
-    </message>
-    <message>
-        <source>P&amp;ath</source>
-        <translation>&amp;Pfad</translation>
-    </message>
-    <message>
-        <source>Change the path</source>
-        <translation>Pfad ändern</translation>
-    </message>
-    <message>
-        <source>Encrypt with a generated passphrase</source>
-        <translation>Mit einer Passphrase verschlüsseln, die Howdah erzeugt</translation>
-    </message>
-    <message>
-        <source>Encryption</source>
-        <translation>Verschlüsselung</translation>
-    </message>
-    <message>
-        <source>Change encryption</source>
-        <translation>Verschlüsselung ändern</translation>
-    </message>
-    <message>
-        <source>B&amp;ucket</source>
-        <translation>Buc&amp;ket</translation>
-    </message>
-    <message>
-        <source>Change the bucket</source>
-        <translation>Bucket benennen</translation>
-    </message>
-    <message>
-        <source>End&amp;point</source>
-        <translation>E&amp;ndpunkt</translation>
-    </message>
-    <message>
-        <source>Change the endpoint</source>
-        <translation>Endpunkt ändern</translation>
-    </message>
-    <message>
-        <source>Port</source>
-        <translation>Port</translation>
-    </message>
-    <message>
-        <source>Change the port</source>
-        <translation>Port ändern</translation>
-    </message>
-    <message>
-        <source>Re&amp;gion</source>
-        <translation>Re&amp;gion</translation>
-    </message>
-    <message>
-        <source>Change the region</source>
-        <translation>Region ändern</translation>
-    </message>
-    <message>
-        <source>bucket.endpoint (default)</source>
-        <translation>bucket.endpunkt (üblich)</translation>
-    </message>
-    <message>
-        <source>endpoint/bucket (self-hosted)</source>
-        <translation>endpunkt/bucket (eigene Speicher)</translation>
-    </message>
-    <message>
-        <source>Address style</source>
-        <translation>Adressform</translation>
-    </message>
-    <message>
-        <source>Change the address style</source>
-        <translation>Adressform ändern</translation>
-    </message>
-    <message>
-        <source>Custom CA certificate</source>
-        <translation>Eigene Zertifizierungsstelle</translation>
-    </message>
-    <message>
-        <source>Certificates (*.pem *.crt *.cer);;All files (*)</source>
-        <translation>Zertifikate (*.pem *.crt *.cer);;Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>Cust&amp;om CA</source>
-        <translation>&amp;Eigene CA</translation>
-    </message>
-    <message>
-        <source>Choose the CA certificate</source>
-        <translation>Zertifizierungsstelle wählen</translation>
-    </message>
-    <message>
-        <source>Access key and secret key</source>
-        <translation>Access Key und Secret Key</translation>
-    </message>
-    <message>
-        <source>EC2 instance role</source>
-        <translation>Die Rolle der Instanzen (EC2)</translation>
-    </message>
-    <message>
-        <source>Credentials</source>
-        <translation>Zugangsdaten</translation>
-    </message>
-    <message>
-        <source>Change the credentials</source>
-        <translation>Zugangsdaten ändern</translation>
-    </message>
-    <message>
-        <source>Access key</source>
-        <translation>Access Key</translation>
-    </message>
-    <message>
-        <source>Secret key</source>
-        <translation>Secret Key</translation>
-    </message>
-    <message>
-        <source>Full backup</source>
-        <translation>Vollbackup</translation>
-    </message>
-    <message>
-        <source>Change the full backup schedule</source>
-        <translation>Zeitplan der Vollbackups ändern</translation>
-    </message>
-    <message>
-        <source>Differential</source>
-        <translation>Differenziell</translation>
-    </message>
-    <message>
-        <source>Changes since the last full backup.</source>
-        <translation>Was sich seit dem letzten Vollbackup geändert hat.</translation>
-    </message>
-    <message>
-        <source>Change the differential backup schedule</source>
-        <translation>Zeitplan der differenziellen Backups ändern</translation>
-    </message>
-    <message>
-        <source>Retention</source>
-        <translation>Behalten</translation>
-    </message>
-    <message>
-        <source>Change the retention</source>
-        <translation>Aufbewahrung ändern</translation>
-    </message>
-    <message>
-        <source> backups</source>
-        <translation> Sicherungen</translation>
-    </message>
-    <message>
-        <source>Change the differential backup retention</source>
-        <translation>Aufbewahrung der differenziellen Backups ändern</translation>
-    </message>
-    <message>
         <source>Create replicas from the latest backup</source>
         <translation>Neue Replikas aus dem letzten Backup aufbauen</translation>
     </message>
@@ -13662,14 +15191,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         </translation>
     </message>
     <message>
-        <source> days</source>
-        <translation> Tage</translation>
-    </message>
-    <message>
-        <source>How far back you can restore. A full backup expires once the next one is older than this period.</source>
-        <translation>So weit zurück reicht eine Wiederherstellung. Ein Vollbackup wird entfernt, wenn das nächste älter ist als das.</translation>
-    </message>
-    <message>
         <source>Start from the latest backup</source>
         <translation>Mit dem neuesten Backup beginnen</translation>
     </message>
@@ -13686,26 +15207,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Für den Fall, dass alle Daten verloren sind: Ein Cluster, der neu angelegt wird, bekommt, was das Repository vom früheren seines Namens hat. Der darf nirgends mehr laufen.</translation>
     </message>
     <message>
-        <source>Passphrase</source>
-        <translation>Passphrase</translation>
-    </message>
-    <message>
-        <source>Decrypts the backups of the earlier cluster.</source>
-        <translation>Mit der der frühere Cluster seine Backups verschlüsselt hat.</translation>
-    </message>
-    <message>
-        <source>Keep differential</source>
-        <translation>Differenzielle behalten</translation>
-    </message>
-    <message>
-        <source>The mount point of the shared directory on every PostgreSQL host.</source>
-        <translation>Der Einhängepunkt des gemeinsamen Verzeichnisses auf jedem PostgreSQL-Host.</translation>
-    </message>
-    <message>
-        <source>AES-256. Cannot be changed after the first backup.</source>
-        <translation>AES-256. Nach dem ersten Backup nicht mehr änderbar.</translation>
-    </message>
-    <message>
         <source>Schedule and retention</source>
         <translation>Zeitplan und Aufbewahrung</translation>
     </message>
@@ -13714,28 +15215,32 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Repository-Optionen</translation>
     </message>
     <message>
-        <source>The directory inside the bucket.</source>
-        <translation>Das Verzeichnis im Bucket.</translation>
-    </message>
-    <message>
-        <source>Other S3-compatible storage</source>
-        <translation>Anderer S3-kompatibler Speicher</translation>
-    </message>
-    <message>
-        <source>Name of an existing bucket</source>
-        <translation>Name eines vorhandenen Buckets</translation>
-    </message>
-    <message>
-        <source>e.g. %1</source>
-        <translation>z. B. %1</translation>
-    </message>
-    <message>
-        <source>Optional PEM file</source>
-        <translation>Optionale PEM-Datei</translation>
-    </message>
-    <message>
         <source>%2 that falls on day %1 of the month</source>
         <translation>%2, der auf den %1. des Monats fällt</translation>
+    </message>
+    <message>
+        <source>The repository has all data except about the last minute of WAL.</source>
+        <translation>Das Repository enthält alle Daten bis auf etwa die letzte Minute WAL.</translation>
+    </message>
+    <message>
+        <source>Two repositories</source>
+        <translation>Zwei Repositorys</translation>
+    </message>
+    <message>
+        <source>Either one is enough for a restore. While one is down, WAL accumulates on the leader.</source>
+        <translation>Jedes der beiden genügt für eine Wiederherstellung. Solange eines ausfällt, sammelt sich WAL auf dem Leader an.</translation>
+    </message>
+    <message>
+        <source>Second repository</source>
+        <translation>Zweites Repository</translation>
+    </message>
+    <message>
+        <source>First repository</source>
+        <translation>Erstes Repository</translation>
+    </message>
+    <message>
+        <source>Restore from</source>
+        <translation>Wiederherstellen aus</translation>
     </message>
 </context>
 <context>
@@ -13776,16 +15281,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>getestet %1</translation>
     </message>
     <message>
-        <source>Testing write, read, list and delete from %1…</source>
-        <translation>%1 schreibt, liest, listet und löscht ein kleines Objekt…</translation>
-    </message>
-    <message>
         <source>Add a PostgreSQL host to run the test from.</source>
         <translation>Es gibt noch keinen PostgreSQL-Host, von dem aus getestet wird.</translation>
-    </message>
-    <message>
-        <source>Not tested yet. %1 will write, read, list and delete a test object.</source>
-        <translation>Noch nicht getestet. %1 würde ein kleines Objekt schreiben, lesen, listen und löschen.</translation>
     </message>
     <message>
         <source>The test could not start.</source>
@@ -13812,12 +15309,20 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wartet auf Sie: zu %1 gibt es eine Frage.</translation>
     </message>
     <message>
-        <source>Bucket test</source>
-        <translation>Bucket-Test</translation>
-    </message>
-    <message>
         <source>The settings have changed. The test runs again when you finish editing.</source>
         <translation>Die Einstellungen wurden geändert. Der Test wird nach der Eingabe wiederholt.</translation>
+    </message>
+    <message>
+        <source>Repository test</source>
+        <translation>Repository-Test</translation>
+    </message>
+    <message>
+        <source>Testing access from %1…</source>
+        <translation>Zugriff von %1 wird getestet…</translation>
+    </message>
+    <message>
+        <source>Not tested yet. %1 will connect with these credentials.</source>
+        <translation>Noch nicht getestet. %1 verbindet sich mit diesen Zugangsdaten.</translation>
     </message>
 </context>
 <context>
@@ -14027,6 +15532,133 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Clients</source>
         <translation>Clients</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::CloneDialog</name>
+    <message>
+        <source>Project of the source cluster</source>
+        <translation>Projekt des Quellclusters</translation>
+    </message>
+    <message>
+        <source>Howdah projects (*.howdah);;All files (*)</source>
+        <translation>Howdah-Projekte (*.howdah);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Secrets of the source cluster</source>
+        <translation>Geheimnisse des Quellclusters</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Clone another cluster</source>
+        <translation>Einen anderen Cluster klonen</translation>
+    </message>
+    <message>
+        <source>Latest archived WAL</source>
+        <translation>Neuestes archiviertes WAL</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Named restore point</source>
+        <translation>Benannter Wiederherstellungspunkt</translation>
+    </message>
+    <message>
+        <source>End of a backup</source>
+        <translation>Ende einer Sicherung</translation>
+    </message>
+    <message>
+        <source>LSN</source>
+        <translation>LSN</translation>
+    </message>
+    <message>
+        <source>Transaction ID</source>
+        <translation>Transaktions-ID</translation>
+    </message>
+    <message>
+        <source>Only if this computer does not store the source&apos;s secrets</source>
+        <translation>Nur wenn sie nicht auf diesem Computer gespeichert sind</translation>
+    </message>
+    <message>
+        <source>&amp;Source project</source>
+        <translation>&amp;Quellprojekt</translation>
+    </message>
+    <message>
+        <source>&amp;Repository</source>
+        <translation>&amp;Repository</translation>
+    </message>
+    <message>
+        <source>Recovery &amp;target</source>
+        <translation>Wiederherstellungs&amp;ziel</translation>
+    </message>
+    <message>
+        <source>&amp;Value</source>
+        <translation>&amp;Wert</translation>
+    </message>
+    <message>
+        <source>Secrets &amp;file</source>
+        <translation>&amp;Geheimnisdatei</translation>
+    </message>
+    <message>
+        <source>&amp;Passphrase</source>
+        <translation>&amp;Passphrase</translation>
+    </message>
+    <message>
+        <source>&amp;Use as source</source>
+        <translation>Als Quelle &amp;verwenden</translation>
+    </message>
+    <message>
+        <source>The first deployment restores the backups of the source cluster, and only reads them. The source&apos;s locale, extensions and databases are added to this project.</source>
+        <translation>Die erste Bereitstellung stellt die Backups des Quellclusters wieder her und liest sie dabei nur. Locale, Erweiterungen und Datenbanken der Quelle werden in dieses Projekt übernommen.</translation>
+    </message>
+    <message>
+        <source>no source project is selected</source>
+        <translation>es ist kein Quellprojekt ausgewählt</translation>
+    </message>
+    <message>
+        <source>Choose the project file of the cluster to clone.</source>
+        <translation>Wählen Sie die Projektdatei des zu klonenden Clusters.</translation>
+    </message>
+    <message>
+        <source>cluster %1 is already deployed</source>
+        <translation>Cluster %1 ist bereits bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Create a new project for the clone.</source>
+        <translation>Legen Sie für den Klon ein neues Projekt an.</translation>
+    </message>
+    <message>
+        <source>e.g. %1</source>
+        <translation>z. B. %1</translation>
+    </message>
+    <message>
+        <source>Clone cluster %1</source>
+        <translation>Cluster %1 klonen</translation>
+    </message>
+    <message>
+        <source>A new cluster can start with the data of another cluster, restored from its backups.</source>
+        <translation>Ein neuer Cluster kann mit den Daten eines anderen Clusters starten, die aus dessen Backups wiederhergestellt werden.</translation>
+    </message>
+    <message>
+        <source>Source: cluster %1, %2. Recovery target: %3. Only the first deployment uses the source.</source>
+        <translation>Quelle: Cluster %1, %2. Wiederherstellungsziel: %3. Nur die erste Bereitstellung verwendet die Quelle.</translation>
+    </message>
+    <message>
+        <source>Choose the source…</source>
+        <translation>Quelle wählen…</translation>
+    </message>
+    <message>
+        <source>Remove the source</source>
+        <translation>Quelle entfernen</translation>
+    </message>
+    <message>
+        <source>Start with the data of another cluster</source>
+        <translation>Mit den Daten eines anderen Clusters starten</translation>
     </message>
 </context>
 <context>
@@ -15258,8 +16890,12 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Auf %1 wurde keine passende leere Platte gefunden.</translation>
     </message>
     <message>
-        <source>Use disks for data</source>
-        <translation>Platten für Daten nutzen</translation>
+        <source>Use for ano&amp;ther purpose</source>
+        <translation>Für anderen Zwec&amp;k nutzen</translation>
+    </message>
+    <message>
+        <source>Use disks for %1</source>
+        <translation>Datenträger nutzen für: %1</translation>
     </message>
 </context>
 <context>
@@ -15771,6 +17407,53 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Others, e.g. vector</source>
         <translation>Weitere, z. B. vector</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::ExtractFields</name>
+    <message>
+        <source>Browse…</source>
+        <translation>Durchsuchen…</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>Tabelle</translation>
+    </message>
+    <message>
+        <source>schema.name; empty for the whole database</source>
+        <translation>schema.name; leer für die ganze Datenbank</translation>
+    </message>
+    <message>
+        <source>New name in the cluster</source>
+        <translation>Neuer Name im Cluster</translation>
+    </message>
+    <message>
+        <source>Dump file on this computer</source>
+        <translation>Dump-Datei auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Ablage</translation>
+    </message>
+    <message>
+        <source>New name or file</source>
+        <translation>Neuer Name oder Datei</translation>
+    </message>
+    <message>
+        <source>Source &amp;database</source>
+        <translation>Quelldaten&amp;bank</translation>
+    </message>
+    <message>
+        <source>Dump file</source>
+        <translation>Dump-Datei</translation>
+    </message>
+    <message>
+        <source>PostgreSQL dump (*.dump)</source>
+        <translation>PostgreSQL-Dump (*.dump)</translation>
     </message>
 </context>
 <context>
@@ -16759,6 +18442,101 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Show exactly what runs on the host, with secrets masked</source>
         <translation>Zeigt genau, was auf dem Host ausgeführt wird; Geheimnisse sind maskiert</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::KeptCopiesDialog</name>
+    <message>
+        <source>Remove permanently</source>
+        <translation>Endgültig entfernen</translation>
+    </message>
+    <message>
+        <source>&amp;Open</source>
+        <translation>Ö&amp;ffnen</translation>
+    </message>
+    <message>
+        <source>&amp;Stop server</source>
+        <translation>Server &amp;stoppen</translation>
+    </message>
+    <message>
+        <source>Re&amp;move…</source>
+        <translation>&amp;Entfernen…</translation>
+    </message>
+    <message>
+        <source>&amp;Refresh</source>
+        <translation>Neu &amp;lesen</translation>
+    </message>
+    <message>
+        <source>Kept copies: %1</source>
+        <translation>Aufbewahrte Kopien: %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>Path</source>
+        <translation>Pfad</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Erstellt</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Kept copies</source>
+        <translation>Aufbewahrte Kopien</translation>
+    </message>
+    <message>
+        <source>Start a read-only server on the copy for %1 hours</source>
+        <translation>Startet für %1 Stunden einen schreibgeschützten Server auf der Kopie</translation>
+    </message>
+    <message>
+        <source>Cop&amp;y command</source>
+        <translation>Befehl &amp;kopieren</translation>
+    </message>
+    <message>
+        <source>Reading the members…</source>
+        <translation>Die Mitglieder werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Could not read the members.</source>
+        <translation>Die Mitglieder konnten nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>No kept copies.</source>
+        <translation>Keine aufbewahrten Kopien.</translation>
+    </message>
+    <message>
+        <source>A restore or a reinitialization keeps these data directories until you remove them.</source>
+        <translation>Eine Wiederherstellung oder Neuinitialisierung bewahrt diese Datenverzeichnisse auf, bis Sie sie entfernen.</translation>
+    </message>
+    <message>
+        <source>Could not read %1.</source>
+        <translation>%1 konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>To connect, run on %1:</source>
+        <translation>Führen Sie zum Verbinden auf %1 aus:</translation>
+    </message>
+    <message>
+        <source>You will lose %1. Type %2 to confirm:</source>
+        <translation>Aufgegeben wird: %1. Zum Erlauben %2 eintippen:</translation>
     </message>
 </context>
 <context>
@@ -17846,6 +19624,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Move the roles of a host to a new host</source>
         <translation>Die Rollen eines Hosts auf einen neuen Host übertragen</translation>
     </message>
+    <message>
+        <source>Te&amp;st restore…</source>
+        <translation>Restore te&amp;sten…</translation>
+    </message>
+    <message>
+        <source>&amp;Kept copies…</source>
+        <translation>Aufbewahrte &amp;Kopien…</translation>
+    </message>
+    <message>
+        <source>Test that the newest backup of %1 can be restored</source>
+        <translation>Testen, ob sich das neueste Backup von %1 wiederherstellen lässt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorBanner</name>
@@ -18018,6 +19808,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>other use</source>
         <translation>für andere Zwecke</translation>
+    </message>
+    <message>
+        <source>tablespace</source>
+        <translation>Tablespace</translation>
+    </message>
+    <message>
+        <source>temporary files</source>
+        <translation>temporäre Dateien</translation>
+    </message>
+    <message>
+        <source>tablespace %1</source>
+        <translation>Tablespace %1</translation>
     </message>
 </context>
 <context>
@@ -18415,6 +20217,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>Check the current state of the cluster</source>
         <translation>Aktuellen Zustand des Clusters prüfen</translation>
     </message>
+    <message>
+        <source>Restore progress</source>
+        <translation>Fortschritt der Wiederherstellung</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::OperationRun</name>
@@ -18433,10 +20239,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>The operation may still complete. Monitor keeps polling the cluster and reports it here.</source>
         <translation>Die Operation kann noch abgeschlossen werden. Der Monitor fragt den Cluster weiter ab und meldet es hier.</translation>
-    </message>
-    <message>
-        <source>Run these commands on that host to start, query and stop the restored instance. Then you can remove its directory.</source>
-        <translation>Führen Sie diese Befehle auf dem Host aus, um die Kopie zu starten, abzufragen und zu stoppen. Danach können Sie sie entfernen.</translation>
     </message>
     <message>
         <source>Done: confirmed by Monitor after %1</source>
@@ -19518,6 +21320,33 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::PrivateKeyField</name>
+    <message>
+        <source>Private key for the SFTP server</source>
+        <translation>Privater Schlüssel für den SFTP-Server</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Private key file</source>
+        <translation>Datei des privaten Schlüssels</translation>
+    </message>
+    <message>
+        <source>The file cannot be read, or is not a private key.</source>
+        <translation>Die Datei ist nicht lesbar oder kein privater Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Choose a key without a passphrase that is used only for backups.</source>
+        <translation>Wählen Sie einen Schlüssel ohne Passphrase, der nur für Backups dient.</translation>
+    </message>
+    <message>
+        <source>A key is stored in the secrets.</source>
+        <translation>Ein Schlüssel ist in den Geheimnissen gespeichert.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::ProjectChecker</name>
     <message>
         <source>Open the project to log in</source>
@@ -19902,6 +21731,33 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::PurposeRow</name>
+    <message>
+        <source>Purpose of the mount point</source>
+        <translation>Zweck des Einhängepunkts</translation>
+    </message>
+    <message>
+        <source>Tablespace name</source>
+        <translation>Tablespace-Name</translation>
+    </message>
+    <message>
+        <source>Purpose of %1</source>
+        <translation>Zweck von %1</translation>
+    </message>
+    <message>
+        <source>The data of a deployed cluster cannot be moved.</source>
+        <translation>Die Daten eines bereitgestellten Clusters können nicht verschoben werden.</translation>
+    </message>
+    <message>
+        <source>Change the purpose of a mount point</source>
+        <translation>Zweck eines Einhängepunkts ändern</translation>
+    </message>
+    <message>
+        <source>Rename a tablespace</source>
+        <translation>Tablespace umbenennen</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::QueryList</name>
     <message>
         <source>Share</source>
@@ -20105,6 +21961,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>You will lose %1. Type %2 to confirm:</source>
         <translation>Aufgegeben wird: %1. Zum Erlauben %2 eintippen:</translation>
     </message>
+    <message>
+        <source>Stopping…</source>
+        <translation>Wird angehalten…</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Anhalten</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ReinitializeDialog</name>
@@ -20188,6 +22052,329 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::RepositoryFields</name>
+    <message>
+        <source>Custom CA certificate</source>
+        <translation>Eigene Zertifizierungsstelle</translation>
+    </message>
+    <message>
+        <source>Certificates (*.pem *.crt *.cer);;All files (*)</source>
+        <translation>Zertifikate (*.pem *.crt *.cer);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Optional PEM file</source>
+        <translation>Optionale PEM-Datei</translation>
+    </message>
+    <message>
+        <source>Choose the CA certificate</source>
+        <translation>Zertifizierungsstelle wählen</translation>
+    </message>
+    <message>
+        <source>The shared mount point on every PostgreSQL host, or the directory on the SFTP server.</source>
+        <translation>Der gemeinsame Einhängepunkt auf jedem PostgreSQL-Host oder das Verzeichnis auf dem SFTP-Server.</translation>
+    </message>
+    <message>
+        <source>Encryption</source>
+        <translation>Verschlüsselung</translation>
+    </message>
+    <message>
+        <source>Change encryption</source>
+        <translation>Verschlüsselung ändern</translation>
+    </message>
+    <message>
+        <source>Encrypt with a generated passphrase</source>
+        <translation>Mit einer Passphrase verschlüsseln, die Howdah erzeugt</translation>
+    </message>
+    <message>
+        <source>AES-256. Cannot be changed after the first backup.</source>
+        <translation>AES-256. Nach dem ersten Backup nicht mehr änderbar.</translation>
+    </message>
+    <message>
+        <source>None: no backups</source>
+        <translation>Keines: keine Backups</translation>
+    </message>
+    <message>
+        <source>None: one repository</source>
+        <translation>Keines: ein Repository</translation>
+    </message>
+    <message>
+        <source>Other S3-compatible storage</source>
+        <translation>Anderer S3-kompatibler Speicher</translation>
+    </message>
+    <message>
+        <source>A directory that all hosts share</source>
+        <translation>Ein gemeinsames Verzeichnis aller Hosts</translation>
+    </message>
+    <message>
+        <source>&amp;Repository</source>
+        <translation>&amp;Repository</translation>
+    </message>
+    <message>
+        <source>Second repository</source>
+        <translation>Zweites Repository</translation>
+    </message>
+    <message>
+        <source>Receives all WAL and its own backups. Use another site or provider.</source>
+        <translation>Erhält alles WAL und eigene Backups. Wählen Sie einen anderen Standort oder Anbieter.</translation>
+    </message>
+    <message>
+        <source>Choose the repository</source>
+        <translation>Repository wählen</translation>
+    </message>
+    <message>
+        <source>P&amp;ath</source>
+        <translation>&amp;Pfad</translation>
+    </message>
+    <message>
+        <source>Change the path</source>
+        <translation>Pfad ändern</translation>
+    </message>
+    <message>
+        <source>B&amp;ucket</source>
+        <translation>Buc&amp;ket</translation>
+    </message>
+    <message>
+        <source>Change the bucket</source>
+        <translation>Bucket benennen</translation>
+    </message>
+    <message>
+        <source>Name of an existing bucket</source>
+        <translation>Name eines vorhandenen Buckets</translation>
+    </message>
+    <message>
+        <source>e.g. %1</source>
+        <translation>z. B. %1</translation>
+    </message>
+    <message>
+        <source>Re&amp;gion</source>
+        <translation>Re&amp;gion</translation>
+    </message>
+    <message>
+        <source>Change the region</source>
+        <translation>Region ändern</translation>
+    </message>
+    <message>
+        <source>End&amp;point</source>
+        <translation>E&amp;ndpunkt</translation>
+    </message>
+    <message>
+        <source>Change the endpoint</source>
+        <translation>Endpunkt ändern</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Change the port</source>
+        <translation>Port ändern</translation>
+    </message>
+    <message>
+        <source>Address style</source>
+        <translation>Adressform</translation>
+    </message>
+    <message>
+        <source>Change the address style</source>
+        <translation>Adressform ändern</translation>
+    </message>
+    <message>
+        <source>bucket.endpoint (default)</source>
+        <translation>bucket.endpunkt (üblich)</translation>
+    </message>
+    <message>
+        <source>endpoint/bucket (self-hosted)</source>
+        <translation>endpunkt/bucket (eigene Speicher)</translation>
+    </message>
+    <message>
+        <source>Cust&amp;om CA</source>
+        <translation>&amp;Eigene CA</translation>
+    </message>
+    <message>
+        <source>Access key and secret key</source>
+        <translation>Access Key und Secret Key</translation>
+    </message>
+    <message>
+        <source>EC2 instance role</source>
+        <translation>Die Rolle der Instanzen (EC2)</translation>
+    </message>
+    <message>
+        <source>Credentials</source>
+        <translation>Zugangsdaten</translation>
+    </message>
+    <message>
+        <source>Change the credentials</source>
+        <translation>Zugangsdaten ändern</translation>
+    </message>
+    <message>
+        <source>Access key</source>
+        <translation>Access Key</translation>
+    </message>
+    <message>
+        <source>Secret key</source>
+        <translation>Secret Key</translation>
+    </message>
+    <message>
+        <source>Storage account</source>
+        <translation>Speicherkonto</translation>
+    </message>
+    <message>
+        <source>Change the storage account</source>
+        <translation>Speicherkonto ändern</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Container</translation>
+    </message>
+    <message>
+        <source>Change the container</source>
+        <translation>Container ändern</translation>
+    </message>
+    <message>
+        <source>Name of an existing container</source>
+        <translation>Name eines vorhandenen Containers</translation>
+    </message>
+    <message>
+        <source>Key type</source>
+        <translation>Schlüsseltyp</translation>
+    </message>
+    <message>
+        <source>Account access key</source>
+        <translation>Zugriffsschlüssel des Kontos</translation>
+    </message>
+    <message>
+        <source>Shared access signature (SAS)</source>
+        <translation>Shared Access Signature (SAS)</translation>
+    </message>
+    <message>
+        <source>Azure key</source>
+        <translation>Azure-Schlüssel</translation>
+    </message>
+    <message>
+        <source>SFTP server</source>
+        <translation>SFTP-Server</translation>
+    </message>
+    <message>
+        <source>Change the SFTP server</source>
+        <translation>SFTP-Server ändern</translation>
+    </message>
+    <message>
+        <source>SFTP port</source>
+        <translation>SFTP-Port</translation>
+    </message>
+    <message>
+        <source>SFTP user</source>
+        <translation>SFTP-Benutzer</translation>
+    </message>
+    <message>
+        <source>Change the SFTP user</source>
+        <translation>SFTP-Benutzer ändern</translation>
+    </message>
+    <message>
+        <source>Private key</source>
+        <translation>Privater Schlüssel</translation>
+    </message>
+    <message>
+        <source>Host keys</source>
+        <translation>Hostschlüssel</translation>
+    </message>
+    <message>
+        <source>Change the host keys</source>
+        <translation>Hostschlüssel ändern</translation>
+    </message>
+    <message>
+        <source>The output of cat /etc/ssh/ssh_host_*_key.pub on the server.</source>
+        <translation>Die Ausgabe von cat /etc/ssh/ssh_host_*_key.pub auf dem Server.</translation>
+    </message>
+    <message>
+        <source>The directory inside the bucket or container.</source>
+        <translation>Das Verzeichnis im Bucket oder Container.</translation>
+    </message>
+    <message>
+        <source>Azure endpoint</source>
+        <translation>Azure-Endpunkt</translation>
+    </message>
+    <message>
+        <source>Azure port</source>
+        <translation>Azure-Port</translation>
+    </message>
+    <message>
+        <source>Azure address style</source>
+        <translation>Azure-Adressform</translation>
+    </message>
+    <message>
+        <source>account.endpoint (default)</source>
+        <translation>konto.endpunkt (Standard)</translation>
+    </message>
+    <message>
+        <source>endpoint/account (self-hosted)</source>
+        <translation>endpunkt/konto (selbst betrieben)</translation>
+    </message>
+    <message>
+        <source>Azure CA</source>
+        <translation>Azure-CA</translation>
+    </message>
+    <message>
+        <source>Passphrase</source>
+        <translation>Passphrase</translation>
+    </message>
+    <message>
+        <source>Second passphrase</source>
+        <translation>Zweite Passphrase</translation>
+    </message>
+    <message>
+        <source>Decrypts the backups of the earlier cluster.</source>
+        <translation>Mit der der frühere Cluster seine Backups verschlüsselt hat.</translation>
+    </message>
+    <message>
+        <source>Full backup</source>
+        <translation>Vollbackup</translation>
+    </message>
+    <message>
+        <source>Change the full backup schedule</source>
+        <translation>Zeitplan der Vollbackups ändern</translation>
+    </message>
+    <message>
+        <source>Differential</source>
+        <translation>Differenziell</translation>
+    </message>
+    <message>
+        <source>Changes since the last full backup.</source>
+        <translation>Was sich seit dem letzten Vollbackup geändert hat.</translation>
+    </message>
+    <message>
+        <source>Change the differential backup schedule</source>
+        <translation>Zeitplan der differenziellen Backups ändern</translation>
+    </message>
+    <message>
+        <source>Retention</source>
+        <translation>Behalten</translation>
+    </message>
+    <message>
+        <source>Change the retention</source>
+        <translation>Aufbewahrung ändern</translation>
+    </message>
+    <message>
+        <source> days</source>
+        <translation> Tage</translation>
+    </message>
+    <message>
+        <source>How far back you can restore. A full backup expires once the next one is older than this period.</source>
+        <translation>So weit zurück reicht eine Wiederherstellung. Ein Vollbackup wird entfernt, wenn das nächste älter ist als das.</translation>
+    </message>
+    <message>
+        <source>Keep differential</source>
+        <translation>Differenzielle behalten</translation>
+    </message>
+    <message>
+        <source>Change the differential backup retention</source>
+        <translation>Aufbewahrung der differenziellen Backups ändern</translation>
+    </message>
+    <message>
+        <source> backups</source>
+        <translation> Sicherungen</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::RestartDialog</name>
     <message>
         <source>&amp;Restart</source>
@@ -20237,36 +22424,256 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Wiederherstellen: %1</translation>
     </message>
     <message>
-        <source>Restore to a separate directory &amp;only; do not change the cluster</source>
-        <translation>&amp;Nur eine Kopie neben den Daten; der Cluster bleibt, wie er ist</translation>
-    </message>
-    <message>
-        <source>Host with the most free space</source>
-        <translation>Wer am meisten Platz hat</translation>
-    </message>
-    <message>
-        <source>Target ti&amp;me</source>
-        <translation>&amp;Zeitpunkt</translation>
-    </message>
-    <message>
         <source>Restore o&amp;n</source>
         <translation>Kopie a&amp;uf</translation>
     </message>
     <message>
-        <source>Target time</source>
-        <translation>Zeitpunkt</translation>
+        <source>None</source>
+        <translation>Keine</translation>
     </message>
     <message>
-        <source>Enter the recovery target time.</source>
-        <translation>Zu welchem Zeitpunkt?</translation>
+        <source>%1 on %2 (%3), which has %4 free</source>
+        <translation>%1 auf %2 (%3), dort sind %4 frei</translation>
     </message>
     <message>
-        <source>The recovery target is %1 ago, %2 before the last backup.</source>
-        <translation>Das war vor %1, %2 vor dem letzten Backup.</translation>
+        <source>Overwrite the current data &amp;in place</source>
+        <translation>Die aktuellen Daten direkt über&amp;schreiben</translation>
     </message>
     <message>
-        <source>The recovery target is %1 ago, %2 after the last backup.</source>
-        <translation>Das war vor %1, %2 nach dem letzten Backup.</translation>
+        <source>The cluster loses all changes after the recovery target</source>
+        <translation>Der Cluster verliert alle Änderungen nach dem Wiederherstellungsziel</translation>
+    </message>
+    <message>
+        <source>Restore a c&amp;opy beside the cluster</source>
+        <translation>Eine &amp;Kopie neben dem Cluster wiederherstellen</translation>
+    </message>
+    <message>
+        <source>The cluster is not changed.</source>
+        <translation>Der Cluster bleibt unverändert.</translation>
+    </message>
+    <message>
+        <source>Reco&amp;ver a table or database</source>
+        <translation>Eine Tabelle oder Datenbank wieder&amp;herstellen</translation>
+    </message>
+    <message>
+        <source>Under a new name or to a file, without downtime.</source>
+        <translation>Unter neuem Namen oder in eine Datei, ohne Ausfallzeit.</translation>
+    </message>
+    <message>
+        <source>Restore the c&amp;luster</source>
+        <translation>Den &amp;Cluster wiederherstellen</translation>
+    </message>
+    <message>
+        <source>All databases return to the target.</source>
+        <translation>Alle Datenbanken werden auf das Ziel zurückgesetzt.</translation>
+    </message>
+    <message>
+        <source>&amp;Target</source>
+        <translation>&amp;Ziel</translation>
+    </message>
+    <message>
+        <source>Clients are disconnected while the restored data is put into service.</source>
+        <translation>Clients werden getrennt, während die wiederhergestellten Daten in Betrieb gehen.</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>Verkleinern</translation>
+    </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>Vergrößern</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
+    </message>
+    <message>
+        <source>Current</source>
+        <translation>Aktuelle</translation>
+    </message>
+    <message>
+        <source>%1, abandoned at %2</source>
+        <translation>%1, verlassen am %2</translation>
+    </message>
+    <message>
+        <source>Re&amp;pository</source>
+        <translation>Re&amp;pository</translation>
+    </message>
+    <message>
+        <source>Ti&amp;meline</source>
+        <translation>&amp;Timeline</translation>
+    </message>
+    <message>
+        <source>%1, %2 ago</source>
+        <translation>%1, vor %2</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>Downtime</source>
+        <translation>Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>Data lost</source>
+        <translation>Datenverlust</translation>
+    </message>
+    <message>
+        <source>Space needed</source>
+        <translation>Platzbedarf</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>Verfahren</translation>
+    </message>
+    <message>
+        <source>Transfer %1 to %2</source>
+        <translation>%1 nach %2 übertragen</translation>
+    </message>
+    <message>
+        <source>the temporary copy is then removed</source>
+        <translation>die temporäre Kopie wird danach entfernt</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::RestoreTestBar</name>
+    <message>
+        <source>Last successful restore test: %1, took %2</source>
+        <translation>Letzter erfolgreicher Restore-Test: %1, Dauer %2</translation>
+    </message>
+    <message>
+        <source>No restore test has passed yet</source>
+        <translation>Noch kein erfolgreicher Restore-Test</translation>
+    </message>
+    <message>
+        <source>The last test failed. %1</source>
+        <translation>Der letzte Test ist fehlgeschlagen. %1</translation>
+    </message>
+    <message>
+        <source>The last test was skipped. %1</source>
+        <translation>Der letzte Test wurde übersprungen. %1</translation>
+    </message>
+    <message>
+        <source>A test is overdue. %1</source>
+        <translation>Ein Test ist überfällig. %1</translation>
+    </message>
+    <message>
+        <source>&amp;Test restore…</source>
+        <translation>Restore &amp;testen…</translation>
+    </message>
+    <message>
+        <source>Repository %1: %2</source>
+        <translation>Repository %1: %2</translation>
+    </message>
+    <message>
+        <source>Read-only mode is on</source>
+        <translation>„Nur lesend“ ist an</translation>
+    </message>
+    <message>
+        <source>A restore test is running on %1</source>
+        <translation>Auf %1 läuft ein Restore-Test</translation>
+    </message>
+    <message>
+        <source>No backups found</source>
+        <translation>Es ist kein Backup bekannt</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::RestoreTestDialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>&amp;Test restore</source>
+        <translation>Restore &amp;testen</translation>
+    </message>
+    <message>
+        <source>Restore test: %1</source>
+        <translation>Restore-Test: %1</translation>
+    </message>
+    <message>
+        <source>Test the newest backup of %1</source>
+        <translation>Neuestes Backup von %1 testen</translation>
+    </message>
+    <message>
+        <source>Repository</source>
+        <translation>Repository</translation>
+    </message>
+    <message>
+        <source>Both repositories</source>
+        <translation>Beide Repositorys</translation>
+    </message>
+    <message>
+        <source>Repository %1: %2</source>
+        <translation>Repository %1: %2</translation>
+    </message>
+    <message>
+        <source>The test cannot start: %1</source>
+        <translation>Der Test kann nicht starten: %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Testing the backup of %1</source>
+        <translation>Backup von %1 wird getestet</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::RestoreTestFields</name>
+    <message>
+        <source>Restore tests</source>
+        <translation>Restore-Tests</translation>
+    </message>
+    <message>
+        <source>Change the restore test</source>
+        <translation>Restore-Test ändern</translation>
+    </message>
+    <message>
+        <source>Restore test</source>
+        <translation>Restore-Test</translation>
+    </message>
+    <message>
+        <source>Restores the newest backup on one member, checks it, and removes it.</source>
+        <translation>Stellt das neueste Backup auf einem Mitglied wieder her, prüft es und entfernt es wieder.</translation>
+    </message>
+    <message>
+        <source>Any member, preferably a replica</source>
+        <translation>Ein beliebiges Mitglied, bevorzugt ein Replikat</translation>
+    </message>
+    <message>
+        <source>Test host</source>
+        <translation>Test-Host</translation>
+    </message>
+    <message>
+        <source>Test SQL</source>
+        <translation>Test-SQL</translation>
+    </message>
+    <message>
+        <source>Optional. Runs on the restored data; an error fails the test.</source>
+        <translation>Optional. Läuft auf den wiederhergestellten Daten; bei einem Fehler schlägt der Test fehl.</translation>
+    </message>
+    <message>
+        <source>Test database</source>
+        <translation>Testdatenbank</translation>
+    </message>
+    <message>
+        <source>The database in which the SQL runs.</source>
+        <translation>Die Datenbank, in der das SQL läuft.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::RestoreTimeline</name>
+    <message>
+        <source>Restorable period</source>
+        <translation>Wiederherstellbarer Zeitraum</translation>
+    </message>
+    <message>
+        <source>Green periods are restorable, and dots are backups. Click or press the arrow keys to set the target. Scroll or press + and - to zoom.</source>
+        <translation>Grüne Zeiträume sind wiederherstellbar, Punkte sind Sicherungen. Klick oder Pfeiltasten setzen das Ziel. Mausrad oder + und - zoomen.</translation>
     </message>
 </context>
 <context>
@@ -21303,6 +23710,61 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::TargetField</name>
+    <message>
+        <source>Target time</source>
+        <translation>Zielzeit</translation>
+    </message>
+    <message>
+        <source>Cal&amp;endar…</source>
+        <translation>Kal&amp;ender…</translation>
+    </message>
+    <message>
+        <source>Stop just &amp;before it</source>
+        <translation>Direkt &amp;davor anhalten</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>LSN</source>
+        <translation>LSN</translation>
+    </message>
+    <message>
+        <source>Transaction ID</source>
+        <translation>Transaktions-ID</translation>
+    </message>
+    <message>
+        <source>Restore point</source>
+        <translation>Benannter Punkt</translation>
+    </message>
+    <message>
+        <source>End of a backup</source>
+        <translation>Ende einer Sicherung</translation>
+    </message>
+    <message>
+        <source>Latest</source>
+        <translation>Neuester Stand</translation>
+    </message>
+    <message>
+        <source>Kind of recovery target</source>
+        <translation>Art des Wiederherstellungsziels</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Sicherung</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Datum</translation>
+    </message>
+    <message>
+        <source>Enter the recovery target.</source>
+        <translation>Geben Sie das Wiederherstellungsziel ein.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::TimeChart</name>
     <message>
         <source>no data</source>
@@ -21786,6 +24248,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Open the manual at this alert (F1)</source>
         <translation>Handbuch bei diesem Alarm öffnen (F1)</translation>
+    </message>
+    <message>
+        <source>Test restore…</source>
+        <translation>Restore testen…</translation>
+    </message>
+    <message>
+        <source>Kept copies…</source>
+        <translation>Aufbewahrte Kopien…</translation>
     </message>
 </context>
 <context>
