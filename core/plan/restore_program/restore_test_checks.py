@@ -10,7 +10,7 @@ import subprocess
 from typing import Dict, Iterator, List
 
 from restore_archive import Archive, fetch_command
-from restore_common import Backup, COPY, Damaged, ORDER, Stop, TIME, output_of, parse_lsn, parse_time, pgbackrest, program, psql, run
+from restore_common import Backup, COPY, Damaged, ORDER, TIME, output_of, parse_lsn, parse_time, pgbackrest, program, psql, run
 from restore_files import restore_files
 from restore_layout import LIVE, links_of
 from restore_sandbox import as_root
@@ -160,7 +160,7 @@ def restore_and_check(scratch: str, result: Run) -> None:
         server = Server(scratch, watched=True, **TEST_SETTINGS)
         try:
             if not server.opens():
-                raise Stop("restore-start", "".join(server.lines[-3:]))
+                raise TestFailure("error", "".join(server.lines[-3:]))
             check_databases(server.socket, result)
         finally:
             server.stop()

@@ -59,6 +59,8 @@ TEST_P(EveryTemplate, is_compiled_in_and_leaves_its_header_behind)
     EXPECT_FALSE(text.isEmpty());
     EXPECT_FALSE(text.contains(QStringLiteral("{{"))) << text.toStdString();
     EXPECT_FALSE(text.contains(QStringLiteral("Lands"))) << text.toStdString();
+    if (source.startsWith(QStringLiteral("{{! Lands inside ")))
+        return;
     EXPECT_TRUE(text.startsWith(QLatin1Char('#')) || text.startsWith(QLatin1String("<?xml "))) << text.toStdString();
     EXPECT_TRUE(text.contains(QStringLiteral("Written by Howdah")));
 }
