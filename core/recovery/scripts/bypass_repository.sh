@@ -11,11 +11,20 @@ only=$(only_responding_repository "$1")
 [ -n "$only" ] || exit 0
 down=$((3 - only))
 echo "repository $down does not respond; it is bypassed until it does"
-systemctl stop howdah-repository-bypass.service 2>/dev/null || true
+# The unit outlasts a reboot, as the override does. With a name that begins with howdah-, it would count as an unfinished change.
+watcher="$(cat core/recovery/scripts/end_bypass.sh)"
+printf '%s\n' "$watcher" >/usr/local/lib/howdah/end-repository-bypass
+cat >/etc/systemd/system/pgbackrest_bypass.service <<UNIT
+[Unit]
+Description=End of the bypass of pgBackRest repository $down
+[Service]
+ExecStart=/bin/sh /usr/local/lib/howdah/end-repository-bypass $1 $down
+[Install]
+WantedBy=multi-user.target
+UNIT
+systemctl -q enable pgbackrest_bypass.service
 override=$(for command in archive-push archive-get restore; do
     printf '[%s:%s]\nrepo%s-type=posix\nrepo%s-path=/nonexistent/repository-%s-is-down\n' "$1" "$command" "$down" "$down" "$down"
 done)
 printf '# Bypassed repository: %s\n%s\n' "$down" "$override" >>/etc/pgbackrest.conf
-watcher="$(cat core/recovery/scripts/end_bypass.sh)"
-printf '%s\n' "$watcher" >/run/howdah-repository-bypass.sh
-systemd-run --quiet --collect --unit=howdah-repository-bypass -- sh /run/howdah-repository-bypass.sh "$1" "$down"
+systemctl restart pgbackrest_bypass.service

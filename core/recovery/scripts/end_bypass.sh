@@ -9,3 +9,4 @@ while grep -q '^# Bypassed repository: ' /etc/pgbackrest.conf; do
         sleep 10
     fi
 done
+systemctl -q disable pgbackrest_bypass.service
