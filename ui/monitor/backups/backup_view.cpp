@@ -216,7 +216,7 @@ void BackupView::showChosen()
     chosen_->setText(backup->failed
                          ? tr("This backup contains pages with checksum errors and is not counted as restorable.")
                          : tr("From this backup, you can restore to any time from %1 onward for which WAL is archived. "
-                              "This list does not detect missing WAL files; run pgbackrest verify to check.")
+                              "This list does not detect missing WAL files; a restore test does.")
                                .arg(end));
 }
 

@@ -114,7 +114,7 @@ void ScheduleField::follow()
 
     const std::optional<QString> words = readable(text_);
     if (text_.isEmpty())
-        words_->setText(tr("No schedule; manual backups only."));
+        words_->setText(tr("No schedule; runs only when you start it."));
     else if (!words)
         words_->setText(tr("To check this schedule, run: systemd-analyze calendar \"%1\"").arg(text_));
     else if (shown == SchedulePreset::Own)
