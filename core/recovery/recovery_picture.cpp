@@ -8,6 +8,7 @@
 #include "core/recovery/found_text.h"
 #include "core/recovery/held_lock.h"
 #include "core/recovery/member_faults.h"
+#include "core/recovery/restore_commands.h"
 
 #include <QJsonArray>
 

@@ -15046,10 +15046,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Dieses Backup enthält Seiten mit falschen Prüfsummen: es zählt nicht zu den wiederherstellbaren.</translation>
     </message>
     <message>
-        <source>From this backup, you can restore to any time from %1 onward for which WAL is archived. This list does not detect missing WAL files; run pgbackrest verify to check.</source>
-        <translation>Mit diesem Backup kann der Cluster ab %1 zu jedem Zeitpunkt zurückkehren, für den WAL im Repository liegt. Ob dazwischen eine WAL-Datei fehlt, zeigt die Liste nicht: das prüft pgbackrest verify.</translation>
-    </message>
-    <message>
         <source>Point-in-time &amp;recovery…</source>
         <translation>&amp;Wiederherstellen…</translation>
     </message>
@@ -15087,6 +15083,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Recent history</source>
         <translation>Letzter Verlauf</translation>
+    </message>
+    <message>
+        <source>From this backup, you can restore to any time from %1 onward for which WAL is archived. This list does not detect missing WAL files; a restore test does.</source>
+        <translation>Aus diesem Backup können Sie jeden Zeitpunkt ab %1 wiederherstellen, für den WAL archiviert ist. Fehlende WAL-Dateien erkennt nicht diese Liste, sondern ein Wiederherstellungstest.</translation>
     </message>
 </context>
 <context>
@@ -23121,10 +23121,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Kalenderereignis</translation>
     </message>
     <message>
-        <source>No schedule; manual backups only.</source>
-        <translation>Nicht von selbst; nur wenn jemand es startet.</translation>
-    </message>
-    <message>
         <source>To check this schedule, run: systemd-analyze calendar &quot;%1&quot;</source>
         <translation>systemd sagt, was das heißt: systemd-analyze calendar &quot;%1&quot;</translation>
     </message>
@@ -23135,6 +23131,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Runs %1 (host time). OnCalendar: %2</source>
         <translation>Läuft %1, nach der Uhr der Hosts; geschrieben als %2</translation>
+    </message>
+    <message>
+        <source>No schedule; runs only when you start it.</source>
+        <translation>Kein Zeitplan; läuft nur, wenn Sie es starten.</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/howdahctl/commands/restore_command.h"
+#include "core/secrets/secret_store.h"
 
 namespace howdah::ctl {
 

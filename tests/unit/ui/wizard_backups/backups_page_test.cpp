@@ -84,7 +84,7 @@ std::shared_ptr<ui::Workspace> askingWorkspace()
 TEST(BackupsPage, TheSecondRepositoryHasItsOwnSettingsAndKey)
 {
     const Shown shown(sampleProject());
-    const RepositorySettings first = shown.project().backup;
+    const RepositorySettings first = static_cast<const RepositorySettings &>(shown.project().backup);
     auto *type = qobject_cast<QComboBox *>(shown.editor("backup.second.type"));
     EXPECT_FALSE(type->isVisible()) << "it is folded away";
     type->setCurrentText("SFTP");

@@ -96,15 +96,15 @@ TEST_F(Copies, AreProtectedWhileARestoreMayBeInterrupted)
     show({{.leader = {}, .oldCopies = {oldData}}});
     EXPECT_EQ(refusal(Action::Remove), "") << "a full disk can be the reason that there is no leader";
     KeptCopyWorkflow workflow(Action::Remove, copy_);
-    Snapshot disabled = prepare(workflow);
+    Prepared disabled = prepare(workflow);
     disabled.facts["pg1"].units[project.patroniUnit()].enabled = "disabled";
     EXPECT_FALSE(workflow.plan(disabled).blocked.empty());
-    Snapshot renamed = prepare(workflow);
+    Prepared renamed = prepare(workflow);
     renamed.facts["pg3"].control.clear();
     EXPECT_THAT(workflow.plan(renamed).blocked.at(0).what.toStdString(), HasSubstr("interrupted restore"));
 
     show({{.oldCopies = {oldData}}});
-    Snapshot notRewound = prepare(workflow);
+    Prepared notRewound = prepare(workflow);
     notRewound.facts["pg2"].control.clear();
     notRewound.facts["pg2"].units[project.patroniUnit()].enabled = "disabled";
     EXPECT_TRUE(workflow.plan(notRewound).blocked.empty()) << "reinitializing the member may need the space";
