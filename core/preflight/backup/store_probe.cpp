@@ -43,7 +43,7 @@ struct StoreProbe {
 std::vector<PreflightItem> probeS3(const StoreProbe &probe, ProbeDepth depth)
 {
     Project project = probe.project;
-    static_cast<RepositorySettings &>(project.backup) = probe.repository;
+    static_cast<RepositorySettings &>(project.backup) = static_cast<const RepositorySettings &>(probe.repository);
     PlanInputs inputs;
     inputs.backupCa = caOf(probe.repository, probe.inputs);
     for (const char *name : {secret_name::s3Key, secret_name::s3KeySecret})
