@@ -121,9 +121,11 @@ std::vector<RestoreTestStatus> restoreTestsOf(const Project &project, const Clus
         std::vector<RestoreTestRun> runs;
         for (const HostFacts &host : facts) {
             const QDateTime now = host.clock > 0 ? QDateTime::fromMSecsSinceEpoch(host.clock, Qt::UTC) : QDateTime();
-            const RestoreTestStatus own = parseRestoreTestRecord(recordedBytes(host, names.record(repository.number)),
-                                                                 now, locationId(repository));
-            for (const std::optional<RestoreTestRun> &run : {own.last, own.lastPassed}) {
+            const QByteArray record = recordedBytes(host, names.record(repository.number));
+            const RestoreTestStatus own = parseRestoreTestRecord(record, now, locationId(repository));
+            const QJsonValue failure =
+                own.last ? QJsonDocument::fromJson(record).object().value(QLatin1String("last_failed")) : QJsonValue();
+            for (const std::optional<RestoreTestRun> &run : {recordedRun(failure, now), own.last, own.lastPassed}) {
                 if (run)
                     runs.push_back(*run);
             }

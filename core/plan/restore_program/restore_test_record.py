@@ -52,14 +52,14 @@ def save_run(result: Run) -> None:
     earlier = read_state(path)
     record = dict(earlier if earlier.get("location") == location else {}, version=1, repository=result["repository"], location=location)
     last = record.get("last")
-    if result["result"] == "skipped" and isinstance(last, dict) and last.get("result") == "failed":
-        if result["reason"] != "no-space" or last.get("reason") not in VERIFIABLE:
-            return  # the failure still stands
     if isinstance(last, dict) and isinstance(last.get("finished"), int) and result["finished"] < last["finished"] <= time.time():
         return  # another member's result, which a later test on this host has superseded
     record["last"] = dict(result, detail=" ".join(result["detail"].split())[:400].encode("utf-8", "replace").decode())
-    if result["result"] == "passed":
-        record["last_passed"] = record["last"]
+    failure = record.pop("last_failed", None)
+    if result["result"] != "skipped":
+        record["last_" + result["result"]] = record["last"]
+    elif isinstance(failure, dict) and (result["reason"] != "no-space" or failure.get("reason") not in VERIFIABLE):
+        record["last_failed"] = failure  # it still stands
     with as_root():
         write_synced(path + ".new", json.dumps(record, sort_keys=True).encode() + b"\n")
         os.rename(path + ".new", path)
