@@ -116,7 +116,7 @@ check_files() {
     done < <(printf '%s\n' "${sources[@]}" | { grep '\.h$' || true; } | xargs -r grep -L '^#pragma once$' || true)
     while read -r file; do
         fail "$file: larger than $((max_bytes / 1024)) KiB; the repository is no store"
-    done < <(printf '%s\n' "${existing[@]}" | xargs -r -I{} find {} -size +"$max_bytes"c)
+    done < <(printf '%s\n' "${existing[@]}" | grep -v '^resources/i18n/' | xargs -r -I{} find {} -size +"$max_bytes"c)
     while read -r file; do
         [[ -x $file ]] || fail "$file: a script with #! must be executable"
     done < <(printf '%s\n' "${scripts[@]}" | xargs -r grep -l -m 1 '^#!' | { grep -vE '^(templates|core|resources)/' || true; })

@@ -12,6 +12,10 @@ namespace howdah::test {
 /// Add replica and Replace host.
 [[nodiscard]] std::vector<Scene> scalingScenes();
 
+class LiveSample;
+[[nodiscard]] Project monitoredProject();
+void replicaIsBehind(LiveSample &sample);
+void hasNoLeader(LiveSample &sample);
 /// Five members and two load balancers.
 [[nodiscard]] Project fiveMembers();
 
