@@ -26,7 +26,6 @@
 namespace howdah::test {
 namespace {
 
-using ui::DeviceClass;
 using ui::DisksPage;
 using ui::MountModel;
 
