@@ -4161,7 +4161,7 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Das Datenverzeichnis, pg_wal und jeder Tablespace brauchen ein eigenes Verzeichnis, das postgres gehört und kein Einhängepunkt ist. Siehe „Tablespaces and WAL“ im Handbuch zur Wiederherstellung.</translation>
     </message>
     <message>
-        <source>%1 leads into the original data, so using the copy would change the original</source>
+        <source>%1 points into the original data, so using the copy would change the original</source>
         <translation>%1 führt in die Originaldaten; die Kopie zu verwenden würde daher das Original verändern</translation>
     </message>
     <message>

@@ -31,7 +31,7 @@ struct MemberDetail {
 /// The WAL and tablespace directories that the host's data directory links to.
 [[nodiscard]] QStringList linkedDirectories(const HostFacts &facts);
 
-/// The filesystems that a member's data lie on, as far as the facts have them: those of the project's mount points and of the data,
+/// The filesystems that hold a member's data, as far as the facts have them: those of the project's mount points and of the data,
 /// WAL and tablespace directories, each once.
 [[nodiscard]] std::vector<Mount> dataMounts(const Project &project, const HostFacts &facts);
 

@@ -196,7 +196,7 @@ constexpr FailurePattern ofHost[] = {
                        "and which is not a mount point. See Tablespaces and WAL in the restore manual.")},
     {u"^howdah-error shared-part (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "%1 leads into the original data, so using the copy would change the original"),
+                       "%1 points into the original data, so using the copy would change the original"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Remove that link, then run the restore again.")},
 
     // sudo
