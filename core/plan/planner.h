@@ -3,6 +3,7 @@
 #include "core/facts/facts.h"
 #include "core/plan/plan.h"
 #include "core/project/project.h"
+#include "core/record/project_origin.h"
 #include "core/resource/carried_packages.h"
 #include "core/secrets/secret_store.h"
 
@@ -18,6 +19,7 @@ struct PlanInputs {
     std::vector<CarriedFile> packages{}; ///< what PackageSettings::folder has
     QByteArray secondBackupCa{};         ///< as backupCa, for repository 2
     QByteArray sourceCa{};               ///< as backupCa, for backup.source; "" also if the file cannot be read
+    ProjectOrigin origin{};
 };
 
 /// Reads the local files that the project names. Error: Io, naming the file and the field.
