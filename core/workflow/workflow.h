@@ -49,6 +49,8 @@ struct WorkflowInfo {
     bool isDeployment = false;
     bool isRestore = false; ///< counts as a test of a backup
     QString title{};        ///< heading of the Deploy page, translated: "Update"; "" = a plain deployment
+    /// Howdah's files are gone from the hosts afterwards, so a successful run adds nothing to the history there.
+    bool removesHowdah = false;
 };
 
 /// One kind of change to a cluster. The runner (runner.h) calls these functions in the order below. An object serves one run, and keeps
