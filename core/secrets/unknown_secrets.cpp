@@ -1,0 +1,21 @@
+#include "core/secrets/unknown_secrets.h"
+
+namespace howdah {
+
+QString unknownMarker(const QString &name)
+{
+    return QStringLiteral("unknown/") + name;
+}
+
+void markAsUnknown(Secrets &secrets, const QString &name)
+{
+    secrets.remove(name);
+    secrets.insert(unknownMarker(name), Secret());
+}
+
+bool isUnknown(const Secrets &secrets, const QString &name)
+{
+    return secrets.contains(unknownMarker(name)) && secrets.value(name).isEmpty();
+}
+
+} // namespace howdah
