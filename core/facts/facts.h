@@ -288,6 +288,7 @@ struct FactRequest {
     QString etcdDataDirectory{}; ///< with `recovery`; "" = none
     bool timeSync = true;        ///< whether the clock is synchronized: the host may have to start a service to tell
     bool sizes = false;          ///< also measure the data directories (slower; restore)
+    QString proxyCluster{};      ///< with `proxies`: whose instance of HAProxy; "" = the package's
     bool operator==(const FactRequest &) const = default;
 };
 

@@ -1,6 +1,7 @@
 #include "core/plan/planner.h"
 
 #include "core/base/whole_file.h"
+#include "core/facts/host/haproxy_instance.h"
 #include "core/plan/context.h"
 #include "core/plan/package_folder.h"
 #include "core/plan/plan_builder.h"
@@ -197,7 +198,8 @@ FactRequest factRequest(const Project &project, const Host &host)
     request.units << QStringLiteral("nftables.service");
     request.files << nftablesScript(project.cluster) << nftablesDropIn(project.cluster)
                   << firewalldPolicyFile(project.cluster);
-    request.proxies = host.has(Role::Haproxy);
+    if (host.has(Role::Haproxy))
+        askForHaproxy(project.cluster, request);
     for (const QString &unit : {paths.patroniUnit(), project.etcdUnit(), QStringLiteral("haproxy.service")})
         request.files << UnreadSettings::markOf(unit) << UnreadSettings::markOf(unit, UnreadSettings::Of::Program);
     if (host.has(Role::Etcd)) {

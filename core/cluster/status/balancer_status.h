@@ -35,6 +35,7 @@ struct BalancerStatus {
     bool hasStatistics = false; ///< were they read? Without them nothing is known of sessions and servers
     BalancedPort primary;
     BalancedPort replicas;
+    QString unit{}; ///< of this cluster's HAProxy instance; "" = the host did not answer
 };
 
 /// Describes a failed HAProxy health check such as "L7STS/503". An unknown code is returned unchanged.
