@@ -22,7 +22,13 @@ enum class ErrorKind {
 };
 
 /// Identifies an error that a caller must distinguish from others of its kind. Never compare the text instead: it is translated.
-enum class ErrorCode { None, SudoRefused };
+enum class ErrorCode {
+    None,
+    SudoRefused,
+    StaleFiles,      ///< the project or its secrets are older than the cluster: merge or overwrite
+    OutdatedSecrets, ///< only the secrets on the hosts can resolve it
+    UnusableRecord,  ///< the hosts' records are damaged or disagree: only overwriting resolves it
+};
 
 struct Error {
     ErrorKind kind = ErrorKind::Usage;
