@@ -108,6 +108,24 @@ void ClusterWatch::lookAgain()
     paceChanges_.notify_all();
 }
 
+void ClusterWatch::runOnMembers(const Command &command, OutputHandler handler)
+{
+    const std::scoped_lock lock(paceMutex_);
+    request_.emplace(command, std::move(handler));
+    ++requests_;
+}
+
+void ClusterWatch::serveRequest(Talk &talk, const std::stop_token &stop)
+{
+    std::unique_lock lock(paceMutex_);
+    if (hurried_ || !request_ || std::exchange(talk.request, requests_) == requests_)
+        return;
+    const std::pair<Command, OutputHandler> request = *request_;
+    lock.unlock();
+    if (const Result<CommandOutput> output = talk.transport->run(request.first, stop))
+        request.second(*output);
+}
+
 /// Until the next question; a hurry that begins ends it for a member, a wish for everybody. False = stopped.
 bool ClusterWatch::pause(const Host &host, const Talk &talk, std::chrono::milliseconds atLeast,
                          const std::stop_token &stop)
@@ -195,6 +213,8 @@ void ClusterWatch::watch(const Host &host, const std::stop_token &stop)
             const std::scoped_lock lock(mutex_);
             sink_({host.name, QDateTime::currentMSecsSinceEpoch(), std::move(facts), look});
         }
+        if (talk.transport && host.has(Role::Postgres))
+            serveRequest(talk, stop);
         if (!pause(host, talk, rest, stop))
             return;
     }

@@ -68,6 +68,12 @@ public:
     /// Every host is asked at once, and about all but its backups: something was changed. Any thread.
     void lookAgain();
 
+    /// Called from the watch's threads, possibly from several at once.
+    using OutputHandler = std::function<void(const CommandOutput &)>;
+    /// Runs a read-only command once on each member, after its next poll that succeeds outside a hurry. Replaces an earlier request.
+    /// Any thread.
+    void runOnMembers(const Command &command, OutputHandler handler);
+
 private:
     /// What the watch keeps of one host between two questions.
     struct Talk {
@@ -79,11 +85,13 @@ private:
         std::chrono::steady_clock::time_point healthDue;
         QJsonValue backups; // as last listed
         bool isReplica = false;
+        int request = 0; // the last of runOnMembers() that was served
     };
 
     void watch(const Host &host, const std::stop_token &stop);
     [[nodiscard]] Look nextLook(const Host &host, Talk &talk);
     [[nodiscard]] Result<HostFacts> ask(const Host &host, Look look, Talk &talk, const std::stop_token &stop);
+    void serveRequest(Talk &talk, const std::stop_token &stop);
     [[nodiscard]] bool pause(const Host &host, const Talk &talk, std::chrono::milliseconds atLeast,
                              const std::stop_token &stop);
 
@@ -95,6 +103,8 @@ private:
     std::mutex paceMutex_;
     std::condition_variable_any paceChanges_;
     bool hurried_ = false;
+    std::optional<std::pair<Command, OutputHandler>> request_;
+    int requests_ = 0;                  // how often runOnMembers() was called
     int wishes_ = 0;                    // how often lookAgain() was called
     std::vector<std::jthread> threads_; // last: they end first
 };
