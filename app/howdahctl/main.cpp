@@ -4,6 +4,7 @@
 #include "app/howdahctl/commands/adopt_commands.h"
 #include "app/howdahctl/commands/clone_command.h"
 #include "app/howdahctl/commands/copies_command.h"
+#include "app/howdahctl/commands/kit_commands.h"
 #include "app/howdahctl/commands/operation_commands.h"
 #include "app/howdahctl/commands/restore_command.h"
 #include "app/howdahctl/exit_code.h"
@@ -227,6 +228,7 @@ int main(int argc, char **argv)
 
     RestoreCommand restore(app, arguments, common, code);
     CopiesCommand copies(app, arguments, common, code);
+    KitCommands kit(app, arguments, common, code);
     CloneCommand clone(app, arguments, common, code);
     const OperationCommands operations(app, arguments, common, code);
     AdoptCommands adoption(app, arguments, common, code);

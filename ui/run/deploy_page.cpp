@@ -300,6 +300,7 @@ void DeployPage::showDone(const DeploymentEnd &end)
     connect(monitor, &QPushButton::clicked, this, &DeployPage::monitorRequested);
     connect(result_->addButton(tr("Connec&t…")), &QPushButton::clicked, this,
             [this] { (new ConnectionDialog(workspace_, this))->open(); });
+    connect(result_->addButton(tr("Save recover&y kit…")), &QPushButton::clicked, this, &DeployPage::kitRequested);
     connect(result_->addButton(tr("Save &deployment report…")), &QPushButton::clicked, this, &DeployPage::saveEvidence);
     result_->setVisible(true);
 }

@@ -35,6 +35,7 @@ Q_SIGNALS:
     void resumeRequested();  ///< compare again and carry out what is left
     void reviewRequested();  ///< nothing was deployed yet: to the Review page
     void monitorRequested(); ///< the cluster is proven: to its monitor
+    void kitRequested();     ///< to save the recovery kit
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

@@ -56,6 +56,8 @@ StartActions::StartActions(QWidget *parent)
                                       tr("Needs the address of one Patroni member. Opens read-only."));
     auto *takeOver = new CommandLink(QStringLiteral("server-database"), tr("Adop&t a server…"),
                                      tr("Keeps the existing data. Needs one PostgreSQL restart."));
+    auto *kit = new CommandLink(QStringLiteral("unlock"), tr("Open a recovery kit or rebui&ld…"),
+                                tr("Manage a cluster from this computer, or rebuild it from its backups"));
     new_->setShortcutText(QKeySequence(QKeySequence::New).toString(QKeySequence::NativeText));
     open->setShortcutText(QKeySequence(QKeySequence::Open).toString(QKeySequence::NativeText));
 
@@ -65,7 +67,7 @@ StartActions::StartActions(QWidget *parent)
     column->setSpacing(6);
     column->addLayout(head);
     column->addSpacing(18);
-    for (CommandLink *link : {new_, open, import, takeOver, connectTo, try_})
+    for (CommandLink *link : {new_, open, import, takeOver, connectTo, kit, try_})
         column->addWidget(link);
     column->addStretch(1);
     QLabel *promise =
@@ -86,7 +88,7 @@ StartActions::StartActions(QWidget *parent)
 
     const int around = 37 + area->verticalScrollBar()->sizeHint().width();
     int width = usualWidth;
-    for (const CommandLink *link : {new_, open, import, takeOver, connectTo, try_})
+    for (const CommandLink *link : {new_, open, import, takeOver, connectTo, kit, try_})
         width = std::max(width, link->minimumSizeHint().width() + around);
     setFixedWidth(width);
 
@@ -95,6 +97,7 @@ StartActions::StartActions(QWidget *parent)
     connect(import, &CommandLink::clicked, this, &StartActions::importRequested);
     connect(connectTo, &CommandLink::clicked, this, &StartActions::connectRequested);
     connect(takeOver, &CommandLink::clicked, this, &StartActions::takeOverRequested);
+    connect(kit, &CommandLink::clicked, this, &StartActions::kitRequested);
     connect(try_, &CommandLink::clicked, this, &StartActions::tryRequested);
 }
 

@@ -24,6 +24,7 @@ Q_SIGNALS:
     void connectRequested();
     void takeOverRequested();
     void tryRequested();
+    void kitRequested();
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -182,6 +182,7 @@ QWidget *StartPage::makeEmpty() const
     auto *button = new QPushButton(tr("Try on this computer…"));
     button->setObjectName(QStringLiteral("emptyTry"));
     connect(button, &QPushButton::clicked, this, &StartPage::tryRequested);
+    connect(actions_, &StartActions::kitRequested, this, &StartPage::kitRequested);
     column->addStretch(1);
     column->addWidget(text);
     column->addWidget(button, 0, Qt::AlignHCenter);

@@ -39,6 +39,7 @@ Q_SIGNALS:
     void connectRequested();
     void takeOverRequested();
     void tryRequested();
+    void kitRequested();
     void checkRequested(const QStringList &paths);
     void stopCheckRequested();
     void refreshRequested(); ///< by the clock, not by a person

@@ -74,12 +74,13 @@ void MainMenu::fillFile(QMenu &menu)
     menu.addSeparator();
     file_.save = add(menu, "document-save", tr("&Save"), QKeySequence::Save);
     file_.saveAs = add(menu, "document-save", tr("Save &as…"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S));
+    file_.saveKit = add(menu, "lock", tr("Save recovery &kit…"));
     menu.addSeparator();
     file_.import = add(menu, "document-import", tr("&Import an inventory or patroni.yml…"));
     menu.addSeparator();
     file_.closeProject = add(menu, "window-close", tr("&Close project"), QKeySequence(Qt::CTRL | Qt::Key_W));
     file_.quit = add(menu, "application-exit", tr("&Quit"), QKeySequence(Qt::CTRL | Qt::Key_Q));
-    ofProject_ << file_.save << file_.saveAs << file_.closeProject;
+    ofProject_ << file_.save << file_.saveAs << file_.saveKit << file_.closeProject;
 }
 
 void MainMenu::fillEdit(QMenu &menu, Workspace &workspace)

@@ -26,6 +26,7 @@ struct FileActions {
     QMenu *recent = nullptr;
     QAction *save = nullptr;
     QAction *saveAs = nullptr;
+    QAction *saveKit = nullptr;
     QAction *import = nullptr;
     QAction *closeProject = nullptr;
     QAction *quit = nullptr;

@@ -12,6 +12,7 @@
 #include "ui/widgets/screen_room.h"
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/leave_flow.h"
+#include "ui/window/kit/kit_flow.h"
 #include "ui/window/locator.h"
 #include "ui/window/main_menu.h"
 #include "ui/window/mode_bar.h"
@@ -100,6 +101,7 @@ MainWindow::~MainWindow()
     workspace_->interaction->close();
     // The parts read from the workspace until their end, so that goes after them.
     delete takeCentralWidget();
+    delete kit_;
     delete flow_;
     delete leave_;
     delete files_;

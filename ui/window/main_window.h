@@ -11,6 +11,7 @@ namespace howdah::ui {
 
 class BackupView;
 class DeployFlow;
+class KitFlow;
 class LeaveFlow;
 class MonitorPage;
 class Locator;
@@ -90,6 +91,7 @@ private:
     MonitorPage *monitor_;
     LeaveFlow *leave_;
     DeployFlow *flow_;
+    KitFlow *kit_ = nullptr;
     BackupView *backups_ = nullptr;
     MainMenu *menu_;
     Locator *locator_;

@@ -10,6 +10,7 @@
 #include "ui/start/start_page.h"
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/start_flow.h"
+#include "ui/window/kit/kit_flow.h"
 #include "ui/window/main_menu.h"
 #include "ui/window/mode_bar.h"
 #include "ui/window/notice_area.h"
@@ -50,6 +51,14 @@ void MainWindow::connectStart()
             Q_EMIT newProjectWanted(true);
         else
             flow->openImport({});
+    });
+    kit_ = new KitFlow(*workspace_, *notices_, this);
+    connect(menu_->file().saveKit, &QAction::triggered, kit_, &KitFlow::save);
+    connect(start_, &StartPage::kitRequested, kit_, &KitFlow::open);
+    connect(kit_, &KitFlow::created, this, [this](const QString &path, bool isRebuild) {
+        openProject(path);
+        if (isRebuild && hasProject())
+            goTo(Step::Hosts);
     });
     connect(&recent_, &RecentProjects::changed, this, &MainWindow::markProduction);
     connect(&recent_, &RecentProjects::changed, menu_, [this] { menu_->setRecent(recent_); });
@@ -103,6 +112,7 @@ void MainWindow::makeSetup()
     connect(menu_, &MainMenu::maintenanceChosen, flow_, &DeployFlow::open);
     connect(deploy, &DeployPage::resumeRequested, this, [this] { saveBeforeDeploy([this] { flow_->resume(); }); });
     connect(deploy, &DeployPage::monitorRequested, this, &MainWindow::showMonitor);
+    connect(deploy, &DeployPage::kitRequested, kit_, &KitFlow::save);
     connect(review, &ReviewPage::runRequested, this, [this] { goTo(Step::Deploy); });
     connect(deploy, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
     connect(flow_, &DeployFlow::started, this, [this] {

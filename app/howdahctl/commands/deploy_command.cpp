@@ -1,5 +1,6 @@
 // deploy, rotate, renew and update.
 
+#include "app/howdahctl/commands/kit_commands.h"
 #include "app/howdahctl/output/plan_text.h"
 #include "app/howdahctl/output/status_text.h"
 #include "app/howdahctl/terminal/console.h"
@@ -95,6 +96,8 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options)
         const int code = concludeDeployment(prepared, outcome, workflow.result(), QStringLiteral("deploy"));
         if (workflow.result().status && !workflow.nextStep().isEmpty())
             print(workflow.nextStep());
+        if (code == Success)
+            remindOfKit(*session, prepared);
         return code;
     };
     return runWorkflowCommand(*session, workflow,

@@ -67,18 +67,23 @@ void keepHeadingsWithTheirText(QTextDocument &document)
 
 QByteArray reportPdf(const AuditReport &report)
 {
+    return htmlPdf(report.title, reportHtml(report));
+}
+
+QByteArray htmlPdf(const QString &title, const QString &html)
+{
     const QEventLoop neverRun; // lets this thread have the timers that a text layout starts
     QBuffer bytes;
     bytes.open(QIODevice::WriteOnly);
     QPdfWriter writer(&bytes);
-    writer.setTitle(report.title);
+    writer.setTitle(title);
     writer.setCreator(QStringLiteral("Howdah"));
     writer.setResolution(dotsAnInch);
     writer.setPageLayout({QPageSize(QPageSize::A4), QPageLayout::Portrait, {18, 16, 16, 12}, QPageLayout::Millimeter});
     QTextDocument document;
     document.documentLayout()->setPaintDevice(&writer);
     document.setUseDesignMetrics(true);
-    document.setHtml(reportHtml(report));
+    document.setHtml(html);
     document.setPageSize(QSizeF(writer.width(), writer.height() - footHeight));
     keepHeadingsWithTheirText(document);
     paintPages(document, writer);

@@ -11,5 +11,6 @@ void keepHeadingsWithTheirText(QTextDocument &document);
 
 /// The report on pages of A4, each with its title and number. Any thread.
 [[nodiscard]] QByteArray reportPdf(const AuditReport &report);
+[[nodiscard]] QByteArray htmlPdf(const QString &title, const QString &html); ///< likewise
 
 } // namespace howdah::ui

@@ -26,7 +26,12 @@ void FileField::choose()
 {
     auto *dialog = new QFileDialog(this, title_, QFileInfo(edit_->text()).path(), filter_);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    dialog->setFileMode(isNew_ ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
+    if (isNew_) {
+        dialog->setAcceptMode(QFileDialog::AcceptSave);
+        dialog->setOption(QFileDialog::DontConfirmOverwrite);
+        dialog->selectFile(QFileInfo(edit_->text()).fileName());
+    }
     connect(dialog, &QFileDialog::fileSelected, edit_, &QLineEdit::setText);
     dialog->open();
 }

@@ -17,6 +17,8 @@ public:
 
     [[nodiscard]] QLineEdit *edit() const { return edit_; }
     [[nodiscard]] QPushButton *browse() const { return browse_; }
+    /// The file is to be created. The caller refuses an existing one, so the chooser does not offer to replace it.
+    void chooseNewFile() { isNew_ = true; }
 
 private:
     void choose();
@@ -25,6 +27,7 @@ private:
     QString filter_;
     QLineEdit *edit_;
     QPushButton *browse_;
+    bool isNew_ = false;
 };
 
 } // namespace howdah::ui

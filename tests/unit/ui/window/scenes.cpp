@@ -3,7 +3,11 @@
 #include "tests/support/ui/samples.h"
 #include "ui/document/connection_dialog.h"
 #include "ui/window/help/help_window.h"
+#include "ui/window/kit/open_kit_dialog.h"
+#include "ui/window/kit/save_kit_dialog.h"
 #include "ui/window/settings_dialog.h"
+
+#include <QCheckBox>
 
 namespace howdah::test {
 
@@ -16,6 +20,19 @@ std::vector<Scene> windowScenes()
              const std::shared_ptr<ui::Workspace> workspace = workspaceFor(sampleProject());
              keep = workspace;
              return new ui::ConnectionDialog(*workspace);
+         }},
+        {"kit-save",
+         [](std::shared_ptr<void> &) -> QWidget * { return new ui::SaveKitDialog(*workspaceFor(sampleProject())); }},
+        {"kit-open", [](std::shared_ptr<void> &) -> QWidget * { return new ui::OpenKitDialog(nullptr); }},
+        {"kit-rebuild",
+         [](std::shared_ptr<void> &) -> QWidget * {
+             auto *dialog = new ui::OpenKitDialog(nullptr);
+             dialog->showKit({sampleProject(),
+                              workspaceFor(sampleProject())->vault.secrets(),
+                              {},
+                              QDateTime::fromSecsSinceEpoch(1777629600)});
+             dialog->findChild<QCheckBox *>("rebuild")->setChecked(true);
+             return dialog;
          }},
         {"help",
          [](std::shared_ptr<void> &) -> QWidget * {
