@@ -25,7 +25,7 @@ struct Kit {
 /// What another computer needs in addition to the kit, one phrase each.
 [[nodiscard]] QStringList notIncludedIn(const Kit &kit);
 
-/// The plain text of a kit file. templates/runbook.html has a second reader.
+/// The plain text of a kit file. templates/documents/runbook.html has a second reader.
 [[nodiscard]] Secret formatKit(const Kit &kit);
 /// `where` names the file in messages. Errors: Parse, and those of parseProject().
 [[nodiscard]] Result<Kit> parseKit(const Secret &text, const QString &where);

@@ -46,6 +46,15 @@ Result<> requireUnusedPath(const QString &path)
                 KitText::tr("choose another name, or move the existing file"));
 }
 
+QString suggestedKitPath(const QString &folder, const QString &cluster)
+{
+    const auto path = [&](const char *format) {
+        return QStringLiteral("%1/%2-%3.howdah-kit")
+            .arg(folder, cluster, QDateTime::currentDateTime().toString(QLatin1String(format)));
+    };
+    return path(requireUnusedPath(path("yyyy-MM-dd")) ? "yyyy-MM-dd" : "yyyy-MM-dd-HHmmss");
+}
+
 Result<> checkBeforeSaving(const Kit &kit, const QString &path)
 {
     QStringList missing;

@@ -5,8 +5,10 @@
 
 namespace howdah {
 
-inline constexpr auto kitSuffix = ".howdah-kit";
 inline constexpr int kitPassphraseLength = 12; ///< the minimum, in characters
+
+/// "FOLDER/prod-2026-05-01.howdah-kit", with the time as well if that exists.
+[[nodiscard]] QString suggestedKitPath(const QString &folder, const QString &cluster);
 
 /// Refuses a kit that could not read the backups, and a path that exists. saveKit() checks this too; call it before asking for a passphrase.
 [[nodiscard]] Result<> checkBeforeSaving(const Kit &kit, const QString &path);

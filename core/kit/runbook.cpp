@@ -98,7 +98,7 @@ Result<QString> runbookHtml(const Project &project)
                    {QStringLiteral("wal"), runbookList({walDirectory(project)})}};
     for (const Repository &repository : repositoriesOf(project))
         values.lists[QStringLiteral("repositories")].push_back(runbookRepository(repository, directory));
-    return QString::fromUtf8(renderTemplate(QStringLiteral("runbook.html"), values));
+    return QString::fromUtf8(renderTemplate(QStringLiteral("documents/runbook.html"), values));
 }
 
 } // namespace howdah

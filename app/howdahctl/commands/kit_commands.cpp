@@ -14,6 +14,7 @@
 #include "core/project/file/project_file.h"
 #include "core/workflow/runner.h"
 
+#include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -331,10 +332,9 @@ void remindOfKit(const Session &session, const Prepared &prepared)
     const bool isDue = isNew || (stderrIsTerminal() && !prepared.plan.isEmpty());
     if (status.isCurrent() || (!status.isOutOfDate() && !isDue))
         return;
-    tell(withSecretsOption(session.common(),
-                           QStringLiteral("%1 To save one, run: howdahctl save-kit %2 %3-%4%5")
-                               .arg(describe(status), session.common().projectFile, session.project().cluster,
-                                    QDate::currentDate().toString(Qt::ISODate), QLatin1String(kitSuffix))));
+    const QString path = suggestedKitPath(QDir::homePath(), session.project().cluster);
+    tell(withSecretsOption(session.common(), QStringLiteral("%1 To save a kit, run: howdahctl save-kit %2 %3")
+                                                 .arg(describe(status), session.common().projectFile, path)));
 }
 
 } // namespace howdah::ctl

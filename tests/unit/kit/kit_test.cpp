@@ -129,6 +129,8 @@ TEST_F(RecoveryKit, IsNotSavedIfItWouldBeUselessOrReplaceAFile)
     write(path_, "older kit");
     EXPECT_THAT(errorOf(save(kit())), HasSubstr("already exists"));
     EXPECT_EQ(read(path_), "older kit");
+    write(suggestedKitPath(folder_.path(), "prod"), "today's kit");
+    EXPECT_FALSE(QFile::exists(suggestedKitPath(folder_.path(), "prod")));
     QFile::remove(project_.backup.s3.caFile);
     EXPECT_THAT(errorOf(collectKit(project_, secrets_, {})), HasSubstr("bucket.crt"));
 }
@@ -268,7 +270,7 @@ TEST_F(RecoveryKit, TheRunbookHasPlaceholdersForEachRepositoryType)
     project_.postgres.walParent = "/wal";
     project_.postgres.tablespaces = {{"cold", "/data2"}};
     project_.backup.second.type = RepositoryType::Sftp;
-    project_.backup.second.sftp = {"vault.example", 2222, "backup", "ssh-ed25519 AAAA"};
+    project_.backup.second.sftp = {"vault.example", 2222, "backup", "ssh-ed25519 " + QString(68, 'A')};
     project_.backup.second.encrypt = true;
     const std::string html = runbookHtml(project_).value().toStdString();
     for (const char *text :

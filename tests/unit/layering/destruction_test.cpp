@@ -211,7 +211,7 @@ TEST(Destruction, DataGiveWayToARestoreInOnePlace)
 {
     // The runbook is text for people, and restores into a new directory.
     expectOnlyIn(QStringLiteral(R"(--type=time\b)"), {QStringLiteral("core/plan/restore_program/restore_replay.py"),
-                                                      QStringLiteral("templates/runbook.html")});
+                                                      QStringLiteral("templates/documents/runbook.html")});
     expectOnlyIn(QStringLiteral(R"(\b(rename_data|swap_in_restored_data|rewind_member|discard_working_copy)\.sh\b)"),
                  {QStringLiteral("core/recovery/restore_commands.cpp")});
     expectOnlyIn(QStringLiteral(

@@ -59,6 +59,7 @@ QMap<QString, QString> scriptsAndTemplates()
 {
     QMap<QString, QString> files = scriptFiles();
     files.insert(filesIn({"templates"}, {"*"}));
+    files.removeIf([](const auto &file) { return file.key().startsWith("templates/documents/"); }); // for people
     return files;
 }
 

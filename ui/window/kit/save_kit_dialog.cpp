@@ -18,15 +18,6 @@ namespace howdah::ui {
 
 namespace {
 
-QString suggestedKitPath(const QString &cluster)
-{
-    const QString base = QDir::home().filePath(cluster + QLatin1Char('-') + QDate::currentDate().toString(Qt::ISODate));
-    const QString path = base + QLatin1String(kitSuffix);
-    return requireUnusedPath(path)
-               ? path
-               : base + QTime::currentTime().toString(QStringLiteral("-HHmmss")) + QLatin1String(kitSuffix);
-}
-
 /// Reads the store again, because howdahctl may have rotated a secret. Returns what the kit does not include.
 Result<QStringList> saveKitOf(const Project &project, SecretStore &store, const QString &path, const Secret &passphrase,
                               SealCost cost)
@@ -60,7 +51,7 @@ SaveKitDialog::SaveKitDialog(const Workspace &workspace, QWidget *parent, SealCo
     auto *field = new FileField(tr("Recovery kit"), tr("Recovery kits (*.howdah-kit)"));
     field->chooseNewFile();
     file_ = field->edit();
-    file_->setText(suggestedKitPath(project_.cluster));
+    file_->setText(suggestedKitPath(QDir::homePath(), project_.cluster));
     addRow(form(), tr("&File"), field, "file");
     passphrase_ = addPassphraseRow(tr("&Passphrase"), "passphrase");
     passphrase_->setPlaceholderText(tr("At least %1 characters").arg(kitPassphraseLength));
