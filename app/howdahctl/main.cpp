@@ -6,6 +6,7 @@
 #include "app/howdahctl/commands/copies_command.h"
 #include "app/howdahctl/commands/kit_commands.h"
 #include "app/howdahctl/commands/operation_commands.h"
+#include "app/howdahctl/commands/removal_commands.h"
 #include "app/howdahctl/commands/restore_command.h"
 #include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/own_usage.h"
@@ -231,6 +232,7 @@ int main(int argc, char **argv)
     KitCommands kit(app, arguments, common, code);
     CloneCommand clone(app, arguments, common, code);
     const OperationCommands operations(app, arguments, common, code);
+    addRemovalCommands(app, arguments, common, code);
     AdoptCommands adoption(app, arguments, common, code);
 
     QString inventory;

@@ -38,6 +38,10 @@ QString kindOfRun(const RunSummary &run)
             return HistoryText::tr("Adoption");
         if (phase.name == u"leave" || phase.name == u"give-back")
             return HistoryText::tr("Undo adoption");
+        if (phase.name == u"member-gone")
+            return HistoryText::tr("Host removal");
+        if (phase.name == u"decommission" || phase.name == u"stop-clients" || phase.name == u"test-archive")
+            return HistoryText::tr("Decommissioning");
     }
     return HistoryText::tr("Deployment");
 }

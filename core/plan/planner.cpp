@@ -11,6 +11,7 @@
 #include "core/plan/recipes/os/locale.h"
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/patroni/await_member.h"
+#include "core/plan/recipes/patroni/removed_member.h"
 #include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
@@ -218,6 +219,7 @@ FactRequest factRequest(const Project &project, const Host &host)
             request.directories << parent << paths.dataDirectory(parent) << paths.backupLogs(parent);
             request.dataDirectories << paths.dataDirectory(parent);
         }
+        request.directories << removalNote(project.cluster);
         askForTakeOver(project, host, request);
         askForLayout(project, request);
         for (const QString &home : homes) {
@@ -270,6 +272,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
         return builder.finish(redactor);
     const PlanContext &context = *known;
 
+    refuseRemovedMembers(context, builder);
     refuseMixedVersions(context, builder);
     refuseMixedSorting(context, builder);
     refuseUnsafeChanges(context, builder);

@@ -352,6 +352,7 @@ void MonitorActions::askForNewHost(bool replaces)
     using Task = NewHostDialog::Task;
     auto *dialog = new NewHostDialog(workspace_, replaces ? Task::ReplaceHost : Task::AddReplica, member_, window_);
     connect(dialog, &NewHostDialog::reviewRequested, this, &MonitorActions::reviewRequested);
+    connect(dialog, &NewHostDialog::removalRequested, this, &MonitorActions::removalRequested);
     connect(dialog, &NewHostDialog::switchoverRequested, switchover, &QAction::trigger);
     open(dialog);
 }

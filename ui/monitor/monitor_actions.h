@@ -65,8 +65,9 @@ public:
     [[nodiscard]] PauseKeeper &pauseKeeper() { return pauseKeeper_; }
 
 Q_SIGNALS:
-    void reviewRequested();         ///< everything is to be compared with the project
-    void told(const QString &text); ///< what came of something that was not asked for at this moment
+    void reviewRequested();                     ///< everything is to be compared with the project
+    void removalRequested(const QString &host); ///< its replacement has been added to the project
+    void told(const QString &text);             ///< what came of something that was not asked for at this moment
     void logsRequested(const QString &host);
     void filesRequested(const QString &host);
     void activityRequested();

@@ -154,6 +154,7 @@ void MainMenu::fillMaintenance(QMenu &menu, const ProjectDocument &document)
     QAction *renew = offer("view-refresh", tr("Re&new certificates…"), Maintenance::RenewCertificates);
     QAction *authority = offer("fingerprint", tr("Rotate the C&A…"), Maintenance::RotateAuthority);
     QAction *giveBack = offer("edit-undo", tr("Undo adoption of existin&g servers…"), Maintenance::GiveBack);
+    offer("edit-delete", tr("Decommission cluster…"), Maintenance::Decommission);
     const auto follow = [&document, renew, authority, giveBack] {
         const Project &project = document.project();
         for (QAction *action : {renew, authority}) {
@@ -175,6 +176,8 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
     cluster->addAction(actions.recover);
     cluster->addSeparator();
     cluster->addActions({actions.addReplica, actions.replaceHost});
+    connect(add(*cluster, "list-remove", tr("Re&move host…")), &QAction::triggered, this,
+            [this] { Q_EMIT maintenanceChosen(Maintenance::RemoveHost); });
     cluster->addSeparator();
     fillMaintenance(*cluster, workspace.document);
     cluster->addSeparator();

@@ -67,9 +67,11 @@ QString MainWindow::helpPage() const
     case Step::Deploy: break;
     }
     const QString workflow = workspace_->deployment.info().name;
-    return workflow == QLatin1String("update")      ? QStringLiteral("updates")
-           : workflow == QLatin1String("give-back") ? QStringLiteral("take-over")
-                                                    : QStringLiteral("deploy");
+    return workflow == QLatin1String("update")         ? QStringLiteral("updates")
+           : workflow == QLatin1String("remove")       ? QStringLiteral("scaling")
+           : workflow == QLatin1String("decommission") ? QStringLiteral("decommission")
+           : workflow == QLatin1String("give-back")    ? QStringLiteral("take-over")
+                                                       : QStringLiteral("deploy");
 }
 
 std::vector<Target> MainWindow::targets()

@@ -121,6 +121,13 @@ void MainWindow::makeSetup()
         goTo(Step::Deploy);
         showDeployed();
     });
+    connect(&monitor_->actions(), &MonitorActions::removalRequested, this,
+            [this](const QString &host) { saveBeforeDeploy([this, host] { flow_->removeHost({host}); }); });
+    connect(flow_, &DeployFlow::hostRemoved, this, [this] { files_->save(); });
+    connect(flow_, &DeployFlow::switchoverRequested, this, [this] {
+        showMonitor();
+        monitor_->actions().switchover->trigger();
+    });
     connect(flow_, &DeployFlow::refused, notices_, &NoticeArea::showError);
     connect(flow_, &DeployFlow::reviewNeeded, this, [this] { goTo(Step::Review); });
 }

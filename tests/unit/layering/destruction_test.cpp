@@ -120,6 +120,7 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
                   QStringLiteral("core/recovery/scripts/archive_wal.sh"),
                   QStringLiteral("core/recovery/scripts/back_up_new_timeline.sh"),
                   QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp"),
+                  QStringLiteral("core/workflow/removal/remove_cluster_files.sh"), // Howdah's records of a cluster
                   QStringLiteral("core/tools/scripts/data_layout.sh")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),
                  {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
@@ -137,6 +138,16 @@ TEST(Destruction, CopiesAreRemovedByTwoWorkflows)
     expectOnlyIn(QStringLiteral(R"(\bremoveKeptCopy\((?!const ))"),
                  {QStringLiteral("core/workflow/copies/kept_copy_workflow.cpp"),
                   QStringLiteral("core/workflow/extract/extract_workflow.cpp")});
+}
+
+// A host loses Howdah's files only when it is removed, or when its cluster is decommissioned, which is a loss that the user confirms.
+TEST(Destruction, HostsAreCleanedUpByTwoWorkflows)
+{
+    expectOnlyIn(QStringLiteral(R"(\bremove_cluster_files\.sh\b)"),
+                 {QStringLiteral("core/workflow/removal/host_cleanup.cpp")});
+    expectOnlyIn(QStringLiteral(R"(\bcleanup\.removeFiles\()"),
+                 {QStringLiteral("core/workflow/removal/remove_host.cpp"),
+                  QStringLiteral("core/workflow/removal/decommission_workflow.cpp")});
 }
 
 // What stands there as a list of words is found, too.
@@ -244,6 +255,7 @@ TEST(Destruction, ThereIsNoWayPastTheGuard)
                   QStringLiteral("ui/monitor/operations/operation_dialog.cpp"),
                   QStringLiteral("ui/monitor/backups/recovery_dialog.cpp"),
                   QStringLiteral("ui/monitor/copies/kept_copies_dialog.cpp"),
+                  QStringLiteral("ui/wizard/review/dialogs/decommission_dialog.cpp"),
                   QStringLiteral("ui/wizard/review/review_page.cpp")});
     expectOnlyIn(QStringLiteral(R"(\bagreed_ =)"),
                  {QStringLiteral("core/base/guard.cpp"), QStringLiteral("ui/window/flows/deploy_flow.cpp")});

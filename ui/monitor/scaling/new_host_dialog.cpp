@@ -266,7 +266,6 @@ void NewHostDialog::followCluster()
     if (blocker_) {
         blockerCard_->setHeadline(blocker_->what);
         blockerCard_->setDetail(blocker_->next);
-        blockerCard_->setEvidence(blocker_->command);
         switchover_->setVisible(blocker_->needsSwitchover);
     }
     updateButtons();
@@ -302,12 +301,18 @@ void NewHostDialog::applyEdit()
     Host host = enteredHost();
     host.devices = disks_->devices();
     const QString old = replaced();
+    const bool isRunning = !old.isEmpty() && !workspace_.monitor.status().unreachable.contains(old);
     workspace_.document.edit(old.isEmpty() ? tr("Add replica %1").arg(host.name)
                                            : tr("Replace %1 with %2").arg(old, host.name),
-                             {}, [&](Project &edited) { edited = withNewHost(edited, host, old); });
+                             {}, [&](Project &edited) {
+                                 edited = isRunning ? withSuccessor(edited, host, old) : withNewHost(edited, host, old);
+                             });
     workspace_.knowledge.setAnswer(host.name, *facts_);
     accept();
-    Q_EMIT reviewRequested();
+    if (isRunning)
+        Q_EMIT removalRequested(old);
+    else
+        Q_EMIT reviewRequested();
 }
 
 void NewHostDialog::reject()

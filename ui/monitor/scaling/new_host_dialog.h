@@ -35,6 +35,8 @@ public:
 
 Q_SIGNALS:
     void reviewRequested(); ///< after the edit
+    /// Instead, for a replaced host that is reachable: the edit only added the new host, and Remove host does the rest.
+    void removalRequested(const QString &host);
     void switchoverRequested();
 
 private:

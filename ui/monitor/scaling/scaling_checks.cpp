@@ -26,9 +26,7 @@ std::optional<ScalingBlocker> leaderBlocker(const Project &project, const Cluste
                               ScalingText::tr("Wait until Patroni has promoted another member. If the cluster is "
                                               "paused, use Cluster > Failover.")};
     return ScalingBlocker{ScalingText::tr("%1 is the leader").arg(replaced),
-                          ScalingText::tr("Switch over to another member, and then replace %1.").arg(replaced),
-                          {},
-                          true};
+                          ScalingText::tr("Switch over to another member, and then replace %1.").arg(replaced), true};
 }
 
 /// The old member is removed before the new one is added, so the others alone must form a majority.
@@ -50,19 +48,18 @@ std::optional<ScalingBlocker> etcdBlocker(const Project &project, const ClusterS
         ScalingText::tr("Start the other etcd members first. If they are lost, use Cluster > Recover.")};
 }
 
-/// The planner refuses a project that lacks a member which Patroni lists.
-std::optional<ScalingBlocker> memberBlocker(const Project &project, const ClusterStatus &status, const Host &old)
+/// The planner refuses a project that lacks a member which Patroni lists, and only a reachable one can be stopped.
+std::optional<ScalingBlocker> memberBlocker(const ClusterStatus &status, const Host &old)
 {
     const auto member = std::ranges::find(status.members, old.name, &MemberStatus::name);
-    if (member == status.members.end() || !member->isListed())
+    if (member == status.members.end() || !member->isListed() || !status.unreachable.contains(old.name))
         return std::nullopt;
-    const QString what = ScalingText::tr("Patroni still lists %1 as a member").arg(old.name);
-    const QString wait = ScalingText::tr("This message disappears within %1 s after Patroni stops on that host.")
-                             .arg(status.patroni.ttl);
-    return ScalingBlocker{what,
-                          ScalingText::tr("If %1 is still running, run this command on it.").arg(old.name)
-                              + QLatin1Char(' ') + wait,
-                          QStringLiteral("sudo systemctl disable --now ") + project.patroniUnit()};
+    return ScalingBlocker{
+        ScalingText::tr("Patroni still lists %1 as a member").arg(old.name),
+        ScalingText::tr("If %1 is still running, restore SSH access to it or power it off.").arg(old.name)
+            + QLatin1Char(' ')
+            + ScalingText::tr("This message disappears within %1 s after Patroni stops on that host.")
+                  .arg(status.patroni.ttl)};
 }
 
 } // namespace
@@ -81,15 +78,19 @@ std::optional<ScalingBlocker> scalingBlocker(const Project &project, const Clust
         return std::nullopt;
     if (std::optional<ScalingBlocker> blocker = etcdBlocker(project, status, *old))
         return blocker;
-    return memberBlocker(project, status, *old);
+    return memberBlocker(status, *old);
 }
 
 QStringList scalingNotes(const Project &project, const ClusterStatus &status, const QString &replaced)
 {
     QStringList notes;
     if (const Host *old = replaced.isEmpty() ? nullptr : project.findHost(replaced)) {
-        notes << ScalingText::tr("The new host gets the roles of %1. Howdah removes %1 from the project and deletes "
-                                 "nothing on it. Shut it down after the deployment.")
+        notes << (status.unreachable.contains(replaced)
+                      ? ScalingText::tr(
+                          "The new host gets the roles of %1. Howdah removes %1 from the project and deletes "
+                          "nothing on it. Shut it down after the deployment.")
+                      : ScalingText::tr("The new host gets the roles of %1. Howdah then removes its services and files "
+                                        "from %1; the data there stays."))
                      .arg(replaced);
         if (old->has(Role::Haproxy))
             notes << ScalingText::tr("Connections through %1 stop working during the deployment. Point clients, or "

@@ -12,7 +12,6 @@ namespace howdah::ui {
 struct ScalingBlocker {
     QString what;
     QString next;
-    QString command{}; ///< to run on the replaced host
     bool needsSwitchover = false;
     bool operator==(const ScalingBlocker &) const = default;
 };

@@ -1,5 +1,6 @@
 #include "ui/monitor/scaling/scaling_edits.h"
 
+#include "core/workflow/removal/remove_host.h"
 #include "ui/monitor/scaling/scaling_text.h"
 #include "ui/wizard/disks/choose_alike.h"
 
@@ -55,18 +56,20 @@ Project withNewHost(Project project, const Host &host, const QString &replaced)
         project.hosts.push_back(host);
         return project;
     }
-    const bool hadAdoptedHost = project.hasAdoptedHost();
+    const bool wasAdopted = !old->adopt.isEmpty();
     *old = host;
-    if (hadAdoptedHost && !project.hasAdoptedHost())
-        project.postgres.adopted = true;
-    std::erase_if(project.disks.allowWipe, [&](const WipePermission &wipe) { return wipe.host == replaced; });
-    std::erase_if(project.postgres.stopOtherServers,
-                  [&](const ServerToStop &server) { return server.host == replaced; });
     if (project.backup.test.host == replaced)
         project.backup.test.host = host.name;
-    // The setting only selects the host that bootstraps a new cluster.
-    if (project.postgres.firstLeader == replaced)
-        project.postgres.firstLeader.clear();
+    forgetMember(project, replaced, wasAdopted);
+    return project;
+}
+
+Project withSuccessor(Project project, const Host &host, const QString &replaced)
+{
+    const auto old = std::ranges::find(project.hosts, replaced, &Host::name);
+    project.hosts.insert(old == project.hosts.end() ? old : old + 1, host);
+    if (project.backup.test.host == replaced)
+        project.backup.test.host = host.name;
     return project;
 }
 

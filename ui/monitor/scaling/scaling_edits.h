@@ -18,6 +18,9 @@ namespace howdah::ui {
 /// Appends the host, or puts it in the place of the replaced one and removes every setting that names that one.
 [[nodiscard]] Project withNewHost(Project project, const Host &host, const QString &replaced);
 
+/// Inserts the host after the replaced one, which stays in the project until it has been removed from the cluster.
+[[nodiscard]] Project withSuccessor(Project project, const Host &host, const QString &replaced);
+
 /// The first problem of the host's name, addresses or SSH settings.
 [[nodiscard]] std::optional<Finding> newHostProblem(const Project &project, const Host &host, const QString &replaced);
 

@@ -1,6 +1,9 @@
 #include "ui/window/flows/deploy_flow.h"
 
+#include "core/workflow/removal/remove_host_workflow.h"
+#include "ui/wizard/review/dialogs/decommission_dialog.h"
 #include "ui/wizard/review/dialogs/give_back_dialog.h"
+#include "ui/wizard/review/dialogs/remove_host_dialog.h"
 #include "ui/wizard/review/dialogs/secrets_dialogs.h"
 #include "ui/wizard/review/dialogs/update_dialog.h"
 
@@ -17,9 +20,18 @@ DeploymentDialog *dialogFor(Maintenance task, Workspace &workspace, QWidget *win
     case Maintenance::RotatePasswords: return new PasswordsDialog(workspace, window);
     case Maintenance::RenewCertificates: return new CertificatesDialog(workspace, window);
     case Maintenance::RotateAuthority: return new AuthorityDialog(workspace, window);
+    case Maintenance::RemoveHost: return new RemoveHostDialog(workspace, {}, window);
+    case Maintenance::Decommission: return new DecommissionDialog(workspace, window);
     case Maintenance::GiveBack: break;
     }
     return new GiveBackDialog(workspace, window);
+}
+
+/// Null unless the current or last run is the removal of a host.
+const RemoveHostWorkflow *removalIn(const Deployment &deployment)
+{
+    const std::shared_ptr<const ComparedPlan> compared = deployment.compared();
+    return compared ? dynamic_cast<const RemoveHostWorkflow *>(compared->workflow.get()) : nullptr;
 }
 
 } // namespace
@@ -28,6 +40,7 @@ DeployFlow::DeployFlow(Workspace &workspace, QWidget *window) : QObject(window),
 {
     connect(&workspace.comparison, &Comparison::changed, this, &DeployFlow::take);
     connect(&workspace.vault, &SecretVault::statusChanged, this, &DeployFlow::goOn);
+    connect(&workspace.deployment, &Deployment::finished, this, &DeployFlow::finishRemoval);
     connect(&workspace.deployment, &Deployment::cleared, this, [this] { task_.reset(); });
     connect(&workspace.deployment, &Deployment::started, this, [this] {
         if (workspace_.deployment.isRunning()) // not for a replay
@@ -74,30 +87,75 @@ void DeployFlow::start(std::shared_ptr<const ComparedPlan> compared, const Conse
     workspace_.deployment.start(std::move(compared), consent);
 }
 
-void DeployFlow::open(Maintenance task)
+bool DeployFlow::mayOpenDialog()
 {
     if (workspace_.deployment.isRunning()) {
         Q_EMIT started(); // leads to what runs
+        return false;
+    }
+    return !dialog_ && !isRefused();
+}
+
+void DeployFlow::show(DeploymentDialog *dialog, Maintenance task)
+{
+    dialog_ = dialog;
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &DeploymentDialog::agreed, this, [this, dialog, task](std::shared_ptr<const ComparedPlan> plan) {
+        const Consent consent = dialog->consentTo(*plan);
+        start(std::move(plan), consent, task);
+    });
+    if (const auto *removal = qobject_cast<RemoveHostDialog *>(dialog))
+        connect(removal, &RemoveHostDialog::switchoverRequested, this, &DeployFlow::switchoverRequested);
+    dialog->open();
+}
+
+void DeployFlow::open(Maintenance task)
+{
+    if (!mayOpenDialog())
+        return;
+    show(dialogFor(task, workspace_, window_), task);
+    if (task != Maintenance::RotatePasswords && task != Maintenance::RemoveHost) // there the user chooses first
+        dialog_->preview(dialog_->makeWorkflow());
+}
+
+void DeployFlow::removeHost(const RemovalOrder &order)
+{
+    if (!mayOpenDialog())
+        return;
+    show(new RemoveHostDialog(workspace_, order, window_), Maintenance::RemoveHost);
+    dialog_->preview(dialog_->makeWorkflow());
+}
+
+/// What is left after that is the verification, which a plain deployment repeats.
+void DeployFlow::finishRemoval()
+{
+    const RemoveHostWorkflow *removal = removalIn(workspace_.deployment);
+    if (removal == nullptr || !removal->isRemoved())
+        return;
+    task_.reset();
+    const Result<Project> after = projectAfter(workspace_.document.project(), removal->order());
+    if (!after) {
+        Q_EMIT refused(after.error());
         return;
     }
-    if (dialog_ || isRefused())
-        return;
-    dialog_ = dialogFor(task, workspace_, window_);
-    dialog_->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog_, &DeploymentDialog::agreed, this,
-            [this, task](std::shared_ptr<const ComparedPlan> plan) { start(std::move(plan), {}, task); });
-    dialog_->open();
-    if (task != Maintenance::RotatePasswords) // there the user chooses the secrets first
-        dialog_->preview(dialog_->makeWorkflow());
+    workspace_.document.edit(tr("Remove host %1").arg(removal->order().host), {},
+                             [&](Project &project) { project = *after; });
+    Q_EMIT hostRemoved();
 }
 
 void DeployFlow::resume()
 {
     if (workspace_.deployment.isRunning() || workspace_.comparison.isRunning() || found_)
         return;
+    if (const RemoveHostWorkflow *removal = removalIn(workspace_.deployment); removal != nullptr && task_) {
+        removeHost(removal->order());
+        return;
+    }
     // New secrets are stored before the first step. From then on a deployment completes their rotation; before that it would do nothing.
     const std::optional<DeploymentEnd> &end = workspace_.deployment.end();
-    if (task_ && (task_ == Maintenance::Update || task_ == Maintenance::GiveBack || !end || !end->run)) {
+    if (task_
+        && (task_ == Maintenance::Update || task_ == Maintenance::GiveBack || task_ == Maintenance::Decommission || !end
+            || !end->run)) {
         open(*task_);
         return;
     }

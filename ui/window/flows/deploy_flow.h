@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/workflow/removal/remove_host.h"
 #include "ui/document/workspace.h"
 
 #include <QPointer>
@@ -9,7 +10,15 @@ namespace howdah::ui {
 class DeploymentDialog;
 
 /// A workflow that starts in a dialog and runs on the Deploy page.
-enum class Maintenance { Update, RotatePasswords, RenewCertificates, RotateAuthority, GiveBack };
+enum class Maintenance {
+    Update,
+    RotatePasswords,
+    RenewCertificates,
+    RotateAuthority,
+    GiveBack,
+    RemoveHost,
+    Decommission
+};
 
 /// From "Deploy" to a running deployment, and from a stopped one to its resumption: which is comparing again and carrying out what is left.
 class DeployFlow final : public QObject {
@@ -26,6 +35,8 @@ public:
     void resume();
     /// Opens the dialog, and runs what the user agrees to.
     void open(Maintenance task);
+    /// Opens Remove host with this selection, and previews it.
+    void removeHost(const RemovalOrder &order);
     /// While it is on, all are refused. Turning it on cancels a run that is scheduled for later.
     void setReadOnly(bool readOnly);
     [[nodiscard]] bool isReadOnly() const { return readOnly_; }
@@ -35,11 +46,16 @@ Q_SIGNALS:
     void started();
     /// The comparison after a resume showed something that a person has to see first.
     void reviewNeeded();
+    void switchoverRequested();
+    void hostRemoved();                     ///< from the cluster and from the project, which must now be saved
     void refused(const howdah::Error &why); ///< nothing was begun
 
 private:
     [[nodiscard]] bool isRefused();
     void start(std::shared_ptr<const ComparedPlan> compared, const Consent &consent, std::optional<Maintenance> task);
+    [[nodiscard]] bool mayOpenDialog();
+    void show(DeploymentDialog *dialog, Maintenance task);
+    void finishRemoval();
     void take();
     void goOn();
 

@@ -101,6 +101,16 @@ void keepOtherUpdatersAway(const PlanContext &context, const Host &host, StepBui
     }
 }
 
+QStringList otherUpdaterRules()
+{
+    return {needrestartRules, unattendedRules};
+}
+
+QString otherUpdaterSettings()
+{
+    return automaticSettings;
+}
+
 void askForOtherUpdaters(FactRequest &request)
 {
     request.directories << needrestartFolder << unattendedProgram;

@@ -13,4 +13,8 @@ void keepOtherUpdatersAway(const PlanContext &context, const Host &host, StepBui
 /// What has to be known of a host for that.
 void askForOtherUpdaters(FactRequest &request);
 
+/// The files that keepOtherUpdatersAway() adds, and the one that it edits.
+[[nodiscard]] QStringList otherUpdaterRules();
+[[nodiscard]] QString otherUpdaterSettings();
+
 } // namespace howdah

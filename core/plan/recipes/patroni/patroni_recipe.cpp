@@ -7,6 +7,7 @@
 #include "core/plan/recipes/patroni/configured_patroni.h"
 #include "core/plan/recipes/patroni/member_tags.h"
 #include "core/plan/recipes/patroni/patroni_files.h"
+#include "core/plan/recipes/patroni/removed_member.h"
 #include "core/plan/recipes/patroni/shown_certificate.h"
 #include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
@@ -44,7 +45,7 @@ void refuseForeign(const PlanContext &context, const Host &host, StepBuilder &st
     // While a replica is made, its directory holds what was copied so far; Patroni sees to it.
     const bool isBeingMade = isOurs && facts.unit(context.paths.patroniUnit()).active == QLatin1String("active");
 
-    if (holdsCluster && !isOurs)
+    if (holdsCluster && !isOurs && !hasDataOfRemovedMember(context, host))
         step.refuse(Error{
             ErrorKind::Blocked,
             PlanText::tr("%1 on %2 already contains a PostgreSQL %3 cluster (system identifier %4, last checkpoint %5) "

@@ -117,9 +117,9 @@ void refuseForgottenMembers(const PlanContext &context, PlanBuilder &plan)
             Error{ErrorKind::Blocked,
                   PlanText::tr("%1 is a running member of cluster %2, but the project does not list it as a member")
                       .arg(name, context.project.cluster),
-                  PlanText::tr("add the member back to the project, or stop it first: switch over if it is the leader, "
-                               "run `systemctl disable --now %2` on %1, wait 30 seconds, and deploy again")
-                      .arg(name, context.paths.patroniUnit()),
+                  PlanText::tr("add the member back to the project. To remove it, then run howdahctl remove PROJECT %1 "
+                               "(desktop app: Cluster > Remove host)")
+                      .arg(name),
                   {}});
     }
 }

@@ -1,10 +1,13 @@
 #include "tests/unit/ui/wizard_review/scenes.h"
 
 #include "tests/support/ui/samples.h"
+#include "tests/unit/plan/member_list.h"
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"
 #include "tests/unit/ui/wizard_review/dialogs/dialog_fixture.h"
+#include "ui/wizard/review/dialogs/decommission_dialog.h"
 #include "ui/wizard/review/dialogs/give_back_dialog.h"
+#include "ui/wizard/review/dialogs/remove_host_dialog.h"
 #include "ui/wizard/review/dialogs/secrets_dialogs.h"
 #include "ui/wizard/review/dialogs/update_dialog.h"
 #include "ui/wizard/review/item_view.h"
@@ -72,7 +75,8 @@ QWidget *updateDialog(std::shared_ptr<void> &keep)
 template <typename Dialog> Scene dialogScene(const QString &name, bool previewed)
 {
     return {name, [previewed](std::shared_ptr<void> &keep) -> QWidget * {
-                const Simulation cluster = deployedWithCertificates();
+                Simulation cluster = deployedWithCertificates();
+                listMembers(cluster.facts, {"pg1", "pg2", "pg3"});
                 const std::shared_ptr<ui::Workspace> workspace = workspaceFor(cluster.project);
                 keep = workspace;
                 auto *dialog = new Dialog(*workspace);
@@ -153,6 +157,8 @@ std::vector<Scene> reviewScenes()
         dialogScene<ui::CertificatesDialog>("certificates", true),
         dialogScene<ui::AuthorityDialog>("authority", true),
         dialogScene<ui::GiveBackDialog>("give-back", true),
+        dialogScene<ui::RemoveHostDialog>("remove-host", true),
+        dialogScene<ui::DecommissionDialog>("decommission", true),
     };
 }
 

@@ -62,6 +62,16 @@ std::function<Result<PlanInputs>()> DeploymentDialog::inputs() const
     return [secrets = workspace_.vault.secrets()] { return PlanInputs{secrets, {}, {}}; };
 }
 
+std::function<Result<PlanInputs>()> DeploymentDialog::storedInputs() const
+{
+    return [store = workspace_.vault.store(), project = workspace_.document.project()]() -> Result<PlanInputs> {
+        Result<Secrets> stored = store->load(project.id);
+        if (!stored)
+            return fail(stored.error());
+        return readPlanInputs(project, std::move(*stored));
+    };
+}
+
 void DeploymentDialog::preview(const std::shared_ptr<Workflow> &workflow)
 {
     if (work_.isRunning() || obstacle())

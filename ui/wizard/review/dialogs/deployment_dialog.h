@@ -23,6 +23,8 @@ public:
     /// Shows the result of preview(); absent = none.
     void setPlan(std::optional<ComparedPlan> plan);
     void reject() override;
+    /// For the plan that the user has agreed to. By default it covers no loss.
+    [[nodiscard]] virtual Consent consentTo(const ComparedPlan & /*plan*/) const { return {}; }
 
 Q_SIGNALS:
     void agreed(std::shared_ptr<const howdah::ui::ComparedPlan> plan);
@@ -52,6 +54,8 @@ protected:
     /// Applies the input that does not change the plan. Called when the user agrees.
     virtual void complete(ComparedPlan & /*plan*/) const {}
     void refresh();
+    /// The inputs of a deployment. The secrets come from the store, because another program may have changed it since the vault read it.
+    [[nodiscard]] std::function<Result<PlanInputs>()> storedInputs() const;
 
     [[nodiscard]] Workspace &workspace() const { return workspace_; }
     [[nodiscard]] const std::optional<ComparedPlan> &shown() const { return shown_; }

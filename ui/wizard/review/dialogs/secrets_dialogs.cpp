@@ -23,15 +23,9 @@ std::shared_ptr<Workflow> SecretsDialog::makeWorkflow() const
     return std::make_shared<DeployWorkflow>(workspace().vault.store(), std::move(wanted));
 }
 
-/// From the store, because another program may have changed it since the vault read it.
 std::function<Result<PlanInputs>()> SecretsDialog::inputs() const
 {
-    return [store = workspace().vault.store(), project = workspace().document.project()]() -> Result<PlanInputs> {
-        Result<Secrets> stored = store->load(project.id);
-        if (!stored)
-            return fail(stored.error());
-        return readPlanInputs(project, std::move(*stored));
-    };
+    return storedInputs();
 }
 
 std::optional<Error> SecretsDialog::obstacle() const

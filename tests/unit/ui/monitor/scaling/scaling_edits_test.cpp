@@ -134,9 +134,11 @@ TEST_F(ScalingChecks, TheLeaderIsNotReplaced)
     EXPECT_EQ(blocker("pg1").what, "pg1 is the only PostgreSQL host");
 }
 
-TEST_F(ScalingChecks, AMemberIsReplacedOnlyAfterPatroniHasDroppedIt)
+TEST_F(ScalingChecks, AnUnreachableMemberIsReplacedOnlyAfterPatroniHasDroppedIt)
 {
-    EXPECT_EQ(blocker("pg2").command, "sudo systemctl disable --now patroni_prod.service");
+    EXPECT_EQ(blocker("pg2").what, "");
+    status.unreachable << "pg2";
+    EXPECT_EQ(blocker("pg2").what, "Patroni still lists pg2 as a member");
     status.members[1].role = MemberRole::Missing;
     EXPECT_EQ(blocker("pg2").what, "");
 }

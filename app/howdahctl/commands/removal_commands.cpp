@@ -1,0 +1,155 @@
+#include "app/howdahctl/commands/removal_commands.h"
+
+#include "app/howdahctl/output/plan_text.h"
+#include "app/howdahctl/terminal/console.h"
+#include "app/howdahctl/workflow_command.h"
+
+#include "core/project/file/project_file.h"
+#include "core/workflow/removal/decommission_workflow.h"
+#include "core/workflow/removal/remove_host_workflow.h"
+
+#include <QFile>
+#include <QFileInfo>
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace howdah::ctl {
+
+namespace {
+
+std::optional<int> previewRemoval(const CommonOptions &common, const Prepared &prepared)
+{
+    if (!prepared.plan.blocked.empty()) {
+        for (const Error &blocker : prepared.plan.blocked)
+            report(blocker);
+        return BlockedPlan;
+    }
+    if (prepared.plan.isEmpty())
+        return std::nullopt;
+    if (!common.assumeYes && common.confirm.isEmpty())
+        tell(planText(prepared.plan, false).trimmed());
+    else if (const QString notes = notesText(prepared.plan); !notes.isEmpty())
+        tell(notes.trimmed());
+    tellForecast(prepared);
+    return std::nullopt;
+}
+
+int concludeRemoval(const CommonOptions &common, const Prepared &prepared, const Outcome &outcome,
+                    const QString &command)
+{
+    if (common.json) {
+        const QJsonObject json{{QStringLiteral("done"), !outcome.error},
+                               {QStringLiteral("summary"), outcome.error ? outcome.error->what : outcome.summary},
+                               {QStringLiteral("details"), QJsonArray::fromStringList(outcome.details)}};
+        print(QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact)));
+    }
+    if (const std::optional<int> code = reportUnfinished(prepared, outcome, command))
+        return *code;
+    return common.json && !outcome.error ? Success : printSummary(prepared, outcome);
+}
+
+/// The file is read again, because it may have been edited during the run. Rewriting it loses its comments, so a copy keeps them.
+Result<> saveProjectAfter(const QString &fileName, const RemovalOrder &order)
+{
+    const Result<Project> project = loadProject(fileName);
+    const Result<Project> after = project ? projectAfter(*project, order) : project;
+    if (!after)
+        return fail(after.error());
+    QFile file(fileName);
+    if (file.open(QIODevice::ReadOnly) && file.readAll() != formatProject(*project)) {
+        const QString copy = QStringLiteral("%1.before-%2")
+                                 .arg(fileName, QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'hhmmss'Z'"));
+        if (!file.copy(copy))
+            return fail(ErrorKind::Io, QStringLiteral("could not write %1: %2").arg(copy, file.errorString()));
+        tell(QStringLiteral("The previous project file, with its comments and layout, is kept as %1.").arg(copy));
+    }
+    return saveProject(*after, fileName);
+}
+
+int runRemove(const CommonOptions &common, const RemovalOrder &order)
+{
+    // The project needs to be valid only without the host: next to its replacement, there may be one etcd member too many.
+    const Result<Project> project = loadProject(common.projectFile);
+    if (const Result<Project> after = project ? projectAfter(*project, order) : project; !after)
+        return report(after.error());
+    const QFileInfo file(common.projectFile);
+    if (!common.dryRun && !(file.isWritable() && QFileInfo(file.canonicalPath()).isWritable()))
+        return report({ErrorKind::Io,
+                       QStringLiteral("cannot remove %1: %2 cannot be written").arg(order.host, common.projectFile),
+                       QStringLiteral("make the file and its directory writable; nothing was changed"),
+                       {}});
+    const Result<Session> session = Session::open(common, Purpose::Tend, false);
+    if (!session)
+        return report(session.error());
+    RemoveHostWorkflow workflow(order, session->secrets());
+    const auto conclude = [&](const Prepared &prepared, Outcome outcome) {
+        if (const Result<> saved = workflow.isRemoved() ? saveProjectAfter(common.projectFile, order) : Result<>();
+            !saved) {
+            outcome.error = saved.error();
+            outcome.error->hint =
+                QStringLiteral(
+                    "%1 has left the cluster, but is still in the project file; fix this, then run remove again")
+                    .arg(order.host);
+        } else if (workflow.isRemoved() && outcome.error) {
+            tell(
+                QStringLiteral("%1 was removed and the project file is updated. Run deploy to repeat the verification.")
+                    .arg(order.host));
+        }
+        return concludeRemoval(common, prepared, outcome, QStringLiteral("remove"));
+    };
+    return runWorkflowCommand(*session, workflow,
+                              {.preview = [&](const Prepared &prepared) { return previewRemoval(common, prepared); },
+                               .conclude = conclude,
+                               .secrets = WorkflowCommand::Secrets::Complete});
+}
+
+int runDecommission(const CommonOptions &common, bool skipsArchive)
+{
+    const Result<Session> session = Session::open(common, Purpose::Tend, false);
+    if (!session)
+        return report(session.error());
+    DecommissionWorkflow workflow(skipsArchive);
+    const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
+        return concludeRemoval(common, prepared, outcome, QStringLiteral("decommission"));
+    };
+    return runWorkflowCommand(
+        *session, workflow,
+        {.preview = [&](const Prepared &prepared) { return previewRemoval(common, prepared); }, .conclude = conclude});
+}
+
+} // namespace
+
+void addRemovalCommands(CLI::App &app, Arguments &arguments, CommonOptions &common, int &code)
+{
+    const auto order = std::make_shared<RemovalOrder>();
+    CLI::App *remove = app.add_subcommand("remove", "Remove a host from the running cluster and from the project file");
+    remove->footer("Stops the member, deploys the project without the host, and removes Howdah's services, firewall "
+                   "rules and files\nfrom it. Its data stays. All other pending project changes are deployed too. If "
+                   "the removal is interrupted, run\nthe same command again.");
+    arguments.commonWithOutput(remove, common);
+    arguments.text(remove, "host", order->host, "Host to remove", hostKind)->required();
+    CLI::Option *etcdTo =
+        arguments.text(remove, "--etcd-to", order->etcdTo, "Move the host's etcd role to this host", hostKind);
+    remove->add_flag("--keep-etcd", order->keepsEtcd, "Keep the host in the project as an etcd member only")
+        ->excludes(etcdTo);
+    remove->add_flag("--unreachable", order->isUnreachable,
+                     "Continue if the host is unreachable; its services then stay enabled");
+    remove->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
+    arguments.workflow(remove, common);
+    remove->callback([order, &common, &code] { code = runRemove(common, *order); });
+
+    const auto skipsArchive = std::make_shared<bool>(false);
+    CLI::App *decommission =
+        app.add_subcommand("decommission", "Shut the cluster down and remove Howdah's services from its hosts");
+    decommission->footer("Stops the cluster, archives the last WAL, and removes Howdah's services, firewall rules and "
+                         "files. The data\ndirectories, the backups and the files needed to read them stay. If it is "
+                         "interrupted, run the same command again.");
+    arguments.commonWithOutput(decommission, common);
+    arguments.text(decommission, "--confirm", common.confirm, "Cluster name, to confirm", clusterKind);
+    decommission->add_flag("--skip-archive", *skipsArchive,
+                           "Do not require that the last WAL is archived (for a repository that is lost)");
+    arguments.workflow(decommission, common);
+    decommission->callback([skipsArchive, &common, &code] { code = runDecommission(common, *skipsArchive); });
+}
+
+} // namespace howdah::ctl

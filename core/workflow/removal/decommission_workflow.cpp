@@ -1,0 +1,222 @@
+#include "core/workflow/removal/decommission_workflow.h"
+
+#include "core/cluster/status/cluster_status.h"
+#include "core/project/repositories.h"
+#include "core/project/tls_names.h"
+#include "core/recovery/restore_commands.h"
+#include "core/resource/act.h"
+#include "core/resource/originals.h"
+#include "core/tools/host_script.h"
+#include "core/workflow/removal/host_cleanup.h"
+#include "core/workflow/workflow_text.h"
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Such a member would keep running, and could be promoted.
+void refuseUnknownMembers(const PlanContext &context, PlanBuilder &plan)
+{
+    for (const MemberStatus &member : clusterStatus(context.project, context.facts).members) {
+        if (member.inProject)
+            continue;
+        plan.refuse(
+            {ErrorKind::Blocked,
+             WorkflowText::tr("cannot decommission cluster %1: its member %2 is not in the project")
+                 .arg(context.project.cluster, member.name),
+             WorkflowText::tr("Use the cluster's current project file, or add %1 to this one.").arg(member.name),
+             {}});
+    }
+}
+
+bool hasLeaderToArchive(const PlanContext &context)
+{
+    if (context.leader == nullptr || context.project.backup.type == RepositoryType::None)
+        return false;
+    const HostFacts &facts = context.factsOf(*context.leader);
+    return originals::hasHeader(facts.file(context.paths.patroniConfig()))
+           && facts.control.contains(context.dataDirectory(*context.leader));
+}
+
+/// Before anything is stopped: a repository that does not work must not be noticed only when the cluster is down.
+void planArchiveTest(const PlanContext &context, PlanBuilder &plan)
+{
+    const Host &leader = *context.leader;
+    const HostFacts &facts = context.factsOf(leader);
+    if (!facts.postgres || facts.postgres->inRecovery)
+        return;
+    StepBuilder step(stepId(leader, "test-archive"), facts, WorkflowText::tr("Verify archiving"));
+    step.add(Act::always(WorkflowText::tr("Switch to a new WAL segment, and wait until the previous one is archived"),
+                         {archiveWal(context.project)}));
+    step.note({{WorkflowText::tr("stops with an error if the last WAL cannot be archived"),
+                WorkflowText::tr("if the repository is lost, use --skip-archive")}});
+    plan.add(std::move(step));
+}
+
+Act archiveLastWal(const PlanContext &context)
+{
+    return Act::always(WorkflowText::tr("Archive the remaining WAL"),
+                       {Command::script(hostScript("archive_last_wal.sh"),
+                                        {context.project.cluster, context.dataDirectory(*context.leader)})
+                            .as(QStringLiteral("postgres"))
+                            .within(2h)
+                            .shownAs(QStringLiteral("pgbackrest archive-push …"))});
+}
+
+QStringList stepsOfAllHosts(const Project &project, const char *name)
+{
+    QStringList ids;
+    for (const Host &host : project.hosts)
+        ids << stepId(host, name);
+    return ids;
+}
+
+/// The replicas stop before the leader, so that none is promoted. No file is removed until the last WAL is archived.
+void planShutdown(const PlanContext &context, const Host &host, bool archives, PlanBuilder &plan)
+{
+    const Project &project = context.project;
+    const HostFacts &facts = context.factsOf(host);
+    const HostCleanup cleanup(context, host);
+    const bool isLeader = &host == context.leader;
+
+    StepBuilder clients(stepId(host, "stop-clients"), facts,
+                        WorkflowText::tr("Stop load balancing and scheduled jobs"));
+    clients.needs(stepsOfAllHosts(project, "test-archive"));
+    cleanup.stopHaproxy(clients);
+    cleanup.stopJobs(clients);
+    plan.add(std::move(clients));
+
+    StepBuilder member(stepId(host, isLeader ? "stop-leader" : "stop-replica"), facts,
+                       isLeader ? WorkflowText::tr("Stop the leader") : WorkflowText::tr("Stop the replica"));
+    member.needs(stepsOfAllHosts(project, "stop-clients"));
+    if (isLeader)
+        member.needs(stepsOfAllHosts(project, "stop-replica"));
+    cleanup.stopMember(member, isLeader);
+    if (isLeader && archives)
+        member.add(archiveLastWal(context));
+    plan.add(std::move(member));
+
+    StepBuilder clean(stepId(host, "decommission"), facts, WorkflowText::tr("Remove Howdah's services and files"));
+    clean.needs(stepsOfAllHosts(project, "stop-leader"));
+    cleanup.stopEtcd(clean);
+    cleanup.removeFiles(clean);
+    plan.add(std::move(clean));
+}
+
+bool hasUnarchivedWal(const PlanContext &context)
+{
+    const HostFacts &facts = context.factsOf(*context.leader);
+    const ControlData control = facts.control.value(context.dataDirectory(*context.leader));
+    return !saysLeader(facts) && control.state != QLatin1String("shut down");
+}
+
+} // namespace
+
+WorkflowInfo DecommissionWorkflow::info(const Project &project) const
+{
+    return {.name = QStringLiteral("decommission"),
+            .task = QStringLiteral("decommissions cluster %1").arg(project.cluster),
+            .locks = WorkflowInfo::Locks::AllHosts,
+            .isDeployment = true,
+            .title = WorkflowText::tr("Decommissioning"),
+            .removesHowdah = true};
+}
+
+Result<Survey> DecommissionWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
+{
+    return requireAllHosts(session.project(), session.survey({.request = cleanupRequest, .timeSync = false}, stop));
+}
+
+Plan DecommissionWorkflow::plan(const Snapshot &snapshot) const
+{
+    PlanBuilder builder;
+    if (const std::optional<PlanContext> context =
+            learnContext(snapshot.project, snapshot.facts, snapshot.inputs, builder)) {
+        refuseUnknownMembers(*context, builder);
+        const bool archives = !skipsArchive_ && hasLeaderToArchive(*context);
+        if (archives)
+            planArchiveTest(*context, builder);
+        for (const Host &host : snapshot.project.hosts)
+            planShutdown(*context, host, archives, builder);
+    }
+    Plan whole = builder.finish(Redactor(snapshot.inputs.secrets));
+    if (!whole.steps.empty())
+        whole.steps.back().changes.back().losses.push_back(
+            {WorkflowText::tr("the services of cluster %1, and its deployment record and history on the hosts")
+                 .arg(snapshot.project.cluster),
+             {WorkflowText::tr("The data directories and the backups are kept.")}});
+    return whole;
+}
+
+OperationForecast DecommissionWorkflow::forecast(const Snapshot &snapshot, const Plan &plan) const
+{
+    OperationForecast seen = Workflow::forecast(snapshot, plan);
+    seen.title = WorkflowText::tr("Decommission cluster %1").arg(snapshot.project.cluster);
+    seen.effects =
+        QStringList{WorkflowText::tr("All clients are disconnected, and the cluster does not start again."),
+                    WorkflowText::tr("The data directories, the backups and the files needed to read them stay.")};
+    PlanBuilder unused;
+    const std::optional<PlanContext> context = learnContext(snapshot.project, snapshot.facts, snapshot.inputs, unused);
+    if (context && hasLeaderToArchive(*context) && (skipsArchive_ || hasUnarchivedWal(*context)))
+        seen.effects << WorkflowText::tr("The latest transactions may be only in the data directory on %1, and not in "
+                                         "the backup repository.")
+                            .arg(context->leader->name);
+    return seen;
+}
+
+Outcome DecommissionWorkflow::verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
+                                     const std::stop_token &stop)
+{
+    if (prepared.plan.isEmpty())
+        return {std::nullopt,
+                WorkflowText::tr("No service or file of cluster %1 is left to remove. Nothing was changed.")
+                    .arg(prepared.project.cluster),
+                keptAfterDecommission(prepared)};
+    if (const std::optional<Error> failure = failureOf(report))
+        return {failure};
+    const Result<Survey> found = survey(session, stop);
+    if (!found)
+        return {found.error()};
+    Prepared now = prepared;
+    now.facts = found->facts;
+    if (!plan(now).isEmpty())
+        return {Error{ErrorKind::NotConverged,
+                      WorkflowText::tr("all steps ran, but the hosts are not in the planned state"),
+                      WorkflowText::tr(
+                          "Run the command again. If the same steps remain, something on the hosts is reverting them."),
+                      {}}};
+    return {std::nullopt, WorkflowText::tr("Cluster %1 is decommissioned.").arg(prepared.project.cluster),
+            keptAfterDecommission(now)};
+}
+
+QStringList keptAfterDecommission(const Snapshot &snapshot)
+{
+    const Project &project = snapshot.project;
+    PlanBuilder unused;
+    const std::optional<PlanContext> context = learnContext(project, snapshot.facts, snapshot.inputs, unused);
+    if (!context || !context->initialized)
+        return {};
+    QStringList lines;
+    for (const Host &host : project.hosts) {
+        if (const QStringList kept = HostCleanup(*context, host).keptData(); !kept.isEmpty())
+            lines << WorkflowText::tr("Kept on %1: %2").arg(host.name, kept.join(QStringLiteral(", ")));
+    }
+    lines << WorkflowText::tr("Also kept: mounts, packages, the files of PostgreSQL in %1, and the project and secrets "
+                              "on this computer.")
+                 .arg(tlsDirectory(project.cluster))
+          << WorkflowText::tr("%1 has the newest data. To start it there, run: %2")
+                 .arg(context->leader->name, manualStartCommand(*context, *context->leader));
+    for (const Repository &repository : repositoriesOf(project))
+        lines << WorkflowText::tr("Backups kept in: %1").arg(locationText(repository));
+    if (project.backup.type != RepositoryType::None)
+        lines << WorkflowText::tr("%1 on the PostgreSQL hosts gives access to them. To restore one, run: %2")
+                     .arg(QLatin1String(ClusterPaths::pgbackrestConfig),
+                          QStringLiteral("sudo -u postgres pgbackrest --stanza=%1 --pg1-path=DIRECTORY "
+                                         "--archive-mode=off restore")
+                              .arg(project.cluster));
+    return lines;
+}
+
+} // namespace howdah

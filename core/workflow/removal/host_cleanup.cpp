@@ -1,0 +1,276 @@
+#include "core/workflow/removal/host_cleanup.h"
+
+#include "core/facts/host/firewall_parser.h"
+#include "core/facts/host/haproxy_instance.h"
+#include "core/plan/recipes/etcd/etcd_voters.h"
+#include "core/plan/recipes/layout/layout_recipe.h"
+#include "core/plan/recipes/os/other_updaters.h"
+#include "core/plan/recipes/patroni/removed_member.h"
+#include "core/project/layout/disk_layout.h"
+#include "core/project/layout/restore_test_names.h"
+#include "core/project/repositories.h"
+#include "core/project/tls_names.h"
+#include "core/resource/act.h"
+#include "core/resource/files.h"
+#include "core/resource/firewall_access.h"
+#include "core/resource/originals.h"
+#include "core/tools/host_script.h"
+#include "core/workflow/workflow_text.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Also those of a repository or a schedule that the project no longer has.
+QStringList jobTimers(const Project &project)
+{
+    QStringList timers{RestoreTestNames(project).timer()};
+    for (const int number : {1, 2}) {
+        for (const char *type : {"full", "diff"})
+            timers << repositoryOf(project, number).timer(project.cluster, QLatin1String(type));
+    }
+    return timers;
+}
+
+/// The timers come first, so that they start no job meanwhile.
+QStringList jobUnits(const Project &project)
+{
+    const RestoreTestNames tests(project);
+    QStringList units = jobTimers(project);
+    for (const int number : {1, 2}) {
+        for (const char *type : {"full", "diff", "incr"})
+            units << repositoryOf(project, number).service(project.cluster, QLatin1String(type));
+    }
+    for (const char *instance : {RestoreTestNames::scheduled, RestoreTestNames::manual})
+        units << tests.service(instance) << tests.cleanupService(instance);
+    return units;
+}
+
+QStringList memberServiceFiles(const Project &project)
+{
+    const RestoreTestNames tests(project);
+    const ClusterPaths paths(project.cluster);
+    QStringList files{paths.backupLogRotation(), tests.program(RestoreTestNames::scheduled),
+                      tests.program(RestoreTestNames::manual)};
+    for (const QString &unit : jobTimers(project)
+                                   + QStringList{repositoryOf(project, 1).service(project.cluster),
+                                                 repositoryOf(project, 2).service(project.cluster), tests.service(),
+                                                 tests.cleanupService(), paths.patroniUnit()})
+        files << ClusterPaths::unitFile(unit);
+    return files << paths.patroniConfig();
+}
+
+QStringList memberStatePaths(const Project &project)
+{
+    const RestoreTestNames tests(project);
+    return {tests.stateDirectory(), tests.scheduledSince(),
+            QStringLiteral("/var/lib/howdah/clusters/") + project.cluster};
+}
+
+QStringList etcdTlsFiles(const QString &cluster)
+{
+    const QString etcd = QStringLiteral("etcd");
+    return {tlsCertificateFile(cluster, etcd), tlsKeyFile(cluster, etcd), tlsRevokedFile(cluster)};
+}
+
+bool hasRulesIn(const HostFacts &facts, FirewallKind kind)
+{
+    return std::ranges::any_of(facts.firewalls, [kind](const FirewallFact &firewall) {
+        return firewall.kind == kind && !firewall.own.empty();
+    });
+}
+
+/// For whoever finds the data directory later. It is written on a host, so it is not translated.
+QByteArray removalNoteText(const PlanContext &context, const Host &host)
+{
+    QString text = QStringLiteral("Howdah no longer manages cluster %1 on this host. Its data directory is %2.\n\n"
+                                  "To start PostgreSQL on it, run as root:\n  %3\n"
+                                  "The data of a former replica starts as a read-only standby.\n")
+                       .arg(context.project.cluster, context.dataDirectory(host), manualStartCommand(context, host));
+    if (context.project.backup.type != RepositoryType::None)
+        text += QStringLiteral("\nTo list the backups, run:\n  sudo -u postgres pgbackrest --stanza=%1 info\n"
+                               "Keep %2: it has the keys and the passphrase of the repository.\n")
+                    .arg(context.project.cluster, QLatin1String(ClusterPaths::pgbackrestConfig));
+    return text.toUtf8();
+}
+
+} // namespace
+
+FactRequest cleanupRequest(const Project &project, const Host &host)
+{
+    FactRequest request = factRequest(project, host);
+    // A host may still have the services of a role that it had earlier.
+    askForHaproxy(project.cluster, request);
+    request.files << memberServiceFiles(project) << ClusterPaths::etcdUnitFile(project);
+    request.directories << memberStatePaths(project) << etcdTlsFiles(project.cluster) << removalNote(project.cluster)
+                        << ClusterPaths(project.cluster).etcdData(etcdDataParent(project));
+    request.files.removeDuplicates();
+    request.directories.removeIf([&](const QString &path) { return request.files.contains(path); });
+    request.directories.removeDuplicates();
+    return request;
+}
+
+QString manualStartCommand(const PlanContext &context, const Host &host)
+{
+    const QString data = context.dataDirectory(host);
+    return QStringLiteral("sudo -u postgres %1 -D %2 -l %3 -o --synchronous_standby_names= start")
+        .arg(shellQuoted(context.platformOf(host).binDir + QStringLiteral("/pg_ctl")), shellQuoted(data),
+             shellQuoted(data + QStringLiteral("/server.log")));
+}
+
+HostCleanup::HostCleanup(const PlanContext &context, const Host &host, bool keepsEtcd)
+    : context_(context), host_(host), facts_(context.factsOf(host)), keepsEtcd_(keepsEtcd)
+{
+    const Project &project = context.project;
+    isMember_ = host.has(Role::Postgres) || originals::hasHeader(facts_.file(context.paths.patroniConfig()));
+    if (isMember_)
+        listMemberFiles();
+    if (const HaproxyInstance haproxy = haproxyInstance(project.cluster, facts_);
+        haproxy.cluster == project.cluster || originals::hasHeader(facts_.file(haproxy.unitFile))) {
+        haproxyUnit_ = haproxy.unit;
+        files_ << haproxy.unitFile << haproxy.config;
+    }
+    if (!keepsEtcd) {
+        files_ << nftablesDropIn(project.cluster) << nftablesScript(project.cluster);
+        state_ << etcdTlsFiles(project.cluster);
+        // PostgreSQL does not start without it.
+        if (!isMember_ && facts_.file(removalNote(project.cluster)).kind == FileKind::Absent)
+            state_ << tlsAuthorityFile(project.cluster);
+        if (isOurEtcd(context, host)) {
+            etcdUnit_ = context.platformOf(host).etcdUnit;
+            files_ << ClusterPaths::etcdUnitFile(project) << context.platformOf(host).etcdEnvironmentFile;
+        }
+    }
+    files_.removeAll(QString());
+    isDue_ = findsLeftovers();
+}
+
+void HostCleanup::listMemberFiles()
+{
+    files_ << memberServiceFiles(context_.project);
+    state_ << memberStatePaths(context_.project) << context_.paths.pgpass(context_.platformOf(host_).postgresHome);
+}
+
+/// A service counts only while Howdah's files configure it: afterward it may be somebody else's.
+bool HostCleanup::findsLeftovers() const
+{
+    const auto isWritten = [this](const QString &path) { return originals::hasHeader(facts_.file(path)); };
+    const auto exists = [this](const QString &path) { return facts_.file(path).kind != FileKind::Absent; };
+    const bool hasRules = hasRulesIn(facts_, FirewallKind::Ufw) || hasRulesIn(facts_, FirewallKind::Firewalld)
+                          || hasRulesIn(facts_, FirewallKind::Nftables)
+                          || exists(firewalldPolicyFile(context_.project.cluster));
+    return std::ranges::any_of(files_, isWritten) || std::ranges::any_of(state_, exists) || (hasRules && !keepsEtcd_);
+}
+
+void HostCleanup::stopJobs(StepBuilder &step) const
+{
+    if (!isDue_ || !isMember_)
+        return;
+    const QStringList units = jobUnits(context_.project);
+    step.add(Act::always(WorkflowText::tr("Stop and disable the backups and restore tests"),
+                         {Command::script(hostScript("stop_services.sh"), units)
+                              .within(20min)
+                              .shownAs(QStringLiteral("systemctl disable --now ") + units.join(QLatin1Char(' ')))}));
+}
+
+void HostCleanup::stopMember(StepBuilder &step, bool isLeader) const
+{
+    // Without Howdah's configuration, Patroni has been stopped before, and a server that runs was started by hand.
+    if (!isMember_ || !originals::hasHeader(facts_.file(context_.paths.patroniConfig())))
+        return;
+    const QString unit = context_.paths.patroniUnit();
+    const QString role = isLeader ? QStringLiteral("leader") : QStringLiteral("replica");
+    step.add(Act::always(WorkflowText::tr("Stop and disable Patroni, and shut down PostgreSQL"),
+                         {Command::script(hostScript("stop_member.sh"), {unit, context_.dataDirectory(host_), role,
+                                                                         QLatin1String(ClusterPaths::watchdog)})
+                              .within(25min)
+                              .shownAs(QStringLiteral("systemctl disable --now ") + unit)}));
+}
+
+void HostCleanup::stop(StepBuilder &step, const QString &unit) const
+{
+    if (isDue_ && !unit.isEmpty())
+        step.add(Act::always(WorkflowText::tr("Stop and disable %1").arg(unit),
+                             {Command::script(hostScript("stop_services.sh"), {unit})
+                                  .within(3min)
+                                  .shownAs(QStringLiteral("systemctl disable --now ") + unit)}));
+}
+
+void HostCleanup::stopHaproxy(StepBuilder &step) const
+{
+    stop(step, haproxyUnit_);
+}
+
+void HostCleanup::stopEtcd(StepBuilder &step) const
+{
+    stop(step, etcdUnit_);
+}
+
+void HostCleanup::removeFirewallRules(StepBuilder &step) const
+{
+    const QString &cluster = context_.project.cluster;
+    const QString mark = firewallMark(cluster);
+    step.add(UfwAccess{cluster, {}});
+    if (hasRulesIn(facts_, FirewallKind::Nftables) || facts_.file(nftablesScript(cluster)).kind != FileKind::Absent)
+        step.add(Act::always(WorkflowText::tr("nftables: remove the chain %1").arg(mark),
+                             {Command::script(hostScript("remove_nftables_rules.sh"), {mark})
+                                  .shownAs(QStringLiteral("nft delete chain … ") + mark)}));
+    const QString policy = firewalldPolicyName(mark);
+    const QString file = firewalldPolicyFile(cluster);
+    if (hasRulesIn(facts_, FirewallKind::Firewalld) || facts_.file(file).kind != FileKind::Absent)
+        step.add(Act::always(WorkflowText::tr("firewalld: remove the policy %1").arg(policy),
+                             {Command::script(hostScript("remove_firewalld_policy.sh"), {policy, file})
+                                  .within(3min)
+                                  .shownAs(QStringLiteral("rm %1\nfirewall-cmd --reload").arg(file))}));
+}
+
+void HostCleanup::removeFiles(StepBuilder &step) const
+{
+    if (!isDue_)
+        return;
+    if (!keepsEtcd_)
+        removeFirewallRules(step);
+    QStringList ofMembers;
+    const QStringList shared = keepsEtcd_ ? QStringList() : otherUpdaterRules();
+    const QStringList edited = keepsEtcd_ ? QStringList() : QStringList{otherUpdaterSettings()};
+    if (isMember_) {
+        const QString note = removalNote(context_.project.cluster);
+        step.add(Act::always(WorkflowText::tr("Describe in %1 how to read the data").arg(note),
+                             {writeFilesCommand({{note, Secret(removalNoteText(context_, host_))}})}));
+        ofMembers << QLatin1String(ClusterPaths::pc) << QLatin1String(ClusterPaths::copyLeader)
+                  << QLatin1String(ClusterPaths::leadsHere) << QLatin1String(replicaLayoutPath)
+                  << context_.platformOf(host_).postgresHome + QStringLiteral("/hba_proto.txt");
+    }
+    // The cluster's own files come last: the next plan finds an interrupted removal by them.
+    const QStringList arguments =
+        QStringList{QStringLiteral("--member")} + ofMembers + QStringList{QStringLiteral("--shared")} + shared
+        + QStringList{QStringLiteral("--edited")} + edited + QStringList{QStringLiteral("--state")} + state_
+        + QStringList{QStringLiteral("--files")} + files_;
+    step.add(Act::always(WorkflowText::tr("Remove Howdah's files, and restore the originals that they replaced"),
+                         {Command::script(hostScript("remove_cluster_files.sh"), arguments)
+                              .within(5min)
+                              .shownAs(WorkflowText::tr("remove or restore: %1\nunless another cluster uses them: %2")
+                                           .arg((files_ + state_).join(QLatin1Char(' ')),
+                                                (ofMembers + shared + edited).join(QLatin1Char(' '))))}));
+}
+
+QStringList HostCleanup::keptData() const
+{
+    QStringList paths;
+    if (const auto control = facts_.control.constFind(context_.dataDirectory(host_));
+        control != facts_.control.constEnd()) {
+        paths << control.key();
+        for (const DataLink &link : control->links)
+            paths << link.target;
+    }
+    const QString etcd = context_.paths.etcdData(etcdDataParent(context_.project));
+    if (!keepsEtcd_ && facts_.file(etcd).kind == FileKind::Directory)
+        paths << etcd;
+    return paths;
+}
+
+} // namespace howdah
