@@ -138,7 +138,7 @@ protected:
     ClusterFiles()
     {
         put("/var/lib/howdah/written", "");
-        put("/etc/hostname", "");
+        writeProgram(root_.path(), "sync", "exit 0\n");
         writeProgram(root_.path(), "systemctl", "exit 0\n");
     }
     void put(const QString &path, const QByteArray &content) const
@@ -152,7 +152,7 @@ protected:
     void remove(const QStringList &arguments) const
     {
         QStringList argv = Command::script(hostScript("remove_cluster_files.sh"), arguments).argv();
-        argv.replaceInStrings("/etc", root_.path() + "/etc").replaceInStrings("/var/lib", root_.path() + "/var/lib");
+        argv.replaceInStrings("/etc/", root_.path() + "/etc/").replaceInStrings("/var/lib", root_.path() + "/var/lib");
         const ScriptRun done = runHere(Command::program(argv), {}, root_.path());
         EXPECT_EQ(done.status, 0) << done.err.toStdString();
     }

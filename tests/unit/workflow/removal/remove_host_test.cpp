@@ -210,8 +210,12 @@ TEST_F(HostRemoval, the_host_rejoins_only_without_its_old_data)
     pg3.files[removalNote("prod")].kind = FileKind::File;
     EXPECT_TRUE(cluster_.plan().blocked.empty()) << "a note of an earlier removal";
     pg3.files.remove("/etc/patroni_prod.yml");
+    pg3.units.remove("patroni_prod.service");
+    pg3.listeners.clear();
+    pg3.patroni.reset();
+    pg3.postgres.reset();
     const Plan refused = cluster_.plan();
-    ASSERT_EQ(refused.blocked.size(), 1U);
+    ASSERT_EQ(refused.blocked.size(), 1U) << textOf(refused).toStdString();
     EXPECT_THAT(refused.blocked.front().what.toStdString(), HasSubstr("pg3 was removed from cluster prod"));
     pg3.control.clear();
     pg3.files.remove("/data1/data_prod");
