@@ -142,11 +142,10 @@ Result<Secret> readPassphraseFile(const QString &path)
     if (!text)
         return fail(text.error());
     // What an editor adds could not be typed at the prompt later.
-    QByteArray line = text->startsWith("\xEF\xBB\xBF") ? text->mid(3) : *text;
-    while (line.endsWith('\n') || line.endsWith('\r'))
-        line.chop(1);
-    if (line.isEmpty() || line.contains('\n') || line.contains('\r') || line.contains('\0')
-        || QString::fromUtf8(line).toUtf8() != line)
+    QByteArrayList lines = text->mid(text->startsWith("\xEF\xBB\xBF") ? 3 : 0).replace('\r', '\n').split('\n');
+    lines.removeIf([](const QByteArray &each) { return each.trimmed().isEmpty(); });
+    const QByteArray line = lines.value(0);
+    if (lines.size() != 1 || line.contains('\0') || QString::fromUtf8(line).toUtf8() != line)
         return fail(ErrorKind::Usage, KitText::tr("%1 does not contain a passphrase").arg(path),
                     KitText::tr("write the passphrase as a single line of UTF-8 text"));
     return Secret(line);

@@ -166,7 +166,7 @@ TEST_F(RecoveryKit, NewerOrIncompleteContentIsRefused)
 
 TEST_F(RecoveryKit, APassphraseFileHasOneLine)
 {
-    write(path_, "\xEF\xBB\xBF a long passphrase \r\n");
+    write(path_, "\xEF\xBB\xBF a long passphrase \r\n  \r\n");
     EXPECT_EQ(readPassphraseFile(path_).value().reveal(), " a long passphrase ");
     for (const char *text : {"", "\n", "one\ntwo\n", "gr\xFCn"}) {
         write(path_, text);

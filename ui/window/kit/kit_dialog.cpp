@@ -57,7 +57,7 @@ void KitDialog::reject()
         QDialog::reject();
 }
 
-void KitDialog::addRow(QFormLayout *form, const QString &label, QWidget *editor, const char *id)
+void KitDialog::addRow(const QString &label, QWidget *editor, const char *id, int row)
 {
     QWidget *input = editor->focusProxy() != nullptr ? editor->focusProxy() : editor;
     auto *name = new QLabel(label);
@@ -65,14 +65,14 @@ void KitDialog::addRow(QFormLayout *form, const QString &label, QWidget *editor,
     name->setBuddy(input);
     input->setObjectName(QLatin1String(id));
     input->setAccessibleName(QString(label).remove(QLatin1Char('&')));
-    form->addRow(name, editor);
+    form_->insertRow(row, name, editor);
 }
 
-QLineEdit *KitDialog::addPassphraseRow(const QString &label, const char *id)
+QLineEdit *KitDialog::addPassphraseRow(const QString &label, const char *id, int row)
 {
     auto *field = new QLineEdit;
     field->setEchoMode(QLineEdit::Password);
-    addRow(form_, label, field, id);
+    addRow(label, field, id, row);
     return field;
 }
 

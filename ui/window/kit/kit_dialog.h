@@ -24,9 +24,9 @@ public:
 protected:
     KitDialog(const QString &title, QWidget *parent);
 
-    /// `id` becomes the object name of the input field. An `editor` with a focus proxy may contain it.
-    void addRow(QFormLayout *form, const QString &label, QWidget *editor, const char *id);
-    QLineEdit *addPassphraseRow(const QString &label, const char *id);
+    /// `id` becomes the object name of the input field. An `editor` with a focus proxy may contain it. Row -1 is the end.
+    void addRow(const QString &label, QWidget *editor, const char *id, int row = -1);
+    QLineEdit *addPassphraseRow(const QString &label, const char *id, int row = -1);
     void showMessage(const QString &text);
     void showError(const Error &error);
 

@@ -16,6 +16,7 @@
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollArea>
 
 namespace howdah::ui {
 
@@ -33,7 +34,7 @@ OpenKitDialog::OpenKitDialog(std::shared_ptr<SecretStore> store, QWidget *parent
     resizeWithinScreen(*this, 700, 280);
     introduction()->setText(tr("Creates the project of a recovery kit on this computer and stores its secrets. No host "
                                "is contacted, and nothing is overwritten."));
-    addRow(form(), tr("Recovery &kit"), file_, "file");
+    addRow(tr("Recovery &kit"), file_, "file");
     passphrase_ = addPassphraseRow(tr("&Passphrase"), "passphrase");
     file_->setFocus();
     action()->setText(tr("&Unlock"));
@@ -83,18 +84,18 @@ void OpenKitDialog::showKit(const Kit &kit)
     project->chooseNewFile();
     projectFile_ = project->edit();
     projectFile_->setText(QDir::home().filePath(kit.project.cluster + QStringLiteral(".howdah")));
-    addRow(form(), tr("New project &file"), project, "project");
+    addRow(tr("New project &file"), project, "project");
     sshUser_ = new QLineEdit(kit.project.ssh.user);
-    addRow(form(), tr("&SSH user"), sshUser_, "sshUser");
+    addRow(tr("&SSH user"), sshUser_, "sshUser");
     auto *key = new FileField(tr("SSH key"), tr("All files (*)"));
     sshKey_ = key->edit();
     sshKey_->setText(kit.project.ssh.key);
     sshKey_->setPlaceholderText(tr("SSH agent and default keys"));
-    addRow(form(), tr("SSH ke&y"), key, "sshKey");
+    addRow(tr("SSH ke&y"), key, "sshKey");
     addRebuildFields();
 
     // The new fields would otherwise follow the buttons.
-    QWidget *last = oldHostsOff_;
+    QWidget *last = repository_;
     for (QWidget *button : {action(), buttons()->button(QDialogButtonBox::Cancel)}) {
         setTabOrder(last, button);
         last = button;
@@ -113,27 +114,27 @@ void OpenKitDialog::addRebuildFields()
     rebuild_->setEnabled(rebuilt.has_value());
     rebuild_->setToolTip(rebuilt ? QString() : rebuilt.error().what);
     form()->addRow(rebuild_);
-
-    for (const Host &host : project.hosts) {
-        addresses_ << new QLineEdit(host.address);
-        addRow(form(), tr("Address of %1").arg(host.name), addresses_.last(), "address");
-        rebuildRows_ << addresses_.last();
-    }
-    repository_ = new QComboBox;
-    repository_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    for (const Repository &repository : repositoriesOf(project))
-        repository_->addItem(QStringLiteral("%1: %2").arg(repository.number).arg(locationText(repository)));
-    addRow(form(), tr("Res&tore from"), repository_, "repository");
-    QStringList notes{tr("Next, check the hosts, choose their disks, and deploy.")};
-    notes << (rebuilt ? rebuildNotes(*rebuilt) : QStringList());
-    QLabel *next = textLabel(notes.join(QLatin1Char(' ')));
-    form()->addRow(next);
     QLabel *warning = boldLabel(oldHostsWarning());
     warning->setWordWrap(true);
     form()->addRow(warning);
     oldHostsOff_ = new QCheckBox(tr("The &old hosts are permanently off"));
     oldHostsOff_->setObjectName(QStringLiteral("oldHostsOff"));
     form()->addRow(oldHostsOff_);
+
+    for (const Host &host : project.hosts) {
+        addresses_ << new QLineEdit(host.address);
+        addRow(tr("Address of %1").arg(host.name), addresses_.last(), "address");
+        rebuildRows_ << addresses_.last();
+    }
+    repository_ = new QComboBox;
+    repository_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    for (const Repository &repository : repositoriesOf(project))
+        repository_->addItem(QStringLiteral("%1: %2").arg(repository.number).arg(locationText(repository)));
+    addRow(tr("Res&tore from"), repository_, "repository");
+    QStringList notes{tr("Next, check the hosts, choose their disks, and deploy.")};
+    notes << (rebuilt ? rebuildNotes(*rebuilt) : QStringList());
+    QLabel *next = textLabel(notes.join(QLatin1Char(' ')));
+    form()->addRow(next);
     rebuildRows_ << repository_ << next << warning << oldHostsOff_;
     connect(rebuild_, &QCheckBox::toggled, this, &OpenKitDialog::followRebuild);
     followRebuild();
@@ -208,15 +209,16 @@ void OpenKitDialog::create()
 void OpenKitDialog::askForStorePassphrase()
 {
     const bool isNew = store_->needs() == StoreNeed::NewPassphrase;
-    storePassphrase_ = addPassphraseRow(tr("&Local passphrase"), "storePassphrase");
+    storePassphrase_ = addPassphraseRow(tr("&Local passphrase"), "storePassphrase", 0);
     if (isNew)
-        storeAgain_ = addPassphraseRow(tr("Repe&at passphrase"), "storeAgain");
-    setTabOrder(oldHostsOff_, storePassphrase_);
+        storeAgain_ = addPassphraseRow(tr("Repe&at passphrase"), "storeAgain", 1);
+    setTabOrder(passphrase_, storePassphrase_);
     if (isNew)
         setTabOrder(storePassphrase_, storeAgain_);
     showMessage((isNew ? tr("This computer has no keychain. Choose a passphrase for the encrypted secrets file %1.")
                        : tr("Enter the passphrase of the encrypted secrets file %1."))
                     .arg(store_->name()));
+    findChild<QScrollArea *>()->ensureVisible(0, 0);
     storePassphrase_->show();
     storePassphrase_->setFocus();
 }

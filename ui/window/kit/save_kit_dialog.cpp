@@ -14,6 +14,8 @@
 #include <QLineEdit>
 #include <QPushButton>
 
+#include <algorithm>
+
 namespace howdah::ui {
 
 namespace {
@@ -52,13 +54,18 @@ SaveKitDialog::SaveKitDialog(const Workspace &workspace, QWidget *parent, SealCo
     field->chooseNewFile();
     file_ = field->edit();
     file_->setText(suggestedKitPath(QDir::homePath(), project_.cluster));
-    addRow(form(), tr("&File"), field, "file");
+    addRow(tr("&File"), field, "file");
     passphrase_ = addPassphraseRow(tr("&Passphrase"), "passphrase");
     passphrase_->setPlaceholderText(tr("At least %1 characters").arg(kitPassphraseLength));
     again_ = addPassphraseRow(tr("&Repeat passphrase"), "again");
     passphrase_->setFocus();
 
     action()->setText(tr("&Save kit"));
+    if (std::ranges::count(workspace.document.passedOver(), Severity::Problem, &Finding::severity) > 0) {
+        action()->setEnabled(false);
+        showMessage(tr("The project file has lines that could not be parsed, and the kit would lack them. Correct the "
+                       "file first."));
+    }
     QPushButton *runbook = buttons()->addButton(tr("Save run&book…"), QDialogButtonBox::ActionRole);
     runbook->setAutoDefault(false);
     runbook->setToolTip(tr("A printable page without secrets that shows how to restore with plain pgBackRest"));
