@@ -6,6 +6,7 @@
 #include "core/secrets/file_secret_store.h"
 #include "core/secrets/memory_secret_store.h"
 #include "core/secrets/unknown_secrets.h"
+#include "tests/support/source_path.h"
 #include "tests/unit/plan/plan_fixture.h"
 
 #include <gmock/gmock.h>
@@ -99,6 +100,16 @@ TEST_F(RecoveryKit, OpensWithEverythingThatWasSaved)
     EXPECT_FALSE(QFile::permissions(path_) & (QFile::ReadGroup | QFile::ReadOther));
     EXPECT_TRUE(open().value() == saved);
     EXPECT_EQ(saved.files.keys(), (QStringList{"package-signing-key", "repo1-ca.pem"}));
+}
+
+// A kit may stay in a safe for years.
+TEST_F(RecoveryKit, AKitOfTheFirstFormatOpens)
+{
+    const Result<Kit> old =
+        decryptKit(read(sourcePath("/tests/cases/promises/format-1.howdah-kit")), passphrase_, "old");
+    ASSERT_EQ(errorOf(old), "");
+    EXPECT_EQ(old->project.cluster, "shop");
+    EXPECT_EQ(old->secrets.value("backup/cipher-pass").reveal(), "fake");
 }
 
 TEST_F(RecoveryKit, NamesWhatItDoesNotInclude)
