@@ -135,7 +135,7 @@ int main(int argc, char **argv)
     renew->add_option("--host", hosts, "Renew only this host (can be repeated)")->type_name(hostKind);
     renew
         ->add_flag("--authority", deployOptions.changeAuthority,
-                   "Rotate the cluster's CA without downtime, in three separate runs")
+                   "Rotate the cluster's CA without downtime, in three separate runs; its old key is not needed")
         ->excludes("--host");
     asForDeploy(renew);
     renew->footer("All other pending project changes are deployed too. If the renewal is interrupted, run deploy to "

@@ -138,10 +138,10 @@ Result<PlanInputs> Session::planInputs() const
     const bool isNew = secrets->isEmpty();
     secrets->insert(typed);
     const Result<bool> generated = generateMissingSecrets(project_, *secrets);
-    if (!generated)
+    if (!generated && !certificatesOptional_)
         return fail(generated.error());
     // Stored before anything uses them: a password that is on a host and nowhere else is lost.
-    if (*generated || !typed.isEmpty()) {
+    if (generated.value_or(true) || !typed.isEmpty()) {
         if (Result<> stored = secrets_->store(project_.id, *secrets); !stored)
             return fail(stored.error());
         if (isNew)

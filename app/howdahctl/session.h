@@ -24,6 +24,8 @@ public:
 
     /// Loads the project's secrets, generates and stores what is missing, asks for what only the DBA knows.
     [[nodiscard]] Result<PlanInputs> planInputs() const;
+    /// Makes planInputs() leave out certificates that cannot be issued, for a command that replaces the CA.
+    void allowMissingCertificates() { certificatesOptional_ = true; }
     /// What the store holds already: nothing is generated, asked for or stored.
     [[nodiscard]] Result<Secrets> knownSecrets() const;
     /// Masks the stored secrets in host output. If the store cannot be read, it masks by pattern only.
@@ -56,6 +58,7 @@ private:
     std::shared_ptr<SecretStore> secrets_;
     std::unique_ptr<Interrupt> interrupt_;
     TransportFactory connect_;
+    bool certificatesOptional_ = false;
 };
 
 /// Of a file that a command is to make; "" = none. Error: Usage.

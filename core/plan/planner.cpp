@@ -20,6 +20,7 @@
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/unread_settings.h"
+#include "core/plan/recipes/unusable_secrets.h"
 #include "core/plan/restore_test/restore_test_files.h"
 #include "core/plan/verified_restore.h"
 #include "core/project/layout/disk_layout.h"
@@ -275,6 +276,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     refuseRemovedMembers(context, builder);
     refuseMixedVersions(context, builder);
     refuseMixedSorting(context, builder);
+    refuseUnusableSecrets(context, builder);
     refuseUnsafeChanges(context, builder);
     refuseToReplaceLostCluster(context, builder);
     refuseUnsupportedBucket(context, builder);

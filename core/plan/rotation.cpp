@@ -3,6 +3,7 @@
 #include "core/plan/plan_text.h"
 #include "core/project/near_words.h"
 #include "core/project/repositories.h"
+#include "core/secrets/unknown_secrets.h"
 
 namespace howdah {
 
@@ -34,7 +35,10 @@ void replaceSecret(Secrets &secrets, const QString &name, const Secret &value)
 {
     if (isBeingReplaced(secrets, name))
         return;
-    secrets.insert(secret_name::replaced(name), secrets.value(name));
+    // Without an old value, a placeholder shows that the user asked for the change.
+    const Secret old = secrets.value(name);
+    secrets.insert(secret_name::replaced(name), old.isEmpty() ? Secret(QByteArray("?")) : old);
+    secrets.remove(unknownMarker(name));
     secrets.insert(name, value);
 }
 

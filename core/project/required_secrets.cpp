@@ -70,12 +70,13 @@ std::vector<StraySecret> straySecrets(const Project &project, const QStringList 
     QStringList missing;
     for (const RequiredSecret &secret : requiredSecrets(project)) {
         required << secret.name;
-        if (!stored.contains(secret.name))
+        if (!stored.contains(secret.name) && !stored.contains(QStringLiteral("unknown/") + secret.name))
             missing << secret.name;
     }
     std::vector<StraySecret> strays;
     for (const QString &name : stored) {
-        const bool isHowdahsOwn = name.startsWith(QLatin1String("tls/")) || name.startsWith(QLatin1String("replaced/"));
+        const bool isHowdahsOwn = name.startsWith(QLatin1String("tls/")) || name.startsWith(QLatin1String("replaced/"))
+                                  || name.startsWith(QLatin1String("unknown/"));
         if (isHowdahsOwn || isSourceSecret(name) || required.contains(name))
             continue;
         const QString meant = nearestWord(name, missing);

@@ -10,7 +10,8 @@ QString unknownMarker(const QString &name)
 void markAsUnknown(Secrets &secrets, const QString &name)
 {
     secrets.remove(name);
-    secrets.insert(unknownMarker(name), Secret());
+    // Not empty, because an empty entry counts as missing; too short to be masked in output.
+    secrets.insert(unknownMarker(name), Secret(QByteArray("yes")));
 }
 
 bool isUnknown(const Secrets &secrets, const QString &name)

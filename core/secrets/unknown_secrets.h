@@ -10,7 +10,7 @@ void markAsUnknown(Secrets &secrets, const QString &name);
 /// True if the secret is marked as unknown and has been given no value since.
 [[nodiscard]] bool isUnknown(const Secrets &secrets, const QString &name);
 
-/// The name of the empty entry that marks a secret as unknown: "unknown/NAME".
+/// The name of the entry that marks a secret as unknown: "unknown/NAME".
 [[nodiscard]] QString unknownMarker(const QString &name);
 
 } // namespace howdah

@@ -13,6 +13,7 @@
 #include <openssl/x509.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
 #include <memory>
 
 namespace howdah {
@@ -59,12 +60,18 @@ Certificate certificateIn(const QByteArray &pem)
     return certificate;
 }
 
-RevocationList listIn(const QByteArray &pem)
+RevocationList listIn(const QByteArray &pemOrDer)
 {
-    const Bio bio = reading(pem);
-    RevocationList list(PEM_read_bio_X509_CRL(bio.get(), nullptr, noPassphrase, nullptr));
+    RevocationList list(PEM_read_bio_X509_CRL(reading(pemOrDer).get(), nullptr, noPassphrase, nullptr));
+    if (!list)
+        list.reset(d2i_X509_CRL_bio(reading(pemOrDer).get(), nullptr));
     ERR_clear_error();
     return list;
+}
+
+QByteArray serialBytes(const ASN1_INTEGER *serial)
+{
+    return {reinterpret_cast<const char *>(ASN1_STRING_get0_data(serial)), ASN1_STRING_length(serial)};
 }
 
 Key keyIn(const Secret &pem)
@@ -324,6 +331,12 @@ bool isIssuedBy(const QByteArray &certificate, const QByteArray &authority)
     return is;
 }
 
+bool isIssuedByAny(const QByteArray &certificate, const QByteArray &authorities)
+{
+    return std::ranges::any_of(certificatesIn(authorities),
+                               [&](const QByteArray &authority) { return isIssuedBy(certificate, authority); });
+}
+
 QList<QByteArray> certificatesIn(const QByteArray &pem)
 {
     QList<QByteArray> found;
@@ -360,9 +373,36 @@ Result<QByteArray> revoke(const Identity &authority, const QByteArray &list, con
 bool isRevoked(const QByteArray &certificate, const QByteArray &list)
 {
     const Certificate asked = certificateIn(certificate);
+    return asked && revokedSerials(list).contains(serialBytes(X509_get0_serialNumber(asked.get())));
+}
+
+QSet<QByteArray> revokedSerials(const QByteArray &list)
+{
     const RevocationList read = listIn(list);
-    X509_REVOKED *entry = nullptr;
-    return asked && read && X509_CRL_get0_by_cert(read.get(), &entry, asked.get()) != 0;
+    const STACK_OF(X509_REVOKED) *entries = read ? X509_CRL_get_REVOKED(read.get()) : nullptr;
+    QSet<QByteArray> serials;
+    for (int i = 0; i < sk_X509_REVOKED_num(entries); ++i)
+        serials.insert(serialBytes(X509_REVOKED_get0_serialNumber(sk_X509_REVOKED_value(entries, i))));
+    return serials;
+}
+
+bool isListSignedBy(const QByteArray &list, const QByteArray &authorities)
+{
+    const RevocationList read = listIn(list);
+    const bool is = read && std::ranges::any_of(certificatesIn(authorities), [&](const QByteArray &authority) {
+                        const Certificate issuer = certificateIn(authority);
+                        EVP_PKEY *key = issuer ? X509_get0_pubkey(issuer.get()) : nullptr;
+                        return key != nullptr && X509_CRL_verify(read.get(), key) == 1;
+                    });
+    ERR_clear_error();
+    return is;
+}
+
+QByteArray pemOfList(const QByteArray &list)
+{
+    const RevocationList read = listIn(list);
+    const Bio bio(BIO_new(BIO_s_mem()));
+    return read && PEM_write_bio_X509_CRL(bio.get(), read.get()) == 1 ? written(bio.get()) : QByteArray();
 }
 
 QByteArray bytesOfList(const QByteArray &list)

@@ -5,6 +5,7 @@
 
 #include <QByteArray>
 #include <QDateTime>
+#include <QSet>
 #include <QStringList>
 
 namespace howdah {
@@ -48,15 +49,27 @@ struct CertificateInfo {
 
 /// Did the first certificate of `authority` sign it?
 [[nodiscard]] bool isIssuedBy(const QByteArray &certificate, const QByteArray &authority);
+/// Did any certificate of `authorities` sign it?
+[[nodiscard]] bool isIssuedByAny(const QByteArray &certificate, const QByteArray &authorities);
 /// Each certificate of a file with several, as a text of its own.
 [[nodiscard]] QList<QByteArray> certificatesIn(const QByteArray &pem);
 
 /// A list of what `authority` vouches for no longer, as PEM text: what `list` has ("" = nothing yet) and these certificates.
 [[nodiscard]] Result<QByteArray> revoke(const Identity &authority, const QByteArray &list,
                                         const QList<QByteArray> &certificates, const QDateTime &now);
+
+// These functions read a list as PEM text or as DER bytes.
+
+/// Compares only serial numbers, as etcd does: after a CA rotation, the list also has certificates of the previous CA.
 [[nodiscard]] bool isRevoked(const QByteArray &certificate, const QByteArray &list);
-/// The same list as bytes (DER), which every etcd reads.
+[[nodiscard]] QSet<QByteArray> revokedSerials(const QByteArray &list);
+/// Did any certificate of `authorities` sign it?
+[[nodiscard]] bool isListSignedBy(const QByteArray &list, const QByteArray &authorities);
+/// The list as DER, which every etcd reads; empty if it is not valid.
 [[nodiscard]] QByteArray bytesOfList(const QByteArray &list);
+/// The list as PEM, as the secrets store it; empty if it is not valid.
+[[nodiscard]] QByteArray pemOfList(const QByteArray &list);
+
 [[nodiscard]] bool belongTogether(const Identity &identity);
 
 } // namespace howdah

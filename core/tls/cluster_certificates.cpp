@@ -3,11 +3,14 @@
 #include "core/base/whole_file.h"
 #include "core/project/network_address.h"
 #include "core/project/tls_names.h"
+#include "core/secrets/unknown_secrets.h"
 #include "core/tls/certificate.h"
 #include "core/tls/tls_text.h"
 
 #include <QDir>
 #include <QFile>
+
+#include <algorithm>
 
 namespace howdah {
 
@@ -52,13 +55,38 @@ QString ownName(const Project &project)
     return QStringLiteral("CA of cluster %1, made by Howdah").arg(project.cluster).left(64);
 }
 
-/// The cluster's own CA, and its key is not among the secrets: some guard it elsewhere. Another CA in its place would lock the cluster out.
-bool isWithoutItsKey(const Identity &authority, const Project &project)
+bool isOwnAuthority(const Project &project, const QByteArray &certificate)
 {
-    if (!authority.key.isEmpty())
-        return false;
-    const Result<CertificateInfo> info = readCertificate(authority.certificate);
+    const Result<CertificateInfo> info = readCertificate(certificate);
     return info && info->commonName == ownName(project);
+}
+
+QDateTime validFrom(const QByteArray &certificate)
+{
+    return readCertificate(certificate).value_or(CertificateInfo()).from;
+}
+
+/// The CA that signs; its key is empty if the secrets lack it. Certificates that were read from the hosts can be ahead of the stored keys.
+Identity signingAuthority(const Secrets &secrets)
+{
+    for (const char *key : {secret_name::authorityKey, secret_name::nextAuthorityKey}) {
+        Identity authority = kept(secrets, QLatin1String(secret_name::authority), QLatin1String(key));
+        if (belongTogether(authority))
+            return authority;
+    }
+    return {secrets.value(QLatin1String(secret_name::authority)).reveal(), {}};
+}
+
+/// The CA that step 1 of a rotation has added, if the secrets have its key.
+std::optional<Identity> nextAuthority(const Secrets &secrets)
+{
+    const Secret key = secrets.value(QLatin1String(secret_name::nextAuthorityKey));
+    if (key.isEmpty())
+        return std::nullopt;
+    const QList<QByteArray> known = certificatesIn(secrets.value(QLatin1String(secret_name::authority)).reveal());
+    if (known.size() < 2 || validFrom(known.last()) < validFrom(known.first()) || !belongTogether({known.last(), key}))
+        return std::nullopt;
+    return Identity{known.last(), key};
 }
 
 /// Clocks differ: what is made this minute is good on a host whose clock is a day behind.
@@ -71,7 +99,8 @@ tl::unexpected<Error> withoutAuthorityKey(const QString &what)
 {
     return fail(
         ErrorKind::Usage, TlsText::tr("%1: the CA key of the cluster is not in the secret store").arg(what),
-        TlsText::tr("add the CA key as secret \"%1\" and run this command again; you can remove the key afterward")
+        TlsText::tr("add the CA key as secret \"%1\" and run this command again. If the key is lost, replace the CA "
+                    "with howdahctl renew PROJECT --authority (desktop app: Cluster > Rotate the CA)")
             .arg(QLatin1String(secret_name::authorityKey)));
 }
 
@@ -80,15 +109,16 @@ Result<Identity> authorityOf(const Project &project, Secrets &secrets, const QDa
 {
     const QString authorityName = QLatin1String(secret_name::authority);
     const QString authorityKey = QLatin1String(secret_name::authorityKey);
-    Identity authority = kept(secrets, authorityName, authorityKey);
+    Identity authority = signingAuthority(secrets);
     if (!project.security.caFile.isEmpty()) {
         Result<Identity> own = ownAuthority(project.security);
         if (!own)
             return fail(own.error());
         authority = *own;
-    } else if (!belongTogether(authority) && !isWithoutItsKey(authority, project)) {
+    } else if (authority.key.isEmpty() && !lacksAuthorityKey(project, secrets)) {
         // For the key that is there: it is the cluster's, whose own CA was tried out and taken back.
-        Result<Identity> made = makeAuthority({ownName(project), {}, beginning(now), authorityDays}, authority.key);
+        Result<Identity> made =
+            makeAuthority({ownName(project), {}, beginning(now), authorityDays}, secrets.value(authorityKey));
         if (!made)
             return fail(made.error());
         authority = *made;
@@ -104,6 +134,89 @@ bool isGood(const Identity &identity, const Identity &authority, const QStringLi
     const Result<CertificateInfo> info = readCertificate(identity.certificate);
     return info && info->names == names && info->until > now.addDays(renewalDays) && belongTogether(identity)
            && isIssuedBy(identity.certificate, authority.certificate);
+}
+
+bool isRevokedIn(const Secrets &secrets, const Identity &identity)
+{
+    return isRevoked(identity.certificate, secrets.value(QLatin1String(secret_name::revoked)).reveal());
+}
+
+Identity hostIdentity(const Secrets &secrets, const QString &host)
+{
+    return kept(secrets, secret_name::hostCertificate(host), secret_name::hostKey(host));
+}
+
+/// An empty `key` generates a new one.
+Result<> issueForHost(const Project &project, const QString &host, const Identity &authority, const Secret &key,
+                      Secrets &secrets, const QDateTime &now)
+{
+    const QStringList names = certificateNames(project, *project.findHost(host));
+    const Result<Identity> made =
+        issueCertificate(authority, {host.left(64), names, beginning(now), certificateDays}, key);
+    if (!made)
+        return fail(made.error());
+    secrets.insert(secret_name::hostCertificate(host), Secret(made->certificate));
+    secrets.insert(secret_name::hostKey(host), made->key);
+    return {};
+}
+
+/// Hosts whose certificate the other hosts would reject.
+QStringList hostsWithInvalidCertificate(const Project &project, const Secrets &secrets, const QDateTime &now)
+{
+    QStringList hosts = certifiedHosts(project);
+    hosts.removeIf([&](const QString &host) {
+        const Identity identity = hostIdentity(secrets, host);
+        const Result<CertificateInfo> info = readCertificate(identity.certificate);
+        return info && info->until > now && info->names.contains(normal(project.findHost(host)->memberAddress()))
+               && belongTogether(identity) && !isRevokedIn(secrets, identity)
+               && isIssuedByAny(identity.certificate, secrets.value(QLatin1String(secret_name::authority)).reveal());
+    });
+    return hosts;
+}
+
+qsizetype countIssuedBy(const Project &project, const Secrets &secrets, const QByteArray &authority)
+{
+    return std::ranges::count_if(certifiedHosts(project), [&](const QString &host) {
+        return isIssuedBy(hostIdentity(secrets, host).certificate, authority);
+    });
+}
+
+/// Adds a new CA to the trusted ones. A CA of an unfinished rotation stays only if a host uses it.
+Result<Identity> addNextAuthority(const Project &project, Secrets &secrets, const QDateTime &now)
+{
+    const QList<QByteArray> known = certificatesIn(secrets.value(QLatin1String(secret_name::authority)).reveal());
+    QByteArray trusted;
+    QDateTime from = beginning(now);
+    for (const QByteArray &certificate : known) {
+        if (trusted.isEmpty() || !isOwnAuthority(project, certificate)
+            || countIssuedBy(project, secrets, certificate) > 0)
+            trusted += certificate;
+        // Without the keys, only the dates show which CA is the new one.
+        from = std::max(from, validFrom(certificate).addSecs(1));
+    }
+    Result<Identity> made = makeAuthority({ownName(project), {}, from, authorityDays});
+    if (!made)
+        return made;
+    secrets.insert(QLatin1String(secret_name::authority), Secret(trusted + made->certificate));
+    secrets.insert(QLatin1String(secret_name::nextAuthorityKey), made->key);
+    return made;
+}
+
+Result<AuthorityChange> announceAuthority(const Project &project, Secrets &secrets, const Identity &next,
+                                          const QDateTime &now)
+{
+    for (const QString &host : hostsWithInvalidCertificate(project, secrets, now)) {
+        if (const Result<> issued = issueForHost(project, host, next, {}, secrets, now); !issued)
+            return fail(issued.error());
+    }
+    // A first list is installed together with the certificates, so in step 2 it would lock out the members that still have their old ones.
+    if (secrets.value(QLatin1String(secret_name::revoked)).isEmpty()) {
+        const Result<QByteArray> list = revoke(next, {}, {}, now);
+        if (!list)
+            return fail(list.error());
+        secrets.insert(QLatin1String(secret_name::revoked), Secret(*list));
+    }
+    return AuthorityChange::Announced;
 }
 
 } // namespace
@@ -149,23 +262,18 @@ Result<bool> completeCertificates(const Project &project, Secrets &secrets, cons
         return fail(authority.error());
     QList<QByteArray> replaced;
     for (const QString &name : certifiedHosts(project)) {
-        const Host &host = *project.findHost(name);
-        const QString certificateName = secret_name::hostCertificate(name);
-        const QString keyName = secret_name::hostKey(name);
-        const Identity identity = kept(complete, certificateName, keyName);
-        const QStringList names = certificateNames(project, host);
-        if (!anew.contains(name) && isGood(identity, *authority, names, now))
+        const Identity identity = hostIdentity(complete, name);
+        const bool needsKey = anew.contains(name) || isRevokedIn(complete, identity);
+        if (!needsKey && isGood(identity, *authority, certificateNames(project, *project.findHost(name)), now))
             continue;
         if (authority->key.isEmpty())
             return withoutAuthorityKey(TlsText::tr("cannot issue a certificate for %1").arg(name));
-        Result<Identity> made = issueCertificate(*authority, {name.left(64), names, beginning(now), certificateDays},
-                                                 anew.contains(name) ? Secret() : identity.key);
-        if (!made)
-            return fail(made.error());
+        if (const Result<> issued =
+                issueForHost(project, name, *authority, needsKey ? Secret() : identity.key, complete, now);
+            !issued)
+            return fail(issued.error());
         if (anew.contains(name))
             replaced << identity.certificate;
-        complete.insert(certificateName, Secret(made->certificate));
-        complete.insert(keyName, made->key);
     }
     const Secret list = complete.value(QLatin1String(secret_name::revoked));
     // Who guards the CA's key elsewhere gets the list with the first renewal.
@@ -180,7 +288,8 @@ Result<bool> completeCertificates(const Project &project, Secrets &secrets, cons
     return changed;
 }
 
-Result<AuthorityChange> changeAuthority(const Project &project, Secrets &secrets, const QDateTime &now)
+Result<AuthorityChange> changeAuthority(const Project &project, Secrets &secrets, const QDateTime &now,
+                                        bool hostsAreCurrent)
 {
     const QString authorityName = QLatin1String(secret_name::authority);
     const QString keyName = QLatin1String(secret_name::authorityKey);
@@ -192,25 +301,69 @@ Result<AuthorityChange> changeAuthority(const Project &project, Secrets &secrets
             TlsText::tr("append the new CA certificate to %1 and deploy; then move it to the top, set "
                         "security.ca_key_file to its key and deploy; then remove the old certificate")
                 .arg(project.security.caFile));
-    const QList<QByteArray> known = certificatesIn(secrets.value(authorityName).reveal());
-    if (known.size() > 1 && !secrets.contains(nextKeyName)) {
-        secrets.insert(authorityName, Secret(known.first()));
-        return AuthorityChange::Ended;
-    }
-    if (known.size() > 1) {
-        secrets.insert(authorityName, Secret(known.at(1) + known.first()));
+    const Identity current = signingAuthority(secrets);
+    const QList<QByteArray> known = certificatesIn(current.certificate);
+    if (known.isEmpty())
+        return fail(ErrorKind::Usage, TlsText::tr("cannot replace the CA: cluster %1 has none").arg(project.cluster),
+                    TlsText::tr("only a cluster that was deployed with TLS has a CA"));
+    if (const std::optional<Identity> next = nextAuthority(secrets)) {
+        if (!hostsAreCurrent)
+            return announceAuthority(project, secrets, *next, now);
+        secrets.insert(authorityName, Secret(known.last() + known.first(known.size() - 1).join()));
         secrets.insert(keyName, secrets.take(nextKeyName));
         const Result<bool> made = completeCertificates(project, secrets, now, certifiedHosts(project));
         return made ? Result<AuthorityChange>(AuthorityChange::Changed) : fail(made.error());
     }
-    if (known.isEmpty() || !secrets.contains(keyName))
-        return withoutAuthorityKey(TlsText::tr("cannot replace the CA of cluster %1").arg(project.cluster));
-    const Result<Identity> made = makeAuthority({ownName(project), {}, beginning(now), authorityDays});
-    if (!made)
-        return fail(made.error());
-    secrets.insert(authorityName, Secret(known.first() + made->certificate));
-    secrets.insert(nextKeyName, made->key);
-    return AuthorityChange::Announced;
+    if (!current.key.isEmpty())
+        secrets.insert(keyName, current.key);
+    secrets.remove(nextKeyName);
+    if (trustsPreviousAuthority(project, current.certificate)
+        && countIssuedBy(project, secrets, known.first()) == certifiedHosts(project).size()
+        && hostsWithInvalidCertificate(project, secrets, now).isEmpty()) {
+        if (!hostsAreCurrent)
+            return AuthorityChange::Changed;
+        secrets.insert(authorityName, Secret(known.first()));
+        return AuthorityChange::Ended;
+    }
+    const Result<Identity> next = addNextAuthority(project, secrets, now);
+    return next ? announceAuthority(project, secrets, *next, now) : fail(next.error());
+}
+
+Result<> replaceAuthority(const Project &project, Secrets &secrets, const QDateTime &now)
+{
+    secrets.removeIf([](const Secrets::iterator &secret) { return secret.key().startsWith(QLatin1String("tls/")); });
+    const Result<bool> made = completeCertificates(project, secrets, now);
+    return made ? Result<>() : fail(made.error());
+}
+
+bool lacksAuthorityKey(const Project &project, const Secrets &secrets)
+{
+    const Identity authority = signingAuthority(secrets);
+    if (!project.security.tls || !project.security.caFile.isEmpty() || !authority.key.isEmpty())
+        return false;
+    // Any other CA is left from an earlier security.ca_file, unless it was read from the hosts.
+    return isOwnAuthority(project, authority.certificate)
+           || (isUnknown(secrets, QLatin1String(secret_name::authorityKey)) && readCertificate(authority.certificate));
+}
+
+bool isRotatingAuthority(const Project &project, const Secrets &secrets)
+{
+    const QList<QByteArray> known = certificatesIn(secrets.value(QLatin1String(secret_name::authority)).reveal());
+    return known.size() > 1 && (isOwnAuthority(project, known.first()) || isOwnAuthority(project, known.last()));
+}
+
+bool trustsPreviousAuthority(const Project &project, const QByteArray &authorities)
+{
+    const QList<QByteArray> known = certificatesIn(authorities);
+    return known.size() > 1 && isOwnAuthority(project, known.first())
+           && std::ranges::all_of(known.mid(1),
+                                  [&](const QByteArray &other) { return validFrom(other) < validFrom(known.first()); });
+}
+
+bool hasCertificateOfNextAuthority(const Secrets &secrets, const QString &host)
+{
+    const std::optional<Identity> next = nextAuthority(secrets);
+    return next && isIssuedBy(hostIdentity(secrets, host).certificate, next->certificate);
 }
 
 } // namespace howdah

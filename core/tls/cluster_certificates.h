@@ -37,7 +37,23 @@ enum class AuthorityChange {
     Ended      ///< nobody trusts the old one any more
 };
 
-/// Takes the secrets one step further. Error: Usage (the DBA's own CA is changed in its file; a key is missing).
-[[nodiscard]] Result<AuthorityChange> changeAuthority(const Project &project, Secrets &secrets, const QDateTime &now);
+/// Takes the secrets one step further; the key of the old CA is not needed. If the key of the new CA is lost before it has signed all
+/// certificates, the rotation starts again. In step 1, the new CA already replaces certificates that are no longer valid.
+/// Without `hostsAreCurrent`, the step that the hosts may have missed is repeated instead.
+/// Error: Usage (the DBA's own CA is changed in its file; there is no CA).
+[[nodiscard]] Result<AuthorityChange> changeAuthority(const Project &project, Secrets &secrets, const QDateTime &now,
+                                                      bool hostsAreCurrent = true);
+
+/// Replaces the CA and all certificates at once. Only for hosts that have no certificates yet.
+[[nodiscard]] Result<> replaceAuthority(const Project &project, Secrets &secrets, const QDateTime &now);
+
+/// True if the secrets have the cluster's CA, but not its key.
+[[nodiscard]] bool lacksAuthorityKey(const Project &project, const Secrets &secrets);
+/// True between steps 1 and 3 of a rotation.
+[[nodiscard]] bool isRotatingAuthority(const Project &project, const Secrets &secrets);
+/// True for the CA file between steps 2 and 3 of a rotation.
+[[nodiscard]] bool trustsPreviousAuthority(const Project &project, const QByteArray &authorities);
+/// True if step 1 of a rotation has replaced the host's certificate.
+[[nodiscard]] bool hasCertificateOfNextAuthority(const Secrets &secrets, const QString &host);
 
 } // namespace howdah

@@ -83,6 +83,7 @@ private:
         Result<Snapshot> snapshot = takeSnapshot(workflow_, session_, reviewed.inputs, stop_);
         if (!snapshot)
             return fail(snapshot.error());
+        snapshot->project = reviewed.project; // Workflow::decide() may have left out hosts
         Prepared current = planWorkflow(workflow_, std::move(*snapshot));
         if (!current.plan.blocked.empty())
             return fail(current.plan.blocked.front());

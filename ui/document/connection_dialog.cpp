@@ -1,7 +1,9 @@
 #include "ui/document/connection_dialog.h"
 
 #include "core/project/required_secrets.h"
+#include "core/secrets/unknown_secrets.h"
 #include "core/tls/authority_file.h"
+#include "core/workflow/pull/host_secrets.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/save_file.h"
@@ -143,6 +145,8 @@ void ConnectionDialog::follow()
                                               "the servers. Copy it to each client host.")
                                                .arg(authority_)
                                          : tr("The password is not shown."));
+    if (const QString name = secret_name::databaseOwner(database().owner); isUnknown(workspace_.vault.secrets(), name))
+        note_->setText(note_->text() + QStringLiteral("\n\n") + howToReplace(project_, name));
 }
 
 void ConnectionDialog::saveCertificate()

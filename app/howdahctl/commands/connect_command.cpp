@@ -5,7 +5,10 @@
 
 #include "core/project/connection_string.h"
 #include "core/project/file/project_file.h"
+#include "core/project/required_secrets.h"
+#include "core/secrets/unknown_secrets.h"
 #include "core/tls/authority_file.h"
+#include "core/workflow/pull/host_secrets.h"
 
 #include <algorithm>
 
@@ -40,8 +43,13 @@ int runConnect(const CommonOptions &common, const ConnectOptions &options)
     if (!database)
         return report(database.error());
     ConnectionWish wish{*database, options.readOnly};
-    if (!options.authority.isEmpty() && project->security.tls) {
-        const Result<Secrets> secrets = secretsAtHand(common, project->id)->load(project->id);
+    const bool savesAuthority = !options.authority.isEmpty() && project->security.tls;
+    CommonOptions access = common;
+    access.noInput = common.noInput || !savesAuthority; // a connection string needs no secrets
+    const Result<Secrets> secrets = secretsAtHand(access, project->id)->load(project->id);
+    if (const QString name = secret_name::databaseOwner(database->owner); secrets && isUnknown(*secrets, name))
+        tell(QStringLiteral("The password is unknown. %1").arg(howToReplace(*project, name)));
+    if (savesAuthority) {
         if (!secrets)
             return report(secrets.error());
         if (const Result<> saved = saveAuthority(*project, *secrets, options.authority, false); !saved)

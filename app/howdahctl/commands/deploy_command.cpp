@@ -83,9 +83,11 @@ std::optional<int> previewUpdate(const CommonOptions &common, const Plan &plan)
 
 int runDeploy(const CommonOptions &common, const DeployOptions &options)
 {
-    const Result<Session> session = Session::open(common, Purpose::Deploy);
+    Result<Session> session = Session::open(common, Purpose::Deploy);
     if (!session)
         return report(session.error());
+    if (options.changeAuthority)
+        session->allowMissingCertificates();
     const Result<QStringList> rotated =
         options.rotate ? secretsToRotate(session->project(), *options.rotate) : Result<QStringList>();
     if (!rotated)
@@ -124,7 +126,6 @@ int runUpdate(const CommonOptions &common, const UpdateOptions &options)
         *session, workflow,
         {.preview = [&](const Prepared &prepared) { return previewUpdate(common, prepared.plan); },
          .conclude = conclude,
-         .secrets = WorkflowCommand::Secrets::Complete,
          .window = *window});
 }
 

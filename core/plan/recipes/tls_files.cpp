@@ -19,6 +19,21 @@ std::vector<ManagedFile> tlsRevoked(const PlanContext &context)
     return {{tlsRevokedFile(context.project.cluster), Secret(list)}};
 }
 
+std::vector<ManagedFile> tlsFirstRevoked(const PlanContext &context)
+{
+    std::vector<ManagedFile> files = tlsRevoked(context);
+    if (files.empty() || !context.initialized)
+        return files;
+    ManagedFile &file = files.front();
+    for (const Host *voter : context.project.withRole(Role::Etcd)) {
+        const Secret installed = context.factsOf(*voter).file(file.path).content.value_or(Secret());
+        if (!bytesOfList(installed.reveal()).isEmpty()
+            && revokedSerials(installed.reveal()).size() < revokedSerials(file.content.reveal()).size())
+            file.content = installed;
+    }
+    return files;
+}
+
 ManagedFile tlsCertificate(const PlanContext &context, const Host &host, const QString &service)
 {
     return {tlsCertificateFile(context.project.cluster, service),

@@ -14,6 +14,10 @@ namespace howdah {
 /// What etcd is to refuse; nothing for secrets that have no list yet.
 [[nodiscard]] std::vector<ManagedFile> tlsRevoked(const PlanContext &context);
 
+/// The list for an etcd member that has none yet: the one in effect on the other members, which may still present certificates that
+/// tlsRevoked() lists.
+[[nodiscard]] std::vector<ManagedFile> tlsFirstRevoked(const PlanContext &context);
+
 /// The CA's certificate, for whoever only verifies others.
 [[nodiscard]] ManagedFile tlsAuthority(const PlanContext &context);
 

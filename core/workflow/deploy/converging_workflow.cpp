@@ -38,10 +38,9 @@ Result<ClusterFacts> ConvergingWorkflow::awaitEmptyPlan(const Prepared &prepared
     return fail(ErrorKind::Cancelled, WorkflowText::tr("canceled while verifying the result"));
 }
 
-Result<> ConvergingWorkflow::verifyService(const ClusterFacts &facts, ClusterSession &session,
+Result<> ConvergingWorkflow::verifyService(const Project &project, const ClusterFacts &facts, ClusterSession &session,
                                            const std::stop_token &stop)
 {
-    const Project &project = session.project();
     const auto poll = [&](const std::stop_token &token) {
         return session.survey({.live = true}, token).value_or(Survey()).facts;
     };
@@ -90,7 +89,7 @@ Outcome ConvergingWorkflow::verify(const Prepared &prepared, const RunReport &re
     if (const Result<> finished = converged(prepared); !finished)
         return {finished.error()};
     session.unlock();
-    if (const Result<> served = verifyService(*facts, session, stop); !served)
+    if (const Result<> served = verifyService(prepared.project, *facts, session, stop); !served)
         return {served.error()};
     return {std::nullopt, WorkflowText::tr("done")};
 }

@@ -30,7 +30,7 @@ protected:
 private:
     [[nodiscard]] Result<ClusterFacts> awaitEmptyPlan(const Prepared &prepared, ClusterSession &session,
                                                       const std::stop_token &stop);
-    [[nodiscard]] Result<> verifyService(const ClusterFacts &facts, ClusterSession &session,
+    [[nodiscard]] Result<> verifyService(const Project &project, const ClusterFacts &facts, ClusterSession &session,
                                          const std::stop_token &stop);
 
     DeploymentResult result_;

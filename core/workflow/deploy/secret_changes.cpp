@@ -1,10 +1,12 @@
 #include "core/workflow/deploy/secret_changes.h"
 
+#include "core/plan/recipes/unusable_secrets.h"
 #include "core/plan/rotation.h"
 #include "core/project/clone/clone_source.h"
-#include "core/project/tls_names.h"
 #include "core/secrets/generate.h"
+#include "core/secrets/unknown_secrets.h"
 #include "core/tls/cluster_certificates.h"
+#include "core/workflow/deploy/authority_rotation.h"
 #include "core/workflow/workflow_text.h"
 
 #include <algorithm>
@@ -32,29 +34,6 @@ Result<> renewHostCertificates(Snapshot &snapshot, const QStringList &hosts)
     const Result<bool> made = completeCertificates(snapshot.project, snapshot.inputs.secrets, snapshot.when,
                                                    hosts.isEmpty() ? certified : hosts);
     return made ? Result<>() : fail(made.error());
-}
-
-Result<QString> advanceAuthority(Snapshot &snapshot)
-{
-    // A host that has missed the previous step would meet certificates that it does not trust.
-    if (!isDeployed(snapshot))
-        return fail(ErrorKind::Blocked,
-                    WorkflowText::tr("the CA cannot be rotated while the hosts differ from the project"),
-                    WorkflowText::tr("deploy first"));
-    const Result<AuthorityChange> change = changeAuthority(snapshot.project, snapshot.inputs.secrets, snapshot.when);
-    if (!change)
-        return fail(change.error());
-    switch (*change) {
-    case AuthorityChange::Announced:
-        return WorkflowText::tr("Step 1 of 3: every host trusts the new CA and the old one. Copy %1 from any host to "
-                                "the clients that verify the server, then rotate the CA again.")
-            .arg(tlsAuthorityFile(snapshot.project.cluster));
-    case AuthorityChange::Changed:
-        return WorkflowText::tr("Step 2 of 3: all certificates are signed by the new CA. Rotate the CA again to stop "
-                                "trusting the old one.");
-    case AuthorityChange::Ended: break;
-    }
-    return WorkflowText::tr("Step 3 of 3: the old CA is no longer trusted.");
 }
 
 /// A secret whose old value is still stored keeps its new value, so that its interrupted rotation is completed. If the hosts already match
@@ -86,7 +65,7 @@ Result<bool> generateMissingSecrets(const Project &project, Secrets &secrets)
 {
     bool generated = false;
     for (const RequiredSecret &required : requiredSecrets(project)) {
-        if (!required.generated || secrets.contains(required.name))
+        if (!required.generated || secrets.contains(required.name) || isUnknown(secrets, required.name))
             continue;
         secrets.insert(required.name, generatePassword());
         generated = true;
@@ -97,7 +76,14 @@ Result<bool> generateMissingSecrets(const Project &project, Secrets &secrets)
 
 Result<QString> applySecretChanges(const SecretChanges &changes, Snapshot &snapshot, const ClusterSession &session)
 {
-    if (changes.onlyIfDeployed && !isDeployed(snapshot))
+    // New certificates would hide from the plan that the secrets are out of date, and the current ones would not be revoked.
+    if (changes.onlyIfDeployed || changes.renewCertificates || changes.rotateAuthority) {
+        if (const std::optional<Error> outdated =
+                refusalOfOutdatedCertificates(snapshot.project, snapshot.facts, snapshot.inputs.secrets))
+            return fail(*outdated);
+    }
+    const bool enablesDeployment = changes.rotateAuthority && needsNewAuthority(snapshot);
+    if (changes.onlyIfDeployed && !enablesDeployment && !isDeployed(snapshot))
         return fail(ErrorKind::Blocked,
                     WorkflowText::tr("secrets cannot be replaced while the hosts differ from the project"),
                     WorkflowText::tr("Deploy the project first. That also completes an interrupted rotation."));
@@ -130,7 +116,7 @@ Result<> storeSecretChanges(const SecretChanges &changes, const Snapshot &snapsh
     QStringList names = withCertificates ? stored->keys() + secrets.keys() : QStringList();
     names.removeIf(std::not_fn(isCertificateName));
     for (const QString &name : changes.rotate)
-        names << name << secret_name::replaced(name);
+        names << name << secret_name::replaced(name) << unknownMarker(name);
     for (const QString &name : std::as_const(names)) {
         if (secrets.contains(name))
             stored->insert(name, secrets.value(name));

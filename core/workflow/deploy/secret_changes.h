@@ -5,7 +5,7 @@
 
 namespace howdah {
 
-/// Generates the passwords and certificates that are missing, and renews certificates that expire soon. True if `secrets` changed.
+/// Generates the passwords and certificates that are missing and not unknown, and renews certificates that expire soon. True if `secrets` changed.
 /// Store them before they are used: a password that exists only on a host is lost.
 [[nodiscard]] Result<bool> generateMissingSecrets(const Project &project, Secrets &secrets);
 

@@ -163,16 +163,26 @@ TEST(ClusterCertificates, change_to_another_authority_that_everybody_trusts_firs
     EXPECT_EQ(secrets.keys(), before.keys());
 }
 
-TEST(ClusterCertificates, without_its_key_an_authority_is_not_changed)
+TEST(ClusterCertificates, a_key_of_an_earlier_authority_counts_as_missing)
 {
     Secrets secrets;
     ASSERT_TRUE(completeCertificates(sample(), secrets, today));
-    secrets.remove("tls/ca-key");
-    const Secrets before = secrets;
-    const Result<AuthorityChange> change = changeAuthority(sample(), secrets, today);
-    ASSERT_FALSE(change);
-    EXPECT_TRUE(change.error().hint.contains("tls/ca-key"));
-    EXPECT_EQ(secrets, before);
+    secrets["tls/ca-key"] = makeAuthority({"Earlier CA", {}, today, 365})->key;
+    EXPECT_FALSE(completeCertificates(sample(), secrets, today).value());
+    EXPECT_TRUE(lacksAuthorityKey(sample(), secrets));
+}
+
+TEST(ClusterCertificates, a_revoked_certificate_is_replaced_together_with_its_key)
+{
+    Secrets secrets;
+    ASSERT_TRUE(completeCertificates(sample(), secrets, today));
+    Secrets renewed = secrets;
+    ASSERT_TRUE(completeCertificates(sample(), renewed, today, {"pg1"}));
+    secrets["tls/revoked"] = renewed["tls/revoked"];
+    const Secret key = secrets["tls/pg1-key"];
+    ASSERT_TRUE(completeCertificates(sample(), secrets, today));
+    EXPECT_FALSE(isRevoked(text(secrets, "tls/pg1"), text(secrets, "tls/revoked")));
+    EXPECT_NE(secrets["tls/pg1-key"], key);
 }
 
 TEST(ClusterCertificates, follow_a_changed_address_of_their_host_alone)

@@ -1,6 +1,8 @@
 #include "ui/wizard/postgres/passwords_card.h"
 
 #include "core/project/repositories.h"
+#include "core/secrets/unknown_secrets.h"
+#include "core/workflow/pull/host_secrets.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
@@ -70,7 +72,8 @@ PasswordsCard::PasswordsCard(Workspace &workspace, QWidget *parent)
       state_(new StateIcon),
       sentence_(textLabel()),
       evidence_(codeLabel()),
-      retry_(new QPushButton(tr("Retry")))
+      retry_(new QPushButton(tr("Retry"))),
+      unknown_(mutedLabel())
 {
     generate_->setAutoDefault(false);
     evidence_->setWordWrap(true);
@@ -87,6 +90,8 @@ PasswordsCard::PasswordsCard(Workspace &workspace, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addLayout(store);
+    unknown_->setWordWrap(true);
+    layout->addWidget(unknown_);
 
     hideTimer_.setSingleShot(true);
     hideTimer_.setInterval(revealFor);
@@ -152,18 +157,24 @@ void PasswordsCard::follow()
     const SecretVault &vault = workspace_.vault;
     const bool known = vault.status() != SecretVault::Status::Closed;
     bool missing = false;
+    QStringList advice;
     for (const Row &row : rows_) {
         const bool has = vault.has(row.name);
-        missing = missing || !has;
+        const bool isLost = isUnknown(vault.secrets(), row.name);
+        if (isLost)
+            advice << howToReplace(workspace_.document.project(), row.name);
+        missing = missing || (!has && !isLost);
         const bool open = has && revealed_ == row.name;
-        row.value->setText(open    ? QString::fromUtf8(vault.secrets().value(row.name).reveal())
-                           : has   ? dots()
-                           : known ? tr("not generated")
-                                   : tr("unknown"));
+        row.value->setText(open               ? QString::fromUtf8(vault.secrets().value(row.name).reveal())
+                           : has              ? dots()
+                           : known && !isLost ? tr("not generated")
+                                              : tr("unknown"));
         row.show->setText(open ? tr("Hide") : tr("Show"));
         row.show->setEnabled(has);
         row.copy->setEnabled(has);
     }
+    unknown_->setText(advice.join(QLatin1Char('\n')));
+    unknown_->setVisible(!advice.isEmpty());
     generate_->setEnabled(missing && vault.status() == SecretVault::Status::Open);
     followStore();
 }

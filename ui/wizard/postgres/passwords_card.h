@@ -44,6 +44,7 @@ private:
     QLabel *sentence_;
     QLabel *evidence_;
     QPushButton *retry_;
+    QLabel *unknown_; ///< what to do about passwords that could not be read from the hosts
     QWidget *list_ = nullptr;
     std::vector<RequiredSecret> listed_;
     std::vector<Row> rows_;

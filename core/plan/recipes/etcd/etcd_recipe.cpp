@@ -7,6 +7,7 @@
 #include "core/plan/recipes/etcd/etcd_voters.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
+#include "core/plan/recipes/unusable_secrets.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/network_address.h"
 #include "core/project/tls_names.h"
@@ -16,6 +17,7 @@
 #include "core/resource/files.h"
 #include "core/resource/service.h"
 #include "core/tls/certificate.h"
+#include "core/tls/cluster_certificates.h"
 
 #include <algorithm>
 #include <utility>
@@ -215,19 +217,17 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
     const FileFact &own = facts.file(tlsCertificateFile(project.cluster, QStringLiteral("etcd")));
     const QByteArray ours = context.inputs.secrets.value(QLatin1String(secret_name::authority)).reveal();
     // One that was renewed with its old key still vouches for what the members have, and so does the old one while a CA is changed.
-    const QList<QByteArray> trusted = certificatesIn(ours);
-    const bool isRenewed = own.content && std::any_of(trusted.begin(), trusted.end(), [&](const QByteArray &issuer) {
-                               return isIssuedBy(own.content->reveal(), issuer);
-                           });
+    const bool isRenewed = own.content && isIssuedByAny(own.content->reveal(), ours);
     if (project.security.tls && speaksTls && authority.content && !ours.isEmpty() && authority.content->reveal() != ours
         && !isRenewed)
-        step.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("%1 trusts a different CA than the one in this project's secrets").arg(host.name),
-                  PlanText::tr("deploy with the cluster's original secrets (%1 and %2): with a new CA, the members "
-                               "would no longer trust each other")
-                      .arg(QLatin1String(secret_name::authority), QLatin1String(secret_name::authorityKey)),
-                  {}});
+        step.refuse(Error{
+            ErrorKind::Blocked,
+            PlanText::tr("%1 trusts a different CA than the one in this project's secrets").arg(host.name),
+            PlanText::tr("%1, or deploy with the cluster's original secrets (%2 and %3): with a new CA, the members "
+                         "would no longer trust each other")
+                .arg(pullSecretsHint(), QLatin1String(secret_name::authority),
+                     QLatin1String(secret_name::authorityKey)),
+            {}});
 }
 
 void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step)
@@ -283,10 +283,32 @@ Files withCertificates(const PlanContext &context, const Host &host, Files files
     const std::vector<ManagedFile> tls = tlsFiles(context, host, QStringLiteral("etcd"));
     files.files.insert(files.files.begin(), tls.begin(), tls.end());
     // A list that is there changes in a step of its own, when no host shows what it names any more.
-    const std::vector<ManagedFile> revoked = tlsRevoked(context);
+    const std::vector<ManagedFile> revoked = tlsFirstRevoked(context);
     if (context.factsOf(host).file(tlsRevokedFile(context.project.cluster)).kind == FileKind::Absent)
         files.files.insert(files.files.begin(), revoked.begin(), revoked.end());
     return files;
+}
+
+/// A member whose invalid certificate is replaced in step 1 of a CA rotation becomes healthy only after the other members have restarted and
+/// trust the new CA. Returns those steps; empty for any other member.
+QStringList stepsThatAdmit(const PlanContext &context, const Host &host)
+{
+    QStringList steps;
+    if (hasCertificateOfNextAuthority(context.inputs.secrets, host.name)) {
+        for (const Host *voter : context.project.withRole(Role::Etcd))
+            steps << stepId(*voter, "etcd");
+    }
+    return steps;
+}
+
+/// `steps` without those that cannot finish before every member has restarted.
+QStringList awaitableByRestart(const PlanContext &context, QStringList steps)
+{
+    for (const Host *voter : context.project.withRole(Role::Etcd)) {
+        if (hasCertificateOfNextAuthority(context.inputs.secrets, voter->name))
+            steps.removeAll(stepId(*voter, "etcd-health"));
+    }
+    return steps;
 }
 
 } // namespace
@@ -347,8 +369,10 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
             joinEtcd(context, members, *host, step);
         }
         const bool runs = runsEtcd(context, *host);
-        if (runs && unread.any() && !members.isToBePromoted(*host))
-            step.needs(std::exchange(beforeRestart, {})); // a running quorum is restarted one voter at a time
+        const QStringList trusting = stepsThatAdmit(context, *host);
+        // A running quorum is restarted one member at a time.
+        if (runs && unread.any() && !members.isToBePromoted(*host) && trusting.isEmpty())
+            step.needs(awaitableByRestart(context, std::exchange(beforeRestart, {})));
         beforeRestart << stepId(*host, "etcd-health");
         step.add(Service{platform.etcdUnit, unread.any() && !joins ? OnChange::Restart : OnChange::Nothing, unitChanges,
                          runs, 60s});
@@ -362,6 +386,7 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
 
         StepBuilder health(stepId(*host, "etcd-health"), facts, PlanText::tr("Wait for etcd quorum"));
         health.needs(members.isToBePromoted(*host) ? promotingStep(members, *host) : stepId(*host, "etcd"));
+        health.needs(trusting);
         if (toStart > 0)
             health.needsOf(starts, toStart);
         health.diagnoseWith(journal);

@@ -18,11 +18,13 @@ void planRevocation(const PlanContext &context, PlanBuilder &plan)
     using namespace std::chrono_literals;
     const Files list{tlsRevoked(context)};
     const std::vector<const Host *> voters = context.project.withRole(Role::Etcd);
+    const bool newMembersGetOldList =
+        !list.files.empty() && tlsFirstRevoked(context).front().content != list.files.front().content;
     const Host *previous = nullptr;
     for (const Host *host : voters) {
         const HostFacts &facts = context.factsOf(*host);
         const bool isThere = facts.file(tlsRevokedFile(context.project.cluster)).kind == FileKind::File;
-        if (!isThere || !std::holds_alternative<Change>(list.check(facts)))
+        if ((!isThere && !newMembersGetOldList) || !std::holds_alternative<Change>(list.check(facts)))
             continue;
         StepBuilder step(stepId(*host, "etcd-revoked"), facts, PlanText::tr("Revoke replaced certificates"));
         step.needs(etcdIsComplete(context) + etcdIsSettled(context));

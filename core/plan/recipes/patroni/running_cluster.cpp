@@ -2,6 +2,7 @@
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/unusable_secrets.h"
 
 #include "core/project/file/yaml_parser.h"
 #include "core/project/required_secrets.h"
@@ -47,8 +48,9 @@ void refuseOtherPassphrase(const PlanContext &context, const Repository &backup,
             PlanText::tr("the secret \"%2\" on %1 differs from the one in this project's secrets")
                 .arg(member->name, name),
             withNamesOf(backup,
-                        PlanText::tr("put the previous passphrase back in the secrets: the repository cannot be read "
-                                     "without it. To use a new passphrase, also set a different backup.path")),
+                        PlanText::tr("%1: the repository cannot be read without the previous passphrase. To use a new "
+                                     "passphrase, also set a different backup.path")
+                            .arg(pullSecretsHint())),
             {}});
         return; // the others will say the same
     }
@@ -89,9 +91,9 @@ void refuseForeignSecrets(const PlanContext &context, PlanBuilder &plan)
         ErrorKind::Blocked,
         PlanText::tr("none of this project's secrets matches the running cluster %1").arg(context.project.cluster),
         PlanText::tr(
-            "deploy with the cluster's original secrets (--secrets FILE, or the keychain of the computer that deployed "
-            "it). To change all secrets, change the Patroni REST API password (%1) in a second deployment")
-            .arg(QLatin1String(secret_name::restApi)),
+            "%1, or deploy with the cluster's original secrets (--secrets FILE). To change all secrets, change "
+            "the Patroni REST API password (%2) in a second deployment")
+            .arg(pullSecretsHint(), QLatin1String(secret_name::restApi)),
         {}});
 }
 

@@ -9,6 +9,7 @@
 #include "core/project/postgis.h"
 #include "core/project/required_secrets.h"
 #include "core/resource/act.h"
+#include "core/secrets/unknown_secrets.h"
 #include "core/tools/host_script.h"
 
 #include <algorithm>
@@ -127,6 +128,18 @@ QString unlessItFollows()
            + QStringLiteral("SELECT pg_is_in_recovery() AS follows \\gset\n\\if :follows\n\\quit\n\\endif\n");
 }
 
+/// A role that comes from a backup of this cluster keeps its password. So may one that exists on a server that does not answer.
+std::vector<Note> unknownPasswordNotes(const PlanContext &context, const QString &owner)
+{
+    const QString name = secret_name::databaseOwner(owner);
+    if (!isUnknown(context.inputs.secrets, name) || startsFromBackup(context) || nobodyLeads(context))
+        return {};
+    return {{PlanText::tr("creates role %1 without a password, because its password is unknown").arg(owner),
+             PlanText::tr("the role cannot log in until you run howdahctl rotate PROJECT %1 (desktop app: Cluster > "
+                          "Rotate passwords)")
+                 .arg(name)}};
+}
+
 void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
@@ -154,6 +167,7 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
                                      .shownAs(
                                          QStringLiteral("CREATE ROLE %1 LOGIN PASSWORD …").arg(sqlIdentifier(owner)));
                              })}));
+        step.note(unknownPasswordNotes(context, owner));
     }
     for (const Database &database : context.project.postgres.databases) {
         const QStringList extensions = extensionSet(database, context.project.postgres);

@@ -28,6 +28,8 @@ QString unseen()
 
 QString passwordClause(const PlanContext &context, const QString &role, const Secret &password)
 {
+    if (password.isEmpty()) // unknown
+        return QStringLiteral("PASSWORD NULL");
     const Secret stored = passwordToStore(password, ownSalt(context, role));
     return QStringLiteral("PASSWORD ") + sqlLiteral(QString::fromUtf8(stored.reveal()));
 }

@@ -18,7 +18,7 @@ struct PasswordRole {
 /// First in what a superuser runs in a database where others may have made functions: no name means one of theirs.
 inline constexpr QLatin1String onlyBuiltIn("SET search_path = pg_catalog;\n");
 
-/// Makes a role with this password. One that is there stays as it is, with its owner's password or with none.
+/// Makes a role with this password, or without one if it is empty. One that is there stays as it is, with its owner's password or with none.
 [[nodiscard]] Secret createRoleSql(const PlanContext &context, const QString &role, const Secret &password,
                                    const QString &attributes = {});
 /// Gives a role that is there another password.

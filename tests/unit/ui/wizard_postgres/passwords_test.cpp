@@ -1,5 +1,6 @@
 #include "core/project/required_secrets.h"
 #include "core/secrets/memory_secret_store.h"
+#include "core/secrets/unknown_secrets.h"
 #include "tests/support/ui/samples.h"
 #include "ui/wizard/postgres/passwords_card.h"
 
@@ -109,6 +110,26 @@ TEST(PasswordsCard, GenerateMakesThoseThatAreMissing)
     EXPECT_FALSE(says(card, "not generated"));
     EXPECT_FALSE(workspace->vault.secrets().value(secret_name::databaseOwner("billing_owner")).isEmpty());
     EXPECT_FALSE(button(card, "Generate now")->isEnabled());
+}
+
+TEST(PasswordsCard, ExplainsAnUnknownPasswordAndDoesNotGenerateIt)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    const QString name = secret_name::databaseOwner("billing_owner");
+    Secrets marks;
+    markAsUnknown(marks, name);
+    workspace->vault.set(marks);
+    workspace->document.edit("Database", {}, [](Project &project) {
+        project.postgres.databases.push_back({"billing", "billing_owner", {}});
+    });
+    PasswordsCard card(*workspace);
+    card.show();
+    EXPECT_TRUE(says(card, "howdahctl rotate PROJECT database-owner/billing_owner"));
+    EXPECT_FALSE(says(card, "not generated"));
+    EXPECT_FALSE(workspace->completedSecrets().contains(name));
+
+    workspace->vault.set(name, Secret(QByteArray("supplied")));
+    EXPECT_FALSE(says(card, "cannot be recovered"));
 }
 
 TEST(PasswordsCard, AStoreThatRefusesIsTriedAgain)

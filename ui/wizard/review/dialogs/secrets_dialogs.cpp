@@ -137,7 +137,7 @@ AuthorityDialog::AuthorityDialog(Workspace &workspace, QWidget *parent)
                     {tr("Rotate the CA of %1").arg(workspace.document.project().cluster),
                      tr("This takes three runs: (1) the hosts trust a new CA as well, (2) the new CA signs all "
                         "certificates, (3) the old CA is no longer trusted. Clients that verify the server need the "
-                        "new CA certificate before step 2."),
+                        "new CA certificate before step 2. The key of the old CA is not needed."),
                      tr("&Run this step"), tr("No host has a certificate")},
                     parent)
 {
