@@ -64,14 +64,15 @@ std::optional<Error> refusalOfOutdatedCertificates(const Project &project, const
         if (list.isEmpty())
             continue;
         if (const QString what = undoneRevocation(project, host.key(), list, secrets); !what.isEmpty())
-            return Error{ErrorKind::Blocked, what, pullSecretsHint(), {}};
+            return Error{ErrorKind::Blocked, what, pullSecretsHint(), {}, ErrorCode::OutdatedSecrets};
     }
     if (restoresRetiredAuthority(project, facts, secrets))
         return Error{
             ErrorKind::Blocked,
             PlanText::tr("these secrets are out of date: with them, the hosts would trust the previous CA again"),
             pullSecretsHint(),
-            {}};
+            {},
+            ErrorCode::OutdatedSecrets};
     return std::nullopt;
 }
 
@@ -91,7 +92,8 @@ void refuseUnusableSecrets(const PlanContext &context, PlanBuilder &plan)
             Error{ErrorKind::Blocked,
                   PlanText::tr("the %1 is unknown, but a deployment must write it to the hosts").arg(secret.label),
                   otherwise.arg(pullSecretsHint(), secret.name),
-                  {}});
+                  {},
+                  ErrorCode::OutdatedSecrets});
     }
 }
 

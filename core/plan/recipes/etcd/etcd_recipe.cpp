@@ -227,7 +227,8 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
                          "would no longer trust each other")
                 .arg(pullSecretsHint(), QLatin1String(secret_name::authority),
                      QLatin1String(secret_name::authorityKey)),
-            {}});
+            {},
+            ErrorCode::OutdatedSecrets});
 }
 
 void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step)

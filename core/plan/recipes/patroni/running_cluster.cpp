@@ -51,7 +51,8 @@ void refuseOtherPassphrase(const PlanContext &context, const Repository &backup,
                         PlanText::tr("%1: the repository cannot be read without the previous passphrase. To use a new "
                                      "passphrase, also set a different backup.path")
                             .arg(pullSecretsHint())),
-            {}});
+            {},
+            ErrorCode::OutdatedSecrets});
         return; // the others will say the same
     }
 }
@@ -94,7 +95,8 @@ void refuseForeignSecrets(const PlanContext &context, PlanBuilder &plan)
             "%1, or deploy with the cluster's original secrets (--secrets FILE). To change all secrets, change "
             "the Patroni REST API password (%2) in a second deployment")
             .arg(pullSecretsHint(), QLatin1String(secret_name::restApi)),
-        {}});
+        {},
+        ErrorCode::OutdatedSecrets});
 }
 
 /// As the first member that answers lists them.
