@@ -93,6 +93,7 @@ QByteArray factScript(const FactRequest &request)
     head += variable(QStringLiteral("only_patroni"), request.onlyPatroni ? 1 : 0);
     head += variable(QStringLiteral("history"), request.history ? 1 : 0);
     head += variable(QStringLiteral("proxies"), request.proxies ? 1 : 0);
+    head += variable(QStringLiteral("proxy_cluster"), request.proxyCluster);
     head += variable(QStringLiteral("settings"), request.settings ? 1 : 0);
     head += variable(QStringLiteral("check_databases"), request.health ? hostScript("check_databases.sh") : QString());
     head +=

@@ -7,8 +7,8 @@
 # answers of slow services, is gone when it ends.
 #
 # fact_script.cpp puts a head before it: candidates, upgrades, bin_dir, rest_port, etcd_port, postgres_port, password_roles, stanza, tls, live,
-# only_patroni, history, proxies, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, check_databases, check_repository, measure_data, and a
-# function with_LIST for each list of the request, which runs its arguments with the entries appended.
+# only_patroni, history, proxies, proxy_cluster, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, check_databases, check_repository,
+# measure_data, and a function with_LIST for each list of the request, which runs its arguments with the entries appended.
 #
 # Output: noise, then "howdah-facts 1 MARK", then sections "== MARK NAME" with bytes up to the next one, "== MARK end" last.
 # MARK is made here and known to nobody else, so no tool's output and no file's content is taken for a frame.
@@ -414,6 +414,11 @@ the_rest() {
         for file in /etc/yum.repos.d/*.repo /etc/dnf/modules.d/postgresql.module /etc/postgresql/*/*/start.conf; do
             case $file in /etc/postgresql/*) [ "$postgres_port" -ne 0 ] || continue ;; esac
             [ ! -f "$file" ] || set -- "$@" "$file"
+        done
+        # The other HAProxy instances of a load balancer.
+        for file in /etc/haproxy/haproxy_*.cfg /etc/haproxy/conf.d/*.cfg; do
+            [ "$proxies" = 1 ] && [ -f "$file" ] && [ "$file" != "/etc/haproxy/haproxy_$proxy_cluster.cfg" ] || continue
+            set -- "$@" "$file"
         done
     fi
     with_files look_at files '-type f' "$@"

@@ -84,8 +84,9 @@ Result<> LogWatch::readPast(Source &source, Transport &transport, const std::sto
     std::vector<JournalLine> past;
     if (!source.cursor) {
         Result<> read =
-            runJournalctl(transport, hostOf(source).name, journalUntil(source.units, wish_.lines, wish_.until), 0, stop,
-                          [&](const QString &line) { past.push_back(parseJournalLine(line)); });
+            runJournalctl(transport, hostOf(source).name,
+                          withOwnHaproxyUnit(journalUntil(source.units, wish_.lines, wish_.until), project_.cluster), 0,
+                          stop, [&](const QString &line) { past.push_back(parseJournalLine(line)); });
         if (!read)
             return read;
         source.cursor.emplace();
@@ -102,7 +103,8 @@ Result<> LogWatch::readPast(Source &source, Transport &transport, const std::sto
 Result<> LogWatch::follow(Source &source, Transport &transport, const std::stop_token &stop)
 {
     return runJournalctl(
-        transport, hostOf(source).name, followJournal(source.units, *source.cursor), followedLongEnough, stop,
+        transport, hostOf(source).name,
+        withOwnHaproxyUnit(followJournal(source.units, *source.cursor), project_.cluster), followedLongEnough, stop,
         [&](const QString &line) { tell(source, std::vector{lineOf(source, parseJournalLine(line))}); });
 }
 

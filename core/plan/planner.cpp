@@ -202,7 +202,8 @@ FactRequest factRequest(const Project &project, const Host &host)
                   << firewalldPolicyFile(project.cluster);
     if (host.has(Role::Haproxy))
         askForHaproxy(project.cluster, request);
-    for (const QString &unit : {paths.patroniUnit(), project.etcdUnit(), QStringLiteral("haproxy.service")})
+    for (const QString &unit :
+         {paths.patroniUnit(), project.etcdUnit(), packagedHaproxy().unit, separateHaproxy(project.cluster).unit})
         request.files << UnreadSettings::markOf(unit) << UnreadSettings::markOf(unit, UnreadSettings::Of::Program);
     if (host.has(Role::Etcd)) {
         const QString parent = etcdDataParent(project);

@@ -1,5 +1,6 @@
 #include "core/platform/platform.h"
 
+#include "core/facts/host/haproxy_instance.h"
 #include "core/platform/family.h"
 #include "core/platform/platform_text.h"
 
@@ -143,13 +144,13 @@ PlatformUnion allPlatforms(const Project &project)
     for (const Family *family : families()) {
         for (const Release &release : family->releases) {
             const Platform platform = filled(project, *family, release);
-            all.files << platform.etcdEnvironmentFile << platform.haproxyConfig << platform.createClusterConfig
+            all.files << platform.etcdEnvironmentFile << packagedHaproxy().config << platform.createClusterConfig
                       << platform.pgdgFile << platform.repositoryFile << platform.repositoryKeyFile
                       << platform.accessFiles;
             all.directories << platform.journalDirectory;
             if (!platform.backupLogDirectory.isEmpty())
                 all.directories << platform.backupLogDirectory.arg(project.cluster);
-            all.units << platform.etcdUnit << platform.haproxyUnit << platform.timeUnit;
+            all.units << platform.etcdUnit << packagedHaproxy().unit << platform.timeUnit;
             all.postgresHomes << platform.postgresHome;
             all.etcdEnvironmentFiles << platform.etcdEnvironmentFile;
             for (const QStringList &packages : platform.packages)

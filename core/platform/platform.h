@@ -27,10 +27,10 @@ struct Platform {
     QString journalDirectory;    ///< makes the systemd journal persistent; "" = it is persistent by default
     QString backupLogDirectory;  ///< of pgBackRest, %1 = the cluster; "" = on the data disk
     QString etcdUnit;
-    QString haproxyConfig = QStringLiteral("/etc/haproxy/haproxy.cfg");
-    QString haproxyUnit = QStringLiteral("haproxy.service");
-    QString haproxySocket; ///< of its statistics; its directory is there
-    QString haproxyLog;    ///< arguments of its log directive
+    QString haproxySocket; ///< for the statistics of the package's instance; its directory exists
+    QString haproxyLog;    ///< arguments of that instance's log directive
+    /// An upgraded package restarts its service, and Howdah cannot prevent it.
+    bool packagesRestartServices = false;
     QString timeUnit;
     QString
         createClusterConfig; ///< file that keeps the packages from making a cluster of their own; "" = they make none

@@ -67,6 +67,7 @@ Platform everyRelease()
     // With PGDG's package, SELinux denies root a socket in /var/lib/haproxy, and the chroot has no /dev/log.
     common.haproxySocket = QStringLiteral("/run/haproxy.sock");
     common.haproxyLog = QStringLiteral("stdout format short local0");
+    common.packagesRestartServices = true;
     common.timeUnit = QStringLiteral("chronyd.service");
     common.localePackage = QStringLiteral("glibc-langpack-%1");
     common.repositoryFile = QStringLiteral("/etc/yum.repos.d/howdah.repo");

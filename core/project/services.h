@@ -32,10 +32,10 @@ struct ServicePort {
 /// The systemd service that the hosts of a role run.
 struct ClusterService {
     Role role;
-    const char *roleName; ///< in the project file: "postgres"
-    const char *name;     ///< on the command line: "patroni"
-    QString (*unit)(const Project &);
-    bool startsAsRoot; ///< it may use ports below 1024
+    const char *roleName;             ///< in the project file: "postgres"
+    const char *name;                 ///< on the command line: "patroni"
+    QString (*unit)(const Project &); ///< for HAProxy the package's; a host may have another, see haproxyInstance()
+    bool startsAsRoot;                ///< it may use ports below 1024
     std::vector<ServicePort> ports;
 };
 

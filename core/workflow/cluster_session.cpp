@@ -131,7 +131,8 @@ Result<> ClusterSession::lock(const QString &task, bool allHosts, const std::sto
     }
     if (const Result<Survey> all = requireAllHosts(project_, reached); allHosts && !all)
         return fail(all.error());
-    Result<RunLock> taken = RunLock::take(transports_, task, stop, options_.notify);
+    Result<RunLock> taken =
+        RunLock::take(transports_, task, stop, options_.notify, {.names = runLockNames(project_, allHosts)});
     if (!taken)
         return fail(taken.error());
     lock_.emplace(std::move(*taken));

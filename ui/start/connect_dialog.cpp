@@ -3,6 +3,7 @@
 #include "core/adopt/adoption.h"
 #include "core/cluster/discovery/running_balancer.h"
 #include "core/facts/gather.h"
+#include "core/facts/host/haproxy_instance.h"
 #include "core/plan/context.h"
 #include "core/platform/platform.h"
 #include "ui/document/questions/question_stack.h"
@@ -65,7 +66,7 @@ Result<RunningCluster> askPossibleBalancers(RunningCluster running, const Transp
                                             const std::stop_token &stop)
 {
     FactRequest request;
-    request.files << Platform().haproxyConfig;
+    askForHaproxy(running.project.cluster, request);
     while (!running.possibleBalancers.isEmpty() && !stop.stop_requested()) {
         const QString address = running.possibleBalancers.first();
         member.name = address;
@@ -77,7 +78,7 @@ Result<RunningCluster> askPossibleBalancers(RunningCluster running, const Transp
             break;
         running.possibleBalancers.removeFirst();
         if (facts)
-            takeBalancer(running, address, *facts, facts->file(request.files.first()));
+            takeBalancer(running, address, *facts);
         else
             running.notes
                 << ConnectDialog::tr(

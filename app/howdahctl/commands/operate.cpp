@@ -7,6 +7,7 @@
 
 #include "core/base/line_splitter.h"
 #include "core/cluster/journal/events.h"
+#include "core/cluster/journal/journal_line.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/facts/postgres/lsn.h"
 #include "core/project/services.h"
@@ -170,13 +171,13 @@ int showLogs(const CommonOptions &common, const QString &host, const QString &so
     LineSplitter log(longestLine);
     const Redactor redactor = session->redactor();
     const auto printMasked = [&redactor](const QString &line) { print(redactor.redact(line)); };
-    Result<CommandOutput> output =
-        (*transport)
-            ->run(Command::program(argv).within(follow ? std::chrono::hours(24 * 365) : std::chrono::hours(1)),
-                  session->stop(), [&](Stream stream, const QByteArray &chunk) {
-                      if (stream == Stream::Out)
-                          log.feed(chunk, printMasked);
-                  });
+    Result<CommandOutput> output = (*transport)
+                                       ->run(withOwnHaproxyUnit(Command::program(argv), session->project().cluster)
+                                                 .within(follow ? std::chrono::hours(24 * 365) : std::chrono::hours(1)),
+                                             session->stop(), [&](Stream stream, const QByteArray &chunk) {
+                                                 if (stream == Stream::Out)
+                                                     log.feed(chunk, printMasked);
+                                             });
     log.finish(printMasked);
     if (!output)
         return output.error().kind == ErrorKind::Cancelled ? Success : report(output.error());

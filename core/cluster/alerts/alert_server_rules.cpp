@@ -1,6 +1,7 @@
 #include "core/cluster/alerts/alert_rules.h"
 #include "core/cluster/journal/journal_line.h"
 
+#include "core/facts/host/haproxy_instance.h"
 #include "core/facts/postgres/other_servers.h"
 
 #include <algorithm>
@@ -40,7 +41,10 @@ void addPort(const AlertSight &sight, const MemberStatus &member, const HostFact
 void addBoot(const Project &project, const Host &host, const HostFacts &facts, std::vector<Alert> &found)
 {
     const QStringList off{QStringLiteral("disabled"), QStringLiteral("masked"), QStringLiteral("masked-runtime")};
-    for (const QString &name : clusterUnits(project, host)) {
+    QStringList units = clusterUnits(project, host);
+    if (units.removeOne(packagedHaproxy().unit))
+        units << haproxyInstance(project.cluster, facts).unit;
+    for (const QString &name : std::as_const(units)) {
         const UnitFact unit = facts.unit(name);
         if (unit.active != QLatin1String("active") || !off.contains(unit.enabled))
             continue;

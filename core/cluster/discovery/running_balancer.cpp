@@ -1,7 +1,7 @@
 #include "core/cluster/discovery/running_balancer.h"
 
 #include "core/cluster/cluster_text.h"
-#include "core/project/file/file_marks.h"
+#include "core/facts/host/haproxy_instance.h"
 
 #include <QRegularExpression>
 
@@ -51,11 +51,13 @@ Host &hostAt(const QStringList &addresses, const QString &hostname, Project &pro
 
 } // namespace
 
-void takeBalancer(RunningCluster &running, const QString &address, const HostFacts &facts, const FileFact &haproxyFile)
+void takeBalancer(RunningCluster &running, const QString &address, const HostFacts &facts)
 {
     Project &project = running.project;
+    const HaproxyInstance instance = haproxyInstance(project.cluster, facts);
+    const FileFact &haproxyFile = facts.file(instance.config);
     const QString config = haproxyFile.content ? QString::fromUtf8(haproxyFile.content->reveal()) : QString();
-    if (!config.contains(QString::fromUtf8(haproxyMark(project.cluster)))) {
+    if (instance.cluster != project.cluster) {
         running.notes << (haproxyFile.problem.isEmpty()
                               ? ClusterText::tr(
                                     "%1 is not a load balancer of this cluster, so it is treated as a client.")

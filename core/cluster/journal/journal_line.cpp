@@ -1,6 +1,8 @@
 #include "core/cluster/journal/journal_line.h"
 
+#include "core/facts/host/haproxy_instance.h"
 #include "core/project/services.h"
+#include "core/tools/host_script.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -55,6 +57,16 @@ Command followJournal(const QStringList &units, const QString &cursor)
     if (!cursor.isEmpty())
         words << QStringLiteral("--after-cursor=") + cursor;
     return Command::program(words).within(std::chrono::minutes(11));
+}
+
+Command withOwnHaproxyUnit(const Command &command, const QString &cluster)
+{
+    if (!command.argv().contains(packagedHaproxy().unit))
+        return command;
+    const HaproxyInstance own = separateHaproxy(cluster);
+    return Command::script(hostScript("own_haproxy_unit.sh"), QStringList{own.config, own.unit} + command.argv())
+        .within(command.limit())
+        .shownAs(command.display());
 }
 
 JournalLine parseJournalLine(const QString &line)

@@ -17,6 +17,10 @@ namespace howdah {
 [[nodiscard]] Command followJournal(const QStringList &units, const QString &cursor);
 inline constexpr int followedLongEnough = 124;
 
+/// Makes a command that names haproxy.service use the cluster's own HAProxy instance on a host that has one. The host decides, so that
+/// logs can be read without gathering facts.
+[[nodiscard]] Command withOwnHaproxyUnit(const Command &command, const QString &cluster);
+
 struct JournalLine {
     qint64 when = 0;  ///< milliseconds since the epoch; 0 = not known
     QString text;     ///< "patroni[812]: …", without the host's name

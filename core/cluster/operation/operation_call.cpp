@@ -18,7 +18,11 @@ QString memberForFailover(const ClusterStatus &status, const QString &candidate)
 
 Command serviceCommand(const ServiceOrder &order, const ClusterStatus &status)
 {
-    const QString unit = status.units.value(order.role);
+    QString unit = status.units.value(order.role);
+    for (const BalancerStatus &balancer : status.balancers) {
+        if (order.role == Role::Haproxy && balancer.host == order.host)
+            unit = balancer.unit;
+    }
     if (order.start && order.role == Role::Postgres)
         return Command::script(hostScript("mount_and_start.sh"), {unit})
             .shownAs(QStringLiteral("systemctl start ") + unit);

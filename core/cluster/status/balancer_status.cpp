@@ -1,6 +1,7 @@
 #include "core/cluster/status/balancer_status.h"
 
 #include "core/cluster/cluster_text.h"
+#include "core/facts/host/haproxy_instance.h"
 
 #include <algorithm>
 
@@ -26,6 +27,19 @@ BalancedPort portOf(const std::vector<ProxyFact> &proxies, const char *name, int
                                      fact.sessions, fact.changed});
     }
     return found;
+}
+
+/// A project that describes an existing cluster may name a load balancer that Howdah has not configured.
+HaproxyInstance servingHaproxy(const Project &project, const HostFacts &facts)
+{
+    const HaproxyInstance own = haproxyInstance(project.cluster, facts);
+    if (!own.cluster.isEmpty())
+        return own;
+    for (const HaproxyInstance &other : otherHaproxyInstances(project.cluster, facts)) {
+        if (other.cluster.isEmpty() && !haproxyAddressesOn(project.haproxy.primaryPort, other, facts).isEmpty())
+            return other;
+    }
+    return own;
 }
 
 } // namespace
@@ -72,14 +86,16 @@ std::vector<BalancerStatus> balancerStatuses(const Project &project, const Clust
         status.replicas.port = project.haproxy.replicaPort;
         if (status.reached) {
             const HostFacts found = facts.value(host->name);
-            status.unitState = found.unit(QStringLiteral("haproxy.service")).active;
+            const HaproxyInstance instance = servingHaproxy(project, found);
+            status.unit = instance.unit;
+            status.unitState = found.unit(instance.unit).active;
             status.listens = found.isListening(project.haproxy.primaryPort);
             status.runs = status.unitState == QLatin1String("active") && status.listens;
             const auto markClosed = [&](BalancedPort &port) {
                 for (BalancedServer &server : port.servers)
                     server.closed = found.closedServers.contains(server.member);
             };
-            if (found.proxies) {
+            if (found.proxies && (instance.isPackaged || !instance.cluster.isEmpty())) {
                 status.primary = portOf(*found.proxies, primaryProxy, project.haproxy.primaryPort);
                 status.replicas = portOf(*found.proxies, replicasProxy, project.haproxy.replicaPort);
                 markClosed(status.primary);

@@ -29,7 +29,10 @@ bool isPackagedHaproxyInUse(const HaproxyInstance &packaged, const HostFacts &fa
 {
     static const QRegularExpression proxy(QStringLiteral(R"(^[ \t]*(?:frontend|listen|backend)[ \t])"),
                                           QRegularExpression::MultilineOption);
-    return !packaged.cluster.isEmpty() || haproxyConfigText(packaged, facts).contains(proxy);
+    // The facts have no content of a link or of a very large file. Neither comes from Howdah or from the package.
+    const FileFact &file = facts.file(packaged.config);
+    const bool isUnread = file.kind == FileKind::Link || file.size > 1024 * 1024;
+    return isUnread || !packaged.cluster.isEmpty() || haproxyConfigText(packaged, facts).contains(proxy);
 }
 
 } // namespace
@@ -99,6 +102,25 @@ QString haproxyConfigText(const HaproxyInstance &instance, const HostFacts &fact
             text += QLatin1Char('\n') + haproxyFileText(file.key(), facts);
     }
     return text;
+}
+
+QStringList haproxyAddressesOn(int port, const HaproxyInstance &instance, const HostFacts &facts)
+{
+    static const QRegularExpression line(QStringLiteral(R"(^[ \t]*(?:bind|stats[ \t]+socket)[ \t]+["']?([^\s#"']+))"),
+                                         QRegularExpression::MultilineOption);
+    static const QRegularExpression socket(
+        QStringLiteral(R"(^(?:(?:ipv|tcp)[46]?@)?\[?([^@/\]]*)\]?:(\d+)(?:-(\d+))?$)"));
+    const QString text = haproxyConfigText(instance, facts);
+    QStringList addresses;
+    for (const QRegularExpressionMatch &found : line.globalMatch(text)) {
+        for (const QString &word : found.captured(1).split(QLatin1Char(','))) {
+            const QRegularExpressionMatch match = socket.match(word);
+            const int first = match.captured(2).toInt();
+            if (match.hasMatch() && first <= port && port <= qMax(first, match.captured(3).toInt()))
+                addresses << (match.captured(1).isEmpty() ? QStringLiteral("*") : match.captured(1));
+        }
+    }
+    return addresses;
 }
 
 } // namespace howdah

@@ -32,4 +32,7 @@ void askForHaproxy(const QString &cluster, FactRequest &request);
 /// The text of the instance's configuration files. It may contain a password.
 [[nodiscard]] QString haproxyConfigText(const HaproxyInstance &instance, const HostFacts &facts);
 
+/// The addresses at which the instance is configured to listen on this TCP port. "*" = all.
+[[nodiscard]] QStringList haproxyAddressesOn(int port, const HaproxyInstance &instance, const HostFacts &facts);
+
 } // namespace howdah

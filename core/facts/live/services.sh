@@ -255,14 +255,14 @@ proxy_statistics() {
             bounded "$patience" python3 -c "$(cat core/facts/live/haproxy_statistics.py)" "$at"
         fi
         return
-    done </etc/haproxy/haproxy.cfg
+    done <"$proxy_config"
 }
 
 # The servers in HAProxy's file that take no connection from here: its own checks ask Patroni, on another port.
 closed_servers() {
     while read -r first server at _; do
         case $first/$at in server/*:*) printf '%s %s\n' "$server" "$at" ;; esac
-    done </etc/haproxy/haproxy.cfg | sort -u | {
+    done <"$proxy_config" | sort -u | {
         while read -r server at; do
             port=${at##*:}
             at=${at%:*}
@@ -310,7 +310,10 @@ services() {
             job pgbackrest pgbackrest_info
         fi
     fi
-    if [ "$proxies" = 1 ] && [ -r /etc/haproxy/haproxy.cfg ]; then
+    # If the package's instance is another cluster's, balancerStatuses() ignores its statistics.
+    proxy_config=/etc/haproxy/haproxy_$proxy_cluster.cfg
+    [ -r "$proxy_config" ] || proxy_config=/etc/haproxy/haproxy.cfg
+    if [ "$proxies" = 1 ] && [ -r "$proxy_config" ]; then
         job proxies proxy_statistics
         [ "$live" = 0 ] || ! have bash || job closed-servers closed_servers
     fi

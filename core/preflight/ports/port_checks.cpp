@@ -1,6 +1,7 @@
 #include "core/preflight/fact_checks.h"
 
 #include "core/plan/context.h"
+#include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/platform/platform.h"
 #include "core/preflight/ports/port_holder.h"
 #include "core/preflight/preflight_text.h"
@@ -26,6 +27,8 @@ void checkHost(const Project &project, const Host &host, const HostFacts &facts,
     QStringList free;
     QStringList ours;
     for (const NeededPort &port : neededPorts(project, host, facts)) {
+        if (!otherHaproxyOn(port, project.cluster, facts).isEmpty())
+            continue; // the planner refuses it, and suggests free ports
         switch (holderOf(port, project, facts)) {
         case PortHolder::Nobody: free << QString::number(port.port); break;
         case PortHolder::Ours: ours << QString::number(port.port); break;

@@ -1,7 +1,9 @@
 #include "core/preflight/ports/port_holder.h"
 
+#include "core/facts/host/haproxy_instance.h"
 #include "core/facts/postgres/other_servers.h"
 #include "core/plan/context.h"
+#include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/platform/platform.h"
 #include "core/project/file/file_marks.h"
 
@@ -34,10 +36,7 @@ bool isDeployed(PortUser user, const Project &project, const HostFacts &facts)
         const Result<Platform> platform = platformFor(project, facts.os);
         return platform && holds(facts.file(platform->etcdEnvironmentFile), etcdMark(project.cluster));
     }
-    case Role::Haproxy: {
-        const Result<Platform> platform = platformFor(project, facts.os);
-        return platform && holds(facts.file(platform->haproxyConfig), haproxyMark(project.cluster));
-    }
+    case Role::Haproxy: return haproxyInstance(project.cluster, facts).cluster == project.cluster;
     }
     return false;
 }
@@ -64,7 +63,8 @@ PortHolder holderOf(const NeededPort &port, const Project &project, const HostFa
     const Listener *listener = listenerAt(port, facts);
     if (listener == nullptr)
         return PortHolder::Nobody;
-    const bool isStranger = port.user == PortUser::Postgres && !strangerOn(port.port, facts).isEmpty();
+    const bool isStranger = port.user == PortUser::Postgres ? !strangerOn(port.port, facts).isEmpty()
+                                                            : !otherHaproxyOn(port, project.cluster, facts).isEmpty();
     return isDeployed(port.user, project, facts) && isProcessOf(port.user, listener->process) && !isStranger
                ? PortHolder::Ours
                : PortHolder::Foreign;

@@ -4,14 +4,8 @@
 
 namespace howdah {
 
-// HAProxy and etcd have one file a host, whoever wrote it. Howdah's begin with these words (templates/haproxy.cfg, templates/etcd.default).
-// Hosts of every release have them, so they never change.
-
-[[nodiscard]] inline QByteArray haproxyMark(const QString &cluster)
-{
-    return "HAProxy of cluster " + cluster.toUtf8() + '.';
-}
-
+/// etcd has one file per host, whoever wrote it. Howdah's begins with these words (templates/etcd.default). Hosts of every release have
+/// them, so they never change.
 [[nodiscard]] inline QByteArray etcdMark(const QString &cluster)
 {
     return "etcd of cluster " + cluster.toUtf8() + '.';

@@ -55,13 +55,14 @@ void forgetTheDead(const QString &folder)
         (void)markAt(folder, file.completeBaseName())->tryLock(0); // its end removes the file
 }
 
-Error refusal(const QString &host, const std::optional<RunHolder> &holder)
+Error refusal(const QString &host, const QString &directory, const std::optional<RunHolder> &holder)
 {
     if (!holder)
         return {ErrorKind::Blocked,
                 RunText::tr("%1 is locked by another, unidentified Howdah run").arg(host),
-                RunText::tr("Try again shortly. On the host, `fuser -v /run/howdah/run.lock` shows the process that "
-                            "holds the lock."),
+                RunText::tr("Try again shortly. On the host, `fuser -v %1/run.lock` shows the process that "
+                            "holds the lock.")
+                    .arg(directory),
                 {}};
     return {ErrorKind::Blocked,
             RunText::tr("%1 has been locked by another run since %5: %2@%3 %4 (process %6 on that computer)")
@@ -104,11 +105,37 @@ struct RunLock::Run {
         return holder.run.place == identity.place && markAt(folder, holder.run.token)->tryLock(0);
     }
 
+    /// Takes all locks of the host, or none.
     Result<> takeHost(const QString &host, Transport &transport, const std::stop_token &stop, bool again)
     {
-        Result<RunLockAnswer> answer = ask(host, {}, transport, stop);
+        QStringList held;
+        for (const QString &directory : directoriesOf(host)) {
+            if (Result<> taken = takeOne(host, directory, transport, stop, again || !held.isEmpty()); !taken) {
+                release(held, transport);
+                return taken;
+            }
+            held << directory;
+        }
+        return {};
+    }
+
+    void releaseHost(const QString &host, Transport &transport) const { release(directoriesOf(host), transport); }
+
+private:
+    [[nodiscard]] QStringList directoriesOf(const QString &host) const
+    {
+        QStringList directories;
+        for (const QString &name : options.names.value(host, QStringList{QString()}))
+            directories << (name.isEmpty() ? options.directory : options.directory + QStringLiteral("/lock.") + name);
+        return directories;
+    }
+
+    Result<> takeOne(const QString &host, const QString &directory, Transport &transport, const std::stop_token &stop,
+                     bool quiet)
+    {
+        Result<RunLockAnswer> answer = ask(host, directory, {}, transport, stop);
         if (answer && !answer->taken && answer->holder && isDead(*answer->holder))
-            answer = ask(host, answer->holder->run.token, transport, stop);
+            answer = ask(host, directory, answer->holder->run.token, transport, stop);
         if (!answer)
             return fail(answer.error());
         if (!answer->problem.isEmpty())
@@ -116,8 +143,8 @@ struct RunLock::Run {
                         RunText::tr("The host needs flock, tail and a writable %1.").arg(options.directory),
                         answer->problem);
         if (!answer->taken)
-            return fail(refusal(host, answer->holder));
-        if (again)
+            return fail(refusal(host, directory, answer->holder));
+        if (quiet)
             return {};
         if (const auto &left = answer->holder)
             say(host, RunText::tr("acquired the stale lock of an interrupted run, started by %1@%2 at %3")
@@ -127,18 +154,18 @@ struct RunLock::Run {
         return {};
     }
 
-    void releaseHost(Transport &transport) const
+    void release(const QStringList &directories, Transport &transport) const
     {
         // What cannot be given back goes with the connection.
-        (void)transport.run(releaseRunLock(identity.token, options.directory).as(options.account), std::stop_token());
+        for (auto directory = directories.crbegin(); directory != directories.crend(); ++directory)
+            (void)transport.run(releaseRunLock(identity.token, *directory).as(options.account), std::stop_token());
     }
 
-private:
-    Result<RunLockAnswer> ask(const QString &host, const QString &dead, Transport &transport,
+    Result<RunLockAnswer> ask(const QString &host, const QString &directory, const QString &dead, Transport &transport,
                               const std::stop_token &stop) const
     {
         const Result<CommandOutput> output =
-            transport.run(takeRunLock(identity, dead, options.directory).as(options.account), stop);
+            transport.run(takeRunLock(identity, dead, directory).as(options.account), stop);
         if (!output)
             return fail(output.error());
         RunLockAnswer answer = parseRunLockAnswer(output->out);
@@ -205,6 +232,18 @@ private:
 
 } // namespace
 
+QMap<QString, QStringList> runLockNames(const Project &project, bool changesSetup)
+{
+    QMap<QString, QStringList> names;
+    for (const Host &host : project.hosts) {
+        const bool isOnlyBalancer = !host.has(Role::Postgres) && !host.has(Role::Etcd);
+        names[host.name] << (isOnlyBalancer ? QStringLiteral("cluster_") + project.cluster : QString());
+        if (changesSetup && (host.has(Role::Haproxy) || !host.has(Role::Postgres)))
+            names[host.name] << QStringLiteral("setup");
+    }
+    return names;
+}
+
 RunLock::RunLock(std::shared_ptr<Run> run) : run_(std::move(run)) {}
 
 void RunLock::wrap()
@@ -223,8 +262,8 @@ RunLock::~RunLock()
     run_->over = true;
     const Transports held = std::exchange(run_->inner, {});
     std::vector<std::jthread> threads;
-    for (const std::shared_ptr<Transport> &transport : held)
-        threads.emplace_back([this, transport] { run_->releaseHost(*transport); });
+    for (auto each = held.cbegin(); each != held.cend(); ++each)
+        threads.emplace_back([this, each] { run_->releaseHost(each.key(), *each.value()); });
 }
 
 Result<RunLock> RunLock::take(const Transports &transports, const QString &task, std::stop_token stop, const Note &note,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/project/project.h"
 #include "core/run/engine/executor.h"
 #include "core/run/lock/run_lock_script.h"
 
@@ -13,7 +14,14 @@ struct RunLockOptions {
     QString account = QStringLiteral("root");          ///< that owns it
     std::chrono::seconds reconnectLimit{20};           ///< for a connection that was lost before the run
     QString localFolder{}; ///< where runs of this computer leave their mark; "" = with the journals
+    /// By host, the names of the locks to take, in this order. "" is the host's main lock, and the default.
+    QMap<QString, QStringList> names{};
 };
+
+/// RunLockOptions::names for a run on hosts that other clusters may use as load balancers. The main lock belongs to the cluster whose
+/// PostgreSQL or etcd runs on the host; a cluster that has only HAProxy there has a lock of its own. A run that `changesSetup`, which
+/// means packages and configuration files, also takes a lock that all clusters share. A switchover or a recovery does not need that one.
+[[nodiscard]] QMap<QString, QStringList> runLockNames(const Project &project, bool changesSetup);
 
 /// Keeps every other Howdah from changing the same hosts: for the time of a deployment, or of an operation on a running cluster.
 /// On each host a process holds a lock as long as the run's SSH connection lives, so a crash, a reboot or a closed laptop lid leaves none behind.

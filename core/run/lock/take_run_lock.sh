@@ -43,7 +43,7 @@ echo taken
 printf '%s\n' "$token" "$keeper" "$sshd" "$(date -u +%FT%TZ)" "$@" >"$record.new"
 mv "$record.new" "$record"
 # To ask systemd takes as long as all of the above, and a detached command has its script here until it is collected.
-set -- "$dir"/*.sh
+set -- "${dir%/lock.*}"/*.sh
 [ -e "$1" ] || exit 0
 systemctl list-units --plain --no-legend --state=running 'howdah-*.service' 2>/dev/null 8>&- 9>&- | while read -r unit _; do
     echo "unit $unit"

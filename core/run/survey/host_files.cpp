@@ -1,5 +1,6 @@
 #include "core/run/survey/host_files.h"
 
+#include "core/facts/host/haproxy_instance.h"
 #include "core/plan/planner.h"
 
 namespace howdah {
@@ -17,8 +18,12 @@ FactRequest hostFilesRequest(const Project &project, const Host &host)
     return request;
 }
 
-std::vector<HostFile> hostFiles(const HostFacts &facts, const Redactor &redactor)
+std::vector<HostFile> hostFiles(const QString &cluster, HostFacts facts, const Redactor &redactor)
 {
+    for (const HaproxyInstance &other : otherHaproxyInstances(cluster, facts)) {
+        if (!other.cluster.isEmpty())
+            facts.files.remove(other.config);
+    }
     std::vector<HostFile> files;
     for (auto file = facts.files.cbegin(); file != facts.files.cend(); ++file) {
         const QString &path = file.key();

@@ -17,6 +17,6 @@ struct HostFile {
 [[nodiscard]] FactRequest hostFilesRequest(const Project &project, const Host &host);
 
 /// Those that are there, by path; no keys, no certificates. Pure.
-[[nodiscard]] std::vector<HostFile> hostFiles(const HostFacts &facts, const Redactor &redactor);
+[[nodiscard]] std::vector<HostFile> hostFiles(const QString &cluster, HostFacts facts, const Redactor &redactor);
 
 } // namespace howdah

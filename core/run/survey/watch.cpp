@@ -1,6 +1,7 @@
 #include "core/run/survey/watch.h"
 
 #include "core/facts/gather.h"
+#include "core/facts/host/haproxy_instance.h"
 #include "core/plan/context.h"
 #include "core/plan/planner.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
@@ -60,7 +61,8 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     if (host.has(Role::Postgres))
         askForRestoreTestResults(project, request);
     request.postgresPort = whole.postgresPort;
-    request.proxies = whole.proxies;
+    if (whole.proxies)
+        askForHaproxy(project.cluster, request);
     if (look == Look::Repository) {
         request.stanza = whole.stanza;
         request.history = true;

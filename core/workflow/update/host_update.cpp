@@ -1,8 +1,10 @@
 #include "core/workflow/update/host_update.h"
 
+#include "core/facts/host/haproxy_instance.h"
 #include "core/facts/host/upstream_version.h"
 #include "core/facts/postgres/running_versions.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/packages/kept_libraries.h"
 #include "core/plan/recipes/patroni/await_member.h"
@@ -53,9 +55,10 @@ HostUpdate::HostUpdate(const PlanContext &context, const Host &host, bool system
       platform_(context.platformOf(host)),
       newer_(newerPackages(context, host)),
       system_(system),
+      haproxyUnit_(haproxyInstance(context.project.cluster, facts_).unit),
       patroni_(facts_, context.paths.patroniUnit(), UnreadSettings::Of::Program),
       etcd_(facts_, platform_.etcdUnit, UnreadSettings::Of::Program),
-      haproxy_(facts_, platform_.haproxyUnit, UnreadSettings::Of::Program)
+      haproxy_(facts_, haproxyUnit_, UnreadSettings::Of::Program)
 {}
 
 bool HostUpdate::isAway() const
@@ -188,6 +191,10 @@ void HostUpdate::addPackages(StepBuilder &step) const
     if (!commands.empty())
         step.add(Act::always(PlanText::tr("Update %1").arg(shown.join(QStringLiteral(", "))),
                              host_.has(Role::Postgres) ? keepingLibraries(platform_.binDir, commands) : commands));
+    if (touches(Component::Haproxy))
+        step.note(sharedBalancerNotes(context_.project.cluster, facts_,
+                                      platform_.packagesRestartServices ? SharedEffect::PackageRestart
+                                                                        : SharedEffect::NewPackage));
 }
 
 void HostUpdate::addRestarts(StepBuilder &step) const
@@ -196,6 +203,7 @@ void HostUpdate::addRestarts(StepBuilder &step) const
     const QString choose = PlanText::tr("schedule the update for a time when this downtime is acceptable");
     if (mayReboot()) {
         step.add(Act::always(PlanText::tr("Reboot if required"), {rebootIfNeeded()}, {PlanText::tr("the whole host")}));
+        step.note(sharedBalancerNotes(context_.project.cluster, facts_, SharedEffect::Reboot));
         if (isOnlyOneWith(Role::Haproxy))
             step.note(
                 {{PlanText::tr("leaves clients without a load balancer while %1 reboots").arg(host_.name), choose}});
@@ -216,7 +224,7 @@ void HostUpdate::addRestarts(StepBuilder &step) const
     }
     if (restartsHaproxy())
         step.add(Act::always(PlanText::tr("Reload HAProxy"),
-                             {startAnew(QStringLiteral("reload-or-restart"), platform_.haproxyUnit)},
+                             {startAnew(QStringLiteral("reload-or-restart"), haproxyUnit_)},
                              {haproxyReloadInterruption()}));
 }
 

@@ -40,6 +40,7 @@ private:
     const Platform &platform_;
     QMap<QString, QString> newer_;
     bool system_;
+    QString haproxyUnit_;
     UnreadSettings patroni_;
     UnreadSettings etcd_;
     UnreadSettings haproxy_;

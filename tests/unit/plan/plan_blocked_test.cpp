@@ -433,18 +433,14 @@ std::size_t refusalsWith(Simulation &simulation, const QString &host, const QStr
     return simulation.plan().blocked.size();
 }
 
-TEST(Blocked, a_balancer_that_serves_somebody_else)
+TEST(Blocked, a_port_of_somebody_else_s_haproxy)
 {
     Simulation simulation(plainProject());
     const auto judged = [&](const QByteArray &content) {
         return refusalsWith(simulation, "lb1", "/etc/haproxy/haproxy.cfg", content);
     };
-    EXPECT_EQ(judged("global\n    log /dev/log local0\n# frontend x\ndefaults\n    mode http\n"), 0U)
-        << "the package's own";
-    EXPECT_EQ(judged("global\nfrontend web\n    bind *:80\n"), 1U);
-    EXPECT_EQ(judged("# HAProxy of cluster prod. Written by Howdah.\nlisten primary\n"), 0U);
-    EXPECT_EQ(judged("# HAProxy of cluster prod2. Written by Howdah.\nlisten primary\n"), 1U)
-        << "another cluster of Howdah's is somebody else, too";
+    EXPECT_EQ(judged("global\nfrontend web\n    bind *:80\n"), 0U);
+    EXPECT_EQ(judged("global\nfrontend web\n    bind *:5001\n"), 1U);
 }
 
 TEST(Blocked, the_backups_of_another_server)

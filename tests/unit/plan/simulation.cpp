@@ -329,7 +329,8 @@ void Simulation::changeUnit(HostFacts &host, const QString &verb, const QString 
 {
     UnitFact &unit = host.units[name];
     unit.load = "loaded";
-    if (name == QLatin1String("haproxy.service") && verb.startsWith(QLatin1String("reload")))
+    if (name.startsWith(QLatin1String("haproxy"))
+        && (verb.startsWith(QLatin1String("reload")) || verb == QLatin1String("start")))
         haproxyListens(host, project);
     if (verb == QLatin1String("enable")) {
         unit.enabled = "enabled";

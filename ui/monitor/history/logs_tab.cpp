@@ -1,6 +1,7 @@
 #include "ui/monitor/history/logs_tab.h"
 
 #include "core/base/moment.h"
+#include "core/facts/host/haproxy_instance.h"
 #include "ui/monitor/trouble_line.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/viewers/log_view.h"
@@ -64,8 +65,9 @@ QLayout *LogsTab::makeChoices(const QString &host)
         names << one.name;
         host_->addItem(one.name, one.name);
         for (const QString &unit : clusterUnits(project_, one)) {
+            // The unit of HAProxy may differ between hosts.
             if (unit_->findData(unit) < 0)
-                unit_->addItem(unit, unit);
+                unit_->addItem(unit == packagedHaproxy().unit ? QStringLiteral("HAProxy") : unit, unit);
         }
     }
     log_->setSources(names);

@@ -76,7 +76,7 @@ void FilesWindow::read()
             const Result<HostFacts> facts = gatherFacts(host.name, hostFilesRequest(project, host), **transport, stop);
             if (!facts)
                 return fail(facts.error());
-            return hostFiles(*facts, redactor);
+            return hostFiles(project.cluster, *facts, redactor);
         },
         [this](const Result<std::vector<HostFile>> &files) {
             again_->setEnabled(true);

@@ -1,5 +1,6 @@
 #include "ui/wizard/network/network_page.h"
 
+#include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/project/file/customized_keys.h"
 #include "ui/document/field_bindings.h"
 #include "ui/document/finding_messages.h"
@@ -105,8 +106,37 @@ void NetworkPage::addPorts()
     header->resizeSection(PortModel::Port, 84);
     header->resizeSection(PortModel::Found, 156);
     table_->setFixedHeight(28 + ports_->rowCount() * 44 + 2 * table_->frameWidth());
-    addForm(tr("Ports"), tr("all hosts use the same ports; click a port to change it"))
-        ->addWideField(portsField, table_);
+    Form *form = addForm(tr("Ports"), tr("all hosts use the same ports; click a port to change it"));
+    form->addWideField(portsField, table_);
+    useFreePorts_ = new QPushButton;
+    useFreePorts_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    useFreePorts_->setToolTip(tr("Another HAProxy instance on a load balancer already uses some of these ports."));
+    form->addWide(useFreePorts_);
+    connect(useFreePorts_, &QPushButton::clicked, this, [this] {
+        table_->setFocus(); // the button disappears
+        workspace_.document.edit(tr("Change a port"), {},
+                                 [free = freePorts()](Project &project) { project.haproxy = free; });
+    });
+    connect(&workspace_.knowledge, &HostKnowledge::changed, this, &NetworkPage::offerFreePorts);
+}
+
+HaproxySettings NetworkPage::freePorts() const
+{
+    const Project &project = workspace_.document.project();
+    ClusterFacts facts;
+    for (const Host *host : project.withRole(Role::Haproxy)) {
+        if (const HostFacts *found = workspace_.knowledge.facts(host->name))
+            facts.insert(host->name, *found);
+    }
+    return withFreeHaproxyPorts(project, facts);
+}
+
+void NetworkPage::offerFreePorts()
+{
+    const HaproxySettings free = freePorts();
+    useFreePorts_->setText(
+        tr("Use free HAProxy ports (%1, %2, %3)").arg(free.primaryPort).arg(free.replicaPort).arg(free.statsPort));
+    useFreePorts_->setVisible(free != workspace_.document.project().haproxy);
 }
 
 void NetworkPage::addPlaces()
@@ -216,6 +246,7 @@ void NetworkPage::follow()
     setFieldStates(messages, customizedKeys(workspace_.document.project()));
     meaning_->setMeanings(networkMeanings(workspace_.document.project()));
     showConnections();
+    offerFreePorts();
 }
 
 void NetworkPage::showConnections()

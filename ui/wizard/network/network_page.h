@@ -3,6 +3,7 @@
 #include "ui/document/workspace.h"
 #include "ui/widgets/forms/form_page.h"
 
+class QPushButton;
 class QTableView;
 
 namespace howdah::ui {
@@ -27,12 +28,15 @@ private:
     void addConnections();
     void follow();
     void showConnections();
+    [[nodiscard]] HaproxySettings freePorts() const;
+    void offerFreePorts();
 
     Workspace &workspace_;
     FieldBindings *bindings_;
     MeaningCard *meaning_;
     PortModel *ports_;
     QTableView *table_;
+    QPushButton *useFreePorts_ = nullptr;
     Card *connections_ = nullptr;
     QWidget *connectionList_ = nullptr;
     QStringList shownConnections_;

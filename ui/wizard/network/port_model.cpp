@@ -1,5 +1,6 @@
 #include "ui/wizard/network/port_model.h"
 
+#include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/project/services.h"
 #include "ui/widgets/data_role.h"
 
@@ -71,6 +72,17 @@ QString boundText(const NeededPort &port, const Host &host, bool known)
         return port.bound.contains(loopback) ? PortModel::tr("at the host’s address and loopback")
                                              : PortModel::tr("at the host’s address");
     return PortModel::tr("at %1").arg(port.bound.join(QStringLiteral(", ")));
+}
+
+/// "by nginx"; "" = the port is free, or this cluster has it.
+QString otherUserOf(const NeededPort &port, const Project &project, const HostFacts &facts)
+{
+    if (const QString owner = otherHaproxyOn(port, project.cluster, facts); !owner.isEmpty())
+        return PortModel::tr("by %1").arg(owner);
+    if (holderOf(port, project, facts) != PortHolder::Foreign)
+        return {};
+    const QString process = listenerAt(port, facts)->process;
+    return process.isEmpty() ? PortModel::tr("by another process") : PortModel::tr("by %1").arg(process);
 }
 
 } // namespace
@@ -209,12 +221,11 @@ PortModel::Row PortModel::rowOf(int number) const
             if (facts == nullptr)
                 continue;
             ++checked;
-            const Listener *listener = listenerAt(port, *facts);
-            if (holderOf(port, project, *facts) == PortHolder::Foreign && row.state != State::Problem) {
+            if (const QString user = otherUserOf(port, project, *facts);
+                !user.isEmpty() && row.state != State::Problem) {
                 row.state = State::Problem;
                 row.found = tr("in use on %1").arg(host->name);
-                row.foundDetail =
-                    listener->process.isEmpty() ? tr("by another process") : tr("by %1").arg(listener->process);
+                row.foundDetail = user;
             }
         }
     }

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/adoption/take_over.h"
 
+#include "core/facts/host/haproxy_instance.h"
 #include "core/facts/postgres/patroni_file.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/primary_configuration.h"
@@ -242,7 +243,7 @@ QStringList filesInUseAfterGiveBack(const PlanContext &context, const Host &host
 {
     const Platform &platform = context.platformOf(host);
     return {QStringLiteral("/etc/fstab"), platform.etcdEnvironmentFile, ClusterPaths::etcdUnitFile(context.project),
-            platform.haproxyConfig};
+            packagedHaproxy().config};
 }
 
 QString widerListenAddresses(const Project &project, const Host &host, const HostFacts &facts, const QString &before)

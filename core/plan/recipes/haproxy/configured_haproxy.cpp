@@ -1,6 +1,6 @@
 #include "core/plan/recipes/haproxy/configured_haproxy.h"
 
-#include "core/project/file/file_marks.h"
+#include "core/facts/host/haproxy_instance.h"
 
 #include <QRegularExpression>
 
@@ -10,9 +10,10 @@ namespace {
 
 QString ownHaproxyConfig(const PlanContext &context, const Host &host)
 {
-    const FileFact &file = context.factsOf(host).file(context.platformOf(host).haproxyConfig);
-    const QByteArray text = file.content ? file.content->reveal() : QByteArray();
-    return text.contains(haproxyMark(context.project.cluster)) ? QString::fromUtf8(text) : QString();
+    const HostFacts &facts = context.factsOf(host);
+    const HaproxyInstance instance = haproxyInstance(context.project.cluster, facts);
+    const std::optional<Secret> &content = facts.file(instance.config).content;
+    return content && instance.cluster == context.project.cluster ? QString::fromUtf8(content->reveal()) : QString();
 }
 
 } // namespace

@@ -4,7 +4,7 @@
 
 namespace howdah {
 
-/// The members in the host's present haproxy.cfg. Empty unless Howdah wrote the file for this cluster.
+/// The members in the present configuration of the cluster's HAProxy instance on the host. Empty if it has none.
 [[nodiscard]] QStringList configuredServers(const PlanContext &context, const Host &host);
 
 /// The port of the section "listen `section`" in that file. 0 = unknown.

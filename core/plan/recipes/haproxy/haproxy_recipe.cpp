@@ -1,12 +1,13 @@
 #include "core/plan/recipes/recipes.h"
 
+#include "core/facts/host/haproxy_instance.h"
 #include "core/plan/firewall_rules.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/haproxy/balancer_access.h"
+#include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
-#include "core/project/file/file_marks.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
@@ -53,9 +54,10 @@ std::vector<QMap<QString, QString>> allowedSources(const PlanContext &context, c
     return allowed;
 }
 
-QByteArray configText(const PlanContext &context, const Host &host)
+QByteArray configText(const PlanContext &context, const Host &host, const HaproxyInstance &instance)
 {
     const Project &project = context.project;
+    const Platform &platform = context.platformOf(host);
     const QString restPort = QString::number(project.patroni.restPort);
     std::vector<QMap<QString, QString>> members;
     for (const Host *member : project.withRole(Role::Postgres))
@@ -70,8 +72,10 @@ QByteArray configText(const PlanContext &context, const Host &host)
     values.lists = {{QStringLiteral("members"), members}, {QStringLiteral("allowed"), allowedSources(context, host)}};
     values.text = {
         {QStringLiteral("cluster"), project.cluster},
-        {QStringLiteral("socket"), context.platformOf(host).haproxySocket},
-        {QStringLiteral("log"), context.platformOf(host).haproxyLog},
+        {QStringLiteral("socket"), instance.isPackaged ? platform.haproxySocket : instance.socket},
+        // Only the package's unit provides /dev/log inside the chroot.
+        {QStringLiteral("log"),
+         instance.isPackaged ? platform.haproxyLog : QStringLiteral("stdout format short local0")},
         {QStringLiteral("everywhere"), hasIpv6 ? QStringLiteral("::") : QStringLiteral("*")},
         {QStringLiteral("both"), hasIpv6 ? QStringLiteral(" v4v6") : QString()},
         {QStringLiteral("primary_port"), QString::number(project.haproxy.primaryPort)},
@@ -86,15 +90,15 @@ QByteArray configText(const PlanContext &context, const Host &host)
     return renderTemplate(QStringLiteral("haproxy.cfg"), values);
 }
 
-/// A file with proxies that is not of this cluster serves somebody, unless it is the one that the package brought.
-bool isForeign(const HostFacts &facts, const QString &path, const QString &cluster)
+/// Returns whether the unit file changes.
+bool addHaproxyUnitFile(const QString &cluster, const HaproxyInstance &instance, StepBuilder &step)
 {
-    const FileFact &file = facts.file(path);
-    static const QRegularExpression proxy(QStringLiteral("^[ \\t]*(?:frontend|listen|backend)[ \\t]"),
-                                          QRegularExpression::MultilineOption);
-    if (!file.content || facts.untouched.contains(path) || file.content->reveal().contains(haproxyMark(cluster)))
+    if (instance.isPackaged)
         return false;
-    return QString::fromUtf8(file.content->reveal()).contains(proxy);
+    TemplateValues values;
+    values.text = {{QStringLiteral("cluster"), cluster}, {QStringLiteral("config"), instance.config}};
+    return step.add(
+        Files{{{instance.unitFile, Secret(renderTemplate(QStringLiteral("haproxy_CLUSTER.service"), values))}}});
 }
 
 /// A load balancer must not forward clients before the deployment has removed such a rule from the running cluster.
@@ -138,25 +142,22 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
         plan.refuse(error);
     for (const Host *host : context.project.withRole(Role::Haproxy)) {
         const HostFacts &facts = context.factsOf(*host);
-        const Platform &platform = context.platformOf(*host);
+        const HaproxyInstance instance = haproxyInstance(context.project.cluster, facts);
         StepBuilder step(stepId(*host, "haproxy"), facts, PlanText::tr("Configure and start HAProxy"));
         step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
         awaitSafeRules(context, step);
-        if (isForeign(facts, platform.haproxyConfig, context.project.cluster))
-            step.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("%1 on %2 contains a configuration that Howdah did not create")
-                                  .arg(platform.haproxyConfig, host->name),
-                              PlanText::tr("assign the haproxy role to another host, or move that file aside"),
-                              {}});
-        std::vector<ManagedFile> files{{platform.haproxyConfig, Secret(configText(context, *host)),
+        if (const std::optional<Error> clash = portClashError(context.project, *host, context.facts))
+            step.refuse(*clash);
+        std::vector<ManagedFile> files{{instance.config, Secret(configText(context, *host, instance)),
                                         QStringLiteral("root"), QStringLiteral("root"), 0600,
                                         QStringLiteral("haproxy -c -q -f")}};
         if (context.project.security.tls)
             files.insert(files.begin(), tlsAuthority(context));
-        UnreadSettings settings(facts, platform.haproxyUnit);
+        UnreadSettings settings(facts, instance.unit);
         settings.expect(step, std::holds_alternative<Change>(Files{files}.check(facts)));
         if (step.add(Files{files}))
             step.note(bypassNotes(context));
+        const bool unitFileChanged = addHaproxyUnitFile(context.project.cluster, instance, step);
         // Its ports are none that the policy knows for HAProxy, and neither is PostgreSQL's: it would not even start.
         step.add(Act{PlanText::tr("Allow HAProxy to use the cluster's ports (SELinux stays enabled)"),
                      [](const HostFacts &found) { return !found.selinux || !found.haproxyIsConfined; },
@@ -166,13 +167,14 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
                      {},
                      {}});
         const bool reloads = settings.any() || missesItsPorts(context.project, facts);
-        step.add(Service{.unit = platform.haproxyUnit,
+        step.add(Service{.unit = instance.unit,
                          .onChange = reloads ? OnChange::Reload : OnChange::Nothing,
+                         .unitFileChanged = unitFileChanged,
                          .reloadInterrupts = {haproxyReloadInterruption()}});
         if (missesItsPorts(context.project, facts))
             step.follow(PlanText::tr("Wait until HAProxy is listening"), awaitHaproxyPorts(context.project));
         settings.settle(step);
-        step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), platform.haproxyUnit,
+        step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), instance.unit,
                                             QStringLiteral("-n"), QStringLiteral("40"), QStringLiteral("--no-pager"),
                                             QStringLiteral("-o"), QStringLiteral("cat")}));
         plan.add(std::move(step));

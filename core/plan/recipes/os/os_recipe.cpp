@@ -1,4 +1,5 @@
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/plan/recipes/packages/kept_libraries.h"
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/plan/recipes/recipes.h"
@@ -56,6 +57,8 @@ void planUpgrade(const PlanContext &context, const Host &host, PlanBuilder &plan
     const bool upgrades = change != nullptr && !facts.control.isEmpty()
                               ? upgrade.add(upgradeOfMember(context, host, *change))
                               : upgrade.add(UpToDateSystem{});
+    if (upgrades)
+        upgrade.note(sharedBalancerNotes(context.project.cluster, facts, SharedEffect::PackageRestart));
     // One host after the other, so that a running cluster keeps its quorum: an upgrade restarts services, too.
     const QStringList before = context.initialized ? upgradedBefore(context, host) : QStringList();
     upgrade.needs(before);
@@ -68,6 +71,7 @@ void planUpgrade(const PlanContext &context, const Host &host, PlanBuilder &plan
         reboot.needs(before); // the host may need a reboot alone
         reboot.add(
             Act::always(PlanText::tr("Reboot if required"), {rebootIfNeeded()}, {PlanText::tr("the whole host")}));
+        reboot.note(sharedBalancerNotes(context.project.cluster, facts, SharedEffect::Reboot));
         awaitItsPart(context, host, reboot);
     }
     plan.add(std::move(reboot));

@@ -1,10 +1,13 @@
 #include "core/plan/recipes/os/other_updaters.h"
 
+#include "core/facts/host/haproxy_instance.h"
 #include "core/plan/plan_text.h"
 #include "core/render/text_template.h"
 #include "core/resource/files.h"
 
 #include <QRegularExpression>
+
+#include <algorithm>
 
 namespace howdah {
 
@@ -31,6 +34,36 @@ QStringList packagesOfCluster(const PlanContext &context, const Host &host)
     if (host.has(Role::Haproxy))
         names << platform.packagesOf(Component::Haproxy);
     return names;
+}
+
+/// All clusters of a host share the file, so each keeps the rule that another has added.
+QByteArray needrestartText(const PlanContext &context, const Host &host)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const std::optional<Secret> &found = facts.file(needrestartRules).content;
+    TemplateValues values;
+    if ((found && found->reveal().contains("^haproxy_"))
+        || (host.has(Role::Haproxy) && !haproxyInstance(context.project.cluster, facts).isPackaged))
+        values.text.insert(QStringLiteral("separate"), QStringLiteral("yes"));
+    return renderTemplate(QStringLiteral("needrestart.conf"), values);
+}
+
+/// On a shared load balancer the file also lists the packages of the other clusters, which may have more roles there.
+QStringList unattendedPackages(const PlanContext &context, const Host &host)
+{
+    static const QRegularExpression entry(QStringLiteral(R"re(^    "([^"\n]+)\$";$)re"),
+                                          QRegularExpression::MultilineOption);
+    const HostFacts &facts = context.factsOf(host);
+    const std::optional<Secret> &found = facts.file(unattendedRules).content;
+    const bool isShared = std::ranges::any_of(otherHaproxyInstances(context.project.cluster, facts),
+                                              [](const HaproxyInstance &other) { return !other.cluster.isEmpty(); });
+    const QString text = found && isShared ? QString::fromUtf8(found->reveal()) : QString();
+    QStringList listed;
+    for (const QRegularExpressionMatch &match : entry.globalMatch(text))
+        listed << match.captured(1).replace(QLatin1String(".*"), QLatin1String("*"));
+    QStringList own = packagesOfCluster(context, host);
+    own.removeIf([&](const QString &name) { return listed.contains(name); });
+    return listed + own;
 }
 
 /// The list adds to those of other files.
@@ -87,10 +120,10 @@ void keepOtherUpdatersAway(const PlanContext &context, const Host &host, StepBui
                 {{what, PlanText::tr("run howdahctl update every month to apply these updates as a rolling update")}});
     };
     if (facts.file(needrestartFolder).kind == FileKind::Directory)
-        tell({needrestartRules, Secret(renderTemplate(QStringLiteral("needrestart.conf"), {}))},
+        tell({needrestartRules, Secret(needrestartText(context, host))},
              PlanText::tr("prevents needrestart from restarting the cluster's services"));
     if (facts.file(unattendedProgram).kind != FileKind::Absent)
-        tell({unattendedRules, Secret(unattendedText(packagesOfCluster(context, host)).toUtf8())},
+        tell({unattendedRules, Secret(unattendedText(unattendedPackages(context, host)).toUtf8())},
              PlanText::tr("prevents unattended-upgrades from updating the cluster's packages"));
     if (const FileFact &found = facts.file(automaticSettings); found.content) {
         // Latin-1 gives every byte back as it was.

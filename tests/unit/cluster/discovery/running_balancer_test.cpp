@@ -28,6 +28,11 @@ protected:
         project.postgres.clientNetworks = QStringList{"10.1.0.20/32", "10.2.0.0/16"};
         facts.hostname = "lb1.example.net";
     }
+    void take(const QString &address, const FileFact &file)
+    {
+        facts.files["/etc/haproxy/haproxy.cfg"] = file;
+        takeBalancer(running, address, facts);
+    }
 
     RunningCluster running;
     Project &project = running.project;
@@ -36,7 +41,7 @@ protected:
 
 TEST_F(PossibleBalancer, BecomesAHostWithItsPorts)
 {
-    takeBalancer(running, "10.1.0.20", facts, written("haproxy.cfg", ":500", ":600"));
+    take("10.1.0.20", written("haproxy.cfg", ":500", ":600"));
     ASSERT_NE(project.findHost("lb1"), nullptr);
     EXPECT_EQ(project.findHost("lb1")->address, "10.1.0.20");
     EXPECT_EQ(project.findHost("lb1")->roles, std::set{Role::Haproxy});
@@ -47,7 +52,7 @@ TEST_F(PossibleBalancer, BecomesAHostWithItsPorts)
 
 TEST_F(PossibleBalancer, NamesThePortsThatAFileChangedByHandDoesNotTell)
 {
-    takeBalancer(running, "10.1.0.20", facts, written("haproxy.cfg", "listen primary", "frontend writers"));
+    take("10.1.0.20", written("haproxy.cfg", "listen primary", "frontend writers"));
     EXPECT_NE(project.findHost("lb1"), nullptr);
     ASSERT_EQ(running.notes.size(), 1);
     EXPECT_TRUE(running.notes.first().contains("could not be read from it: primary."));
@@ -55,7 +60,7 @@ TEST_F(PossibleBalancer, NamesThePortsThatAFileChangedByHandDoesNotTell)
 
 TEST_F(PossibleBalancer, MayListenOnIpv6)
 {
-    takeBalancer(running, "fd00::20", facts, written("haproxy_ipv6.cfg", ":500", ":600"));
+    take("fd00::20", written("haproxy_ipv6.cfg", ":500", ":600"));
     EXPECT_EQ(project.haproxy.primaryPort, 6000);
     EXPECT_EQ(project.haproxy.replicaPort, 6001);
 }
@@ -63,7 +68,7 @@ TEST_F(PossibleBalancer, MayListenOnIpv6)
 TEST_F(PossibleBalancer, MayBeAMember)
 {
     facts.addresses = QStringList{"10.1.0.11", "10.1.0.20"};
-    takeBalancer(running, "10.1.0.20", facts, written("haproxy.cfg"));
+    take("10.1.0.20", written("haproxy.cfg"));
     ASSERT_EQ(project.hosts.size(), 1U);
     EXPECT_EQ(project.hosts[0].roles, (std::set{Role::Postgres, Role::Haproxy}));
 }
@@ -71,7 +76,7 @@ TEST_F(PossibleBalancer, MayBeAMember)
 TEST_F(PossibleBalancer, TakesNobodysName)
 {
     facts.hostname = "pg1";
-    takeBalancer(running, "10.1.0.20", facts, written("haproxy.cfg"));
+    take("10.1.0.20", written("haproxy.cfg"));
     EXPECT_NE(project.findHost("10.1.0.20"), nullptr);
 }
 
@@ -81,10 +86,18 @@ TEST_F(PossibleBalancer, StaysAClientWithoutTheClustersFile)
     FileFact unread;
     unread.problem = "Permission denied";
     for (const FileFact &file : {FileFact(), written("haproxy.cfg", "cluster prod", "cluster production"), unread})
-        takeBalancer(running, "10.1.0.20", facts, file);
+        take("10.1.0.20", file);
     EXPECT_EQ(project, before);
     EXPECT_EQ(running.notes.filter("is treated as a client").size(), 2);
     EXPECT_TRUE(running.notes.last().contains("Permission denied"));
+}
+
+TEST_F(PossibleBalancer, IsFoundNextToAnotherCluster)
+{
+    facts.files["/etc/haproxy/haproxy_prod.cfg"] = written("haproxy.cfg", ":500", ":600");
+    take("10.1.0.20", written("haproxy.cfg", "cluster prod", "cluster other"));
+    EXPECT_EQ(project.withRole(Role::Haproxy).size(), 1U);
+    EXPECT_EQ(project.haproxy.primaryPort, 6000);
 }
 
 } // namespace

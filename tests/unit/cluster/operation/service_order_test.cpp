@@ -97,5 +97,19 @@ TEST_F(ServiceOrders, StoppingTheOnlyLoadBalancerIsDangerous)
     EXPECT_TRUE(forecast.effects.join(' ').contains("No other load balancer"));
 }
 
+TEST_F(ServiceOrders, NeverStopAnotherClustersHaproxy)
+{
+    const auto stopWith = [&](const QByteArray &config) {
+        cluster_.facts["lb1"].files["/etc/haproxy/haproxy.cfg"].content = Secret(config);
+        return callFor(ServiceOrder{"lb1", Role::Haproxy, false}, cluster_.status()).command->display().toStdString();
+    };
+    EXPECT_EQ(stopWith("listen primary\n bind *:5000\n"), "systemctl stop haproxy.service") << "configured by hand";
+    EXPECT_EQ(stopWith("listen web\n bind *:80\n"), "systemctl stop haproxy_demo.service");
+    EXPECT_EQ(stopWith("# HAProxy of cluster other.\nlisten primary\n bind *:5000\n"),
+              "systemctl stop haproxy_demo.service");
+    EXPECT_FALSE(cluster_.status().balancers.at(0).runs);
+    EXPECT_FALSE(cluster_.status().balancers.at(0).hasStatistics);
+}
+
 } // namespace
 } // namespace howdah::test::service_order_test

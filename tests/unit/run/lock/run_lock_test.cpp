@@ -72,11 +72,13 @@ protected:
     {
         return take(computer, Transports{{QStringLiteral("pg1"), transport}});
     }
-    Result<RunLock> take(const QString &computer, const Transports &transports)
+    Result<RunLock> take(const QString &computer, const Transports &transports,
+                         const QMap<QString, QStringList> &names = {})
     {
         const RunLockOptions options{.directory = folder.filePath(QStringLiteral("host")),
                                      .account = QString(),
-                                     .localFolder = folder.filePath(computer)};
+                                     .localFolder = folder.filePath(computer),
+                                     .names = names};
         const auto note = [this](const QString &host, const QString &said) {
             const std::scoped_lock lock(mutex);
             notes << host + QStringLiteral(": ") + said;
@@ -118,6 +120,26 @@ TEST_F(RunLockTest, AHostThatWasGivenBackIsFreeWithoutAWord)
     const Result<RunLock> second = take(ben);
     ASSERT_TRUE(second) << text(second.error());
     EXPECT_TRUE(notes.isEmpty()) << notes.join(QLatin1Char('\n')).toStdString();
+}
+
+TEST_F(RunLockTest, ADeploymentOnASharedBalancerBlocksOnlyDeploymentsOfTheOtherCluster)
+{
+    const auto run = [&](const char *cluster, const std::set<Role> &roles, bool deploys) {
+        Project project;
+        project.cluster = QLatin1String(cluster);
+        Host &host = project.hosts.emplace_back();
+        host.name = QStringLiteral("lb1");
+        host.roles = roles;
+        return take(anna, Transports{{host.name, connection()}}, runLockNames(project, deploys));
+    };
+    const Result<RunLock> deployment = run("shop", {Role::Haproxy}, true);
+    ASSERT_TRUE(deployment) << text(deployment.error());
+    EXPECT_FALSE(run("shop", {Role::Haproxy}, false));
+    for (const std::set<Role> &roles : {std::set{Role::Haproxy}, std::set{Role::Haproxy, Role::Etcd}}) {
+        EXPECT_FALSE(run("prod", roles, true));
+        EXPECT_TRUE(run("prod", roles, false));
+    }
+    EXPECT_TRUE(notes.isEmpty()) << "a refused run releases the locks that it has taken";
 }
 
 TEST_F(RunLockTest, ARefusedRunLeavesTheHoldersLockAlone)

@@ -36,10 +36,11 @@ TEST(HostFiles, AreShownWithoutSecretsAndKeysNotAtAll)
                        file("superuser:\n  username: postgres\n  password: s3cret-of-another\n"));
     facts.files.insert("/etc/pgbackrest.conf", file("repo1-s3-key=AKIAEXAMPLE\nrepo1-path=/known-to-the-window\n"));
     facts.files.insert("/etc/howdah/prod/etcd.key", file("-----BEGIN PRIVATE KEY-----"));
-    facts.files.insert("/etc/haproxy/haproxy.cfg", FileFact());
+    facts.files.insert("/etc/haproxy/haproxy_prod.cfg", FileFact());
+    facts.files.insert("/etc/haproxy/haproxy.cfg", file("# HAProxy of cluster other.\n"));
     Redactor redactor;
     redactor.add(Secret(QByteArray("known-to-the-window")));
-    const std::vector<HostFile> files = hostFiles(facts, redactor);
+    const std::vector<HostFile> files = hostFiles("prod", facts, redactor);
     ASSERT_EQ(files.size(), 2U);
     EXPECT_EQ(files[0].path, "/etc/patroni_prod.yml");
     EXPECT_TRUE(files[0].text.contains("username: postgres"));
@@ -54,7 +55,7 @@ TEST(HostFiles, ThatCannotBeReadSayWhy)
     denied.kind = FileKind::Other;
     denied.problem = "Permission denied";
     facts.files.insert("/etc/patroni_prod.yml", denied);
-    const std::vector<HostFile> files = hostFiles(facts, {});
+    const std::vector<HostFile> files = hostFiles("prod", facts, {});
     ASSERT_EQ(files.size(), 1U);
     EXPECT_EQ(files[0].problem, "Permission denied");
 }

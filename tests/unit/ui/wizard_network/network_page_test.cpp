@@ -16,6 +16,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>
+#include <QPushButton>
 #include <QTableView>
 #include <QTest>
 #include <QTextEdit>
@@ -86,6 +87,30 @@ TEST(PortModel, TheLastCheckIsToldPerPort)
     workspace->knowledge.setAnswer("pg2", facts);
     EXPECT_EQ(model.index(0, PortModel::Found).data().toString(), "in use on pg2");
     EXPECT_EQ(model.index(0, PortModel::Found).data(ui::SubTextRole).toString(), "by mysqld");
+}
+
+TEST(NetworkPage, OneButtonMovesThePortsThatAnotherClusterHas)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    NetworkPage page(*workspace);
+    page.show();
+    answerAll(*workspace);
+    const QString balancer = workspace->document.project().withRole(Role::Haproxy).at(0)->name;
+    HostFacts facts = *workspace->knowledge.facts(balancer);
+    facts.files["/etc/haproxy/haproxy.cfg"].content =
+        Secret(QByteArray("# HAProxy of cluster other.\n bind *:5000\n bind 127.0.0.1:7000\n"));
+    workspace->knowledge.setAnswer(balancer, facts);
+    const PortModel model(*workspace);
+    EXPECT_EQ(model.index(4, PortModel::Found).data(ui::SubTextRole).toString(), "by cluster other");
+
+    QList<QPushButton *> buttons = page.findChildren<QPushButton *>();
+    buttons.removeIf([](const QPushButton *one) { return one->text() != "Use free HAProxy ports (5010, 5001, 7010)"; });
+    ASSERT_EQ(buttons.size(), 1);
+    EXPECT_TRUE(buttons[0]->isVisible());
+    buttons[0]->click();
+    EXPECT_EQ(workspace->document.project().haproxy.primaryPort, 5010);
+    EXPECT_EQ(workspace->document.project().haproxy.statsPort, 7010);
+    EXPECT_FALSE(buttons[0]->isVisible());
 }
 
 TEST(NetworkPage, AnEvenNumberOfVotersIsRefused)

@@ -77,6 +77,17 @@ esac
                        "depends on it\n");
 }
 
+TEST_F(Update, a_new_haproxy_reloads_only_the_instance_of_this_cluster)
+{
+    HostFacts &balancer = simulation_.facts["lb1"];
+    balancer.files["/etc/haproxy/haproxy_prod.cfg"] = balancer.file("/etc/haproxy/haproxy.cfg");
+    balancer.files["/etc/haproxy/haproxy.cfg"].content = Secret(QByteArray("# HAProxy of cluster other.\n"));
+    offers("haproxy", "17.10-1");
+    EXPECT_THAT(scriptsOf(plan()).toStdString(), HasSubstr("reload-or-restart haproxy_prod.service"));
+    EXPECT_THAT(scriptsOf(plan()).toStdString(), testing::Not(HasSubstr("haproxy.service")));
+    EXPECT_EQ(notesOf(plan()).at(0).hint, "run howdahctl update for cluster other afterwards");
+}
+
 } // namespace
 
 TEST_F(Update, has_nothing_to_do_where_everything_is_new_and_runs)
