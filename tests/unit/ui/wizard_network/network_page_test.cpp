@@ -98,7 +98,7 @@ TEST(NetworkPage, OneButtonMovesThePortsThatAnotherClusterHas)
     const QString balancer = workspace->document.project().withRole(Role::Haproxy).at(0)->name;
     HostFacts facts = *workspace->knowledge.facts(balancer);
     facts.files["/etc/haproxy/haproxy.cfg"].content =
-        Secret(QByteArray("# HAProxy of cluster other.\n bind *:5000\n bind 127.0.0.1:7000\n"));
+        Secret(QByteArray("# HAProxy of cluster other.\n bind *:5000\n bind *:7000\n"));
     workspace->knowledge.setAnswer(balancer, facts);
     const PortModel model(*workspace);
     EXPECT_EQ(model.index(4, PortModel::Found).data(ui::SubTextRole).toString(), "by cluster other");
