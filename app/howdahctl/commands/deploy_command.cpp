@@ -62,6 +62,10 @@ std::optional<int> previewDeployment(const CommonOptions &common, const Prepared
         tell(deploymentText(prepared.project, prepared.facts, plan, false).trimmed());
     else if (const QString notes = notesText(plan); !notes.isEmpty())
         tell(notes.trimmed());
+    // Last, so that a long plan does not separate them from the question.
+    if (const QString reductions = reductionsText(summarizePlan(prepared.project, prepared.facts, plan));
+        plan.blocked.empty() && !reductions.isEmpty())
+        tell(reductions.trimmed());
     return plan.blocked.empty() ? std::nullopt : std::optional<int>(BlockedPlan);
 }
 

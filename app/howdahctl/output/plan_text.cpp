@@ -102,6 +102,10 @@ QJsonObject summaryJson(const Project &project, const PlanSummary &summary)
     QJsonArray warnings;
     for (const PlanWarning &warning : summary.warnings)
         warnings.append(QJsonObject{{QStringLiteral("what"), warning.text}, {QStringLiteral("hint"), warning.hint}});
+    QJsonArray reductions;
+    for (const Reduction &reduction : summary.reductions)
+        reductions.append(
+            QJsonObject{{QStringLiteral("kind"), name(reduction.kind)}, {QStringLiteral("what"), reduction.text}});
     return {{QStringLiteral("headline"), summary.headline},
             {QStringLiteral("changes"), QJsonArray::fromStringList(summary.changes)},
             {QStringLiteral("postgres_version"), summary.postgresVersion},
@@ -111,6 +115,7 @@ QJsonObject summaryJson(const Project &project, const PlanSummary &summary)
             {QStringLiteral("backups"), QJsonArray::fromStringList(summary.backups)},
             {QStringLiteral("restarts"), QJsonArray::fromStringList(summary.restarts)},
             {QStringLiteral("downtime"), QJsonArray::fromStringList(summary.downtime)},
+            {QStringLiteral("reductions"), reductions},
             {QStringLiteral("warnings"), warnings}};
 }
 
@@ -148,6 +153,14 @@ QString notesText(const Plan &plan)
         for (const Note &note : step.notes())
             text += noteText(note, step.host + QStringLiteral(": "));
     }
+    return text;
+}
+
+QString reductionsText(const PlanSummary &summary)
+{
+    QString text;
+    for (const Reduction &reduction : summary.reductions)
+        text += QStringLiteral("WARNING: %1: %2\n").arg(titleOf(reduction.kind), reduction.text);
     return text;
 }
 

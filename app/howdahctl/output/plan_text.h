@@ -11,6 +11,8 @@ namespace howdah::ctl {
 [[nodiscard]] QString planText(const Plan &plan, bool withDiffs);
 /// What somebody should know who runs it without reading it; "" = nothing.
 [[nodiscard]] QString notesText(const Plan &plan);
+/// A warning for each reduction; "" = none.
+[[nodiscard]] QString reductionsText(const PlanSummary &summary);
 [[nodiscard]] QJsonObject planJson(const Plan &plan);
 
 /// A deployment plan: its summary, then planText().

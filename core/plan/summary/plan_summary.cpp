@@ -133,6 +133,26 @@ QString headlinePattern(const Plan &plan, bool exists)
 
 } // namespace
 
+QString name(Reduction::Kind kind)
+{
+    switch (kind) {
+    case Reduction::Kind::Durability: return QStringLiteral("durability");
+    case Reduction::Kind::Retention: return QStringLiteral("retention");
+    case Reduction::Kind::Access: break;
+    }
+    return QStringLiteral("access");
+}
+
+QString titleOf(Reduction::Kind kind)
+{
+    switch (kind) {
+    case Reduction::Kind::Durability: return SummaryText::tr("Reduced durability");
+    case Reduction::Kind::Retention: return SummaryText::tr("Reduced retention");
+    case Reduction::Kind::Access: break;
+    }
+    return SummaryText::tr("Reduced access");
+}
+
 int postgresVersionOn(const Project &project, const OsFacts &os)
 {
     if (project.postgres.version != 0)
@@ -188,6 +208,7 @@ PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, con
     summary.disks = disksToFormat(*context);
     summarizeChanges(*context, plan, summary);
     summarizeInterruptions(*context, plan, summary);
+    summary.reductions = reductionsOf(*context, plan);
     return summary;
 }
 
@@ -214,6 +235,13 @@ std::vector<SummarySection> sectionsOf(const PlanSummary &summary)
         std::stable_partition(sections.begin() + 1, sections.end(),
                               [](const SummarySection &section) { return section.needsConfirmation; });
     std::erase_if(sections, [](const SummarySection &section) { return section.lines.isEmpty(); });
+    std::vector<SummarySection> reduced;
+    for (const Reduction &reduction : summary.reductions) {
+        if (reduced.empty() || reduced.back().title != titleOf(reduction.kind))
+            reduced.push_back({titleOf(reduction.kind), {}, true, true});
+        reduced.back().lines << reduction.text;
+    }
+    sections.insert(sections.begin(), reduced.begin(), reduced.end());
     return sections;
 }
 

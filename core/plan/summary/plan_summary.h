@@ -20,6 +20,18 @@ struct PlanWarning {
     QString hint;
 };
 
+/// Something that the cluster has now, and has less of after the deployment.
+struct Reduction {
+    enum class Kind { Durability, Retention, Access };
+    Kind kind = Kind::Durability;
+    QString text; ///< a whole sentence
+};
+
+/// For JSON: "durability".
+[[nodiscard]] QString name(Reduction::Kind kind);
+/// "Reduced durability"
+[[nodiscard]] QString titleOf(Reduction::Kind kind);
+
 /// What a deployment does, for a reader who will not open its files and commands. All text is translated.
 struct PlanSummary {
     QString headline;        ///< "Create cluster prod"
@@ -35,6 +47,7 @@ struct PlanSummary {
     QStringList restarts;
     QStringList downtime;              ///< empty only if the plan is blocked
     std::vector<PlanWarning> warnings; ///< those of validate(), accepted or not, then planWarnings()
+    std::vector<Reduction> reductions; ///< in the order of their kinds
 };
 
 /// `plan` is the deployment plan for this project and these facts. Pure.
@@ -50,6 +63,7 @@ struct SummarySection {
     QString title;
     QStringList lines;
     bool needsConfirmation = false; ///< disks, restarts and downtime: the confirmation repeats them
+    bool isReduction = false;
 };
 
 /// The summary in reading order, without its headline and warnings.

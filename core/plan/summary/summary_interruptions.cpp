@@ -36,7 +36,8 @@ InterruptedHosts interruptedHosts(const Plan &plan)
     return hosts;
 }
 
-/// The addresses and ports that clients can no longer use.
+} // namespace
+
 QStringList lostEndpointLines(const PlanContext &context)
 {
     QStringList lines;
@@ -57,6 +58,8 @@ QStringList lostEndpointLines(const PlanContext &context)
     }
     return lines + ports.lines(QStringLiteral("%1 (%2)"));
 }
+
+namespace {
 
 QStringList downtimeLines(const PlanContext &context, const PlanSummary &summary, InterruptedHosts hosts)
 {

@@ -59,6 +59,15 @@ struct RemovedBalancer {
 /// The load balancers that the present pg_hba.conf allows and the new one does not.
 [[nodiscard]] std::vector<RemovedBalancer> removedBalancers(const PlanContext &context);
 
+/// The addresses and ports that clients can no longer use.
+[[nodiscard]] QStringList lostEndpointLines(const PlanContext &context);
+
+/// The clients that the present rules of pg_hba.conf allow and the new ones do not.
+[[nodiscard]] QStringList ruleReductions(const PlanContext &context, const QStringList &presentRules);
+
+/// Compares what is in effect with the project. Empty for a new cluster.
+[[nodiscard]] std::vector<Reduction> reductionsOf(const PlanContext &context, const Plan &plan);
+
 /// Sets `changes` and `addedHosts`.
 void summarizeChanges(const PlanContext &context, const Plan &plan, PlanSummary &summary);
 

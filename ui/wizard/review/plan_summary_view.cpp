@@ -47,12 +47,17 @@ void PlanSummaryView::setSummary(const QString &headline, const std::vector<Summ
     int row = 1;
     for (const SummarySection &section : sections) {
         auto *title = new QLabel(section.title);
-        title->setForegroundRole(QPalette::PlaceholderText);
+        if (section.isReduction)
+            title->setFont(boldFont());
+        else
+            title->setForegroundRole(QPalette::PlaceholderText);
         title->setAlignment(Qt::AlignLeft | Qt::AlignTop);
         QStringList lines;
         for (const QString &line : section.lines)
             lines << breakable(line);
         QLabel *text = textLabel(lines.join(QLatin1Char('\n')));
+        if (section.isReduction)
+            text->setFont(boldFont());
         text->setAlignment(Qt::AlignLeft | Qt::AlignTop);
         text->setAccessibleName(QStringLiteral("%1: %2").arg(section.title, section.lines.join(QStringLiteral("; "))));
         grid->addWidget(title, row, 0);

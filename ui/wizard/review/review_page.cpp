@@ -324,7 +324,8 @@ QString ReviewPage::consequences() const
         QStringList shown = section.lines.mid(0, most);
         if (section.lines.size() > most)
             shown << tr("%n more in the summary", nullptr, static_cast<int>(section.lines.size() - most));
-        lines << QStringLiteral("%1 – %2").arg(section.title, breakable(shown.join(QStringLiteral("; "))));
+        lines << QStringLiteral("%1 – %2").arg(
+            section.title, breakable(shown.join(section.isReduction ? QStringLiteral(" ") : QStringLiteral("; "))));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -334,7 +335,7 @@ void ReviewPage::ask()
     const Peril peril{shown_->project.cluster, shown_->plan.losses()};
     const int losses = gate_.losses;
     question_->clearButtons();
-    question_->setTone(losses > 0 ? Tone::Problem : Tone::Accent);
+    question_->setTone(losses > 0 ? Tone::Problem : summary_.reductions.empty() ? Tone::Accent : Tone::Warn);
     const QString work = consequences() + QLatin1Char('\n') + tr("You can stop at any time and resume later.");
     QPushButton *go = nullptr;
     QPushButton *cancel = nullptr;

@@ -44,6 +44,8 @@ ConfiguredRepository configuredRepository(const FileFact &file, const QString &s
     repository.azure.endpoint = option("azure-endpoint");
     repository.sftp.host = option("sftp-host");
     repository.sftp.port = option("sftp-host-port").toInt();
+    repository.retainDays = option("retention-full-type") == u"time" ? option("retention-full").toInt() : 0;
+    repository.retainDifferential = option("retention-diff").toInt();
     repository.passphrase = option("cipher-pass");
     return repository;
 }

@@ -15,7 +15,7 @@ struct ConfiguredRepository : RepositorySettings {
     }
 };
 
-/// Only its type and location. The type is None if the file is missing, or has no such stanza or repository.
+/// Only its type, location and retention (0 = unknown). The type is None if the file is missing, or has no such stanza or repository.
 [[nodiscard]] ConfiguredRepository configuredRepository(const FileFact &file, const QString &stanza, int number = 1);
 
 /// What pgBackRest told of the project's stanza; empty when it knows none, or looked into another repository than the project's.

@@ -39,6 +39,11 @@ void refuseUnfitPassword(const PasswordRole &account, PlanBuilder &plan)
 
 } // namespace
 
+QString newPasswordSummary(const QString &role)
+{
+    return PlanText::tr("Set the password of role %1 from the secrets").arg(role);
+}
+
 // Whether a role has the wanted password is computed from what PostgreSQL stores, so an interrupted rotation shows in the next plan. The role
 // changes first and the members' files right after it. Patroni connects to its own server over the socket without a password, but reads its
 // timeline before an election as the replication role. Members that are all restarted between the two steps wait for the next deployment.
@@ -67,13 +72,12 @@ void planPasswords(const PlanContext &context, PlanBuilder &plan)
             continue;
         if (!account.isOwner && !isAscii(password))
             refuseUnfitPassword(account, plan);
-        step.add(
-            Act::always((fits ? PlanText::tr("Rehash the password of role %1 (the password does not change)")
-                              : PlanText::tr("Set the password of role %1 from the secrets"))
-                            .arg(account.role),
-                        {psqlOn(context, *context.leader, QStringLiteral("postgres"))
-                             .withSecretInput(setPasswordSql(context, account.role, password))
-                             .shownAs(QStringLiteral("ALTER ROLE %1 PASSWORD …").arg(sqlIdentifier(account.role)))}));
+        step.add(Act::always(
+            fits ? PlanText::tr("Rehash the password of role %1 (the password does not change)").arg(account.role)
+                 : newPasswordSummary(account.role),
+            {psqlOn(context, *context.leader, QStringLiteral("postgres"))
+                 .withSecretInput(setPasswordSql(context, account.role, password))
+                 .shownAs(QStringLiteral("ALTER ROLE %1 PASSWORD …").arg(sqlIdentifier(account.role)))}));
     }
     // Right before Patroni learns of them on every member that runs, and not while packages are still being installed there.
     for (const Host *member : context.project.withRole(Role::Postgres)) {

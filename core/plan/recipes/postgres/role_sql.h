@@ -24,6 +24,9 @@ inline constexpr QLatin1String onlyBuiltIn("SET search_path = pg_catalog;\n");
 /// Gives a role that is there another password.
 [[nodiscard]] Secret setPasswordSql(const PlanContext &context, const QString &role, const Secret &password);
 
+/// The summary of the change that does so. The plan's summary recognizes that change by it.
+[[nodiscard]] QString newPasswordSummary(const QString &role);
+
 /// What pg_rewind reads of a server that runs.
 [[nodiscard]] QString rewindGrants(const QString &role);
 

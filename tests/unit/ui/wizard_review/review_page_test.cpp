@@ -366,6 +366,15 @@ TEST_F(ReviewPages, TheConfirmationNamesDisksRestartsAndDowntime)
         EXPECT_TRUE(says(text)) << text;
 }
 
+TEST_F(ReviewPages, TheSummaryAndTheConfirmationStateReductions)
+{
+    workspace->comparison.show(changedCluster(*workspace));
+    EXPECT_TRUE(says("Backup retention is reduced from 10 to 7 days"));
+    page.deploy();
+    EXPECT_TRUE(says("Reduced retention – Backup retention is reduced"));
+    EXPECT_TRUE(says("Reduced access – Access is removed for clients from 10.99.0.0/16."));
+}
+
 TEST_F(ReviewPages, ANewReplicaIsNamedAndItsConfigurationSelected)
 {
     workspace->comparison.show(withNewReplica(*workspace));

@@ -112,6 +112,11 @@ std::vector<Scene> reviewScenes()
                   choose(page, "pgbackrest.conf");
                   choose(page, "haproxy.cfg", true);
               }),
+        scene("review-reductions", sampleProject,
+              [](ui::Workspace &workspace, ui::ReviewPage &page) {
+                  workspace.comparison.show(changedCluster(workspace));
+                  page.deploy();
+              }),
         scene("review-erase", erasing,
               [](ui::Workspace &workspace, ui::ReviewPage &page) {
                   workspace.comparison.show(comparedWith(workspace, withOldDisk(workspace.document.project())));
