@@ -65,7 +65,23 @@ JournalEntry entryOfRun(const RunSummary &run, const QString &who)
             who};
 }
 
+/// The hosts have an entry for a run that they saw to its end.
+bool isListed(const AuditEvidence &evidence, const RunSummary &run)
+{
+    return std::ranges::any_of(evidence.journal, [&](const JournalEntry &entry) {
+        return entry.from.toMSecsSinceEpoch() == run.started && entry.who == evidence.who;
+    });
+}
+
 } // namespace
+
+void addHostHistory(AuditEvidence &evidence, HostHistory history)
+{
+    std::erase_if(history.entries,
+                  [&](const JournalEntry &entry) { return std::max(entry.from, entry.to) < evidence.since; });
+    evidence.journal = withHostHistory(std::move(evidence.journal), history.entries);
+    evidence.unreadHistories = history.unread;
+}
 
 void addRuns(AuditEvidence &evidence, const QString &folder)
 {
@@ -78,7 +94,7 @@ void addRuns(AuditEvidence &evidence, const QString &folder)
             evidence.journalLacks << journal.error().what;
         else if (const RunSummary run = summarize(journal->events); run.started == 0)
             evidence.journalLacks << HistoryText::tr("Run log %1 has no record of a started run").arg(path);
-        else
+        else if (!isListed(evidence, run))
             evidence.journal.push_back(entryOfRun(run, file.owner()));
     }
     std::stable_sort(evidence.journal.begin(), evidence.journal.end(),
@@ -94,6 +110,7 @@ AuditEvidence gatherEvidence(const Project &project, int days, const TransportFa
     evidence.since = evidence.now.addDays(-days);
     evidence.who = whoIsHere();
     evidence.journal = ClusterJournal::of(project.id).read(evidence.since, &evidence.journalLacks);
+    addHostHistory(evidence, readHostHistory(project, found.transports, stop));
     addRuns(evidence, journalFolder());
     return evidence;
 }

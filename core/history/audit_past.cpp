@@ -15,8 +15,11 @@ ReportSection askedFor(const AuditEvidence &evidence, const QString &title, bool
     ReportSection section{
         title,
         {HistoryText::tr("When"), HistoryText::tr("User"), HistoryText::tr("What"), HistoryText::tr("Outcome")},
-        HistoryText::tr("No entries in this computer’s event history for this period.")};
+        HistoryText::tr("No entries for this period.")};
     section.lacks = evidence.journalLacks;
+    if (!evidence.unreadHistories.isEmpty())
+        section.lacks << HistoryText::tr("Could not read the history of operations on %1.")
+                             .arg(evidence.unreadHistories.join(QStringLiteral(", ")));
     for (const JournalEntry &entry : evidence.journal) {
         if (entry.kind != JournalEntry::Kind::Asked)
             continue;
@@ -155,9 +158,17 @@ ReportSection problems(const AuditEvidence &evidence)
 ReportSection operations(const AuditEvidence &evidence)
 {
     ReportSection section = askedFor(evidence, HistoryText::tr("Operations"), false);
-    section.notes << HistoryText::tr(
-        "Source: the event history and run logs of this user account on this computer, which the account can modify. "
-        "Operations run from elsewhere or manually on the hosts are not included.");
+    section.notes
+        << (evidence.project.isForeign()
+                ? HistoryText::tr("Source: the event history and run logs of this user account on this computer, which "
+                                  "the account can modify. "
+                                  "Operations run from elsewhere or manually on the hosts are not included.")
+                : HistoryText::tr(
+                      "Sources: the last %1 operations of all users, as recorded on the hosts, and this account’s "
+                      "event history and run logs. "
+                      "User names are reported by each user’s computer, and root on a host can modify the records. "
+                      "Operations run without Howdah are not included.")
+                      .arg(hostHistoryLimit));
     return section;
 }
 

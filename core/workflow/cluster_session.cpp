@@ -21,6 +21,14 @@ ClusterSession::ClusterSession(Project project, Options options, Transports open
     : project_(std::move(project)), options_(std::move(options)), transports_(std::move(open))
 {}
 
+Transports ClusterSession::reachable() const
+{
+    Transports open = transports_;
+    for (auto failure = failures_.keyBegin(); failure != failures_.keyEnd(); ++failure)
+        open.remove(*failure);
+    return open;
+}
+
 void ClusterSession::notify(const QString &text) const
 {
     if (options_.notify)

@@ -24,6 +24,8 @@ public:
     [[nodiscard]] const Project &project() const { return project_; }
     [[nodiscard]] const Options &options() const { return options_; }
     [[nodiscard]] const Transports &transports() const { return transports_; }
+    /// transports(), without the hosts that have stopped answering.
+    [[nodiscard]] Transports reachable() const;
     void notify(const QString &text) const;
 
     /// Gathers facts from all hosts, and reconnects where a connection was lost. While hosts are locked, no other host is contacted.

@@ -2,9 +2,13 @@
 
 #include "core/base/moment.h"
 #include "core/base/redacted.h"
+#include "core/cluster/journal/host_history.h"
+#include "core/plan/summary/plan_summary.h"
 #include "core/run/journal/journal.h"
 #include "core/run/journal/journal_folder.h"
 #include "core/workflow/workflow_text.h"
+
+#include <algorithm>
 
 namespace howdah {
 
@@ -58,7 +62,10 @@ public:
         outcome.runLog = runLog_;
         outcome.runLogError = runLogError_;
         if (!info_.isDeployment)
-            record(outcome, current->forecast.title, began);
+            record(outcome, redactor.redact(current->forecast.title), began);
+        if (report && (outcome.error || !info_.removesHowdah))
+            recordOnHosts(session_.project(), session_.reachable(),
+                          outcome.event ? *outcome.event : deploymentEntry(*current, *report, outcome));
         return outcome;
     }
 
@@ -114,6 +121,8 @@ private:
         limits.mayBegin = [this] { return !options_.window.isOver(QDateTime::currentDateTimeUtc()); };
         limits.poll = [this](const std::stop_token &stop) { return session_.poll(stop); };
         const RunEventSink sink = [&](const RunEvent &event) {
+            if (std::holds_alternative<RunStarted>(event.what))
+                runStarted_ = QDateTime::fromMSecsSinceEpoch(event.time, Qt::UTC);
             if (log)
                 log->write(event);
             if (options_.events)
@@ -129,6 +138,7 @@ private:
     {
         if (outcome.error)
             outcome.error = redacted(*outcome.error, redactor);
+        outcome.summary = redactor.redact(outcome.summary);
         for (QString &line : outcome.details)
             line = redactor.redact(line);
         return outcome;
@@ -142,11 +152,33 @@ private:
             session_.notify(written.error().what);
     }
 
+    /// It starts at the same time as the run log, by which the audit report recognizes both as one run.
+    [[nodiscard]] JournalEntry deploymentEntry(const Prepared &prepared, const RunReport &report,
+                                               const Outcome &outcome) const
+    {
+        const bool adopts =
+            std::ranges::any_of(prepared.plan.steps, [](const Step &step) { return step.id.endsWith(u"/take-over"); });
+        const QString title = adopts                  ? WorkflowText::tr("Adoption")
+                              : info_.title.isEmpty() ? WorkflowText::tr("Deployment")
+                                                      : info_.title;
+        QStringList result{outcome.error ? outcome.error->what : WorkflowText::tr("done")};
+        if (!outcome.error && info_.name == u"deploy") {
+            const PlanSummary summary = summarizePlan(prepared.project, prepared.facts, prepared.plan);
+            for (const Reduction &reduction : summary.reductions)
+                result << reduction.text.chopped(1);
+        }
+        return askedHere(
+            runStarted_,
+            WorkflowText::tr("%1, %2 of %3 steps").arg(title).arg(report.finished).arg(prepared.plan.steps.size()),
+            result.join(QStringLiteral(". ")));
+    }
+
     Workflow &workflow_;
     ClusterSession &session_;
     const RunOptions &options_;
     const std::stop_token stop_;
     const WorkflowInfo info_;
+    QDateTime runStarted_;
     QString runLog_;
     QString runLogError_;
 };

@@ -1,5 +1,6 @@
 #include "core/base/line_splitter.h"
 #include "core/cluster/journal/cluster_journal.h"
+#include "core/cluster/journal/host_history.h"
 #include "core/cluster/journal/journal_line.h"
 #include "core/run/engine/detached_script.h"
 #include "core/run/journal/event_json.h"
@@ -27,6 +28,18 @@ void readBack(const QJsonObject &object)
     }
     if (const std::optional<JournalEntry> entry = journalEntry(object))
         fuzz::require(journalEntry(toJson(*entry)) == entry);
+}
+
+void readHostHistoryBack(const QByteArray &bytes)
+{
+    const std::vector<JournalEntry> entries = parseHostHistory(bytes);
+    fuzz::require(std::ssize(entries) <= hostHistoryLimit);
+    for (const JournalEntry &entry : entries) {
+        const QString text = entry.who + entry.host + entry.what + entry.outcome;
+        fuzz::require(text.size() < 2500 && printable(text) == text);
+    }
+    fuzz::require(parseHostHistory(appendHistoryCommand({}, entries).input()) == entries);
+    (void)withHostHistory(entries, mergeHostHistories(entries, entries));
 }
 
 void readSecrets(const QByteArray &json)
@@ -68,6 +81,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         (void)parseUnitHeader(line);
         (void)parseUnitEnd(line);
     }
+    readHostHistoryBack(bytes);
     readSecrets(bytes);
     (void)parseRunLockAnswer(bytes);
     splitLines(bytes);

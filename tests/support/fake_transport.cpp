@@ -76,6 +76,17 @@ int FakeHost::connects() const
     return connects_;
 }
 
+QByteArray FakeHost::history() const
+{
+    const std::lock_guard lock(mutex_);
+    return history_;
+}
+
+bool FakeHost::isHistoryCommand(const Command &command)
+{
+    return command.label().endsWith(QLatin1String(" the history of operations"));
+}
+
 std::optional<ExpectedCommand> FakeHost::take(const Command &command)
 {
     const std::lock_guard lock(mutex_);
@@ -105,6 +116,11 @@ Result<CommandOutput> FakeHost::answer(const Command &command, const std::stop_t
 {
     if (stop.stop_requested())
         return fail(ErrorKind::Cancelled, QStringLiteral("%1: stopped").arg(name_));
+    if (isHistoryCommand(command)) {
+        const std::lock_guard lock(mutex_);
+        history_ += command.input();
+        return CommandOutput{0, command.hasInput() ? QByteArray() : history_, {}};
+    }
     const std::optional<ExpectedCommand> expected = take(command);
     if (!expected)
         return fail(ErrorKind::Usage, QStringLiteral("%1: the test did not expect this command").arg(name_));

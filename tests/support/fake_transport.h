@@ -50,6 +50,9 @@ public:
     /// Everything that was run so far, unexpected commands included.
     [[nodiscard]] std::vector<Command> ran() const;
     [[nodiscard]] int connects() const;
+    /// The history of operations. Every host reads it and appends to it without an expectation, and leaves that out of ran().
+    [[nodiscard]] QByteArray history() const;
+    [[nodiscard]] static bool isHistoryCommand(const Command &command);
     [[nodiscard]] const QString &name() const { return name_; }
 
     // For FakeTransport.
@@ -65,6 +68,7 @@ private:
     std::deque<ExpectedCommand> expected_;
     std::deque<Error> connectErrors_;
     std::vector<Command> ran_;
+    QByteArray history_;
     int connects_ = 0;
 };
 

@@ -1,5 +1,6 @@
 #include "ui/document/cluster_monitor.h"
 
+#include "core/cluster/journal/host_history.h"
 #include "ui/document/hand_over.h"
 
 #include <algorithm>
@@ -79,6 +80,8 @@ void ClusterMonitor::begin(const Project &project)
     unsettledSince_.reset();
     facts_.clear();
     alerts_.clear();
+    hostHistory_.clear();
+    historyDue_ = {};
     judged_ = false;
     status_ = clusterStatus(project_, {});
 }
@@ -95,7 +98,24 @@ void ClusterMonitor::start(const Project &project)
                                                         take(sample);
                                                 });
                                             });
+    readHostHistory();
     Q_EMIT changed();
+}
+
+void ClusterMonitor::readHostHistory()
+{
+    constexpr std::ptrdiff_t most = 10 * hostHistoryLimit;
+    if (!watch_ || project_.isForeign() || !historyDue_.hasExpired())
+        return;
+    historyDue_.setRemainingTime(std::chrono::seconds(30));
+    watch_->runOnMembers(readHistoryCommand(project_), [this, generation = generation_](const CommandOutput &output) {
+        handOver(this, [this, generation, entries = parseHostHistory(output.out)] {
+            if (generation != generation_)
+                return;
+            hostHistory_ = mergeHostHistories(std::move(hostHistory_), entries);
+            hostHistory_.erase(hostHistory_.begin(), hostHistory_.end() - std::min(std::ssize(hostHistory_), most));
+        });
+    });
 }
 
 void ClusterMonitor::replay(const Project &project, const std::vector<HostSample> &samples)
@@ -122,6 +142,7 @@ void ClusterMonitor::stop()
 
 void ClusterMonitor::lookAgain()
 {
+    historyDue_ = {};
     if (watch_)
         watch_->lookAgain();
 }
@@ -234,7 +255,7 @@ std::vector<ClusterEvent> ClusterMonitor::events(const QDateTime &since, const Q
 {
     EventSources sources;
     sources.backups = status_.backups;
-    sources.journal = log_.entries();
+    sources.journal = withHostHistory(log_.entries(), hostHistory_);
     sources.leader = status_.leader;
     sources.now = now;
     if (watchedSince_.isValid())

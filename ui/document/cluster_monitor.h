@@ -6,6 +6,7 @@
 #include "ui/document/cluster_log.h"
 
 #include <QDateTime>
+#include <QDeadlineTimer>
 #include <QObject>
 #include <QTimer>
 
@@ -36,6 +37,8 @@ public:
     void replay(const Project &project, const std::vector<HostSample> &samples);
     /// Something was changed: asks every host now instead of in a few seconds.
     void lookAgain();
+    /// Reads the history of operations on the members with their next poll, unless that was done in the last 30 seconds.
+    void readHostHistory();
     /// Asks nobody any more; what was seen stays. Does not wait for connections to end.
     void stop();
     /// The same, and forgets everything.
@@ -59,7 +62,7 @@ public:
     [[nodiscard]] bool isUnsettled(qint64 now) const;
     /// Bytes behind the leader over the last half hour, oldest first; a gap is where nothing was seen.
     [[nodiscard]] std::vector<std::pair<qint64, std::optional<qint64>>> lagHistory(const QString &member) const;
-    /// What happened since then, from Patroni's history, the repository and our own journal.
+    /// What happened since then, from Patroni's history, the repository, our own journal and the history on the hosts.
     [[nodiscard]] std::vector<ClusterEvent> events(const QDateTime &since, const QDateTime &now) const;
     [[nodiscard]] ClusterLog &log() { return log_; }
 
@@ -86,6 +89,8 @@ private:
     ClusterStatus status_;
     std::vector<Alert> alerts_;
     ClusterLog log_;
+    std::vector<JournalEntry> hostHistory_;
+    QDeadlineTimer historyDue_;
     QDateTime watchedSince_; ///< invalid = not watching
     bool judged_ = false;    ///< was the cluster looked at as a whole?
     QString lastLeader_;

@@ -183,6 +183,7 @@ void MonitorPage::connectParts()
     connect(events, &QShortcut::activated, this, &MonitorPage::toggleEvents);
     // Queued: the splitter may be resizing the panel.
     connect(watch_, &WatchPanel::maximumHeightChanged, this, &MonitorPage::shareHeight, Qt::QueuedConnection);
+    connect(watch_, &WatchPanel::eventsShown, &workspace_.monitor, &ClusterMonitor::readHostHistory);
     connect(watch_, &WatchPanel::hostChosen, this, &MonitorPage::select);
     connect(watch_, &WatchPanel::wayOutRequested, this, &MonitorPage::goOut);
     watch_->setAllowed([this](const Alert &alert) {

@@ -65,7 +65,7 @@ int end(const Asked &asked, Transport &transport, const QString &member, const A
         ask(asked, transport, member,
             endCommand(asked.session.project(), *found, cancels ? SessionEnd::CancelQuery : SessionEnd::EndSession));
     const bool isDone = answer && answer->trimmed() == "t";
-    record(asked.session.project(), seen.title, began,
+    record(asked.session.project(), asked.found.transports, seen.title, began,
            isDone   ? QStringLiteral("done")
            : answer ? QStringLiteral("the session had already ended")
                     : answer.error().what);

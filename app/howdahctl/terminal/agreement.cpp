@@ -3,8 +3,6 @@
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/terminal/terminal_interaction.h"
 
-#include "core/cluster/journal/cluster_journal.h"
-
 namespace howdah::ctl {
 
 namespace {
@@ -50,9 +48,12 @@ std::optional<Consent> agreed(const CommonOptions &common, const OperationForeca
     return agreed(common, seen.peril, confirm, QStringLiteral("Continue?"));
 }
 
-void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome)
+void record(const Project &project, const HistoryConnections &connections, const QString &title, const QDateTime &began,
+            const QString &outcome)
 {
-    const Result<> written = ClusterJournal::of(project.id).append(askedHere(began, title, outcome));
+    const JournalEntry entry = askedHere(began, title, outcome);
+    recordOnHosts(project, connections, entry);
+    const Result<> written = ClusterJournal::of(project.id).append(entry);
     if (!written)
         tell(QStringLiteral("howdahctl: %1").arg(written.error().what));
 }

@@ -2,6 +2,7 @@
 
 #include "app/howdahctl/command_line.h"
 
+#include "core/cluster/journal/host_history.h"
 #include "core/cluster/operation/operation.h"
 
 #include <QDateTime>
@@ -18,7 +19,8 @@ namespace howdah::ctl {
 [[nodiscard]] std::optional<Consent> agreed(const CommonOptions &common, const OperationForecast &seen,
                                             const QString &confirm);
 
-/// For the time line of events; what was done is done, whether this can be written or not.
-void record(const Project &project, const QString &title, const QDateTime &began, const QString &outcome);
+/// Adds an action to the event history, here and on the hosts. The action has happened, so a failure to write is no error.
+void record(const Project &project, const HistoryConnections &connections, const QString &title, const QDateTime &began,
+            const QString &outcome);
 
 } // namespace howdah::ctl

@@ -12,7 +12,8 @@ WorkflowInfo GiveBackWorkflow::info(const Project &project) const
             WorkflowInfo::Locks::AllHosts,
             true,
             false,
-            WorkflowText::tr("Undo adoption")};
+            WorkflowText::tr("Undo adoption"),
+            true};
 }
 
 Result<Survey> GiveBackWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const

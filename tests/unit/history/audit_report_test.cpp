@@ -98,5 +98,28 @@ TEST_F(Audit, HasRestoresAndRunsAmongWhatWasDone)
     EXPECT_THAT(html(), HasSubstr("has no record of a started run"));
 }
 
+TEST_F(Audit, ListsTheOperationsOfAllUsersOnce)
+{
+    const QTemporaryDir folder;
+    const QDateTime then = cluster_.now.addDays(-1);
+    JournalWriter::open(newJournalPath(folder.path(), "demo", then))
+        ->write({then.toMSecsSinceEpoch(), RunStarted{7, 3}});
+    const auto entry = [](const QDateTime &from, const char *what, const char *who) {
+        return JournalEntry{JournalEntry::Kind::Asked, from, from, {}, what, "done", who};
+    };
+    evidence_.since = QDateTime::fromSecsSinceEpoch(9);
+    evidence_.journal = {entry(cluster_.now, "Reload", "dba@desk")};
+    addHostHistory(evidence_, {{entry(QDateTime::fromSecsSinceEpoch(1), "Too old", "ann@home"),
+                                entry(then, "Deployment", "dba@desk"),
+                                entry(then.addSecs(60), "<b>Restart", "ann@home"), evidence_.journal.front()},
+                               {"pg3"}});
+    addRuns(evidence_, folder.path());
+    EXPECT_EQ(rows("Operations"), "2026-11-21 12:00:00|dba@desk|Deployment|done\n"
+                                  "2026-11-21 12:01:00|ann@home|<b>Restart|done\n"
+                                  "2026-11-22 12:00:00|dba@desk|Reload|done\n");
+    EXPECT_THAT(html(), HasSubstr("&lt;b&gt;Restart"));
+    EXPECT_THAT(html(), HasSubstr("Could not read the history of operations on pg3."));
+}
+
 } // namespace
 } // namespace howdah::test::audit_report_test

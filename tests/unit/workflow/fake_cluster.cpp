@@ -70,7 +70,8 @@ public:
             return CommandOutput();
         if (hasSameScript(command, followCommand({}, command, 0)))
             return follow(command.argv().value(5), stop, sink);
-        cluster_.record(host_ + ": " + command.display());
+        if (!FakeHost::isHistoryCommand(command))
+            cluster_.record(host_ + ": " + command.display());
         return cluster_.host(host_).answer(command, stop, sink);
     }
 

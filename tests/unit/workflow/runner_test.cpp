@@ -1,5 +1,7 @@
 #include "core/workflow/runner.h"
 
+#include "core/cluster/journal/host_history.h"
+#include "core/run/journal/journal.h"
 #include "core/run/journal/journal_folder.h"
 #include "tests/support/local_script.h"
 #include "tests/unit/workflow/fake_cluster.h"
@@ -160,6 +162,38 @@ TEST_F(Runner, ADeploymentIsRecordedByItsRunLog)
     const Outcome outcome = run(workflow_);
     EXPECT_EQ(journalsOf(journalFolder(), "demo"), QStringList{outcome.runLog});
     EXPECT_TRUE(history().empty());
+}
+
+TEST_F(Runner, RecordsOperationsAndDeploymentsOnTheReachableHosts)
+{
+    show({{.dead = {"pg3"}}});
+    host("pg1").expect({.display = "do pg1/a", .repeats = true});
+    workflow_.verified.summary = storedSecret;
+    EXPECT_EQ(errorOf(run(workflow_)), "");
+    workflow_.kind.isDeployment = true;
+    const Outcome deployed = run(workflow_);
+    const std::vector<JournalEntry> entries = parseHostHistory(host("pg2").history());
+    ASSERT_EQ(entries.size(), 2U);
+    EXPECT_TRUE(entries.front() == history().at(0));
+    EXPECT_EQ(entries.front().outcome, "•••••");
+    EXPECT_EQ(entries.back().what, "Deployment, 1 of 1 steps");
+    EXPECT_EQ(entries.back().who, whoIsHere());
+    EXPECT_EQ(entries.back().from.toMSecsSinceEpoch(), readJournal(deployed.runLog)->events.front().time);
+    EXPECT_EQ(host("pg3").history(), "");
+}
+
+TEST_F(Runner, RecordsNoRefusalAndNoCompletedRemovalOnTheHosts)
+{
+    workflow_.stored = fail(ErrorKind::Io, "the keychain is locked");
+    EXPECT_EQ(errorKindOf(run(workflow_)), ErrorKind::Io);
+    workflow_.stored = {};
+    workflow_.kind.removesHowdah = true;
+    host("pg1").expect({.display = "do pg1/a"});
+    EXPECT_EQ(errorOf(run(workflow_)), "");
+    EXPECT_EQ(host("pg1").history(), "");
+    host("pg1").expect({.display = "do pg1/a", .status = 1});
+    EXPECT_NE(errorOf(run(workflow_)), "");
+    EXPECT_EQ(parseHostHistory(host("pg1").history()).size(), 1U);
 }
 
 TEST_F(Runner, ARunLogThatCannotBeWrittenStopsOnlyADeployment)

@@ -2,6 +2,7 @@
 
 #include "core/base/moment.h"
 #include "core/cluster/ask_server.h"
+#include "core/cluster/journal/host_history.h"
 #include "core/run/survey/survey.h"
 #include "ui/monitor/activity/query_list.h"
 #include "ui/monitor/activity/session_tree.h"
@@ -290,8 +291,21 @@ void ActivityTab::end(const QString &host, const ServerSession &session, Session
             if (workspace_.monitor.project().id == project_.id) // the event history is that of the monitored project
                 workspace_.monitor.log().add(entry);
             outcome_->setText(QStringLiteral("%1: %2").arg(what, entry.outcome));
+            if (transport_ && !project_.isForeign())
+                recordOnMember(entry);
         });
     look();
+}
+
+/// The tab is connected to one member only. The next operation copies the entry to the others.
+void ActivityTab::recordOnMember(const JournalEntry &entry)
+{
+    ++pendingEnds_;
+    waiting_.prepend([this, entry] {
+        ask(
+            entry.host, appendHistoryCommand(project_, {entry}), [](const QByteArray &) { return Result<>(); },
+            [this](const Result<> &) { --pendingEnds_; });
+    });
 }
 
 } // namespace howdah::ui

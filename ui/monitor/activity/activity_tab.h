@@ -52,6 +52,7 @@ private:
     void updateButtons();
     void askToEnd(SessionEnd how);
     void end(const QString &host, const ServerSession &session, SessionEnd how);
+    void recordOnMember(const JournalEntry &entry);
     [[nodiscard]] Result<> connectTo(const QString &host, const Access &access, const std::stop_token &stop);
     /// Connects when it has to, runs and parses in the other thread, and reads in this one; after all that was asked before.
     template <typename Parse, typename Read>

@@ -291,6 +291,7 @@ void WatchPanel::refreshEvents()
 {
     if (monitor_ == nullptr)
         return;
+    Q_EMIT eventsShown();
     const QDateTime now = QDateTime::fromMSecsSinceEpoch(now_, Qt::UTC);
     chooseRange(now);
     const QDateTime from = now.addSecs(-3600LL * rangeHours.at(static_cast<std::size_t>(range_->currentIndex())));

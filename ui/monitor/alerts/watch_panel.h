@@ -38,6 +38,7 @@ public:
     void setCollapsible(bool collapsible);
 
 Q_SIGNALS:
+    void eventsShown(); ///< every few seconds while they are visible
     /// The way out that is offered for this alert: an operation, or the logs of its host.
     void wayOutRequested(const howdah::Alert &alert);
     void hostChosen(const QString &host);

@@ -82,6 +82,27 @@ TEST(ClusterWatch, ALostHostKeepsNobodyWaiting)
     EXPECT_TRUE(samples.waitFor("pg1", 3));
 }
 
+TEST(ClusterWatch, RunsARequestedCommandOnceOnEachMember)
+{
+    Project project = twoHosts();
+    project.hosts.back().roles = {Role::Etcd};
+    const std::vector hosts{std::make_shared<FakeHost>("pg1"), std::make_shared<FakeHost>("pg2")};
+    for (const std::shared_ptr<FakeHost> &host : hosts)
+        host->expect({.matches = [](const Command &command) { return command.display() != "uptime"; },
+                      .out = "\nhowdah-facts 1 t\n\n== t host\nclock=1\n\n== t end\n",
+                      .repeats = true});
+    hosts.front()->expect({.display = "uptime", .out = "up"});
+    Samples samples;
+    Samples outputs;
+    ClusterWatch watch(project, fakeTransportFactory(hosts), {.interval = 1ms}, samples.sink());
+    watch.runOnMembers(Command::program({"uptime"}), [sink = outputs.sink()](const CommandOutput &output) {
+        sink({QString::fromUtf8(output.out), 0, HostFacts()});
+    });
+    EXPECT_TRUE(outputs.waitFor("up", 1));
+    EXPECT_TRUE(samples.waitFor("pg1", 10));
+    EXPECT_TRUE(samples.waitFor("pg2", 10));
+}
+
 TEST(ClusterWatch, AHurryDoesNotWaitForThePauseToEndAndLeavesTheRepositoryAlone)
 {
     Samples samples;

@@ -69,6 +69,7 @@ TEST_F(ActivityOfAHost, KeepsWhoWantedToCancelWhatHadEnded)
     const JournalEntry entry = workspace_.monitor.log().entries().at(0);
     EXPECT_EQ(entry.outcome, "Already ended");
     EXPECT_EQ(entry.who, whoIsHere());
+    EXPECT_TRUE(host_->history().contains("Already ended"));
 }
 
 TEST_F(ActivityOfAHost, SelectsNoOtherSessionOfTheSameNumber)

@@ -1,5 +1,6 @@
 #include "ui/monitor/history/charts_tab.h"
 
+#include "core/cluster/journal/host_history.h"
 #include "tests/support/fake_transport.h"
 #include "tests/unit/ui/monitor/history_sample.h"
 #include "tests/unit/ui/monitor/monitor_fixture.h"
@@ -64,6 +65,25 @@ TEST(HistoryKeeper, KeepsWhatTheMonitorSees)
     const HistoryFile file = HistoryFile::of(project.id, "pg1");
     ASSERT_TRUE(waitUntil([&] { return !file.read(0, 15)->empty(); }));
     EXPECT_EQ(file.read(0, 15)->at(0)[Figure::Sessions], 12);
+}
+
+TEST(MonitorEvents, IncludeTheOperationsThatTheHostsHaveRecorded)
+{
+    Project project = sampleProject();
+    project.id = newProject().id;
+    project.hosts.resize(1);
+    const auto host = std::make_shared<FakeHost>("pg1");
+    host->expect({.matches = [](const Command &) { return true; },
+                  .out = "\nhowdah-facts 1 t\n\n== t host\nclock=1\n\n== t end\n",
+                  .repeats = true});
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const JournalEntry entry{JournalEntry::Kind::Asked, now, now, {}, "Restart pg1", "done", "ann@home"};
+    ASSERT_TRUE(host->answer(appendHistoryCommand(project, {entry}), {}, {}));
+    ui::ClusterMonitor monitor(fakeTransportFactory({host}), {});
+    monitor.start(project);
+    EXPECT_TRUE(waitUntil([&] {
+        return eventsText(monitor.events(now.addDays(-1), now)).contains("Restart pg1 (done; requested by ann@home)");
+    }));
 }
 
 } // namespace
