@@ -15,6 +15,7 @@ constexpr int gatherTime = 150;
 constexpr qint64 keptHistory = 30LL * 60 * 1000; // milliseconds
 constexpr qint64 longSilence = 5000;             // of a leader's host
 constexpr qint64 longestHurry = 3LL * 60 * 1000; // a cluster may stay without a leader for days
+constexpr std::ptrdiff_t keptOperations = 10 * hostHistoryLimit;
 
 /// The answer, and what was known before of all that it was not asked about.
 HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
@@ -104,7 +105,6 @@ void ClusterMonitor::start(const Project &project)
 
 void ClusterMonitor::readHostHistory()
 {
-    constexpr std::ptrdiff_t most = 10 * hostHistoryLimit;
     if (!watch_ || project_.isForeign() || !historyDue_.hasExpired())
         return;
     historyDue_.setRemainingTime(std::chrono::seconds(30));
@@ -113,7 +113,8 @@ void ClusterMonitor::readHostHistory()
             if (generation != generation_)
                 return;
             hostHistory_ = mergeHostHistories(std::move(hostHistory_), entries);
-            hostHistory_.erase(hostHistory_.begin(), hostHistory_.end() - std::min(std::ssize(hostHistory_), most));
+            hostHistory_.erase(hostHistory_.begin(),
+                               hostHistory_.end() - std::min(std::ssize(hostHistory_), keptOperations));
         });
     });
 }

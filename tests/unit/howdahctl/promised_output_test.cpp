@@ -128,7 +128,8 @@ TEST_F(PromisedOutput, OfPlan)
     answer("127.0.0.1", recorded("hosts/debian13-leader").replace(R"("backup":[])", backup));
     project("main", 1, "backup: {type: posix}\n");
     const QJsonValue restore = ask(6, {"restore", "--to", "2020-01-01T00:00:00Z", "--dry-run"});
-    project("main", 1, "patroni: {maximum_lag_on_failover: 99999999}\n");
+    answer("127.0.0.1", recorded("hosts/debian13-leader").replace("/data1/pg/main", "/data1/data_demo"));
+    project("demo", 1, "postgres: {data_parent: /data1, parameters: {synchronous_commit: 'off'}}\n");
     const QJsonValue reduced = QJsonDocument::fromJson(run({"plan", "-o", "json"}).out).object();
     expectPromised("plan.txt", {steps, blocked, restore, reduced});
 }
