@@ -63,8 +63,10 @@ public:
         outcome.runLogError = runLogError_;
         if (!info_.isDeployment)
             record(outcome, redactor.redact(current->forecast.title), began);
+        Transports keepers = session_.reachable();
+        keepers.remove(info_.leavingHost);
         if (report && (outcome.error || !info_.removesHowdah))
-            recordOnHosts(session_.project(), session_.reachable(),
+            recordOnHosts(session_.project(), keepers,
                           outcome.event ? *outcome.event : deploymentEntry(*current, *report, outcome));
         return outcome;
     }

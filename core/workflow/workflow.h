@@ -51,6 +51,7 @@ struct WorkflowInfo {
     QString title{};        ///< heading of the Deploy page, translated: "Update"; "" = a plain deployment
     /// Howdah's files are gone from the hosts afterwards, so a successful run adds nothing to the history there.
     bool removesHowdah = false;
+    QString leavingHost{}; ///< the history is not written there, because the run removes it from that host
 };
 
 /// One kind of change to a cluster. The runner (runner.h) calls these functions in the order below. An object serves one run, and keeps

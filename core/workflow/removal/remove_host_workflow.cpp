@@ -12,7 +12,9 @@ WorkflowInfo RemoveHostWorkflow::info(const Project &project) const
             WorkflowInfo::Locks::ReachableHosts,
             true,
             false,
-            WorkflowText::tr("Removal of %1").arg(order_.host)};
+            WorkflowText::tr("Removal of %1").arg(order_.host),
+            false,
+            order_.host};
 }
 
 Result<Survey> RemoveHostWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
