@@ -209,8 +209,8 @@ QString howToReplace(const Project &project, const QString &name)
             .arg(project.cluster);
     if (name.startsWith(QLatin1String("tls/")))
         return WorkflowText::tr("No host that answered has this certificate or key. Run howdahctl pull PROJECT "
-                                "--with-secrets when all hosts are reachable, or issue new certificates with howdahctl "
-                                "renew PROJECT --authority.");
+                                "--with-secrets when all hosts are reachable; a host that was reinstalled gets a new "
+                                "certificate after howdahctl renew PROJECT --authority.");
     if (isRepositoryPassphrase(name))
         return WorkflowText::tr("No host that answered has this passphrase, and the existing backups cannot be read "
                                 "without it. Run howdahctl pull PROJECT --with-secrets when all hosts are reachable, "

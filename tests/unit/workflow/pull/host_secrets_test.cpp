@@ -71,7 +71,9 @@ void replaceIn(Simulation &simulation, const QString &host, const QByteArray &fr
 TEST(HostSecrets, RecoversEverythingButOwnerPasswordsAndTheCaKey)
 {
     const Secret awkward = text(R"(a 'b' "c" #d: \e=f)");
-    expectRecovered(deployed(fullProject(), Release::Debian13,
+    Project project = fullProject();
+    project.backup.encrypt = true;
+    expectRecovered(deployed(project, Release::Debian13,
                              {{secret_name::haproxyStats, awkward},
                               {secret_name::restApi, awkward},
                               {secret_name::repositoryCipher, awkward}}));
@@ -84,6 +86,7 @@ TEST(HostSecrets, RecoversTheSecretsOfBothRepositories)
     project.backup.azure.account = "account";
     project.backup.azure.container = "container";
     project.backup.second.type = RepositoryType::Sftp;
+    project.backup.second.encrypt = true;
     project.backup.second.path = "/backups";
     project.backup.second.sftp.host = "sftp.example.net";
     project.backup.second.sftp.user = "backup";
