@@ -42,6 +42,7 @@ howdah_unit_tests(base LIBS howdah_base howdah_test_support LABELS threads)
 howdah_unit_tests(remote LIBS howdah_remote howdah_test_support LABELS loopback threads)
 howdah_unit_tests(layering LIBS howdah_base)
 howdah_unit_tests(kit LIBS howdah_kit howdah_plan_fixtures)
+howdah_unit_tests(record LIBS howdah_plan_fixtures)
 howdah_unit_tests(recovery LIBS howdah_plan_fixtures)
 howdah_unit_tests(workflow LIBS howdah_plan_fixtures LABELS threads)
 howdah_unit_tests(history LIBS howdah_history howdah_test_support LABELS threads)
@@ -104,7 +105,7 @@ if(NOT HOWDAH_SANITIZE)
         update-el9 take-over take-over-el9 take-over-patroni)
     set(scenarios_second tls break-in interruptions refusals fresh-copy older-timeline frozen-patroni settings room another-postgres set-by-hand new-address rotation growth
         restore-faults restore-targets repositories member-faults leader-lock health-checks differing-members take-over-files watchdog
-        restore-table restore-test
+        restore-table restore-test team
         third-leader clone disk-layout half-a-stanza external-etcd imports questions by-hand window-certificates window-restore)
     if(NOT HOWDAH_BUILD_DESKTOP)
         list(REMOVE_ITEM scenarios monitor-12 monitor window)

@@ -26,6 +26,7 @@ struct CommonOptions {
     bool verbose = false;   ///< --verbose: the hosts' output too
     bool dryRun = false;    ///< --dry-run: print the plan with all scripts, and run nothing
     bool onlyCheck = false; ///< update --check
+    bool overwrite = false; ///< --overwrite: deploy files that are older than the cluster
 };
 
 struct PlanOptions {

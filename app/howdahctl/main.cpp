@@ -6,6 +6,7 @@
 #include "app/howdahctl/commands/copies_command.h"
 #include "app/howdahctl/commands/kit_commands.h"
 #include "app/howdahctl/commands/operation_commands.h"
+#include "app/howdahctl/commands/pull_command.h"
 #include "app/howdahctl/commands/removal_commands.h"
 #include "app/howdahctl/commands/restore_command.h"
 #include "app/howdahctl/exit_code.h"
@@ -90,6 +91,7 @@ int main(int argc, char **argv)
     arguments.commonWithOutput(plan, common);
     plan->add_flag("--diff", planOptions.diff, "Also show every command and file diff");
     plan->add_flag("--check", planOptions.check, "Exit with code 6 if changes are pending (configuration drift)");
+    plan->add_flag("--overwrite", common.overwrite, "Show the plan of deploy --overwrite");
     plan->callback([&] { code = runPlan(common, planOptions); });
 
     CLI::App *deploy = app.add_subcommand("deploy", "Deploy the cluster, or apply project changes to it");
@@ -103,6 +105,8 @@ int main(int argc, char **argv)
         deploy, "--confirm", common.confirm,
         "Cluster name, to confirm the plan and the loss of all data on the disks that the project allows to be wiped",
         clusterKind);
+    deploy->add_flag("--overwrite", common.overwrite,
+                     "Deploy even if that undoes later deployments of other users, or restores a rotated password");
     deploy->callback([&] { code = runDeploy(common, deployOptions); });
 
     const auto asForDeploy = [&](CLI::App *command) {
@@ -230,6 +234,7 @@ int main(int argc, char **argv)
     RestoreCommand restore(app, arguments, common, code);
     CopiesCommand copies(app, arguments, common, code);
     KitCommands kit(app, arguments, common, code);
+    PullCommand pull(app, arguments, common, code);
     CloneCommand clone(app, arguments, common, code);
     const OperationCommands operations(app, arguments, common, code);
     addRemovalCommands(app, arguments, common, code);

@@ -6,6 +6,7 @@
 
 #include "core/project/file/project_file.h"
 #include "core/project/required_secrets.h"
+#include "core/record/local_origin.h"
 #include "core/remote/ssh/ssh_transport.h"
 #include "core/run/survey/watch.h"
 #include "core/workflow/deploy/secret_changes.h"
@@ -149,7 +150,17 @@ Result<PlanInputs> Session::planInputs() const
                                 "cluster needs them")
                      .arg(project_.cluster, secrets_->name()));
     }
-    return readPlanInputs(project_, *secrets);
+    return inputsWith(*secrets);
+}
+
+Result<PlanInputs> Session::inputsWith(Secrets secrets) const
+{
+    Result<PlanInputs> inputs = readPlanInputs(project_, std::move(secrets));
+    if (!inputs)
+        return inputs;
+    inputs->origin = originOf(project_.id, common_.projectFile);
+    inputs->origin.overwriteUpTo = common_.overwrite ? everyRevision : 0;
+    return inputs;
 }
 
 Result<Secrets> Session::knownSecrets() const

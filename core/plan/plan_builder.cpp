@@ -138,7 +138,10 @@ Plan PlanBuilder::finish(const Redactor &redactor) const
             redact(change, redactor);
         kept.push_back(std::move(copy));
     }
-    return Plan{inReadingOrder(std::move(kept)), blocked_};
+    Plan plan{inReadingOrder(std::move(kept)), blocked_};
+    for (Error &error : plan.blocked)
+        error.evidence = redactor.redact(error.evidence);
+    return plan;
 }
 
 } // namespace howdah

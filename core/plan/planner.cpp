@@ -19,12 +19,14 @@
 #include "core/plan/recipes/postgres/requirements_recipe.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/stale_files.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/plan/recipes/unusable_secrets.h"
 #include "core/plan/restore_test/restore_test_files.h"
 #include "core/plan/verified_restore.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/tls_names.h"
+#include "core/record/local_origin.h"
 #include "core/resource/firewall_access.h"
 
 #include <QDir>
@@ -125,6 +127,7 @@ QStringList tlsRequest(const Project &project, const Host &host)
 Result<PlanInputs> readPlanInputs(const Project &project, Secrets secrets)
 {
     PlanInputs inputs{std::move(secrets), {}, {}};
+    inputs.origin = originOf(project.id, {});
     if (!project.packages.folder.isEmpty()) {
         Result<std::vector<CarriedFile>> packages = readPackageFolder(expanded(project.packages.folder));
         if (!packages)
@@ -231,6 +234,7 @@ FactRequest factRequest(const Project &project, const Host &host)
         request.directories << project.disks.mountPoints << QLatin1String(ClusterPaths::watchdog);
         request.files << paths.patroniConfig() << ClusterPaths::unitFile(paths.patroniUnit())
                       << QLatin1String(ClusterPaths::copyLeader) << QLatin1String(ClusterPaths::pc);
+        request.files << recordFile(project.cluster);
         request.units << paths.patroniUnit();
         request.restPort = project.patroni.restPort;
         request.postgresPort = project.postgres.port;
@@ -275,6 +279,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     const PlanContext &context = *known;
 
     refuseRemovedMembers(context, builder);
+    refuseStaleFiles(context, builder);
     refuseMixedVersions(context, builder);
     refuseMixedSorting(context, builder);
     refuseUnusableSecrets(context, builder);

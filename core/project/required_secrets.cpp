@@ -26,6 +26,11 @@ QString secret_name::replaced(const QString &name)
     return QStringLiteral("replaced/") + name;
 }
 
+QString secret_name::superseded(const QString &name)
+{
+    return QStringLiteral("superseded/") + name;
+}
+
 QStringList databaseOwners(const Project &project)
 {
     QStringList owners;
@@ -76,7 +81,8 @@ std::vector<StraySecret> straySecrets(const Project &project, const QStringList 
     std::vector<StraySecret> strays;
     for (const QString &name : stored) {
         const bool isHowdahsOwn = name.startsWith(QLatin1String("tls/")) || name.startsWith(QLatin1String("replaced/"))
-                                  || name.startsWith(QLatin1String("unknown/"));
+                                  || name.startsWith(QLatin1String("unknown/"))
+                                  || name.startsWith(secret_name::superseded({}));
         if (isHowdahsOwn || isSourceSecret(name) || required.contains(name))
             continue;
         const QString meant = nearestWord(name, missing);

@@ -23,6 +23,8 @@ inline constexpr auto haproxyStats = "haproxy/stats-password";
 [[nodiscard]] QString databaseOwner(const QString &role);
 /// What a secret was before it was changed, kept until the new one is in force on every host.
 [[nodiscard]] QString replaced(const QString &name);
+/// A value that `pull` replaced. Howdah never uses it again.
+[[nodiscard]] QString superseded(const QString &name);
 } // namespace secret_name
 
 struct RequiredSecret {

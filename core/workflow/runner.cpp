@@ -116,6 +116,8 @@ private:
         runLog_ = log ? path : QString();
         if (const Result<> saved = workflow_.beforeRun(prepared); !saved)
             return fail(saved.error());
+        if (const Result<> announced = workflow_.announce(prepared, session_, stop_); !announced)
+            return fail(announced.error());
         if (options_.starting)
             options_.starting(prepared.plan);
 

@@ -1,5 +1,6 @@
 #include "ui/document/comparison.h"
 
+#include "core/record/local_origin.h"
 #include "core/tls/cluster_certificates.h"
 #include "core/workflow/deploy/deploy_workflow.h"
 #include "core/workflow/deploy/disks_to_wipe.h"
@@ -14,14 +15,16 @@ Comparison::Comparison(HostKnowledge &knowledge, TransportFactory factory, QStri
     connect(&work_, &Background::runningChanged, this, &Comparison::runningChanged);
 }
 
-void Comparison::start(const Project &project, const Secrets &secrets, std::shared_ptr<SecretStore> store)
+void Comparison::start(const Project &project, const Secrets &secrets, std::shared_ptr<SecretStore> store,
+                       const QString &file)
 {
     const auto workflow = std::make_shared<DeployWorkflow>(std::move(store));
     const auto answered = [this](const QString &host, const Result<HostFacts> &facts) {
         handOver(this, [this, host, facts] { knowledge_.setAnswer(host, facts); });
     };
     work_.start(
-        [this, project, secrets, workflow, answered](const std::stop_token &stop) {
+        [this, project, secrets, workflow, answered, file,
+         overwriteUpTo = overwriteUpTo_](const std::stop_token &stop) {
             auto made = std::make_shared<ComparedPlan>();
             made->project = project;
             made->workflow = workflow;
@@ -38,6 +41,8 @@ void Comparison::start(const Project &project, const Secrets &secrets, std::shar
                 return made;
             }
             made->inputs = std::move(*inputs);
+            made->inputs.origin = originOf(project.id, file);
+            made->inputs.origin.overwriteUpTo = overwriteUpTo;
             Survey found = survey(project, connect_, {}, {false, knownHostsFile_}, answered, stop);
             lookIntoDisksToWipe(project, found, stop);
             made->facts = std::move(found.facts);

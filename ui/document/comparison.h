@@ -27,7 +27,11 @@ class Comparison final : public QObject {
 public:
     Comparison(HostKnowledge &knowledge, TransportFactory factory, QString knownHostsFile, QObject *parent = nullptr);
 
-    void start(const Project &project, const Secrets &secrets, std::shared_ptr<SecretStore> store);
+    /// `file`: where the project is saved; "" = nowhere.
+    void start(const Project &project, const Secrets &secrets, std::shared_ptr<SecretStore> store,
+               const QString &file = {});
+    /// For the following comparisons; see ProjectOrigin::overwriteUpTo.
+    void setOverwriteUpTo(int revision) { overwriteUpTo_ = revision; }
     void requestStop() { work_.requestStop(); }
     [[nodiscard]] bool isRunning() const { return work_.isRunning(); }
     /// The last one; null before the first.
@@ -44,6 +48,7 @@ private:
     HostKnowledge &knowledge_;
     TransportFactory connect_;
     QString knownHostsFile_;
+    int overwriteUpTo_ = 0;
     std::shared_ptr<const ComparedPlan> latest_;
     Background work_; // last: its thread ends first
 };

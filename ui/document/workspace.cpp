@@ -65,6 +65,7 @@ Workspace::Workspace(Access access, QObject *parent)
     const auto changed = [this] { changedHosts_ = QDateTime::currentDateTimeUtc(); };
     connect(&deployment, &Deployment::finished, this, changed);
     connect(&deployment, &Deployment::finished, this, [this] {
+        comparison.setOverwriteUpTo(0);
         if (!monitor.isWatching())
             seenFault_.reset();
         const std::optional<DeploymentEnd> &end = deployment.end();
@@ -121,6 +122,7 @@ void Workspace::reset(const Project &project, const QString &path, bool modified
 {
     knowledge.clear();
     comparison.clear();
+    comparison.setOverwriteUpTo(0);
     deployment.clear();
     monitor.clear();
     bucketTest_ = {};
@@ -160,7 +162,7 @@ Secrets Workspace::completedSecrets()
 void Workspace::compare()
 {
     comparedSecrets_ = completedSecrets();
-    comparison.start(document.project(), comparedSecrets_, vault.store());
+    comparison.start(document.project(), comparedSecrets_, vault.store(), document.path());
     vault.open(document.project().id);
 }
 

@@ -4,8 +4,8 @@
 #include "core/cluster/discovery/running_balancer.h"
 #include "core/facts/gather.h"
 #include "core/facts/host/haproxy_instance.h"
-#include "core/plan/context.h"
 #include "core/platform/platform.h"
+#include "core/workflow/pull/merge_secrets.h"
 #include "ui/document/questions/question_stack.h"
 #include "ui/document/sentence.h"
 #include "ui/start/path_field.h"
@@ -15,6 +15,7 @@
 #include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 
+#include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QLineEdit>
 #include <QPushButton>
@@ -36,34 +37,27 @@ QSpinBox *portField(int value, int least)
     return field;
 }
 
-Result<RunningCluster> ask(const TransportFactory &connect, const HostAddress &host, int restPort,
-                           const std::stop_token &stop)
+/// Stores no secret; the notes name those that cannot be recovered.
+Result<Pulled> askMember(const Access &access, const PullSource &source, const std::stop_token &stop)
 {
-    Result<std::unique_ptr<Transport>> transport = connect(host, stop);
-    if (!transport)
-        return fail(transport.error());
-    const Result<HostFacts> facts = gatherFacts(host.name, memberRequest(restPort), **transport, stop);
-    if (!facts)
-        return fail(facts.error());
-    Result<RunningCluster> running =
-        projectFromMembers(*facts, host.address, {host.user, host.port, host.keyFile, host.jumpHost}, restPort);
-    if (!running)
-        return running;
-    const QString patroni = ClusterPaths(running->project.cluster).patroniConfig();
-    const QString pgbackrest = QLatin1String(ClusterPaths::pgbackrestConfig);
-    FactRequest request;
-    request.files << patroni << pgbackrest << allPlatforms(running->project).etcdEnvironmentFiles;
-    request.postgresPort = running->project.postgres.port;
-    const Result<HostFacts> files = gatherFacts(host.name, request, **transport, stop);
-    if (!files)
-        return fail(files.error());
-    takeMemberFiles(*running, files->file(patroni), files->file(pgbackrest), *files);
-    return running;
+    Result<Pulled> pulled = pullProject(source, access.connect, stop);
+    if (!pulled || pulled->facts.isEmpty())
+        return pulled;
+    const Secrets stored = access.secrets->load(pulled->project.id).value_or(Secrets());
+    if (const Result<> same = requireSameCluster(*pulled, stored, access.secrets->name()); !same)
+        return fail(same.error());
+    if (!source.withSecrets)
+        return pulled;
+    const Result<MergedSecrets> merged = mergeSecrets(*pulled, stored);
+    if (!merged)
+        return fail(merged.error());
+    pulled->notes += merged->notes;
+    return pulled;
 }
 
 /// Each in the way of `member`. Those that a stop keeps from answering stay possible.
-Result<RunningCluster> askPossibleBalancers(RunningCluster running, const TransportFactory &connect, HostAddress member,
-                                            const std::stop_token &stop)
+Result<Pulled> askPossibleBalancers(Pulled running, const TransportFactory &connect, HostAddress member,
+                                    const std::stop_token &stop)
 {
     FactRequest request;
     askForHaproxy(running.project.cluster, request);
@@ -94,8 +88,8 @@ QStringList splitAddresses(const QString &text)
 }
 
 /// `hosts` has all addresses, as they were typed.
-Result<RunningCluster> askServers(const TransportFactory &connect, const HostAddress &hosts, int port,
-                                  const std::stop_token &stop)
+Result<Pulled> askServers(const TransportFactory &connect, const HostAddress &hosts, int port,
+                          const std::stop_token &stop)
 {
     AdoptionWish wish{splitAddresses(hosts.address)};
     wish.ssh = {hosts.user, hosts.port, hosts.keyFile, hosts.jumpHost};
@@ -109,7 +103,7 @@ Result<RunningCluster> askServers(const TransportFactory &connect, const HostAdd
     if (!obstacles.isEmpty())
         return fail(ErrorKind::Blocked, ConnectDialog::tr("The server cannot be adopted in its current state"),
                     obstacles.join(QStringLiteral("\n\n")));
-    return RunningCluster{found->project, found->notes};
+    return Pulled{{found->project, found->notes}};
 }
 
 } // namespace
@@ -124,13 +118,14 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
       key_(new PathField(tr("private key"), tr("All files (*)"))),
       jump_(new QLineEdit),
       service_(portField(takesOver_ ? 5432 : 8008, 1)),
+      withSecrets_(new QCheckBox(tr("Copy the cluster's &secrets to this computer"), this)),
       result_(new QStackedWidget),
       hint_(textLabel()),
       failure_(new InlineQuestion(Tone::Problem)),
       balancers_(new InlineQuestion(Tone::Accent)),
       summary_(new SummaryView(tr("Findings"), tr("Notes")))
 {
-    setProperty("helpTopic", aim == Aim::Watch ? QStringLiteral("import.md") : QStringLiteral("take-over.md"));
+    setProperty("helpTopic", aim == Aim::Watch ? QStringLiteral("team.md") : QStringLiteral("take-over.md"));
     setWindowTitle(takesOver_ ? tr("Adopt a server") : tr("Connect to a running cluster"));
     setWindowModality(Qt::WindowModal);
     resizeWithinScreen(*this, 860, 680);
@@ -173,6 +168,7 @@ ConnectDialog::ConnectDialog(Workspace &workspace, QWidget *parent, Aim aim)
         connect(field, &QLineEdit::textChanged, this, typed);
     for (QSpinBox *field : {port_, service_})
         connect(field, &QSpinBox::valueChanged, this, typed);
+    connect(withSecrets_, &QCheckBox::toggled, this, typed);
     connect(key_, &PathField::pathChanged, this, typed);
     setPhase(Phase::Asking);
     address_->setFocus();
@@ -199,6 +195,9 @@ QWidget *ConnectDialog::makeForm()
     form->addField(QStringLiteral("jump"), tr("&Jump host"), jump_);
     form->addField(QStringLiteral("rest"), takesOver_ ? tr("Postg&reSQL port") : tr("Patroni &REST API port"),
                    service_);
+    withSecrets_->setToolTip(tr("For a cluster that Howdah deployed. You need the secrets to deploy or switch over."));
+    form->addWideField(QStringLiteral("secrets"), withSecrets_);
+    withSecrets_->setHidden(takesOver_);
     return form;
 }
 
@@ -225,9 +224,12 @@ void ConnectDialog::go()
         return;
     case Phase::Found: break;
     }
-    const Project project = found_.project;
+    const Pulled pulled = found_;
+    const bool hasSecrets = withSecrets_->isChecked() && !pulled.facts.isEmpty();
     accept();
-    Q_EMIT connected(project);
+    Q_EMIT connected(pulled.project);
+    if (hasSecrets)
+        workspace_.vault.revise(secretsRevision(pulled));
 }
 
 void ConnectDialog::start()
@@ -235,9 +237,13 @@ void ConnectDialog::start()
     if (work_.isRunning() || address_->text().trimmed().isEmpty())
         return;
     setPhase(Phase::Running);
-    work_.start([read = takesOver_ ? askServers : ask, factory = workspace_.access().connect, host = hostAddress(),
-                 rest = service_->value()](const std::stop_token &stop) { return read(factory, host, rest, stop); },
-                [this](const Result<RunningCluster> &result) { showResult(result); });
+    const PullSource source{hostAddress(), {}, service_->value(), withSecrets_->isChecked()};
+    work_.start(
+        [adopts = takesOver_, access = workspace_.access(), source,
+         port = service_->value()](const std::stop_token &stop) {
+            return adopts ? askServers(access.connect, source.member, port, stop) : askMember(access, source, stop);
+        },
+        [this](const Result<Pulled> &result) { showResult(result); });
 }
 
 void ConnectDialog::lookForBalancers()
@@ -246,7 +252,7 @@ void ConnectDialog::lookForBalancers()
     hint_->setText(tr("Inspecting %1…").arg(found_.possibleBalancers.join(QStringLiteral(", "))));
     work_.start([running = found_, factory = workspace_.access().connect, host = hostAddress()](
                     const std::stop_token &stop) { return askPossibleBalancers(running, factory, host, stop); },
-                [this](const Result<RunningCluster> &result) {
+                [this](const Result<Pulled> &result) {
                     showResult(result);
                     if (!found_.possibleBalancers.isEmpty())
                         balancers_->setDetail(tr("The check was stopped before it finished. Nothing was changed."));
@@ -258,7 +264,7 @@ void ConnectDialog::setPhase(Phase phase)
     phase_ = phase;
     balancers_->setVisible(phase == Phase::Found && !found_.possibleBalancers.isEmpty());
     const bool running = phase == Phase::Running;
-    for (QWidget *field : std::initializer_list<QWidget *>{address_, user_, port_, key_, jump_, service_})
+    for (QWidget *field : std::initializer_list<QWidget *>{address_, user_, port_, key_, jump_, service_, withSecrets_})
         field->setEnabled(!running);
     const QString open = takesOver_ ? tr("&Open as a project") : tr("&Open read-only");
     go_->setText(running ? tr("Stop") : phase == Phase::Found ? open : tr("Co&nnect"));
@@ -269,11 +275,11 @@ void ConnectDialog::setPhase(Phase phase)
 
                    : takesOver_
                        ? tr("Howdah inspects the servers as root over SSH. Nothing is changed until you deploy.")
-                       : tr("Howdah queries Patroni on this host as root over SSH. Nothing is changed."));
+                       : tr("Howdah reads the cluster's configuration as root over SSH. Nothing is changed."));
     result_->setCurrentIndex(0);
 }
 
-void ConnectDialog::showResult(const Result<RunningCluster> &result)
+void ConnectDialog::showResult(const Result<Pulled> &result)
 {
     setPhase(Phase::Asking);
     if (!result) {

@@ -1,11 +1,12 @@
 #pragma once
 
-#include "core/cluster/discovery/running_cluster.h"
+#include "core/workflow/pull/pull.h"
 #include "ui/document/background.h"
 #include "ui/document/workspace.h"
 
 #include <QDialog>
 
+class QCheckBox;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -18,7 +19,7 @@ class InlineQuestion;
 class PathField;
 class SummaryView;
 
-/// Makes a project of what runs already and Howdah did not deploy, by asking it over SSH. Nothing is changed anywhere. Opened with open().
+/// Creates a project from a running cluster or server, over SSH. No host is changed. Opened with open().
 class ConnectDialog final : public QDialog {
     Q_OBJECT
 
@@ -34,7 +35,8 @@ public:
     void done(int result) override;
 
 Q_SIGNALS:
-    void connected(const howdah::Project &project); ///< never saved; the dialog is closed
+    /// The dialog is closed. The receiver opens the unsaved project in the workspace, whose vault then gets the requested secrets.
+    void connected(const howdah::Project &project);
 
 private:
     enum class Phase { Asking, Running, Found };
@@ -44,7 +46,7 @@ private:
     void start();
     void lookForBalancers();
     void setPhase(Phase phase);
-    void showResult(const Result<RunningCluster> &result);
+    void showResult(const Result<Pulled> &result);
     [[nodiscard]] HostAddress hostAddress() const;
 
     Workspace &workspace_;
@@ -55,6 +57,7 @@ private:
     PathField *key_;
     QLineEdit *jump_;
     QSpinBox *service_; ///< the port of Patroni's REST API, or of PostgreSQL
+    QCheckBox *withSecrets_;
     QStackedWidget *result_;
     QLabel *hint_;
     InlineQuestion *failure_;
@@ -62,8 +65,8 @@ private:
     SummaryView *summary_;
     QPushButton *go_;
     Phase phase_ = Phase::Asking;
-    RunningCluster found_; ///< last
-    Background work_;      // last: its thread ends first
+    Pulled found_;    ///< last
+    Background work_; // last: its thread ends first
 };
 
 } // namespace howdah::ui

@@ -36,7 +36,7 @@ PlanInputs knownInputs(const Session &session, std::vector<PreflightItem> &items
     if (const Result<bool> certified = completeCertificates(session.project(), trial, QDateTime::currentDateTimeUtc());
         !certified)
         add(Verdict::Problem, "files", certified.error());
-    Result<PlanInputs> inputs = readPlanInputs(session.project(), secrets.value_or(Secrets()));
+    Result<PlanInputs> inputs = session.inputsWith(secrets.value_or(Secrets()));
     if (inputs)
         return *inputs;
     add(Verdict::Problem, "files", inputs.error());

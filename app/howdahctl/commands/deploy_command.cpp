@@ -7,6 +7,7 @@
 #include "app/howdahctl/terminal/terminal_interaction.h"
 #include "app/howdahctl/workflow_command.h"
 
+#include "core/plan/recipes/stale_files.h"
 #include "core/plan/rotation.h"
 #include "core/workflow/deploy/deploy_workflow.h"
 #include "core/workflow/update/update_workflow.h"
@@ -56,6 +57,9 @@ int concludeDeployment(const Prepared &prepared, const Outcome &outcome, const D
 std::optional<int> previewDeployment(const CommonOptions &common, const Prepared &prepared)
 {
     const Plan &plan = prepared.plan;
+    if (const std::optional<Error> stale =
+            common.overwrite ? staleFiles(prepared.project, prepared.facts, prepared.inputs) : std::nullopt)
+        tell(QStringLiteral("--overwrite: %1\n%2").arg(stale->what, stale->evidence).trimmed());
     if (plan.isEmpty())
         print(QStringLiteral("Nothing to do: all hosts match the project. Nothing was changed."));
     else if (!common.assumeYes || !plan.blocked.empty())

@@ -126,9 +126,13 @@ QString planText(const Plan &plan, bool withDiffs)
     if (plan.isEmpty())
         return QStringLiteral("Nothing to do: all hosts match the project.\n");
     QString text;
-    for (const Error &error : plan.blocked)
-        text += QStringLiteral("BLOCKED  %1\n").arg(error.what)
-                + (error.hint.isEmpty() ? QString() : QStringLiteral("         %1\n").arg(error.hint));
+    for (const Error &error : plan.blocked) {
+        text += QStringLiteral("BLOCKED  %1\n").arg(error.what);
+        for (const QString &line : error.evidence.split(QLatin1Char('\n'), Qt::SkipEmptyParts))
+            text += QStringLiteral("           %1\n").arg(line);
+        if (!error.hint.isEmpty())
+            text += QStringLiteral("         %1\n").arg(error.hint);
+    }
     QSet<QString> hosts;
     for (const Step &step : plan.steps) {
         hosts.insert(step.host);
@@ -192,7 +196,9 @@ QJsonObject planJson(const Plan &plan)
     }
     QJsonArray blocked;
     for (const Error &error : plan.blocked)
-        blocked.append(QJsonObject{{QStringLiteral("what"), error.what}, {QStringLiteral("hint"), error.hint}});
+        blocked.append(QJsonObject{{QStringLiteral("what"), error.what},
+                                   {QStringLiteral("hint"), error.hint},
+                                   {QStringLiteral("detail"), error.evidence}});
     return QJsonObject{{QStringLiteral("steps"), steps}, {QStringLiteral("blocked"), blocked}};
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/planner.h"
+#include "core/record/cluster_record.h"
 
 namespace howdah {
 
@@ -10,6 +11,7 @@ FactRequest hostFilesRequest(const Project &project, const Host &host)
     const FactRequest whole = factRequest(project, host);
     FactRequest request;
     request.files = whole.files;
+    request.files.removeAll(recordFile(project.cluster));
     for (const QString &directory : whole.dataDirectories) {
         for (const char *file :
              {"/pg_hba.conf", "/pg_ident.conf", "/postgresql.conf", "/postgresql.base.conf", "/postgresql.auto.conf"})

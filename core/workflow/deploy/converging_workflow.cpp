@@ -7,7 +7,7 @@
 
 namespace howdah {
 
-Result<> ConvergingWorkflow::converged(const Prepared &)
+Result<> ConvergingWorkflow::converged(const Snapshot &, const ClusterSession &, const std::stop_token &)
 {
     return {};
 }
@@ -86,7 +86,8 @@ Outcome ConvergingWorkflow::verify(const Prepared &prepared, const RunReport &re
                       WorkflowText::tr(
                           "Run the command again. If the same steps remain, something on the hosts is reverting them."),
                       {}}};
-    if (const Result<> finished = converged(prepared); !finished)
+    const Snapshot after{prepared.project, prepared.inputs, *facts, {}, prepared.when};
+    if (const Result<> finished = converged(after, session, stop); !finished)
         return {finished.error()};
     session.unlock();
     if (const Result<> served = verifyService(prepared.project, *facts, session, stop); !served)

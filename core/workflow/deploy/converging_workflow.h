@@ -24,8 +24,9 @@ public:
 protected:
     /// The facts that plan() needs.
     [[nodiscard]] virtual SurveyOptions surveyOptions() const = 0;
-    /// Called when the new plan is empty, while the hosts are still locked.
-    [[nodiscard]] virtual Result<> converged(const Prepared &prepared);
+    /// Called when the new plan is empty, while the hosts are still locked. The snapshot has the facts of that plan.
+    [[nodiscard]] virtual Result<> converged(const Snapshot &snapshot, const ClusterSession &session,
+                                             const std::stop_token &stop);
 
 private:
     [[nodiscard]] Result<ClusterFacts> awaitEmptyPlan(const Prepared &prepared, ClusterSession &session,

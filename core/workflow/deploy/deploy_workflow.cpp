@@ -1,6 +1,7 @@
 #include "core/workflow/deploy/deploy_workflow.h"
 
 #include "core/workflow/deploy/disks_to_wipe.h"
+#include "core/workflow/deploy/record_deployment.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {
@@ -52,11 +53,19 @@ Result<> DeployWorkflow::beforeRun(const Prepared &prepared)
     return storeSecretChanges(changes_, prepared, *store_);
 }
 
-Result<> DeployWorkflow::converged(const Prepared &prepared)
+/// Before the first step, because a deployment that fails may have changed the cluster too.
+Result<> DeployWorkflow::announce(const Prepared &prepared, const ClusterSession &session, const std::stop_token &stop)
 {
-    if (Result<> finished = finishRotation(prepared, *store_); !finished)
+    return recordDeployment(prepared, false, session, stop);
+}
+
+Result<> DeployWorkflow::converged(const Snapshot &snapshot, const ClusterSession &session, const std::stop_token &stop)
+{
+    // The cluster matches the project even if this fails, and each failure has been reported.
+    static_cast<void>(recordDeployment(snapshot, true, session, stop));
+    if (Result<> finished = finishRotation(snapshot, *store_); !finished)
         return finished;
-    return removeSourceSecrets(prepared, *store_);
+    return removeSourceSecrets(snapshot, *store_);
 }
 
 } // namespace howdah

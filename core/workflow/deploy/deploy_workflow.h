@@ -18,13 +18,16 @@ public:
     [[nodiscard]] Result<> decide(Snapshot &snapshot, ClusterSession &session, const std::stop_token &stop) override;
     [[nodiscard]] Plan plan(const Snapshot &snapshot) const override;
     [[nodiscard]] Result<> beforeRun(const Prepared &prepared) override;
+    [[nodiscard]] Result<> announce(const Prepared &prepared, const ClusterSession &session,
+                                    const std::stop_token &stop) override;
 
     /// What the user must do once the deployment has succeeded; "" = nothing.
     [[nodiscard]] const QString &nextStep() const { return nextStep_; }
 
 private:
     [[nodiscard]] SurveyOptions surveyOptions() const override;
-    [[nodiscard]] Result<> converged(const Prepared &prepared) override;
+    [[nodiscard]] Result<> converged(const Snapshot &snapshot, const ClusterSession &session,
+                                     const std::stop_token &stop) override;
 
     const std::shared_ptr<SecretStore> store_;
     const SecretChanges changes_;

@@ -70,6 +70,17 @@ Result<> RemoveHostWorkflow::beforeRun(const Prepared &prepared)
     return store_->store(prepared.project.id, *stored);
 }
 
+Result<> RemoveHostWorkflow::announce(const Prepared &prepared, const ClusterSession &session,
+                                      const std::stop_token &stop)
+{
+    const Result<Project> after = projectAfter(prepared.project, order_);
+    if (!after)
+        return fail(after.error());
+    Prepared deployed = prepared;
+    deployed.project = *after;
+    return deploy_.announce(deployed, session, stop);
+}
+
 QStringList RemoveHostWorkflow::details(const Prepared &prepared) const
 {
     PlanBuilder unused;

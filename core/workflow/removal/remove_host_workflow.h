@@ -19,6 +19,8 @@ public:
     [[nodiscard]] Plan plan(const Snapshot &snapshot) const override;
     [[nodiscard]] OperationForecast forecast(const Snapshot &snapshot, const Plan &plan) const override;
     [[nodiscard]] Result<> beforeRun(const Prepared &prepared) override;
+    [[nodiscard]] Result<> announce(const Prepared &prepared, const ClusterSession &session,
+                                    const std::stop_token &stop) override;
     [[nodiscard]] Outcome verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
                                  const std::stop_token &stop) override;
 

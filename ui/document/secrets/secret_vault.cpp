@@ -18,7 +18,8 @@ bool isTemporarySecret(const QString &name)
 
 /// The store may have been written to since it was read, by howdahctl or another window: what it has and nobody entered here stays. What it
 /// lacks is filled up from memory, should it have been emptied. What a rotation has removed stays removed.
-Result<Secrets> storeBeside(SecretStore &store, const QString &projectId, const Secrets &entered, const Secrets &known)
+Result<Secrets> storeBeside(SecretStore &store, const QString &projectId, const Secrets &entered, const Secrets &known,
+                            const SecretVault::Revision &revision)
 {
     Result<Secrets> all = store.load(projectId);
     if (!all)
@@ -29,6 +30,10 @@ Result<Secrets> storeBeside(SecretStore &store, const QString &projectId, const 
             all->insert(it.key(), it.value());
     }
     all->insert(entered);
+    if (revision)
+        all = revision(*all);
+    if (!all)
+        return all;
     if (const Result<> done = store.store(projectId, *all); !done)
         return fail(done.error());
     return all;
@@ -77,6 +82,7 @@ void SecretVault::forget()
 {
     secrets_.clear();
     entered_.clear();
+    revision_ = {};
     dirty_ = false;
     loaded_ = false;
     goneWithout_ = false;
@@ -109,6 +115,13 @@ void SecretVault::complete(const Secrets &generated)
     secrets_.insert(generated);
     dirty_ = true;
     Q_EMIT changed();
+    write();
+}
+
+void SecretVault::revise(Revision revision)
+{
+    revision_ = std::move(revision);
+    dirty_ = true;
     write();
 }
 
@@ -202,9 +215,10 @@ void SecretVault::write()
     setStatus(Status::Busy);
     dirty_ = false;
     const Secrets entered = std::exchange(entered_, {});
-    work_.start([store = store_, id = projectId_, entered,
-                 known = secrets_](const std::stop_token &) { return storeBeside(*store, id, entered, known); },
-                [this, store = store_, id = projectId_, entered](const Result<Secrets> &stored) {
+    const Revision revision = std::exchange(revision_, {});
+    work_.start([store = store_, id = projectId_, entered, revision, known = secrets_](
+                    const std::stop_token &) { return storeBeside(*store, id, entered, known, revision); },
+                [this, store = store_, id = projectId_, entered, revision](const Result<Secrets> &stored) {
                     if (!opened_)
                         return;
                     if (id != projectId_ || store != store_) {
@@ -215,11 +229,15 @@ void SecretVault::write()
                         Secrets all = entered;
                         all.insert(entered_); // set meanwhile, so newer
                         entered_ = all;
+                        if (!revision_)
+                            revision_ = revision;
                         dirty_ = true;
                         setStatus(Status::Refused, stored.error());
                         return;
                     }
                     const Secrets before = secrets_;
+                    if (revision)
+                        secrets_ = entered_;
                     take(*stored);
                     setStatus(Status::Open);
                     if (secrets_ != before)

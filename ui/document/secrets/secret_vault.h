@@ -50,6 +50,9 @@ public:
     void set(const Secrets &several);
     /// As set(), for what was generated: where the store has others by now, another program made them, and they are the cluster's.
     void complete(const Secrets &generated);
+    /// Computes the store's whole content from its present one, in the background. The result also replaces what is in memory.
+    using Revision = std::function<Result<Secrets>(const Secrets &)>;
+    void revise(Revision revision);
     /// Tries the last failed reading or writing again.
     void retry();
 
@@ -77,6 +80,7 @@ private:
     QString projectId_;
     Secrets secrets_;
     Secrets entered_;    ///< by a person, and not stored yet
+    Revision revision_;  ///< not applied yet
     bool dirty_ = false; ///< the store may lack something
     bool loaded_ = false;
     bool goneWithout_ = false;

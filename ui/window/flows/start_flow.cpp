@@ -47,7 +47,7 @@ void StartFlow::openConnect()
 {
     auto *dialog = new ConnectDialog(workspace_, window_);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    // Howdah did not make this cluster: whoever wants to change it says so first.
+    // Read-only at first: the user must choose to change a running cluster.
     connect(dialog, &ConnectDialog::connected, this, [this](const Project &project) {
         markAsServed(project.id);
         files_.begin(project, true, true);

@@ -1,6 +1,7 @@
 #include "ui/wizard/hosts/automatic_check.h"
 
 #include "core/project/layout/disk_layout.h"
+#include "core/record/local_origin.h"
 
 #include <QApplication>
 #include <QLineEdit>
@@ -156,8 +157,10 @@ void AutomaticCheck::start(const QMap<QString, Error> &skipped)
     corrected_ = false;
     const Project &project = workspace_.document.project();
     // An unreadable file is reported at its field; the hosts can be checked without it.
-    const Result<PlanInputs> inputs = readPlanInputs(project, workspace_.vault.secrets());
-    workspace_.check.start(project, inputs ? *inputs : PlanInputs{workspace_.vault.secrets(), {}, {}}, skipped);
+    const Secrets &secrets = workspace_.vault.secrets();
+    PlanInputs inputs = readPlanInputs(project, secrets).value_or(PlanInputs{secrets, {}, {}});
+    inputs.origin.overwriteUpTo = everyRevision; // stale files are no fault of a host; Review reports them
+    workspace_.check.start(project, inputs, skipped);
 }
 
 } // namespace howdah::ui

@@ -63,7 +63,11 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
              {},
              false});
     for (const Error &blocked : compared.plan.blocked)
-        gate.items.push_back({State::Problem, blocked.what, withFieldLabels(blocked.hint), {}, false});
+        gate.items.push_back({State::Problem,
+                              blocked.what,
+                              blocked.code == ErrorCode::StaleFiles ? blocked.evidence : withFieldLabels(blocked.hint),
+                              {},
+                              false});
     for (const howdah::Step &step : compared.plan.steps) {
         for (const Loss &loss : step.losses())
             gate.items.push_back(

@@ -13,6 +13,7 @@
 #include "ui/wizard/review/item_view.h"
 #include "ui/wizard/review/plan_model.h"
 #include "ui/wizard/review/plan_summary_view.h"
+#include "ui/wizard/review/stale_files_card.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -37,6 +38,7 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
       deploy_(new QPushButton),
       running_(new InlineQuestion(Tone::Accent)),
       notice_(new InlineQuestion(Tone::Warn)),
+      staleFiles_(new StaleFilesCard(workspace)),
       question_(new InlineQuestion(Tone::Accent)),
       erase_(new TypeToConfirm({}, {})),
       tabs_(new QTabWidget),
@@ -60,6 +62,8 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
     connect(running_->addButton(tr("Go to Deploy")), &QPushButton::clicked, this, &ReviewPage::runRequested);
     body()->addWidget(running_);
     body()->addWidget(notice_);
+    body()->addWidget(staleFiles_);
+    connect(staleFiles_, &StaleFilesCard::compareRequested, this, &ReviewPage::compare);
     body()->addWidget(question_);
     question_->addContent(erase_);
     erase_->setProperty("changesHosts", true);
@@ -204,6 +208,7 @@ void ReviewPage::refresh()
         if (shown_)
             history_.read(shown_->project.cluster);
         question_->setVisible(false);
+        staleFiles_->setComparison(shown_);
         showPlan();
     }
     if (!gate_.open)

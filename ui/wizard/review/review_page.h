@@ -21,6 +21,7 @@ class Card;
 class EmptyText;
 class GateList;
 class InlineQuestion;
+class StaleFilesCard;
 class TypeToConfirm;
 class ItemView;
 class PlanModel;
@@ -81,6 +82,7 @@ private:
     QPushButton *deploy_;
     InlineQuestion *running_;
     InlineQuestion *notice_;
+    StaleFilesCard *staleFiles_;
     InlineQuestion *question_;
     TypeToConfirm *erase_;
     QTabWidget *tabs_;

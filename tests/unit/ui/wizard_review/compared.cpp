@@ -3,6 +3,7 @@
 #include "core/tls/cluster_certificates.h"
 #include "core/workflow/runner.h"
 #include "core/workflow/update/update.h"
+#include "tests/unit/plan/recorded_cluster.h"
 #include "tests/unit/plan/scenarios.h"
 
 namespace howdah::test {
@@ -29,6 +30,17 @@ std::shared_ptr<ui::ComparedPlan> changedCluster(const ui::Workspace &workspace)
     const Simulation simulation = converged(before);
     auto compared = comparedWith(workspace, simulation.facts);
     return compared;
+}
+
+std::shared_ptr<ui::ComparedPlan> changedByAColleague(const ui::Workspace &workspace)
+{
+    Simulation cluster = converged(workspace.document.project());
+    recordAs(cluster, "alice");
+    cluster.project.backup.retainDays = 35;
+    cluster.project.patroni.synchronousMode = SynchronousMode::On;
+    cluster.run();
+    recordAs(cluster, "alice");
+    return comparedWith(workspace, cluster.facts);
 }
 
 std::shared_ptr<ui::ComparedPlan> withNewReplica(ui::Workspace &workspace)

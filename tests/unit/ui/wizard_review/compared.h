@@ -11,6 +11,8 @@ namespace howdah::test {
                                                              const QDateTime &when = QDateTime::currentDateTimeUtc());
 /// Hosts that are all as the project wants them, but for a changed Patroni setting and a disk with data that may be erased.
 [[nodiscard]] std::shared_ptr<ui::ComparedPlan> changedCluster(const ui::Workspace &workspace);
+/// The cluster after alice@laptop has raised the retention and turned synchronous mode on.
+[[nodiscard]] std::shared_ptr<ui::ComparedPlan> changedByAColleague(const ui::Workspace &workspace);
 /// Adds pg4 to the project, and compares that with the cluster as it ran before.
 [[nodiscard]] std::shared_ptr<ui::ComparedPlan> withNewReplica(ui::Workspace &workspace);
 /// The hosts of plainProject(), deployed, whose repositories have that version of PostgreSQL.

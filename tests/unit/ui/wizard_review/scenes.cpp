@@ -133,6 +133,10 @@ std::vector<Scene> reviewScenes()
                   workspace.comparison.show(comparedWith(workspace, bareFacts(workspace.document.project()),
                                                          QDateTime::currentDateTimeUtc().addSecs(-3'000)));
               }),
+        scene("review-stale-files", sampleProject,
+              [](ui::Workspace &workspace, ui::ReviewPage &) {
+                  workspace.comparison.show(changedByAColleague(workspace));
+              }),
         scene("review-not-reached", sampleProject,
               [](ui::Workspace &workspace, ui::ReviewPage &) {
                   auto compared = std::make_shared<ui::ComparedPlan>();

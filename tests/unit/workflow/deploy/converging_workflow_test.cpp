@@ -33,7 +33,10 @@ public:
 
 private:
     [[nodiscard]] SurveyOptions surveyOptions() const override { return {}; }
-    [[nodiscard]] Result<> converged(const Prepared &) override { return fail(ErrorKind::Io, "converged"); }
+    [[nodiscard]] Result<> converged(const Snapshot &, const ClusterSession &, const std::stop_token &) override
+    {
+        return fail(ErrorKind::Io, "converged");
+    }
 };
 
 class Convergence : public testing::Test {

@@ -1,6 +1,7 @@
 #include "ui/wizard/review/dialogs/deployment_dialog.h"
 
 #include "core/plan/summary/plan_summary.h"
+#include "core/record/local_origin.h"
 #include "core/workflow/runner.h"
 #include "ui/document/questions/question_stack.h"
 #include "ui/document/sentence.h"
@@ -81,11 +82,15 @@ std::function<Result<PlanInputs>()> DeploymentDialog::inputs() const
 
 std::function<Result<PlanInputs>()> DeploymentDialog::storedInputs() const
 {
-    return [store = workspace_.vault.store(), project = workspace_.document.project()]() -> Result<PlanInputs> {
+    return [store = workspace_.vault.store(), project = workspace_.document.project(),
+            file = workspace_.document.path()]() -> Result<PlanInputs> {
         Result<Secrets> stored = store->load(project.id);
         if (!stored)
             return fail(stored.error());
-        return readPlanInputs(project, std::move(*stored));
+        Result<PlanInputs> read = readPlanInputs(project, std::move(*stored));
+        if (read)
+            read->origin = originOf(project.id, file);
+        return read;
     };
 }
 

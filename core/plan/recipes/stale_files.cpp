@@ -1,0 +1,70 @@
+#include "core/plan/recipes/stale_files.h"
+
+#include "core/plan/plan_builder.h"
+#include "core/project/repositories.h"
+#include "core/project/tls_names.h"
+#include "core/record/shared_project.h"
+#include "core/record/staleness.h"
+#include "core/tls/cluster_certificates.h"
+
+namespace howdah {
+
+DeployedState deployedState(const Project &project, const PlanInputs &inputs)
+{
+    const QString authority = QLatin1String(secret_name::authority);
+    FileContents contents{{QStringLiteral("packages.repository.key_file"), inputs.repositoryKey},
+                          {QStringLiteral("security.ca_file"), inputs.secrets.value(authority).reveal()}};
+    for (const Repository &repository : repositoriesOf(project))
+        contents.insert(repository.key(repository.type == RepositoryType::S3 ? "s3.ca_file" : "azure.ca_file"),
+                        repository.number == 2 ? inputs.secondBackupCa : inputs.backupCa);
+    DeployedState state{sharedProject(project, contents), {}};
+
+    // Certificates are left out: each user's Howdah issues them again for the same key. So are passphrases, which belong to a location.
+    QStringList names;
+    for (const RequiredSecret &required : requiredSecrets(project)) {
+        if (!isRepositoryPassphrase(required.name))
+            names << required.name;
+    }
+    for (const QString &host : certifiedHosts(project))
+        names << secret_name::hostKey(host);
+    if (project.security.tls && project.security.caFile.isEmpty())
+        names << authority;
+    for (const QString &name : std::as_const(names)) {
+        if (const Secret value = inputs.secrets.value(name); !value.isEmpty())
+            state.secrets.insert(name, value);
+        if (inputs.secrets.contains(secret_name::replaced(name)))
+            state.replaced.insert(name, inputs.secrets.value(secret_name::replaced(name)));
+    }
+    return state;
+}
+
+std::optional<Error> staleFiles(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs)
+{
+    const FoundRecord found = recordIn(facts, project.cluster);
+    if (found.problem || !found.record)
+        return found.problem;
+    const Staleness staleness = stalenessOf(*found.record, deployedState(project, inputs), inputs.origin);
+    return staleness.missed.empty() ? std::nullopt : std::optional(staleFilesError(staleness, project.cluster));
+}
+
+bool isAboutStaleFiles(const Error &refusal)
+{
+    return refusal.code == ErrorCode::StaleFiles || refusal.code == ErrorCode::OutdatedSecrets
+           || refusal.code == ErrorCode::UnusableRecord;
+}
+
+void refuseStaleFiles(const PlanContext &context, PlanBuilder &plan)
+{
+    // `check` also runs without secrets.
+    if (!context.initialized || context.inputs.secrets.isEmpty())
+        return;
+    if (const int overwritten = context.inputs.origin.overwriteUpTo; overwritten > 0) {
+        const FoundRecord found = recordIn(context.facts, context.project.cluster);
+        if (!found.record || found.record->latest().number <= overwritten)
+            return;
+    }
+    if (const std::optional<Error> refusal = staleFiles(context.project, context.facts, context.inputs))
+        plan.refuse(*refusal);
+}
+
+} // namespace howdah

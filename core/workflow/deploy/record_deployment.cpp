@@ -1,0 +1,74 @@
+#include "core/workflow/deploy/record_deployment.h"
+
+#include "core/plan/recipes/stale_files.h"
+#include "core/record/local_origin.h"
+#include "core/tools/host_script.h"
+#include "core/workflow/workflow_text.h"
+
+#include <QCryptographicHash>
+#include <QUuid>
+
+namespace howdah {
+
+namespace {
+
+Result<> writeRecordOn(const QString &host, const Command &command, const ClusterSession &session,
+                       const std::stop_token &stop)
+{
+    const std::shared_ptr<Transport> transport = session.transports().value(host);
+    const Result<CommandOutput> output =
+        transport ? transport->run(command, stop)
+                  : fail(ErrorKind::Connect, WorkflowText::tr("%1 is not connected").arg(host));
+    if (!output)
+        return fail(output.error());
+    if (output->status != 0)
+        return fail(ErrorKind::RemoteExit, WorkflowText::tr("could not write the deployment record on %1").arg(host),
+                    WorkflowText::tr("Check that /var/lib is writable and has free space, then deploy again."),
+                    shortLine(QString::fromUtf8(output->err).trimmed()));
+    return {};
+}
+
+} // namespace
+
+Command writeRecordCommand(const QString &file, const FileFact &present, const QByteArray &record)
+{
+    const QByteArray checksum =
+        present.content ? QCryptographicHash::hash(present.content->reveal(), QCryptographicHash::Sha256).toHex()
+                        : QByteArray();
+    return Command::script(hostScript("write_record.sh"), {file, QString::fromLatin1(checksum)})
+        .withInput(record)
+        .shownAs(WorkflowText::tr("write %1").arg(file));
+}
+
+Result<> recordDeployment(const Snapshot &snapshot, bool finished, const ClusterSession &session,
+                          const std::stop_token &stop)
+{
+    const Project &project = snapshot.project;
+    const ProjectOrigin &origin = snapshot.inputs.origin;
+    const ClusterRecord record =
+        withState(recordIn(snapshot.facts, project.cluster).record, deployedState(project, snapshot.inputs),
+                  {0, QUuid::createUuid().toString(QUuid::Id128), whoIsHere(), origin.author,
+                   QDateTime::currentDateTimeUtc(), finished});
+    const QByteArray text = formatRecord(record);
+    const QString file = recordFile(project.cluster);
+    std::optional<Error> failure;
+    bool isStored = false;
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        const FileFact present = snapshot.facts.value(member->name).file(file);
+        const Result<> written =
+            present.content == Secret(text)
+                ? Result<>()
+                : writeRecordOn(member->name, writeRecordCommand(file, present, text), session, stop);
+        isStored = isStored || written;
+        if (!written && written.error().kind != ErrorKind::Cancelled)
+            session.notify(describe(written.error()));
+        if (!written)
+            failure = written.error();
+    }
+    if (failure && !isStored)
+        return fail(*failure);
+    rememberRevision(project.id, origin.file, record.latest().id);
+    return {};
+}
+
+} // namespace howdah

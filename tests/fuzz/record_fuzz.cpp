@@ -1,0 +1,22 @@
+#include "core/record/shared_project.h"
+#include "core/record/staleness.h"
+#include "tests/fuzz/bytes.h"
+
+// A deployment record comes from a host. What can be read names no local file, and can be compared with and merged into a project.
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    using namespace howdah;
+    const Result<ClusterRecord> record = parseRecord(fuzz::bytes(data, size), QStringLiteral("prod"));
+    if (!record)
+        return 0;
+    fuzz::require(record->project == sharedProject(record->project));
+    const Project ours;
+    QStringList keys;
+    const Staleness staleness = stalenessOf(*record, {ours, {}}, {});
+    for (const MissedChange &change : staleness.missed)
+        keys << change.key;
+    fuzz::require(!missedText(staleness.missed).contains(QChar(0x1b)));
+    (void)takeSettings(ours, record->project, keys);
+    return 0;
+}
