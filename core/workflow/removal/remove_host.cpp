@@ -1,6 +1,7 @@
 #include "core/workflow/removal/remove_host.h"
 
 #include "core/cluster/status/cluster_status.h"
+#include "core/plan/summary/plan_summary.h"
 #include "core/project/validation.h"
 #include "core/workflow/removal/host_cleanup.h"
 #include "core/workflow/workflow.h"
@@ -297,6 +298,17 @@ Plan planRemoval(const Project &project, const RemovalOrder &order, const Cluste
     appendPlan(whole, std::move(deployment));
     appendPlan(whole, std::move(leaving.after));
     return whole;
+}
+
+QStringList removalReductions(const Project &project, const RemovalOrder &order, const ClusterFacts &facts,
+                              const Plan &plan)
+{
+    const Result<Project> after = projectAfter(project, order);
+    const PlanSummary summary = after ? summarizePlan(*after, factsAfterStop(facts, order), plan) : PlanSummary();
+    QStringList lines;
+    for (const Reduction &reduction : summary.reductions)
+        lines << reduction.text;
+    return lines;
 }
 
 QStringList removalEffects(const Project &project, const RemovalOrder &order, const ClusterFacts &facts)

@@ -26,4 +26,8 @@ void forgetMember(Project &project, const QString &host, bool wasAdopted);
 /// What the user should know before agreeing, a sentence or two each. Pure.
 [[nodiscard]] QStringList removalEffects(const Project &project, const RemovalOrder &order, const ClusterFacts &facts);
 
+/// The reduced durability, retention and access of that plan, which also deploys the project's other pending changes. Pure.
+[[nodiscard]] QStringList removalReductions(const Project &project, const RemovalOrder &order,
+                                            const ClusterFacts &facts, const Plan &plan);
+
 } // namespace howdah

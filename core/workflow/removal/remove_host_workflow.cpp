@@ -55,7 +55,8 @@ OperationForecast RemoveHostWorkflow::forecast(const Snapshot &snapshot, const P
 {
     OperationForecast seen = Workflow::forecast(snapshot, plan);
     seen.title = WorkflowText::tr("Remove %1 from cluster %2").arg(order_.host, snapshot.project.cluster);
-    seen.effects = removalEffects(snapshot.project, order_, snapshot.facts);
+    seen.effects = removalEffects(snapshot.project, order_, snapshot.facts)
+                   + removalReductions(snapshot.project, order_, snapshot.facts, plan);
     return seen;
 }
 

@@ -65,6 +65,14 @@ TEST_F(HostRemoval, the_member_stops_first_and_its_etcd_last)
     EXPECT_TRUE(planned.losses().empty());
 }
 
+TEST_F(HostRemoval, states_what_its_deployment_reduces)
+{
+    cluster_.project.backup.retainDays = 2;
+    EXPECT_EQ(removalReductions(cluster_.project, pg3_, cluster_.facts, plan(pg3_)).join('\n').toStdString(),
+              "The number of replicas is reduced from 2 to 1.\n"
+              "Backup retention is reduced from 7 to 2 days; older backups expire after the next backup.");
+}
+
 TEST_F(HostRemoval, the_etcd_role_needs_a_place)
 {
     EXPECT_THAT(refusal({"pg3"}), HasSubstr("--keep-etcd"));
