@@ -112,13 +112,12 @@ QStringList watchdogReductions(const PlanContext &context)
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         const QJsonValue file = jsonOfYaml(configuredPatroni(context, *member));
         const QString mode = file[QLatin1String("watchdog")][QLatin1String("mode")].toString();
-        const FileFact &unit = context.factsOf(*member).file(ClusterPaths::unitFile(context.paths.patroniUnit()));
         if (wanted == WatchdogMode::Off && (mode == u"automatic" || mode == u"required"))
             lines << SummaryText::tr("The watchdog is turned off; if Patroni hangs on the leader, split-brain is "
                                      "possible.");
         else if (wanted != WatchdogMode::Required && mode == u"required")
             lines << SummaryText::tr("The watchdog is no longer required; a member without one can become the leader.");
-        else if (wanted == WatchdogMode::Automatic && unit.content && unit.content->reveal().contains("softdog"))
+        else if (wanted == WatchdogMode::Automatic && loadsSoftdog(context, *member))
             lines << SummaryText::tr("softdog is no longer loaded; after a reboot, only members with a hardware "
                                      "watchdog have one.");
     }

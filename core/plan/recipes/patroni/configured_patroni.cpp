@@ -10,4 +10,10 @@ YamlValue configuredPatroni(const PlanContext &context, const Host &member)
     return file.content ? parseYaml(file.content->reveal(), QString()).value_or(YamlValue()) : YamlValue();
 }
 
+bool loadsSoftdog(const PlanContext &context, const Host &member)
+{
+    const FileFact &unit = context.factsOf(member).file(ClusterPaths::unitFile(context.paths.patroniUnit()));
+    return unit.content && unit.content->reveal().contains("softdog");
+}
+
 } // namespace howdah
