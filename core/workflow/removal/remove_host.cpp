@@ -313,8 +313,7 @@ QStringList removalReductions(const Project &project, const RemovalOrder &order,
 
 QStringList removalEffects(const Project &project, const RemovalOrder &order, const ClusterFacts &facts)
 {
-    const Result<Project> after = projectAfter(project, order);
-    if (!after)
+    if (!projectAfter(project, order))
         return {};
     const Host &host = *project.findHost(order.host);
     const ClusterStatus status = clusterStatus(project, facts);
@@ -337,8 +336,6 @@ QStringList removalEffects(const Project &project, const RemovalOrder &order, co
                         : WorkflowText::tr("%1 is the only synchronous standby. Without it, commits are not "
                                            "replicated synchronously."))
                        .arg(host.name);
-    if (host.has(Role::Postgres) && after->withRole(Role::Postgres).size() == 1)
-        effects << WorkflowText::tr("The cluster will have no replica to fail over to.");
     if (host.has(Role::Haproxy))
         effects << WorkflowText::tr("Connections through %1 stop working. Point clients to another address first.")
                        .arg(host.name);

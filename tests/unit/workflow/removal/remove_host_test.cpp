@@ -159,6 +159,17 @@ TEST_F(HostRemoval, nothing_is_stopped_if_the_deployment_is_blocked)
     EXPECT_THAT(refusal(pg3_), HasSubstr("masked"));
 }
 
+TEST_F(HostRemoval, states_what_other_pending_changes_reduce)
+{
+    const RemoveHostWorkflow workflow(pg3_, std::make_shared<MemorySecretStore>());
+    const auto stated = [&] {
+        return planWorkflow(workflow, {cluster_.project, cluster_.inputs, cluster_.facts, {}, {}}).forecast.effects;
+    };
+    const qsizetype before = stated().size();
+    cluster_.project.backup.retainDays = 1;
+    EXPECT_GT(stated().size(), before);
+}
+
 TEST_F(HostRemoval, a_load_balancer_serves_until_the_deployment_is_done)
 {
     ASSERT_EQ(refusal({"lb1"}), "");
