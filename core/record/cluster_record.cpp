@@ -127,9 +127,7 @@ ClusterRecord withState(const std::optional<ClusterRecord> &record, const Deploy
     for (auto secret = state.secrets.cbegin(); secret != state.secrets.cend(); ++secret)
         next.secrets.insert(secret.key(), next.fingerprint(*secret));
     stamp.secrets = changesBetween(before, next.secrets);
-    std::erase_if(stamp.secrets, [&](const RecordedChange &change) {
-        return change.after.isEmpty() || (!record && change.before.isEmpty());
-    });
+    std::erase_if(stamp.secrets, [](const RecordedChange &change) { return change.after.isEmpty(); });
     stamp.settings = changesBetween(settingsOf(next.project), settingsOf(state.project));
     next.project = state.project;
     if (record && stamp.settings.empty() && stamp.secrets.empty()) {

@@ -1,6 +1,7 @@
 #include "core/record/staleness.h"
 
 #include "core/record/record_text.h"
+#include "core/secrets/generate.h"
 
 #include <algorithm>
 #include <utility>
@@ -34,19 +35,41 @@ QStringList differingKeys(const ProjectSettings &a, const ProjectSettings &b)
     return keys;
 }
 
-/// How many of the record's revisions the project includes.
+/// Matches the commits to the revisions in order, because a later revision may repeat the settings of an earlier one.
+std::size_t revisionsInGit(const std::vector<ProjectSettings> &states, const QStringList &versions)
+{
+    if (versions.isEmpty())
+        return 0;
+    QStringList digests;
+    for (const ProjectSettings &state : states)
+        digests << digestOf(state);
+    qsizetype count = 0;
+    for (auto version = versions.crbegin(); version != versions.crend(); ++version) {
+        count = std::max(count, digests.indexOf(*version, count + 1));
+        // Revisions that changed only secrets.
+        while (count > 0 && count + 1 < digests.size() && digests.at(count + 1) == digests.at(count))
+            ++count;
+    }
+    return static_cast<std::size_t>(count);
+}
+
+/// How many of the record's revisions the project includes. A remembered revision is only an upper bound: the file may since have been
+/// replaced by an older copy.
 std::size_t revisionsSeen(const ClusterRecord &record, const std::vector<ProjectSettings> &states,
                           const ProjectSettings &ours, const ProjectOrigin &origin)
 {
-    std::size_t closest = record.revisions.size();
-    for (std::size_t count = record.revisions.size(); count > 0; --count) {
-        if (record.revisions[count - 1].id == origin.seenRevision
-            || (!origin.versions.isEmpty() && origin.versions.contains(digestOf(states[count]))))
-            return count;
+    const std::size_t committed = revisionsInGit(states, origin.versions);
+    const auto remembered = std::ranges::find(record.revisions, origin.seenRevision, &Revision::id);
+    const bool isRemembered = remembered != record.revisions.end();
+    if (!isRemembered && committed > 0)
+        return committed;
+    std::size_t closest =
+        isRemembered ? static_cast<std::size_t>(remembered - record.revisions.begin()) + 1 : record.revisions.size();
+    for (std::size_t count = closest; count > committed; --count) {
         if (differingKeys(ours, states[count - 1]).size() < differingKeys(ours, states[closest]).size())
             closest = count - 1;
     }
-    return closest;
+    return std::max(closest, committed);
 }
 
 /// The last revision after the first `seen` in which somebody else changed the setting.
@@ -70,7 +93,8 @@ bool isOwnFailedAttempt(const ClusterRecord &record, const Revision &first, cons
     });
 }
 
-/// The revision in which somebody else added this password. A store that lacked it has had another one generated, which must not replace it.
+/// The revision in which somebody else first recorded this password. A generated value that differs is older than the record, or was
+/// generated for a store that lacked the real one.
 const Revision *addedByOthers(const ClusterRecord &record, const QString &name, const ProjectOrigin &origin)
 {
     const Revision *added = nullptr;
@@ -81,7 +105,7 @@ const Revision *addedByOthers(const ClusterRecord &record, const QString &name, 
         if (revision.author == origin.author)
             added = nullptr;
     }
-    return name.startsWith(QLatin1String("tls/")) ? nullptr : added;
+    return added;
 }
 
 const Revision *missedSecretChange(const ClusterRecord &record, const DeployedState &state, const QString &name,
@@ -95,7 +119,8 @@ const Revision *missedSecretChange(const ClusterRecord &record, const DeployedSt
         return nullptr;
     if (const Revision *replacing = record.replacing(name, secret))
         return isOwnFailedAttempt(record, *replacing, origin.author) ? nullptr : replacing;
-    return isRotating ? nullptr : addedByOthers(record, name, origin);
+    const bool isGenerated = looksGenerated(secret) && !name.startsWith(QLatin1String("backup"));
+    return isGenerated && !isRotating ? addedByOthers(record, name, origin) : nullptr;
 }
 
 QString missedLine(const MissedChange &change)
@@ -170,13 +195,16 @@ Error staleFilesError(const Staleness &staleness, const QString &cluster)
             ? RecordText::tr("the secrets are out of date: deploying them would undo later changes to cluster %1")
             : RecordText::tr(
                 "the project and its secrets are out of date: deploying them would undo later changes to cluster %1");
-    const QString hint =
+    QString hint =
         staleness.of(MissedChange::Kind::Conflict).size() == all
             ? RecordText::tr(
                 "Use the cluster's values in the project, or keep yours with howdahctl deploy --overwrite.")
             : RecordText::tr("Merge these changes with howdahctl pull PROJECT%1, or undo them deliberately with "
                              "howdahctl deploy --overwrite.")
                   .arg(QLatin1String(secrets == 0 ? "" : " --with-secrets"));
+    if (secrets > 0 && !staleness.missed.back().revision.finished)
+        hint += QLatin1Char(' ')
+                + RecordText::tr("The hosts may not have the new secrets until that user completes the deployment.");
     return {ErrorKind::Blocked, what.arg(cluster), hint, missedText(staleness.missed), ErrorCode::StaleFiles};
 }
 

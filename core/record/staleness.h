@@ -26,8 +26,8 @@ struct Staleness {
     [[nodiscard]] std::vector<MissedChange> of(MissedChange::Kind kind) const;
 };
 
-/// Compares three ways: the project, the record's latest revision, and the revision that the project is based on. That is the newest one
-/// that `origin` knows. If it knows none, it is the one that the project resembles most. Pure.
+/// Compares three ways: the project, the record's latest revision, and the revision that the project is based on. That is the one that
+/// it resembles most, between the newest in its git history and the one that is remembered for the file. Pure.
 [[nodiscard]] Staleness stalenessOf(const ClusterRecord &record, const DeployedState &state,
                                     const ProjectOrigin &origin);
 

@@ -97,11 +97,16 @@ QDateTime beginning(const QDateTime &now)
 
 tl::unexpected<Error> withoutAuthorityKey(const QString &what)
 {
-    return fail(
-        ErrorKind::Usage, TlsText::tr("%1: the CA key of the cluster is not in the secret store").arg(what),
-        TlsText::tr("add the CA key as secret \"%1\" and run this command again. If the key is lost, replace the CA "
-                    "with howdahctl renew PROJECT --authority (desktop app: Cluster > Rotate the CA)")
-            .arg(QLatin1String(secret_name::authorityKey)));
+    return fail(Error{
+        ErrorKind::Usage,
+        TlsText::tr("%1: the CA key of the cluster is not in the secret store").arg(what),
+        TlsText::tr(
+            "if a colleague has deployed this change, get the certificates with howdahctl pull PROJECT --with-secrets. "
+            "Otherwise add the CA key as secret \"%1\". If the key is lost, replace the CA "
+            "with howdahctl renew PROJECT --authority (desktop app: Cluster > Rotate the CA)")
+            .arg(QLatin1String(secret_name::authorityKey)),
+        {},
+        ErrorCode::OutdatedSecrets});
 }
 
 /// The CA that signs; made where there is none yet.

@@ -35,8 +35,6 @@ Result<QStringList> storePulledSecrets(const Pulled &pulled, SecretStore &store)
                           ? QStringLiteral("%1 already has every secret that the hosts hold.").arg(store.name())
                           : QStringLiteral("Stored these secrets from the hosts in %1: %2")
                                 .arg(store.name(), merged->taken.join(QStringLiteral(", ")))};
-    if (!merged->notes.isEmpty())
-        lines << QStringLiteral("These secrets cannot be recovered from the hosts:");
     for (const QString &note : merged->notes)
         lines << QStringLiteral("- ") + note;
     return lines;
@@ -156,7 +154,8 @@ int PullCommand::merge() const
             return report(saved.error());
         print(QStringLiteral("Updated %1. The previous file is %2.").arg(file, previous.value_or(QString())));
     } else if (pulled->record && pulled->staleness.missed.empty()) {
-        print(QStringLiteral("%1 includes all changes up to %2.").arg(file, revisionText(pulled->record->latest())));
+        print(QStringLiteral("%1 lacks no changes of other users. The cluster has %2.")
+                  .arg(file, revisionText(pulled->record->latest())));
     }
     rememberRevision(project.id, file, pulled->baseRevision());
     if (const auto merged = pulled->staleness.of(MissedChange::Kind::Setting); !merged.empty())

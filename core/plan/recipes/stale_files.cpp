@@ -1,10 +1,12 @@
 #include "core/plan/recipes/stale_files.h"
 
 #include "core/plan/plan_builder.h"
+#include "core/plan/recipes/postgres/role_sql.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
 #include "core/record/shared_project.h"
 #include "core/record/staleness.h"
+#include "core/secrets/stored_password.h"
 #include "core/tls/cluster_certificates.h"
 
 namespace howdah {
@@ -38,12 +40,29 @@ DeployedState deployedState(const Project &project, const PlanInputs &inputs)
     return state;
 }
 
+std::optional<bool> opensItsRole(const Project &project, const ClusterFacts &facts, const QString &name,
+                                 const Secret &value)
+{
+    for (const PasswordRole &account : passwordRoles(project)) {
+        for (const HostFacts &host : facts) {
+            if (account.secret == name && host.postgres && host.postgres->passwords.contains(account.role))
+                return opensRole(value, account.role, host.postgres->passwords.value(account.role));
+        }
+    }
+    return std::nullopt;
+}
+
 std::optional<Error> staleFiles(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs)
 {
     const FoundRecord found = recordIn(facts, project.cluster);
     if (found.problem || !found.record)
         return found.problem;
-    const Staleness staleness = stalenessOf(*found.record, deployedState(project, inputs), inputs.origin);
+    Staleness staleness = stalenessOf(*found.record, deployedState(project, inputs), inputs.origin);
+    // A rotation that stopped before it changed the role has replaced nothing.
+    std::erase_if(staleness.missed, [&](const MissedChange &change) {
+        return change.kind == MissedChange::Kind::Secret && !change.revision.finished
+               && opensItsRole(project, facts, change.key, inputs.secrets.value(change.key)).value_or(false);
+    });
     return staleness.missed.empty() ? std::nullopt : std::optional(staleFilesError(staleness, project.cluster));
 }
 

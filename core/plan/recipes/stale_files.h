@@ -8,6 +8,10 @@ namespace howdah {
 /// What a deployment of the project with these inputs is recorded as.
 [[nodiscard]] DeployedState deployedState(const Project &project, const PlanInputs &inputs);
 
+/// Does a running server accept this value of a role's password? Absent if the secret is no such password, or no server says.
+[[nodiscard]] std::optional<bool> opensItsRole(const Project &project, const ClusterFacts &facts, const QString &name,
+                                               const Secret &value);
+
 /// The refusal that these files get unless the user chose to overwrite; absent if they are current. Pure.
 [[nodiscard]] std::optional<Error> staleFiles(const Project &project, const ClusterFacts &facts,
                                               const PlanInputs &inputs);

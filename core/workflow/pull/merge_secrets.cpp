@@ -1,9 +1,8 @@
 #include "core/workflow/pull/merge_secrets.h"
 
-#include "core/plan/recipes/postgres/role_sql.h"
+#include "core/plan/recipes/stale_files.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
-#include "core/secrets/stored_password.h"
 #include "core/secrets/unknown_secrets.h"
 #include "core/tls/certificate.h"
 #include "core/workflow/pull/host_secrets.h"
@@ -48,19 +47,15 @@ bool isBeingRotated(const Pulled &pulled, const Secrets &stored, const QString &
 /// For a secret that the hosts do not hold. True also if nothing says otherwise.
 bool mayBeCurrent(const Pulled &pulled, const QString &name, const Secret &value)
 {
-    if (value.isEmpty() || isOutdated(pulled, name, value))
+    if (value.isEmpty())
         return false;
-    const std::vector<PasswordRole> accounts = passwordRoles(pulled.project);
-    const auto account = std::ranges::find(accounts, name, &PasswordRole::secret);
-    if (account == accounts.end()) // such as the key of a bucket that is not deployed yet
-        return true;
-    if (pulled.record && pulled.record->secrets.contains(name))
+    const std::optional<bool> opens = opensItsRole(pulled.project, pulled.facts, name, value);
+    if (const Revision *replacing = pulled.record ? pulled.record->replacing(name, value) : nullptr)
+        return !replacing->finished && opens.value_or(false);
+    // Any other secret may be for a change that is not deployed yet, such as the key of a new bucket.
+    if (name.startsWith(secret_name::databaseOwner({})) && pulled.record && pulled.record->secrets.contains(name))
         return pulled.record->secrets.value(name) == pulled.record->fingerprint(value);
-    for (const HostFacts &host : pulled.facts) {
-        if (host.postgres && host.postgres->passwords.contains(account->role))
-            return opensRole(value, account->role, host.postgres->passwords.value(account->role));
-    }
-    return true;
+    return opens.value_or(true);
 }
 
 /// Keeps each CA key only under the name of the certificate that it belongs to. Another key would get a new CA generated for it.
@@ -90,6 +85,10 @@ Result<MergedSecrets> mergeSecrets(const Pulled &pulled, const Secrets &stored)
     for (auto found = hosts->found.cbegin(); found != hosts->found.cend(); ++found) {
         if (stored.value(found.key()) == *found || isBeingRotated(pulled, stored, found.key()))
             continue;
+        if (isRepositoryPassphrase(found.key()) && !stored.value(found.key()).isEmpty())
+            merged.notes << WorkflowText::tr("The previous value of %1 is kept as %2. Do not delete it while backups "
+                                             "exist that were encrypted with it.")
+                                .arg(found.key(), secret_name::superseded(found.key()));
         supersede(secrets, found.key());
         secrets.remove(unknownMarker(found.key()));
         secrets.insert(found.key(), *found);

@@ -7,7 +7,7 @@ namespace howdah {
 struct MergedSecrets {
     Secrets secrets;   ///< the whole new content of the store
     QStringList taken; ///< names that got the hosts' value
-    QStringList notes; ///< one for each secret that cannot be recovered
+    QStringList notes; ///< on each secret that cannot be recovered, and each passphrase that was replaced
 };
 
 /// `stored` with the values that the hosts hold. A secret that they do not hold is kept if it is current, and is otherwise marked as

@@ -111,9 +111,8 @@ Result<Pulled> withFilesAndNotes(Pulled pulled, const QStringList &fileKeys, con
         return fail(notes.error());
     pulled.notes += *notes;
     for (auto failure = pulled.failures.cbegin(); failure != pulled.failures.cend(); ++failure)
-        pulled.notes << WorkflowText::tr(
-                            "Nothing was read from %1: %2. If this computer needs another address or other "
-                            "SSH settings for it, change them in the project and pull again.")
+        pulled.notes << WorkflowText::tr("Nothing was read from %1: %2. If this computer needs another address or "
+                                         "other SSH settings for it, put them in ~/.ssh/config and pull again.")
                             .arg(failure.key(), failure->what);
     return pulled;
 }
@@ -220,8 +219,12 @@ Result<Pulled> mergeProject(const Project &project, const ProjectOrigin &origin,
     if (!complete || !complete->record)
         return complete;
     const ClusterRecord &record = *complete->record;
+    // A copy that was never deployed or pulled also lacks the changes that this user deployed from another one.
+    ProjectOrigin known = origin;
+    if (known.seenRevision.isEmpty())
+        known.author.clear();
     pulled.staleness =
-        stalenessOf(record, {sharedProject(complete->project, readLocalFiles(complete->project)), {}}, origin);
+        stalenessOf(record, {sharedProject(complete->project, readLocalFiles(complete->project)), {}}, known);
     QStringList keys;
     for (const MissedChange &change : pulled.staleness.of(MissedChange::Kind::Setting))
         keys << change.key;

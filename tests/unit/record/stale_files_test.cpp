@@ -2,6 +2,7 @@
 #include "core/record/local_origin.h"
 #include "core/record/shared_project.h"
 #include "core/record/staleness.h"
+#include "core/secrets/generate.h"
 #include "tests/unit/plan/recorded_cluster.h"
 #include "tests/unit/plan/scenarios.h"
 
@@ -30,10 +31,13 @@ protected:
         return recordAs(alice, "alice");
     }
 
-    void aliceRotates(bool finished = true)
+    void aliceRotates(bool finished = true, bool changesRole = true)
     {
+        alice.inputs.origin.author = "alice";
         alice.inputs.secrets[appPassword] = Secret(QByteArray("new password"));
         recordAs(alice, "alice", finished);
+        if (changesRole)
+            alice.run();
     }
 
     /// The refusal of Bob's plan; `what` is empty if there is none.
@@ -80,10 +84,26 @@ TEST_F(StaleFiles, UsersMayRevertTheirOwnChanges)
     EXPECT_EQ(refusal().what, "");
 }
 
-TEST_F(StaleFiles, AChangeThatWasPulledMayBeReverted)
+TEST_F(StaleFiles, AChangeThatWasPulledMayBeEditedButAnOldCopyIsStillRefused)
 {
     bobsInputs.origin.seenRevision = aliceStrengthensTheCluster();
+    EXPECT_EQ(refusal().code, ErrorCode::StaleFiles);
+    bob = alice.project;
+    bob.patroni.synchronousMode = SynchronousMode::Off;
+    bob.backup.retainDays = 40;
     EXPECT_EQ(refusal().what, "");
+}
+
+TEST_F(StaleFiles, ACheckoutFromBeforeARevertIsRefused)
+{
+    const Project original = alice.project;
+    aliceStrengthensTheCluster();
+    bob = alice.project;
+    bobsInputs.origin.versions = {digestOf(settingsOf(sharedProject(bob))),
+                                  digestOf(settingsOf(sharedProject(original)))};
+    alice.project = original;
+    recordAs(alice, "alice");
+    EXPECT_TRUE(refusal().evidence.contains("revision 3"));
 }
 
 TEST_F(StaleFiles, AChangeInTheGitHistoryMayBeReverted)
@@ -91,7 +111,7 @@ TEST_F(StaleFiles, AChangeInTheGitHistoryMayBeReverted)
     aliceStrengthensTheCluster();
     bobsInputs.origin.versions << digestOf(settingsOf(sharedProject(bob)));
     EXPECT_EQ(refusal().code, ErrorCode::StaleFiles);
-    bobsInputs.origin.versions << digestOf(settingsOf(sharedProject(alice.project)));
+    bobsInputs.origin.versions.prepend(digestOf(settingsOf(sharedProject(alice.project))));
     EXPECT_EQ(refusal().what, "");
 }
 
@@ -153,6 +173,20 @@ TEST_F(StaleFiles, OnlyItsAuthorMayAbandonAFailedRotation)
     EXPECT_EQ(refusal().what, "");
 }
 
+TEST_F(StaleFiles, ARotationThatNeverChangedTheRoleBlocksNobody)
+{
+    aliceRotates(false, false);
+    EXPECT_EQ(refusal().what, "");
+}
+
+TEST_F(StaleFiles, AGeneratedPasswordFromBeforeTheFirstRevisionIsRefused)
+{
+    bobsInputs.secrets[appPassword] = generatePassword();
+    EXPECT_TRUE(refusal().evidence.contains(appPassword));
+    bobsInputs.secrets[appPassword] = Secret(QByteArray("chosen by a pipeline"));
+    EXPECT_EQ(refusal().what, "");
+}
+
 TEST_F(StaleFiles, ANewPasswordIsAccepted)
 {
     aliceRotates();
@@ -166,7 +200,7 @@ TEST_F(StaleFiles, AGeneratedPasswordDoesNotReplaceThatOfAnOwnerWhomAnotherUserA
     alice.inputs.secrets["database-owner/shop"] = Secret(QByteArray("alice's"));
     recordAs(alice, "alice");
     bob = alice.project;
-    bobsInputs.secrets["database-owner/shop"] = Secret(QByteArray("generated"));
+    bobsInputs.secrets["database-owner/shop"] = generatePassword();
     EXPECT_TRUE(refusal().evidence.contains("database-owner/shop"));
     replaceSecret(bobsInputs.secrets, "database-owner/shop", Secret(QByteArray("rotated")));
     EXPECT_EQ(refusal().what, "");

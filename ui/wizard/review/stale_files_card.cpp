@@ -67,7 +67,7 @@ void StaleFilesCard::setComparison(const std::shared_ptr<const ComparedPlan> &co
 {
     refusal_->hide();
     if (compared) {
-        const std::vector<Error> &blocked = compared->plan.blocked;
+        const std::vector<Error> blocked = compared->error ? std::vector{*compared->error} : compared->plan.blocked;
         const auto refusal = std::ranges::find_if(blocked, isAboutStaleFiles);
         if (refusal != blocked.end()) {
             const FoundRecord found = recordIn(compared->facts, compared->project.cluster);
@@ -154,8 +154,7 @@ void StaleFilesCard::takeMerged(const Project &before, const Pulled &pulled)
         showFailure(secrets.error());
         return;
     }
-    // The edit can be undone or left unsaved, so the file is not remembered as based on the latest revision.
-    rememberRevision(before.id, workspace_.document.path(), pulled.staleness.base);
+    rememberRevision(before.id, workspace_.document.path(), pulled.baseRevision());
     workspace_.document.edit(tr("Merge changes"), {}, [&](Project &project) { project = pulled.project; });
     awaitsVault_ = true;
     workspace_.vault.revise(secretsRevision(pulled));
