@@ -116,7 +116,7 @@ ClusterFacts ClusterSession::poll(const std::stop_token &stop)
     return found.facts;
 }
 
-Result<> ClusterSession::lock(const QString &task, bool allHosts, const std::stop_token &stop)
+Result<> ClusterSession::lock(const QString &task, bool allHosts, bool deploys, const std::stop_token &stop)
 {
     if (lock_)
         return {};
@@ -140,7 +140,7 @@ Result<> ClusterSession::lock(const QString &task, bool allHosts, const std::sto
     if (const Result<Survey> all = requireAllHosts(project_, reached); allHosts && !all)
         return fail(all.error());
     Result<RunLock> taken =
-        RunLock::take(transports_, task, stop, options_.notify, {.names = runLockNames(project_, allHosts)});
+        RunLock::take(transports_, task, stop, options_.notify, {.names = runLockNames(project_, allHosts || deploys)});
     if (!taken)
         return fail(taken.error());
     lock_.emplace(std::move(*taken));

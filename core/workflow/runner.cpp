@@ -3,7 +3,6 @@
 #include "core/base/moment.h"
 #include "core/base/redacted.h"
 #include "core/cluster/journal/host_history.h"
-#include "core/plan/summary/plan_summary.h"
 #include "core/run/journal/journal.h"
 #include "core/run/journal/journal_folder.h"
 #include "core/workflow/workflow_text.h"
@@ -18,7 +17,7 @@ Result<> lockFor(const WorkflowInfo &info, ClusterSession &session, const std::s
 {
     if (info.locks == WorkflowInfo::Locks::None)
         return {};
-    return session.lock(info.task, info.locks == WorkflowInfo::Locks::AllHosts, stop);
+    return session.lock(info.task, info.locks == WorkflowInfo::Locks::AllHosts, info.isDeployment, stop);
 }
 
 Result<Snapshot> takeSnapshot(const Workflow &workflow, ClusterSession &session, PlanInputs inputs,
@@ -166,11 +165,8 @@ private:
                               : info_.title.isEmpty() ? WorkflowText::tr("Deployment")
                                                       : info_.title;
         QStringList result{outcome.error ? outcome.error->what : WorkflowText::tr("done")};
-        if (!outcome.error && info_.name == u"deploy") {
-            const PlanSummary summary = summarizePlan(prepared.project, prepared.facts, prepared.plan);
-            for (const Reduction &reduction : summary.reductions)
-                result << reduction.text.chopped(1);
-        }
+        for (const QString &reduction : outcome.error ? QStringList() : workflow_.reductions(prepared))
+            result << reduction.chopped(1);
         return askedHere(
             runStarted_,
             WorkflowText::tr("%1, %2 of %3 steps").arg(title).arg(report.finished).arg(prepared.plan.steps.size()),

@@ -26,6 +26,11 @@ Result<> Workflow::confirm(const Prepared &reviewed, const Prepared &current) co
     return std::ranges::equal(reviewed.plan.steps, current.plan.steps, isSame) ? Result<>() : fail(planIsStale());
 }
 
+QStringList Workflow::reductions(const Prepared &) const
+{
+    return {};
+}
+
 Result<> Workflow::announce(const Prepared &, const ClusterSession &, const std::stop_token &)
 {
     return {};

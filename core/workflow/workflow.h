@@ -72,6 +72,8 @@ public:
     [[nodiscard]] virtual Plan plan(const Snapshot &snapshot) const = 0;
     /// Pure. By default the cluster's name confirms the losses of the plan.
     [[nodiscard]] virtual OperationForecast forecast(const Snapshot &snapshot, const Plan &plan) const;
+    /// Pure. How the plan reduces durability, retention or access, a sentence each. By default it does not.
+    [[nodiscard]] virtual QStringList reductions(const Prepared &prepared) const;
     /// May the current plan run in place of the one that was reviewed? By default only if it has the same commands. Pure. Error: Blocked.
     [[nodiscard]] virtual Result<> confirm(const Prepared &reviewed, const Prepared &current) const;
     /// Saves what must exist on this computer before any host is changed.

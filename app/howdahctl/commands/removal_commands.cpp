@@ -97,18 +97,22 @@ int runRemove(const CommonOptions &common, const RemovalOrder &order)
         }
         return concludeRemoval(common, prepared, outcome, QStringLiteral("remove"));
     };
-    return runWorkflowCommand(*session, workflow,
-                              {.preview = [&](const Prepared &prepared) { return previewRemoval(common, prepared); },
-                               .conclude = conclude,
-                               .secrets = WorkflowCommand::Secrets::Complete});
+    const auto preview = [&](const Prepared &prepared) {
+        const std::optional<int> code = previewRemoval(common, prepared);
+        for (const QString &reduction : workflow.reductions(prepared))
+            tell(QStringLiteral("  ") + reduction);
+        return code;
+    };
+    return runWorkflowCommand(
+        *session, workflow, {.preview = preview, .conclude = conclude, .secrets = WorkflowCommand::Secrets::Complete});
 }
 
-int runDecommission(const CommonOptions &common, bool skipsArchive)
+int runDecommission(const CommonOptions &common, bool skipsArchive, bool skipsLostHosts)
 {
     const Result<Session> session = Session::open(common, Purpose::Tend, false);
     if (!session)
         return report(session.error());
-    DecommissionWorkflow workflow(skipsArchive);
+    DecommissionWorkflow workflow(skipsArchive, skipsLostHosts);
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
         return concludeRemoval(common, prepared, outcome, QStringLiteral("decommission"));
     };
@@ -148,8 +152,13 @@ void addRemovalCommands(CLI::App &app, Arguments &arguments, CommonOptions &comm
     arguments.text(decommission, "--confirm", common.confirm, "Cluster name, to confirm", clusterKind);
     decommission->add_flag("--skip-archive", *skipsArchive,
                            "Do not require that the last WAL is archived (for a repository that is lost)");
+    const CLI::Option *unreachable =
+        decommission->add_flag("--unreachable")
+            ->description("Leave out hosts that are unreachable; their services then stay enabled");
     arguments.workflow(decommission, common);
-    decommission->callback([skipsArchive, &common, &code] { code = runDecommission(common, *skipsArchive); });
+    decommission->callback([skipsArchive, unreachable, &common, &code] {
+        code = runDecommission(common, *skipsArchive, unreachable->count() > 0);
+    });
 }
 
 } // namespace howdah::ctl

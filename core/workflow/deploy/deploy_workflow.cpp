@@ -1,5 +1,6 @@
 #include "core/workflow/deploy/deploy_workflow.h"
 
+#include "core/plan/summary/plan_summary.h"
 #include "core/workflow/deploy/disks_to_wipe.h"
 #include "core/workflow/deploy/record_deployment.h"
 #include "core/workflow/workflow_text.h"
@@ -45,6 +46,15 @@ Result<> DeployWorkflow::decide(Snapshot &snapshot, ClusterSession &session, con
 Plan DeployWorkflow::plan(const Snapshot &snapshot) const
 {
     return howdah::plan(snapshot.project, snapshot.facts, snapshot.inputs);
+}
+
+QStringList DeployWorkflow::reductions(const Prepared &prepared) const
+{
+    QStringList lines;
+    const PlanSummary summary = summarizePlan(prepared.project, prepared.facts, prepared.plan);
+    for (const Reduction &reduction : summary.reductions)
+        lines << reduction.text;
+    return lines;
 }
 
 /// The next deployment completes an interrupted one with the same secrets.

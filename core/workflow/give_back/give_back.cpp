@@ -3,6 +3,7 @@
 #include "core/adopt/adoption.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/project/layout/restore_test_names.h"
+#include "core/record/cluster_record.h"
 #include "core/resource/act.h"
 #include "core/resource/originals.h"
 #include "core/resource/service.h"
@@ -46,6 +47,10 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
                                 AdoptText::tr("the original server uses its own backup method")});
     step.add(StoppedService{RestoreTestNames(context.project).timer(),
                             AdoptText::tr("the original server uses its own backup method")});
+    if (const QString record = recordFile(context.project.cluster);
+        context.factsOf(host).file(record).kind != FileKind::Absent)
+        step.add(Act::always(AdoptText::tr("Remove the deployment record"),
+                             {Command::program({QStringLiteral("rm"), QStringLiteral("-f"), record})}));
     plan.add(std::move(step));
 }
 

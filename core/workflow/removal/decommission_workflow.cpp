@@ -3,9 +3,9 @@
 #include "core/cluster/status/cluster_status.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
+#include "core/record/cluster_record.h"
 #include "core/recovery/restore_commands.h"
 #include "core/resource/act.h"
-#include "core/resource/originals.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/removal/host_cleanup.h"
 #include "core/workflow/workflow_text.h"
@@ -24,11 +24,43 @@ void refuseUnknownMembers(const PlanContext &context, PlanBuilder &plan)
             continue;
         plan.refuse(
             {ErrorKind::Blocked,
-             WorkflowText::tr("cannot decommission cluster %1: its member %2 is not in the project")
+             WorkflowText::tr("cannot decommission cluster %1: its member %2 is not in the project, or is unreachable "
+                              "but still running")
                  .arg(context.project.cluster, member.name),
-             WorkflowText::tr("Use the cluster's current project file, or add %1 to this one.").arg(member.name),
+             WorkflowText::tr("Add %1 to the project and restore SSH access to it, or power it off.").arg(member.name),
              {}});
     }
+}
+
+/// Its services would keep running, or its last WAL would not be archived.
+void refuseWhatTheProjectLacks(const Project &project, const ClusterFacts &facts, PlanBuilder &plan)
+{
+    const std::optional<ClusterRecord> record = recordIn(facts, project.cluster).record;
+    if (!record)
+        return;
+    QStringList missing;
+    for (const Host &host : record->project.hosts) {
+        if (project.findHost(host.name) == nullptr)
+            missing << host.name;
+    }
+    for (const Repository &repository : repositoriesOf(record->project)) {
+        if (repositoryOf(project, repository.number).type == RepositoryType::None)
+            missing << shortLine(locationText(repository));
+    }
+    if (!missing.isEmpty())
+        plan.refuse(
+            {ErrorKind::Blocked,
+             WorkflowText::tr("cannot decommission cluster %1: the project lacks %2, which the last deployment had")
+                 .arg(project.cluster, missing.join(QStringLiteral(", "))),
+             WorkflowText::tr("Update the project with howdahctl pull PROJECT, or add what is missing."),
+             revisionText(record->latest())});
+}
+
+/// The snapshot as if the project had only the hosts that answered.
+Snapshot withoutLostHosts(Snapshot snapshot)
+{
+    std::erase_if(snapshot.project.hosts, [&](const Host &host) { return !snapshot.facts.contains(host.name); });
+    return snapshot;
 }
 
 bool hasLeaderToArchive(const PlanContext &context)
@@ -36,7 +68,7 @@ bool hasLeaderToArchive(const PlanContext &context)
     if (context.leader == nullptr || context.project.backup.type == RepositoryType::None)
         return false;
     const HostFacts &facts = context.factsOf(*context.leader);
-    return originals::hasHeader(facts.file(context.paths.patroniConfig()))
+    return hasPatroniOfHowdah(context, *context.leader)
            && facts.control.contains(context.dataDirectory(*context.leader));
 }
 
@@ -99,7 +131,7 @@ void planShutdown(const PlanContext &context, const Host &host, bool archives, P
     plan.add(std::move(member));
 
     StepBuilder clean(stepId(host, "decommission"), facts, WorkflowText::tr("Remove Howdah's services and files"));
-    clean.needs(stepsOfAllHosts(project, "stop-leader"));
+    clean.needs(stepsOfAllHosts(project, context.leader != nullptr ? "stop-leader" : "stop-replica"));
     cleanup.stopEtcd(clean);
     cleanup.removeFiles(clean);
     plan.add(std::move(clean));
@@ -118,7 +150,7 @@ WorkflowInfo DecommissionWorkflow::info(const Project &project) const
 {
     return {.name = QStringLiteral("decommission"),
             .task = QStringLiteral("decommissions cluster %1").arg(project.cluster),
-            .locks = WorkflowInfo::Locks::AllHosts,
+            .locks = skipsLostHosts_ ? WorkflowInfo::Locks::ReachableHosts : WorkflowInfo::Locks::AllHosts,
             .isDeployment = true,
             .title = WorkflowText::tr("Decommissioning"),
             .removesHowdah = true};
@@ -126,12 +158,20 @@ WorkflowInfo DecommissionWorkflow::info(const Project &project) const
 
 Result<Survey> DecommissionWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
 {
-    return requireAllHosts(session.project(), session.survey({.request = cleanupRequest, .timeSync = false}, stop));
+    Result<Survey> found = session.survey({.request = cleanupRequest, .timeSync = false}, stop);
+    if (!skipsLostHosts_)
+        return requireAllHosts(session.project(), std::move(found));
+    found = requireAnyHost(session.project(), std::move(found));
+    if (found)
+        found->failures.clear(); // the plan does without those hosts
+    return found;
 }
 
-Plan DecommissionWorkflow::plan(const Snapshot &snapshot) const
+Plan DecommissionWorkflow::plan(const Snapshot &all) const
 {
     PlanBuilder builder;
+    refuseWhatTheProjectLacks(all.project, all.facts, builder);
+    const Snapshot snapshot = withoutLostHosts(all);
     if (const std::optional<PlanContext> context =
             learnContext(snapshot.project, snapshot.facts, snapshot.inputs, builder)) {
         refuseUnknownMembers(*context, builder);
@@ -150,13 +190,21 @@ Plan DecommissionWorkflow::plan(const Snapshot &snapshot) const
     return whole;
 }
 
-OperationForecast DecommissionWorkflow::forecast(const Snapshot &snapshot, const Plan &plan) const
+OperationForecast DecommissionWorkflow::forecast(const Snapshot &all, const Plan &plan) const
 {
+    const Snapshot snapshot = withoutLostHosts(all);
     OperationForecast seen = Workflow::forecast(snapshot, plan);
     seen.title = WorkflowText::tr("Decommission cluster %1").arg(snapshot.project.cluster);
     seen.effects =
         QStringList{WorkflowText::tr("All clients are disconnected, and the cluster does not start again."),
                     WorkflowText::tr("The data directories, the backups and the files needed to read them stay.")};
+    for (const Host &host : all.project.hosts) {
+        if (!all.facts.contains(host.name))
+            seen.effects
+                << WorkflowText::tr(
+                       "%1 is unreachable, so its services stay enabled. Keep it powered off until it is reinstalled.")
+                       .arg(host.name);
+    }
     PlanBuilder unused;
     const std::optional<PlanContext> context = learnContext(snapshot.project, snapshot.facts, snapshot.inputs, unused);
     if (context && hasLeaderToArchive(*context) && (skipsArchive_ || hasUnarchivedWal(*context)))
@@ -173,7 +221,7 @@ Outcome DecommissionWorkflow::verify(const Prepared &prepared, const RunReport &
         return {std::nullopt,
                 WorkflowText::tr("No service or file of cluster %1 is left to remove. Nothing was changed.")
                     .arg(prepared.project.cluster),
-                keptAfterDecommission(prepared)};
+                keptAfterDecommission(withoutLostHosts(prepared))};
     if (const std::optional<Error> failure = failureOf(report))
         return {failure};
     const Result<Survey> found = survey(session, stop);
@@ -188,7 +236,7 @@ Outcome DecommissionWorkflow::verify(const Prepared &prepared, const RunReport &
                           "Run the command again. If the same steps remain, something on the hosts is reverting them."),
                       {}}};
     return {std::nullopt, WorkflowText::tr("Cluster %1 is decommissioned.").arg(prepared.project.cluster),
-            keptAfterDecommission(now)};
+            keptAfterDecommission(withoutLostHosts(now))};
 }
 
 QStringList keptAfterDecommission(const Snapshot &snapshot)
@@ -196,7 +244,7 @@ QStringList keptAfterDecommission(const Snapshot &snapshot)
     const Project &project = snapshot.project;
     PlanBuilder unused;
     const std::optional<PlanContext> context = learnContext(project, snapshot.facts, snapshot.inputs, unused);
-    if (!context || !context->initialized)
+    if (!context || !context->initialized || context->leader == nullptr)
         return {};
     QStringList lines;
     for (const Host &host : project.hosts) {

@@ -3,6 +3,7 @@
 #include "core/facts/host/firewall_parser.h"
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/recipes/etcd/etcd_voters.h"
+#include "core/plan/recipes/haproxy/configured_haproxy.h"
 #include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/patroni/removed_member.h"
@@ -10,6 +11,7 @@
 #include "core/project/layout/restore_test_names.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
+#include "core/record/cluster_record.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
 #include "core/resource/firewall_access.h"
@@ -68,7 +70,7 @@ QStringList memberStatePaths(const Project &project)
 {
     const RestoreTestNames tests(project);
     return {tests.stateDirectory(), tests.scheduledSince(),
-            QStringLiteral("/var/lib/howdah/clusters/") + project.cluster};
+            QLatin1String(recordsDirectory) + QLatin1Char('/') + project.cluster};
 }
 
 QStringList etcdTlsFiles(const QString &cluster)
@@ -114,6 +116,13 @@ FactRequest cleanupRequest(const Project &project, const Host &host)
     return request;
 }
 
+bool hasPatroniOfHowdah(const PlanContext &context, const Host &host)
+{
+    const HostFacts &facts = context.factsOf(host);
+    return originals::hasHeader(facts.file(context.paths.patroniConfig()))
+           || originals::hasHeader(facts.file(ClusterPaths::unitFile(context.paths.patroniUnit())));
+}
+
 QString manualStartCommand(const PlanContext &context, const Host &host)
 {
     const QString data = context.dataDirectory(host);
@@ -126,7 +135,7 @@ HostCleanup::HostCleanup(const PlanContext &context, const Host &host, bool keep
     : context_(context), host_(host), facts_(context.factsOf(host)), keepsEtcd_(keepsEtcd)
 {
     const Project &project = context.project;
-    isMember_ = host.has(Role::Postgres) || originals::hasHeader(facts_.file(context.paths.patroniConfig()));
+    isMember_ = host.has(Role::Postgres) || hasPatroniOfHowdah(context, host);
     if (isMember_)
         listMemberFiles();
     if (const HaproxyInstance haproxy = haproxyInstance(project.cluster, facts_);
@@ -146,7 +155,8 @@ HostCleanup::HostCleanup(const PlanContext &context, const Host &host, bool keep
         }
     }
     files_.removeAll(QString());
-    isDue_ = findsLeftovers();
+    // The files and firewall rules of a cluster with the same name cannot be told from ours.
+    isDue_ = findsLeftovers() && (isMember_ || !etcdUnit_.isEmpty() || !servesNamesake(context, host));
 }
 
 void HostCleanup::listMemberFiles()
@@ -180,7 +190,7 @@ void HostCleanup::stopJobs(StepBuilder &step) const
 void HostCleanup::stopMember(StepBuilder &step, bool isLeader) const
 {
     // Without Howdah's configuration, Patroni has been stopped before, and a server that runs was started by hand.
-    if (!isMember_ || !originals::hasHeader(facts_.file(context_.paths.patroniConfig())))
+    if (!isMember_ || !hasPatroniOfHowdah(context_, host_))
         return;
     const QString unit = context_.paths.patroniUnit();
     const QString role = isLeader ? QStringLiteral("leader") : QStringLiteral("replica");

@@ -46,6 +46,9 @@ private:
 /// The facts of a deployment, and those that HostCleanup needs.
 [[nodiscard]] FactRequest cleanupRequest(const Project &project, const Host &host);
 
+/// Does the host still have Howdah's unit or configuration for the cluster's Patroni?
+[[nodiscard]] bool hasPatroniOfHowdah(const PlanContext &context, const Host &host);
+
 /// The command with which root starts the data directory of a host that has left the cluster.
 [[nodiscard]] QString manualStartCommand(const PlanContext &context, const Host &host);
 

@@ -26,7 +26,7 @@ remove_state() {
 }
 
 own=$(printf '%s\n' "$@")
-files_of_others() { grep -rls 'Written by Howdah' "$@" | grep -vxF -- "$own" || :; }
+files_of_others() { grep -rls --exclude=howdah-taken-over.conf 'Written by Howdah' "$@" | grep -vxF -- "$own" || :; }
 other_members=$(files_of_others /etc/patroni_*.yml)
 others=$other_members$(files_of_others /etc/systemd/system /etc/haproxy)
 kind=

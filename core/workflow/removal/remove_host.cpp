@@ -286,9 +286,12 @@ Plan planRemoval(const Project &project, const RemovalOrder &order, const Cluste
         return {{}, deployment.blocked};
     if (!deployment.losses().empty())
         return {{},
-                {removalRefused(WorkflowText::tr("cannot remove %1: the deployment that follows would destroy %2")
-                                    .arg(order.host, deployment.losses().front().what),
-                                WorkflowText::tr("Deploy the project first, and confirm that loss there."))}};
+                {removalRefused(
+                    WorkflowText::tr("cannot remove %1: the deployment that follows would destroy %2")
+                        .arg(order.host, deployment.losses().front().what),
+                    WorkflowText::tr(
+                        "Deploy the project first, and confirm that loss there. To replace an etcd member, deploy the "
+                        "new host without the etcd role, then remove the old one with --etcd-to."))}};
 
     LeavingSteps leaving = facts.contains(order.host) ? leavingSteps(project, order, facts, inputs) : LeavingSteps();
     Plan whole = std::move(leaving.before);

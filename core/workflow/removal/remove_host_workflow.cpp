@@ -71,15 +71,21 @@ Result<> RemoveHostWorkflow::beforeRun(const Prepared &prepared)
     return store_->store(prepared.project.id, *stored);
 }
 
+Prepared RemoveHostWorkflow::deployment(Prepared prepared) const
+{
+    prepared.project = projectAfter(prepared.project, order_).value_or(prepared.project);
+    return prepared;
+}
+
+QStringList RemoveHostWorkflow::reductions(const Prepared &prepared) const
+{
+    return prepared.plan.blocked.empty() ? deploy_.reductions(deployment(prepared)) : QStringList();
+}
+
 Result<> RemoveHostWorkflow::announce(const Prepared &prepared, const ClusterSession &session,
                                       const std::stop_token &stop)
 {
-    const Result<Project> after = projectAfter(prepared.project, order_);
-    if (!after)
-        return fail(after.error());
-    Prepared deployed = prepared;
-    deployed.project = *after;
-    return deploy_.announce(deployed, session, stop);
+    return deploy_.announce(deployment(prepared), session, stop);
 }
 
 QStringList RemoveHostWorkflow::details(const Prepared &prepared) const
@@ -104,13 +110,9 @@ Outcome RemoveHostWorkflow::verify(const Prepared &prepared, const RunReport &re
 {
     if (const std::optional<Error> failure = failureOf(report))
         return {failure};
-    const Result<Project> after = projectAfter(prepared.project, order_);
-    if (!after)
-        return {after.error()};
     isRemoved_ = true;
-    Prepared deployed = prepared;
-    deployed.project = *after;
-    ClusterSession remaining(*after, session.options(), session.transports());
+    const Prepared deployed = deployment(prepared);
+    ClusterSession remaining(deployed.project, session.options(), session.transports());
     const Outcome verified = deploy_.verify(deployed, report, remaining, stop);
     if (verified.error)
         return {verified.error};

@@ -18,6 +18,7 @@ public:
     [[nodiscard]] Result<> decide(Snapshot &snapshot, ClusterSession &session, const std::stop_token &stop) override;
     [[nodiscard]] Plan plan(const Snapshot &snapshot) const override;
     [[nodiscard]] OperationForecast forecast(const Snapshot &snapshot, const Plan &plan) const override;
+    [[nodiscard]] QStringList reductions(const Prepared &prepared) const override;
     [[nodiscard]] Result<> beforeRun(const Prepared &prepared) override;
     [[nodiscard]] Result<> announce(const Prepared &prepared, const ClusterSession &session,
                                     const std::stop_token &stop) override;
@@ -29,6 +30,8 @@ public:
     [[nodiscard]] bool isRemoved() const { return isRemoved_; }
 
 private:
+    /// The run as a deployment of the project without the host.
+    [[nodiscard]] Prepared deployment(Prepared prepared) const;
     [[nodiscard]] QStringList details(const Prepared &prepared) const;
 
     const RemovalOrder order_;

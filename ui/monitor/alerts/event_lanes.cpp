@@ -9,6 +9,7 @@
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QPainter>
+#include <QTextDocument>
 #include <QToolTip>
 
 #include <algorithm>
@@ -141,7 +142,9 @@ bool EventLanes::event(QEvent *event)
     if (const int index = eventAt(help->pos()); index >= 0) {
         const ClusterEvent &found = events_[static_cast<std::size_t>(index)];
         QToolTip::showText(help->globalPos(),
-                           QStringList{found.text, timeText(found), found.detail}.join(QLatin1Char('\n')).trimmed());
+                           Qt::convertFromPlainText(
+                               QStringList{found.text, timeText(found), found.detail}.join(QLatin1Char('\n')).trimmed(),
+                               Qt::WhiteSpaceNormal));
     } else {
         QToolTip::hideText();
     }

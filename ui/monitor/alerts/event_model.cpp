@@ -4,6 +4,8 @@
 #include "ui/widgets/state.h"
 #include "ui/widgets/text.h"
 
+#include <QTextDocument>
+
 namespace howdah::ui {
 
 QString laneTitle(EventLane lane)
@@ -59,7 +61,8 @@ QVariant EventModel::data(const QModelIndex &index, int role) const
     if (role == StateRole && index.column() == What && event.bad)
         return QVariant::fromValue(State::Problem);
     if (role == Qt::ToolTipRole)
-        return event.detail.isEmpty() ? event.text : QStringLiteral("%1\n%2").arg(event.text, event.detail);
+        return Qt::convertFromPlainText(QStringLiteral("%1\n%2").arg(event.text, event.detail).trimmed(),
+                                        Qt::WhiteSpaceNormal);
     if (role != Qt::DisplayRole)
         return {};
     switch (index.column()) {

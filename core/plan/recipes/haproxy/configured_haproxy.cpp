@@ -1,6 +1,7 @@
 #include "core/plan/recipes/haproxy/configured_haproxy.h"
 
 #include "core/facts/host/haproxy_instance.h"
+#include "core/project/tls_names.h"
 
 #include <QRegularExpression>
 
@@ -27,6 +28,25 @@ QStringList configuredServers(const PlanContext &context, const Host &host)
         names << found.next().captured(1);
     names.removeDuplicates();
     return names;
+}
+
+bool servesNamesake(const PlanContext &context, const Host &host)
+{
+    const Project &project = context.project;
+    const QString config = ownHaproxyConfig(context, host);
+    // A cluster that is rebuilt on new hosts keeps its load balancers.
+    if (configuredServers(context, host).isEmpty() || (!context.initialized && project.backup.startFromBackup))
+        return false;
+    const QString authority = tlsAuthorityFile(project.cluster);
+    const std::optional<Secret> &trusted = context.factsOf(host).file(authority).content;
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        if (config.contains(QStringLiteral(" %1:").arg(inUrl(member->memberAddress()))))
+            return false;
+        // All of its members have new addresses.
+        if (context.initialized && context.factsOf(*member).file(authority).content == trusted)
+            return false;
+    }
+    return !trusted || *trusted != context.inputs.secrets.value(QLatin1String(secret_name::authority));
 }
 
 int configuredPort(const PlanContext &context, const Host &host, const QString &section)

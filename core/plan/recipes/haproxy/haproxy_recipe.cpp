@@ -4,6 +4,7 @@
 #include "core/plan/firewall_rules.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/haproxy/balancer_access.h"
+#include "core/plan/recipes/haproxy/configured_haproxy.h"
 #include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/tls_files.h"
@@ -148,6 +149,14 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
         awaitSafeRules(context, step);
         if (const std::optional<Error> clash = portClashError(context.project, *host, context.facts))
             step.refuse(*clash);
+        if (servesNamesake(context, *host))
+            step.refuse({ErrorKind::Blocked,
+                         PlanText::tr("%1 is the load balancer of another cluster named %2")
+                             .arg(host->name, context.project.cluster),
+                         PlanText::tr("rename this cluster, or use another load balancer. If the other cluster no "
+                                      "longer exists, delete %1 on %2")
+                             .arg(instance.config, host->name),
+                         {}});
         std::vector<ManagedFile> files{{instance.config, Secret(configText(context, *host, instance)),
                                         QStringLiteral("root"), QStringLiteral("root"), 0600,
                                         QStringLiteral("haproxy -c -q -f")}};

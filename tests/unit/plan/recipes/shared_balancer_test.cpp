@@ -70,6 +70,20 @@ TEST(HaproxyInstance, every_form_of_a_tcp_address_is_read)
 }
 
 /// Cluster prod runs on lb1, and cluster shop wants the same ports there.
+TEST(HaproxyInstance, is_not_taken_from_another_cluster_with_the_same_name)
+{
+    Project project = plainProject();
+    project.security.tls = false;
+    const Simulation first = converged(project);
+    for (int i = 0; i < 3; ++i)
+        project.hosts.at(static_cast<std::size_t>(i)).address = QStringLiteral("198.51.100.%1").arg(i + 1);
+    Simulation second(project);
+    second.facts["lb1"] = first.facts["lb1"];
+    EXPECT_THAT(refusalOf(second), HasSubstr("lb1 is the load balancer of another cluster named prod"));
+    second.facts["lb1"].files.remove(packagedFile);
+    EXPECT_THAT(refusalOf(second), Not(HasSubstr("another cluster named")));
+}
+
 class SharedBalancer : public testing::Test {
 protected:
     SharedBalancer() { shop.facts["lb1"] = prod.facts["lb1"]; }

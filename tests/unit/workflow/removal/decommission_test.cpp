@@ -5,6 +5,7 @@
 #include "tests/support/local_script.h"
 #include "tests/unit/plan/member_list.h"
 #include "tests/unit/plan/plan_text.h"
+#include "tests/unit/plan/recorded_cluster.h"
 #include "tests/unit/plan/scenarios.h"
 
 #include <gmock/gmock.h>
@@ -59,6 +60,38 @@ TEST_F(Decommission, requires_the_name_of_the_cluster)
     EXPECT_FALSE(Consent().covers(whole.plan.losses()));
     EXPECT_FALSE(Consent::typed(whole.forecast.peril, "staging"));
     EXPECT_TRUE(Consent::typed(whole.forecast.peril, "prod"));
+}
+
+TEST_F(Decommission, refuses_a_project_that_lacks_a_host_or_a_repository_of_the_last_deployment)
+{
+    recordAs(cluster_, "alice");
+    cluster_.project.hosts.pop_back();
+    cluster_.project.backup.type = RepositoryType::None;
+    const Plan plan = prepared().plan;
+    ASSERT_EQ(plan.blocked.size(), 1U);
+    EXPECT_THAT(plan.blocked.front().what.toStdString(), HasSubstr("lacks lb1, S3 bucket"));
+}
+
+TEST_F(Decommission, leaves_out_a_lost_host_once_patroni_no_longer_lists_it)
+{
+    recordAs(cluster_, "alice");
+    const auto withoutPg3 = [this] {
+        Snapshot snapshot{cluster_.project, cluster_.inputs, cluster_.facts, {}, {}};
+        snapshot.facts.remove("pg3");
+        return planWorkflow(DecommissionWorkflow(false, true), snapshot);
+    };
+    EXPECT_FALSE(withoutPg3().plan.blocked.empty());
+    listMembers(cluster_.facts, {"pg1", "pg2"});
+    const Prepared rest = withoutPg3();
+    EXPECT_TRUE(rest.plan.blocked.empty());
+    EXPECT_NE(rest.plan.find("pg2/decommission"), nullptr);
+    EXPECT_THAT(rest.forecast.effects.join(' ').toStdString(), HasSubstr("pg3 is unreachable"));
+}
+
+TEST_F(Decommission, stops_a_member_whose_configuration_has_lost_its_header)
+{
+    cluster_.facts["pg1"].files["/etc/patroni_prod.yml"].content = Secret(QByteArray("scope: prod\n"));
+    EXPECT_THAT(summariesOf(prepared().plan, "pg1/stop-leader").toStdString(), HasSubstr("Stop and disable Patroni"));
 }
 
 TEST_F(Decommission, archives_first_stops_the_leader_last_and_only_then_removes_files)

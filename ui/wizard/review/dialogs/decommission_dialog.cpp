@@ -18,6 +18,7 @@ DecommissionDialog::DecommissionDialog(Workspace &workspace, QWidget *parent)
                         tr("No service or file of this cluster is left to remove")},
                        parent),
       skipArchive_(new QCheckBox(tr("The &repository is lost: do not archive the last WAL"))),
+      skipLostHosts_(new QCheckBox(tr("&Leave out hosts that are unreachable"))),
       confirm_(
           new TypeToConfirm(tr("Type %1 to confirm:").arg(workspace.document.project().cluster), tr("&Decommission")))
 {
@@ -27,10 +28,12 @@ DecommissionDialog::DecommissionDialog(Workspace &workspace, QWidget *parent)
     confirm_->setProperty("changesHosts", true);
     confirm_->setExpected(project.cluster);
     options()->addWidget(skipArchive_);
+    options()->addWidget(skipLostHosts_);
     options()->addWidget(confirm_);
     skipArchive_->setVisible(project.backup.type != RepositoryType::None);
 
-    connect(skipArchive_, &QCheckBox::toggled, this, [this] { preview(makeWorkflow()); });
+    for (const QCheckBox *option : {skipArchive_, skipLostHosts_})
+        connect(option, &QCheckBox::toggled, this, [this] { preview(makeWorkflow()); });
     connect(confirm_, &TypeToConfirm::confirmed, runButton(), &QPushButton::click);
     connect(this, &DeploymentDialog::planChanged, this, &DecommissionDialog::followPlan);
     refresh();
@@ -44,7 +47,7 @@ void DecommissionDialog::followPlan()
 
 std::shared_ptr<Workflow> DecommissionDialog::makeWorkflow() const
 {
-    return std::make_shared<DecommissionWorkflow>(skipArchive_->isChecked());
+    return std::make_shared<DecommissionWorkflow>(skipArchive_->isChecked(), skipLostHosts_->isChecked());
 }
 
 Consent DecommissionDialog::consentTo(const ComparedPlan &plan) const

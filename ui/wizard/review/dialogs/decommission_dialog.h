@@ -23,6 +23,7 @@ private:
     void followPlan();
 
     QCheckBox *skipArchive_;
+    QCheckBox *skipLostHosts_;
     TypeToConfirm *confirm_;
 };
 

@@ -1,6 +1,5 @@
 #include "ui/wizard/review/dialogs/deployment_dialog.h"
 
-#include "core/plan/summary/plan_summary.h"
 #include "core/record/local_origin.h"
 #include "core/workflow/runner.h"
 #include "ui/document/questions/question_stack.h"
@@ -18,22 +17,6 @@
 #include <utility>
 
 namespace howdah::ui {
-
-namespace {
-
-/// Other workflows, such as an update, do not apply the project's settings.
-QStringList reductionLines(const ComparedPlan &compared)
-{
-    QStringList lines;
-    if (!compared.workflow || compared.workflow->info(compared.project).name != u"deploy")
-        return lines;
-    const PlanSummary summary = summarizePlan(compared.project, compared.facts, compared.plan);
-    for (const Reduction &reduction : summary.reductions)
-        lines << reduction.text;
-    return lines;
-}
-
-} // namespace
 
 DeploymentDialog::DeploymentDialog(Workspace &workspace, const Texts &texts, QWidget *parent)
     : QDialog(parent),
@@ -176,7 +159,9 @@ void DeploymentDialog::showVerdict()
         say(Tone::Ok, nothingToDo_, {});
     } else {
         const Summary said = summary(*shown_);
-        QStringList lines = QStringList{said.detail} + reductionLines(*shown_);
+        QStringList lines{said.detail};
+        if (shown_->workflow)
+            lines += shown_->workflow->reductions(*shown_);
         QStringList restarts;
         for (const howdah::Step &step : shown_->plan.steps) {
             restarts << step.restarts();
