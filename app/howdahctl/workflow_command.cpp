@@ -64,6 +64,10 @@ int runWorkflowCommand(const Session &session, Workflow &workflow, const Workflo
     const Result<Prepared> prepared = prepareWorkflow(workflow, cluster, preparing, session.stop());
     if (!prepared)
         return report(prepared.error());
+    if (!command.hasSummary) {
+        for (const QString &reduction : workflow.reductions(*prepared))
+            tell(reduction);
+    }
     if (common.dryRun)
         return showDryRun(common, *prepared, command.hasSummary);
     if (const std::optional<int> code = command.preview(*prepared))

@@ -1201,6 +1201,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>pg_wal on %1 is a link to %2. The link is kept, and a new member gets the leader&apos;s link unless you set postgres.wal_parent.</source>
         <translation>pg_wal auf %1 ist ein Link auf %2. Der Link bleibt erhalten, und ein neues Mitglied erhält den Link des Leaders, sofern Sie postgres.wal_parent nicht setzen.</translation>
     </message>
+    <message>
+        <source>Remove the deployment record</source>
+        <translation>Bereitstellungsprotokoll entfernen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Alerts</name>
@@ -5052,6 +5056,26 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>skipped: %1</source>
         <translation>übersprungen: %1</translation>
     </message>
+    <message>
+        <source>Host removal</source>
+        <translation>Entfernen eines Hosts</translation>
+    </message>
+    <message>
+        <source>Decommissioning</source>
+        <translation>Stilllegung</translation>
+    </message>
+    <message>
+        <source>No entries for this period.</source>
+        <translation>Keine Einträge für diesen Zeitraum.</translation>
+    </message>
+    <message>
+        <source>Could not read the history of operations on %1.</source>
+        <translation>Der Verlauf der Operationen auf %1 konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Sources: the last %1 operations of all users, as recorded on the hosts, and this account’s event history and run logs. User names are reported by each user’s computer, and root on a host can modify the records. Operations run without Howdah are not included.</source>
+        <translation>Quellen: die letzten %1 Operationen aller Benutzer, wie auf den Hosts aufgezeichnet, sowie Ereignisverlauf und Laufprotokolle dieses Kontos. Die Benutzernamen meldet der jeweilige Computer, und root auf einem Host kann die Aufzeichnungen ändern. Operationen ohne Howdah sind nicht enthalten.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Import</name>
@@ -5814,6 +5838,201 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Enter the keys below.</source>
         <translation>Geben Sie die Schlüssel unten ein.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::Kit</name>
+    <message>
+        <source>%1 already has secrets that differ from those in the recovery kit: %2</source>
+        <translation>%1 enthält bereits Geheimnisse, die von denen im Notfallpaket abweichen: %2</translation>
+    </message>
+    <message>
+        <source>the stored secrets may be newer, so nothing was changed. To open the kit anyway, name a new secrets file with --secrets FILE</source>
+        <translation>die gespeicherten Geheimnisse sind möglicherweise neuer, daher wurde nichts geändert. Um das Notfallpaket trotzdem zu öffnen, geben Sie mit --secrets DATEI eine neue Datei an</translation>
+    </message>
+    <message>
+        <source>open the kit without rebuilding the cluster</source>
+        <translation>öffnen Sie das Notfallpaket ohne Neuaufbau des Clusters</translation>
+    </message>
+    <message>
+        <source>cannot rebuild %1: Howdah did not deploy this cluster</source>
+        <translation>%1 kann nicht neu aufgebaut werden: Howdah hat diesen Cluster nicht ausgerollt</translation>
+    </message>
+    <message>
+        <source>cannot rebuild %1: the project has no backup repository %2</source>
+        <translation>%1 kann nicht neu aufgebaut werden: Das Projekt hat kein Backup-Repository %2</translation>
+    </message>
+    <message>
+        <source>The old hosts must be permanently off, not only unreachable. Two clusters that archive to one repository corrupt it.</source>
+        <translation>Die alten Hosts müssen dauerhaft ausgeschaltet sein, nicht nur unerreichbar. Zwei Cluster, die in ein Repository archivieren, beschädigen es.</translation>
+    </message>
+    <message>
+        <source>The project does not set postgres.version. The new hosts must get the major version that wrote the backups.</source>
+        <translation>Das Projekt setzt postgres.version nicht. Die neuen Hosts brauchen die Hauptversion, von der die Backups stammen.</translation>
+    </message>
+    <message>
+        <source>Mount the repository at %1 on every new PostgreSQL host.</source>
+        <translation>Hängen Sie das Repository auf jedem neuen PostgreSQL-Host unter %1 ein.</translation>
+    </message>
+    <message>
+        <source>The kit has no CA key, so the cluster gets a new CA. Clients need the new ca.pem.</source>
+        <translation>Das Notfallpaket enthält keinen CA-Schlüssel, daher erhält der Cluster eine neue CA. Clients brauchen die neue ca.pem.</translation>
+    </message>
+    <message>
+        <source>cannot create the project file %1</source>
+        <translation>die Projektdatei %1 kann nicht angelegt werden</translation>
+    </message>
+    <message>
+        <source>check that the directory exists and is writable</source>
+        <translation>prüfen Sie, ob das Verzeichnis existiert und beschreibbar ist</translation>
+    </message>
+    <message>
+        <source>%1 cannot be both the project and the secrets file</source>
+        <translation>%1 kann nicht zugleich Projektdatei und Datei der Geheimnisse sein</translation>
+    </message>
+    <message>
+        <source>use a separate file for each</source>
+        <translation>verwenden Sie zwei getrennte Dateien</translation>
+    </message>
+    <message>
+        <source>could not read %1 for the recovery kit: %2</source>
+        <translation>%1 konnte für das Notfallpaket nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>correct the path in the project, or put the file at that path</source>
+        <translation>korrigieren Sie den Pfad im Projekt oder legen Sie die Datei dort ab</translation>
+    </message>
+    <message>
+        <source>the content of the recovery kit %1 is invalid</source>
+        <translation>der Inhalt des Notfallpakets %1 ist ungültig</translation>
+    </message>
+    <message>
+        <source>use another copy of the kit; nothing was changed</source>
+        <translation>verwenden Sie eine andere Kopie des Notfallpakets; es wurde nichts geändert</translation>
+    </message>
+    <message>
+        <source>your SSH key and the known host keys</source>
+        <translation>Ihr SSH-Schlüssel und die bekannten Host-Schlüssel</translation>
+    </message>
+    <message>
+        <source>the key of the custom CA (%1)</source>
+        <translation>der Schlüssel der eigenen CA (%1)</translation>
+    </message>
+    <message>
+        <source>the package folder (%1)</source>
+        <translation>der Paketordner (%1)</translation>
+    </message>
+    <message>
+        <source>secrets that were not in the secret store (%1)</source>
+        <translation>Geheimnisse, die nicht gespeichert waren (%1)</translation>
+    </message>
+    <message>
+        <source>the recovery kit %1 was saved by a newer version of Howdah</source>
+        <translation>das Notfallpaket %1 stammt von einer neueren Version von Howdah</translation>
+    </message>
+    <message>
+        <source>update Howdah to open it; nothing was changed</source>
+        <translation>aktualisieren Sie Howdah, um es zu öffnen; es wurde nichts geändert</translation>
+    </message>
+    <message>
+        <source>%1 is not a recovery kit, or it is damaged</source>
+        <translation>%1 ist kein Notfallpaket oder ist beschädigt</translation>
+    </message>
+    <message>
+        <source>the recovery kit %1 could not be verified, and was not saved</source>
+        <translation>das Notfallpaket %1 konnte nicht verifiziert werden und wurde nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>check the project for problems, or choose another location</source>
+        <translation>prüfen Sie das Projekt auf Probleme oder wählen Sie einen anderen Speicherort</translation>
+    </message>
+    <message>
+        <source>%1 already exists and will not be overwritten</source>
+        <translation>%1 existiert bereits und wird nicht überschrieben</translation>
+    </message>
+    <message>
+        <source>choose another name, or move the existing file</source>
+        <translation>wählen Sie einen anderen Namen oder verschieben Sie die vorhandene Datei</translation>
+    </message>
+    <message>
+        <source>use the secret store that deployed the cluster, or pull the secrets from its hosts</source>
+        <translation>verwenden Sie die Geheimnisse, mit denen der Cluster ausgerollt wurde, oder holen Sie sie von seinen Hosts</translation>
+    </message>
+    <message>
+        <source>a recovery kit could not read the backups of %1: the secret store lacks %2</source>
+        <translation>mit einem Notfallpaket wären die Backups von %1 nicht lesbar: unter den Geheimnissen fehlt %2</translation>
+    </message>
+    <message>
+        <source>the secret store has no secrets of cluster %1</source>
+        <translation>für den Cluster %1 sind keine Geheimnisse gespeichert</translation>
+    </message>
+    <message>
+        <source>the passphrase of the recovery kit is too short</source>
+        <translation>die Passphrase des Notfallpakets ist zu kurz</translation>
+    </message>
+    <message>
+        <source>use at least %1 characters</source>
+        <translation>verwenden Sie mindestens %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>could not write %1: %2</source>
+        <translation>%1 konnte nicht geschrieben werden: %2</translation>
+    </message>
+    <message>
+        <source>could not read %1: %2</source>
+        <translation>%1 konnte nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>check the path and the permissions of the file</source>
+        <translation>prüfen Sie den Pfad und die Rechte der Datei</translation>
+    </message>
+    <message>
+        <source>incorrect passphrase for the recovery kit %1</source>
+        <translation>falsche Passphrase für das Notfallpaket %1</translation>
+    </message>
+    <message>
+        <source>use the passphrase that was chosen when the kit was saved; nothing was changed</source>
+        <translation>verwenden Sie die beim Speichern gewählte Passphrase; es wurde nichts geändert</translation>
+    </message>
+    <message>
+        <source>could not open the recovery kit. %1</source>
+        <translation>das Notfallpaket konnte nicht geöffnet werden. %1</translation>
+    </message>
+    <message>
+        <source>%1 does not contain a passphrase</source>
+        <translation>%1 enthält keine Passphrase</translation>
+    </message>
+    <message>
+        <source>write the passphrase as a single line of UTF-8 text</source>
+        <translation>schreiben Sie die Passphrase als eine Zeile in UTF-8</translation>
+    </message>
+    <message>
+        <source>No recovery kit has been saved on this computer.</source>
+        <translation>Auf diesem Rechner wurde noch kein Notfallpaket gespeichert.</translation>
+    </message>
+    <message>
+        <source>The recovery kit of %1 is up to date.</source>
+        <translation>Das Notfallpaket vom %1 ist aktuell.</translation>
+    </message>
+    <message>
+        <source>The recovery kit of %1 is out of date: the project has changed.</source>
+        <translation>Das Notfallpaket vom %1 ist veraltet: Das Projekt wurde geändert.</translation>
+    </message>
+    <message>
+        <source>The recovery kit of %1 is out of date: secrets have changed.</source>
+        <translation>Das Notfallpaket vom %1 ist veraltet: Geheimnisse wurden geändert.</translation>
+    </message>
+    <message>
+        <source>The recovery kit of %1 is out of date: the project and secrets have changed.</source>
+        <translation>Das Notfallpaket vom %1 ist veraltet: Projekt und Geheimnisse wurden geändert.</translation>
+    </message>
+    <message>
+        <source>cannot write a runbook: cluster %1 has no backups</source>
+        <translation>es kann kein Runbook erstellt werden: Der Cluster %1 hat keine Backups</translation>
+    </message>
+    <message>
+        <source>configure a backup repository and deploy</source>
+        <translation>richten Sie ein Backup-Repository ein und rollen Sie das Projekt aus</translation>
     </message>
 </context>
 <context>
@@ -7618,10 +7837,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>%1 vertraut einer anderen CA als der in den Geheimnissen dieses Projekts</translation>
     </message>
     <message>
-        <source>deploy with the cluster&apos;s original secrets (%1 and %2): with a new CA, the members would no longer trust each other</source>
-        <translation>rollen Sie mit den Geheimnissen aus, mit denen der Cluster angelegt wurde (%1 und %2): Mit einer neuen CA würden seine Mitglieder einander nicht mehr vertrauen</translation>
-    </message>
-    <message>
         <source>etcd is already running on %1 with a configuration that does not belong to cluster %2</source>
         <translation>auf %1 läuft schon ein etcd, dessen Einstellungen nicht zum Cluster %2 gehören</translation>
     </message>
@@ -7740,14 +7955,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Configure and start HAProxy</source>
         <translation>HAProxy einrichten und starten</translation>
-    </message>
-    <message>
-        <source>%1 on %2 contains a configuration that Howdah did not create</source>
-        <translation>%1 auf %2 dient etwas, das Howdah nicht eingerichtet hat</translation>
-    </message>
-    <message>
-        <source>assign the haproxy role to another host, or move that file aside</source>
-        <translation>geben Sie die Rolle haproxy einem anderen Host, oder legen Sie diese Datei beiseite</translation>
     </message>
     <message>
         <source>Allow HAProxy to use the cluster&apos;s ports (SELinux stays enabled)</source>
@@ -8126,24 +8333,12 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>auf %1 lautet das Geheimnis „%2“ anders als in den Geheimnissen dieses Projekts</translation>
     </message>
     <message>
-        <source>put the previous passphrase back in the secrets: the repository cannot be read without it. To use a new passphrase, also set a different backup.path</source>
-        <translation>tragen Sie die frühere Passphrase wieder in die Geheimnisse ein: Nur mit ihr ist lesbar, was im Repository liegt. Für eine andere setzen Sie auch einen anderen backup.path</translation>
-    </message>
-    <message>
         <source>none of this project&apos;s secrets matches the running cluster %1</source>
         <translation>keines der Geheimnisse dieses Projekts gehört zum laufenden Cluster %1</translation>
     </message>
     <message>
-        <source>deploy with the cluster&apos;s original secrets (--secrets FILE, or the keychain of the computer that deployed it). To change all secrets, change the Patroni REST API password (%1) in a second deployment</source>
-        <translation>rollen Sie mit den Geheimnissen aus, mit denen er angelegt wurde (--secrets DATEI, oder der Schlüsselbund jenes Desktops). Wollen Sie alle ändern, heben Sie das Passwort von Patronis REST-API (%1) für einen zweiten Rollout auf</translation>
-    </message>
-    <message>
         <source>%1 is a running member of cluster %2, but the project does not list it as a member</source>
         <translation>%1 ist ein laufendes Mitglied des Clusters %2, im Projekt aber nicht</translation>
-    </message>
-    <message>
-        <source>add the member back to the project, or stop it first: switch over if it is the leader, run `systemctl disable --now %2` on %1, wait 30 seconds, and deploy again</source>
-        <translation>nehmen Sie es wieder ins Projekt auf; oder beenden Sie es zuerst: Switchover, falls es führt, dann auf %1 `systemctl disable --now %2`, und eine halbe Minute später erneut ausrollen</translation>
     </message>
     <message>
         <source>PostgreSQL on %1 listens on port %2, but the project specifies port %3</source>
@@ -9095,6 +9290,126 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <source>the project schedules no restore tests on this host</source>
         <translation>das Projekt plant auf diesem Host keine Restore-Tests</translation>
     </message>
+    <message>
+        <source>%1, or deploy with the cluster&apos;s original secrets (%2 and %3): with a new CA, the members would no longer trust each other</source>
+        <translation>%1, oder rollen Sie mit den ursprünglichen Geheimnissen des Clusters aus (%2 und %3): Mit einer neuen CA würden die Mitglieder einander nicht mehr vertrauen</translation>
+    </message>
+    <message>
+        <source>%1 is the load balancer of another cluster named %2</source>
+        <translation>%1 ist der Load Balancer eines anderen Clusters namens %2</translation>
+    </message>
+    <message>
+        <source>rename this cluster, or use another load balancer. If the other cluster no longer exists, delete %1 on %2</source>
+        <translation>benennen Sie diesen Cluster um, oder verwenden Sie einen anderen Load Balancer. Wenn der andere Cluster nicht mehr existiert, löschen Sie %1 auf %2</translation>
+    </message>
+    <message>
+        <source>cluster %1</source>
+        <translation>Cluster %1</translation>
+    </message>
+    <message>
+        <source>another HAProxy instance</source>
+        <translation>einer anderen HAProxy-Instanz</translation>
+    </message>
+    <message>
+        <source>%1 by %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>HAProxy ports on %1 are already in use: %2</source>
+        <translation>HAProxy-Ports auf %1 sind bereits belegt: %2</translation>
+    </message>
+    <message>
+        <source>choose free ports in the Network step or in the project file (%1)</source>
+        <translation>wählen Sie im Schritt „Netzwerk“ oder in der Projektdatei freie Ports (%1)</translation>
+    </message>
+    <message>
+        <source>schedule this with the other users of the load balancer</source>
+        <translation>stimmen Sie den Zeitpunkt mit den anderen Nutzern des Load Balancers ab</translation>
+    </message>
+    <message>
+        <source>also ends the sessions of %1 if %2 reboots</source>
+        <translation>beendet auch die Sitzungen von %1, falls %2 neu startet</translation>
+    </message>
+    <message>
+        <source>also ends the sessions of %1 if the haproxy package on %2 is upgraded, because the package restarts its service</source>
+        <translation>beendet auch die Sitzungen von %1, falls das Paket haproxy auf %2 aktualisiert wird, weil das Paket seinen Dienst neu startet</translation>
+    </message>
+    <message>
+        <source>does not reload %1 on %2, which keeps running the old HAProxy after a package upgrade</source>
+        <translation>lädt %1 auf %2 nicht neu; dort läuft nach einer Paketaktualisierung weiter das alte HAProxy</translation>
+    </message>
+    <message>
+        <source>run systemctl reload %1 afterwards</source>
+        <translation>führen Sie danach systemctl reload %1 aus</translation>
+    </message>
+    <message>
+        <source>run howdahctl update for %1 afterwards</source>
+        <translation>führen Sie danach howdahctl update für %1 aus</translation>
+    </message>
+    <message>
+        <source>%1 was removed from cluster %2, and its data was kept in %3</source>
+        <translation>%1 wurde aus dem Cluster %2 entfernt; seine Daten liegen weiterhin in %3</translation>
+    </message>
+    <message>
+        <source>cluster %2 was decommissioned, and its data was kept in %3 on %1</source>
+        <translation>der Cluster %2 wurde stillgelegt; seine Daten liegen weiterhin in %3 auf %1</translation>
+    </message>
+    <message>
+        <source>to add the host again, move the old data aside: mv %1 %1.old</source>
+        <translation>um den Host wieder hinzuzufügen, verschieben Sie die alten Daten: mv %1 %1.old</translation>
+    </message>
+    <message>
+        <source>to read the data, see %2 on the host. To deploy the cluster again from its backups, move the data aside (mv %1 %1.old) and set backup.start_from_backup</source>
+        <translation>wie Sie die Daten lesen, steht in %2 auf dem Host. Um den Cluster aus seinen Backups neu bereitzustellen, verschieben Sie die Daten (mv %1 %1.old) und setzen Sie backup.start_from_backup</translation>
+    </message>
+    <message>
+        <source>%1: the repository cannot be read without the previous passphrase. To use a new passphrase, also set a different backup.path</source>
+        <translation>%1: Ohne die bisherige Passphrase ist das Repository nicht lesbar. Setzen Sie für eine neue Passphrase auch einen anderen backup.path</translation>
+    </message>
+    <message>
+        <source>%1, or deploy with the cluster&apos;s original secrets (--secrets FILE). To change all secrets, change the Patroni REST API password (%2) in a second deployment</source>
+        <translation>%1, oder rollen Sie mit den ursprünglichen Geheimnissen des Clusters aus (--secrets DATEI). Um alle Geheimnisse zu ändern, ändern Sie das Passwort der Patroni-REST-API (%2) in einem zweiten Rollout</translation>
+    </message>
+    <message>
+        <source>add the member back to the project. To remove it, then run howdahctl remove PROJECT %1 (desktop app: Cluster &gt; Remove host)</source>
+        <translation>nehmen Sie das Mitglied wieder in das Projekt auf. Um es zu entfernen, führen Sie danach howdahctl remove PROJECT %1 aus (Desktop-App: Cluster &gt; Host aus dem Cluster entfernen)</translation>
+    </message>
+    <message>
+        <source>creates role %1 without a password, because its password is unknown</source>
+        <translation>legt die Rolle %1 ohne Passwort an, weil ihr Passwort unbekannt ist</translation>
+    </message>
+    <message>
+        <source>the role cannot log in until you run howdahctl rotate PROJECT %1 (desktop app: Cluster &gt; Rotate passwords)</source>
+        <translation>die Rolle kann sich erst anmelden, nachdem Sie howdahctl rotate PROJECT %1 ausgeführt haben (Desktop-App: Cluster &gt; Passwörter wechseln)</translation>
+    </message>
+    <message>
+        <source>these secrets are out of date: their certificate for %1 has been revoked (%2 on %3)</source>
+        <translation>diese Geheimnisse sind veraltet: Ihr Zertifikat für %1 wurde widerrufen (%2 auf %3)</translation>
+    </message>
+    <message>
+        <source>these secrets are out of date: with them, etcd would accept revoked certificates again (%1 on %2)</source>
+        <translation>diese Geheimnisse sind veraltet: Mit ihnen würde etcd widerrufene Zertifikate wieder akzeptieren (%1 auf %2)</translation>
+    </message>
+    <message>
+        <source>read the current secrets from the hosts with howdahctl pull PROJECT --with-secrets (desktop app: Merge changes, in Review)</source>
+        <translation>lesen Sie die aktuellen Geheimnisse mit howdahctl pull PROJECT --with-secrets von den Hosts (Desktop-App: „Änderungen übernehmen“ unter „Prüfen“)</translation>
+    </message>
+    <message>
+        <source>these secrets are out of date: with them, the hosts would trust the previous CA again</source>
+        <translation>diese Geheimnisse sind veraltet: Mit ihnen würden die Hosts der vorherigen CA wieder vertrauen</translation>
+    </message>
+    <message>
+        <source>%1, or store it as &quot;%2&quot; in the secrets</source>
+        <translation>%1, oder speichern Sie den Wert als „%2“ in den Geheimnissen</translation>
+    </message>
+    <message>
+        <source>%1, or set a new value with howdahctl rotate PROJECT %2</source>
+        <translation>%1, oder setzen Sie mit howdahctl rotate PROJECT %2 einen neuen Wert</translation>
+    </message>
+    <message>
+        <source>the %1 is unknown, but a deployment must write it to the hosts</source>
+        <translation>%1 ist unbekannt, muss aber bei einem Rollout auf die Hosts geschrieben werden</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -9357,6 +9672,166 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>Create cluster %1 as a clone of %2</source>
         <translation>Cluster %1 als Klon von %2 erstellen</translation>
+    </message>
+    <message>
+        <source>Reduced durability</source>
+        <translation>Weniger Datensicherheit</translation>
+    </message>
+    <message>
+        <source>Reduced retention</source>
+        <translation>Weniger Aufbewahrung</translation>
+    </message>
+    <message>
+        <source>Reduced access</source>
+        <translation>Weniger Zugriff</translation>
+    </message>
+    <message>
+        <source>Synchronous replication is turned off; a failover can lose committed transactions.</source>
+        <translation>Die synchrone Replikation wird ausgeschaltet; bei einem Failover können bestätigte Transaktionen verloren gehen.</translation>
+    </message>
+    <message>
+        <source>Synchronous mode is no longer strict; while no synchronous standby is available, commits are not replicated.</source>
+        <translation>Der synchrone Modus ist nicht mehr strikt; solange kein synchroner Standby verfügbar ist, werden Commits nicht repliziert.</translation>
+    </message>
+    <message>
+        <source>maximum_lag_on_failover is raised from %1 to %2; a failover can lose more data.</source>
+        <translation>maximum_lag_on_failover wird von %1 auf %2 erhöht; bei einem Failover können mehr Daten verloren gehen.</translation>
+    </message>
+    <message>
+        <source>a power failure can corrupt the database</source>
+        <translation>ein Stromausfall kann die Datenbank beschädigen</translation>
+    </message>
+    <message>
+        <source>a crash can lose committed transactions</source>
+        <translation>bei einem Absturz können bestätigte Transaktionen verloren gehen</translation>
+    </message>
+    <message>
+        <source>commits wait less for synchronous standbys</source>
+        <translation>Commits warten weniger auf synchrone Standbys</translation>
+    </message>
+    <message>
+        <source>%1 is lowered from %2 to %3; %4.</source>
+        <translation>%1 wird von %2 auf %3 gesenkt; %4.</translation>
+    </message>
+    <message>
+        <source>The watchdog is turned off; if Patroni hangs on the leader, split-brain is possible.</source>
+        <translation>Der Watchdog wird ausgeschaltet; hängt Patroni auf dem Leader, ist ein Split-Brain möglich.</translation>
+    </message>
+    <message>
+        <source>The watchdog is no longer required; a member without one can become the leader.</source>
+        <translation>Der Watchdog ist nicht mehr erforderlich; ein Mitglied ohne Watchdog kann Leader werden.</translation>
+    </message>
+    <message>
+        <source>softdog is no longer loaded; after a reboot, only members with a hardware watchdog have one.</source>
+        <translation>softdog wird nicht mehr geladen; nach einem Neustart haben nur Mitglieder mit Hardware-Watchdog einen Watchdog.</translation>
+    </message>
+    <message>
+        <source>The number of replicas is reduced from %1 to %2; failover is no longer possible.</source>
+        <translation>Die Zahl der Replikate sinkt von %1 auf %2; ein Failover ist nicht mehr möglich.</translation>
+    </message>
+    <message>
+        <source>The number of replicas is reduced from %1 to %2.</source>
+        <translation>Die Zahl der Replikate sinkt von %1 auf %2.</translation>
+    </message>
+    <message>
+        <source>The number of etcd members is reduced from %1 to %2; failures that etcd tolerates: %3.</source>
+        <translation>Die Zahl der etcd-Mitglieder sinkt von %1 auf %2; Ausfälle, die etcd verkraftet: %3.</translation>
+    </message>
+    <message>
+        <source>The second repository (%1) is removed; it receives no more backups or WAL.</source>
+        <translation>Das zweite Repository (%1) wird entfernt; es erhält keine Backups und kein WAL mehr.</translation>
+    </message>
+    <message>
+        <source>The repository at %1 is replaced; restores no longer use its backups.</source>
+        <translation>Das Repository %1 wird ersetzt; Wiederherstellungen verwenden seine Backups nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Backup retention in the second repository is reduced from %1 to %2 days; older backups expire after the next backup.</source>
+        <translation>Die Aufbewahrung im zweiten Repository wird von %1 auf %2 Tage verkürzt; ältere Backups verfallen nach dem nächsten Backup.</translation>
+    </message>
+    <message>
+        <source>Backup retention is reduced from %1 to %2 days; older backups expire after the next backup.</source>
+        <translation>Die Aufbewahrung der Backups wird von %1 auf %2 Tage verkürzt; ältere Backups verfallen nach dem nächsten Backup.</translation>
+    </message>
+    <message>
+        <source>The number of differential backups kept in the second repository is reduced from %1 to %2; older ones expire after the next backup.</source>
+        <translation>Die Zahl der im zweiten Repository aufbewahrten differenziellen Backups sinkt von %1 auf %2; ältere verfallen nach dem nächsten Backup.</translation>
+    </message>
+    <message>
+        <source>The number of differential backups kept is reduced from %1 to %2; older ones expire after the next backup.</source>
+        <translation>Die Zahl der aufbewahrten differenziellen Backups sinkt von %1 auf %2; ältere verfallen nach dem nächsten Backup.</translation>
+    </message>
+    <message>
+        <source>Full backups to the second repository are no longer scheduled.</source>
+        <translation>Vollbackups in das zweite Repository werden nicht mehr geplant.</translation>
+    </message>
+    <message>
+        <source>Full backups are no longer scheduled.</source>
+        <translation>Vollbackups werden nicht mehr geplant.</translation>
+    </message>
+    <message>
+        <source>Differential backups to the second repository are no longer scheduled.</source>
+        <translation>Differenzielle Backups in das zweite Repository werden nicht mehr geplant.</translation>
+    </message>
+    <message>
+        <source>Differential backups are no longer scheduled.</source>
+        <translation>Differenzielle Backups werden nicht mehr geplant.</translation>
+    </message>
+    <message>
+        <source>Backups and WAL archiving are turned off; later changes cannot be restored.</source>
+        <translation>Backups und WAL-Archivierung werden ausgeschaltet; spätere Änderungen lassen sich nicht wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Restore tests are no longer scheduled; a backup that cannot be restored may go unnoticed.</source>
+        <translation>Restore-Tests werden nicht mehr geplant; ein unbrauchbares Backup kann unbemerkt bleiben.</translation>
+    </message>
+    <message>
+        <source>The password of role %1 changes; applications must use the new one.</source>
+        <translation>Das Passwort der Rolle %1 ändert sich; Anwendungen müssen das neue verwenden.</translation>
+    </message>
+    <message>
+        <source>The passwords of the roles %1 change; applications must use the new ones.</source>
+        <translation>Die Passwörter der Rollen %1 ändern sich; Anwendungen müssen die neuen verwenden.</translation>
+    </message>
+    <message>
+        <source>the local socket</source>
+        <translation>dem lokalen Socket</translation>
+    </message>
+    <message>
+        <source>any address</source>
+        <translation>jeder Adresse</translation>
+    </message>
+    <message>
+        <source>user %1 to database %2 from %3</source>
+        <translation>Benutzer %1 zur Datenbank %2 von %3</translation>
+    </message>
+    <message>
+        <source>clients from %1</source>
+        <translation>Clients von %1</translation>
+    </message>
+    <message>
+        <source>user %1 from %2</source>
+        <translation>Benutzer %1 von %2</translation>
+    </message>
+    <message>
+        <source>pg_hba.conf now rejects %1.</source>
+        <translation>pg_hba.conf weist jetzt %1 ab.</translation>
+    </message>
+    <message>
+        <source>Authentication for %1 changes from %2 to %3.</source>
+        <translation>Die Authentifizierung für %1 ändert sich von %2 zu %3.</translation>
+    </message>
+    <message>
+        <source>Clients without TLS can no longer connect from %1.</source>
+        <translation>Clients ohne TLS können sich von %1 nicht mehr verbinden.</translation>
+    </message>
+    <message>
+        <source>Access is removed for %1.</source>
+        <translation>Der Zugriff für %1 wird entfernt.</translation>
+    </message>
+    <message>
+        <source>Access for %1 is narrowed; the rules still allow %2.</source>
+        <translation>Der Zugriff für %1 wird eingeschränkt; die Regeln erlauben noch %2.</translation>
     </message>
 </context>
 <context>
@@ -10721,6 +11196,93 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     </message>
 </context>
 <context>
+    <name>howdah::Record</name>
+    <message>
+        <source>Remove %1 from each host whose record is wrong, and try again. If you are sure that your project and secrets are current, replace all records with howdahctl deploy --overwrite.</source>
+        <translation>Entfernen Sie %1 auf jedem Host mit falschem Protokoll und versuchen Sie es erneut. Wenn Projekt und Geheimnisse sicher aktuell sind, ersetzen Sie alle Protokolle mit howdahctl deploy --overwrite.</translation>
+    </message>
+    <message>
+        <source>could not read the deployment record on %1: %2</source>
+        <translation>das Bereitstellungsprotokoll auf %1 konnte nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>the hosts disagree about the last deployment of cluster %1</source>
+        <translation>die Hosts widersprechen sich über die letzte Bereitstellung des Clusters %1</translation>
+    </message>
+    <message>
+        <source>revision %1, by %2, %3</source>
+        <translation>Revision %1, von %2, %3</translation>
+    </message>
+    <message>
+        <source>revision %1, by %2, %3, not completed</source>
+        <translation>Revision %1, von %2, %3, nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>merged project</source>
+        <translation>zusammengeführtes Projekt</translation>
+    </message>
+    <message>
+        <source>it is damaged, or was written by a newer version of Howdah (%1)</source>
+        <translation>es ist beschädigt oder stammt von einer neueren Howdah-Version (%1)</translation>
+    </message>
+    <message>
+        <source>it does not describe cluster %1</source>
+        <translation>es beschreibt nicht den Cluster %1</translation>
+    </message>
+    <message>
+        <source>it was written by a newer version of Howdah</source>
+        <translation>es stammt von einer neueren Howdah-Version</translation>
+    </message>
+    <message>
+        <source>it is damaged</source>
+        <translation>es ist beschädigt</translation>
+    </message>
+    <message>
+        <source>secret %1 has a new value, which your secrets lack</source>
+        <translation>Geheimnis %1 hat einen neuen Wert, der in Ihren Geheimnissen fehlt</translation>
+    </message>
+    <message>
+        <source>not listed</source>
+        <translation>nicht aufgeführt</translation>
+    </message>
+    <message>
+        <source>default</source>
+        <translation>wie üblich</translation>
+    </message>
+    <message>
+        <source>%1: %2 (conflict: you changed it to %3)</source>
+        <translation>%1: %2 (Konflikt: Sie haben den Wert in %3 geändert)</translation>
+    </message>
+    <message>
+        <source>%1: %2 (your project: %3)</source>
+        <translation>%1: %2 (Ihr Projekt: %3)</translation>
+    </message>
+    <message>
+        <source>the project is out of date: deploying it would undo later changes to cluster %1</source>
+        <translation>das Projekt ist veraltet: seine Bereitstellung würde spätere Änderungen am Cluster %1 rückgängig machen</translation>
+    </message>
+    <message>
+        <source>the secrets are out of date: deploying them would undo later changes to cluster %1</source>
+        <translation>die Geheimnisse sind veraltet: ihre Bereitstellung würde spätere Änderungen am Cluster %1 rückgängig machen</translation>
+    </message>
+    <message>
+        <source>the project and its secrets are out of date: deploying them would undo later changes to cluster %1</source>
+        <translation>Projekt und Geheimnisse sind veraltet: ihre Bereitstellung würde spätere Änderungen am Cluster %1 rückgängig machen</translation>
+    </message>
+    <message>
+        <source>Use the cluster&apos;s values in the project, or keep yours with howdahctl deploy --overwrite.</source>
+        <translation>Übernehmen Sie die Werte des Clusters in das Projekt, oder behalten Sie Ihre mit howdahctl deploy --overwrite.</translation>
+    </message>
+    <message>
+        <source>Merge these changes with howdahctl pull PROJECT%1, or undo them deliberately with howdahctl deploy --overwrite.</source>
+        <translation>Übernehmen Sie diese Änderungen mit howdahctl pull PROJECT%1, oder machen Sie sie mit howdahctl deploy --overwrite bewusst rückgängig.</translation>
+    </message>
+    <message>
+        <source>The hosts may not have the new secrets until that user completes the deployment.</source>
+        <translation>Die Hosts haben die neuen Geheimnisse möglicherweise erst, wenn dieser Benutzer die Bereitstellung abschließt.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::Recovery</name>
     <message>
         <source>no information is available</source>
@@ -11636,10 +12198,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 wird gerade von einem anderen Howdah geändert, das nicht sagt, wer es ist</translation>
     </message>
     <message>
-        <source>Try again shortly. On the host, `fuser -v /run/howdah/run.lock` shows the process that holds the lock.</source>
-        <translation>Starten Sie den Lauf gleich noch einmal; auf dem Host nennt `fuser -v /run/howdah/run.lock` den Prozess, der die Sperre hält.</translation>
-    </message>
-    <message>
         <source>%1 has been locked by another run since %5: %2@%3 %4 (process %6 on that computer)</source>
         <translation>%1 ist belegt: %2@%3 %4 dort seit %5 (Prozess %6 auf jenem Rechner)</translation>
     </message>
@@ -11870,6 +12428,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>The WAL of this timeline in repository %1 ends with segment %2.</source>
         <translation>Das WAL dieser Timeline in Repository %1 endet mit Segment %2.</translation>
+    </message>
+    <message>
+        <source>Try again shortly. On the host, `fuser -v %1/run.lock` shows the process that holds the lock.</source>
+        <translation>Starten Sie den Lauf gleich noch einmal; auf dem Host nennt `fuser -v %1/run.lock` den Prozess, der die Sperre hält.</translation>
     </message>
 </context>
 <context>
@@ -12188,10 +12750,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1: der Schlüssel der Cluster-CA ist nicht unter den Geheimnissen</translation>
     </message>
     <message>
-        <source>add the CA key as secret &quot;%1&quot; and run this command again; you can remove the key afterward</source>
-        <translation>legen Sie den Schlüssel für diesen Befehl wieder als „%1“ ab; danach darf er wieder weg</translation>
-    </message>
-    <message>
         <source>cannot issue a certificate for %1</source>
         <translation>für %1 kann kein Zertifikat ausgestellt werden</translation>
     </message>
@@ -12204,12 +12762,20 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>schreiben Sie das Zertifikat der neuen CA in %1 hinter das alte, und rollen Sie aus; setzen Sie es dann an die erste Stelle, mit seinem Schlüssel in security.ca_key_file, und rollen Sie aus; nehmen Sie danach das alte heraus</translation>
     </message>
     <message>
-        <source>cannot replace the CA of cluster %1</source>
-        <translation>die CA des Clusters %1 lässt sich nicht ändern</translation>
-    </message>
-    <message>
         <source>could not create the certificate revocation list</source>
         <translation>die Zertifikatsperrliste konnte nicht erstellt werden</translation>
+    </message>
+    <message>
+        <source>if a colleague has deployed this change, get the certificates with howdahctl pull PROJECT --with-secrets. Otherwise add the CA key as secret &quot;%1&quot;. If the key is lost, replace the CA with howdahctl renew PROJECT --authority (desktop app: Cluster &gt; Rotate the CA)</source>
+        <translation>wenn ein Kollege diese Änderung bereitgestellt hat, holen Sie die Zertifikate mit howdahctl pull PROJECT --with-secrets. Andernfalls fügen Sie den CA-Schlüssel als Geheimnis „%1“ hinzu. Ist der Schlüssel verloren, ersetzen Sie die CA mit howdahctl renew PROJECT --authority (Desktop-App: Cluster &gt; CA rotieren)</translation>
+    </message>
+    <message>
+        <source>cannot replace the CA: cluster %1 has none</source>
+        <translation>die CA kann nicht ersetzt werden: Cluster %1 hat keine</translation>
+    </message>
+    <message>
+        <source>only a cluster that was deployed with TLS has a CA</source>
+        <translation>nur ein Cluster, der mit TLS ausgerollt wurde, hat eine CA</translation>
     </message>
 </context>
 <context>
@@ -12483,18 +13049,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>deploy first</source>
         <translation>rollen Sie zuerst aus</translation>
-    </message>
-    <message>
-        <source>Step 1 of 3: every host trusts the new CA and the old one. Copy %1 from any host to the clients that verify the server, then rotate the CA again.</source>
-        <translation>Schritt 1 von 3: Alle Hosts vertrauen der neuen und der alten CA. Kopieren Sie %1 von einem der Hosts auf die Clients, die den Server prüfen, und führen Sie dies dann erneut aus.</translation>
-    </message>
-    <message>
-        <source>Step 2 of 3: all certificates are signed by the new CA. Rotate the CA again to stop trusting the old one.</source>
-        <translation>Schritt 2 von 3: Alle Zertifikate sind von der neuen CA signiert. Führen Sie dies erneut aus, um der alten das Vertrauen zu entziehen.</translation>
-    </message>
-    <message>
-        <source>Step 3 of 3: the old CA is no longer trusted.</source>
-        <translation>Schritt 3 von 3: Der alten CA wird nicht mehr vertraut.</translation>
     </message>
     <message>
         <source>completing the interrupted rotation of %1 with the values already stored; to generate new values, rotate again afterward</source>
@@ -13235,6 +13789,512 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Run the restore test again.</source>
         <translation>Wiederholen Sie den Restore-Test.</translation>
+    </message>
+    <message>
+        <source>Save it with howdahctl connect PROJECT --ca new-ca.pem (desktop app: Cluster &gt; Connect, Save certificate).</source>
+        <translation>Speichern Sie sie mit howdahctl connect PROJECT --ca new-ca.pem (Desktop-App: Cluster &gt; Verbinden, Zertifikat speichern).</translation>
+    </message>
+    <message>
+        <source>No host had a certificate, so the CA is replaced in one run. Clients that verify the server need the new CA file before they can connect.</source>
+        <translation>Kein Host hatte ein Zertifikat, daher wird die CA in einem Lauf ersetzt. Clients, die den Server prüfen, brauchen die neue CA-Datei, um sich zu verbinden.</translation>
+    </message>
+    <message>
+        <source>Step 1 of 3: every host trusts the new CA and the old one.</source>
+        <translation>Schritt 1 von 3: Jeder Host vertraut der neuen und der alten CA.</translation>
+    </message>
+    <message>
+        <source>The previous rotation could not continue without its CA key, so this one has started with another new CA.</source>
+        <translation>Der vorherige Wechsel ließ sich ohne seinen CA-Schlüssel nicht fortsetzen, daher beginnt dieser mit einer weiteren neuen CA.</translation>
+    </message>
+    <message>
+        <source>Before step 2, give the new CA file to every client that verifies the server; it contains both CAs.</source>
+        <translation>Geben Sie die neue CA-Datei vor Schritt 2 an jeden Client, der den Server prüft; sie enthält beide CAs.</translation>
+    </message>
+    <message>
+        <source>Clients that verify the server need the new CA file now, because the new CA has already replaced the invalid certificates of %1.</source>
+        <translation>Clients, die den Server prüfen, brauchen die neue CA-Datei sofort, weil die neue CA die ungültigen Zertifikate von %1 bereits ersetzt hat.</translation>
+    </message>
+    <message>
+        <source>Every host also has it in %1. Then rotate the CA again.</source>
+        <translation>Jeder Host hat sie auch in %1. Wechseln Sie danach die CA erneut.</translation>
+    </message>
+    <message>
+        <source>Step 2 of 3: all certificates are signed by the new CA, so clients that verify the server need the CA file of step 1. Rotate the CA again to stop trusting the old one.</source>
+        <translation>Schritt 2 von 3: Alle Zertifikate sind von der neuen CA signiert, daher brauchen Clients, die den Server prüfen, die CA-Datei aus Schritt 1. Wechseln Sie die CA erneut, um der alten das Vertrauen zu entziehen.</translation>
+    </message>
+    <message>
+        <source>Step 3 of 3: the old CA is no longer trusted by the hosts. Clients keep working; give them the CA file once more so that they stop trusting it too.</source>
+        <translation>Schritt 3 von 3: Die Hosts vertrauen der alten CA nicht mehr. Clients funktionieren weiter; geben Sie ihnen die CA-Datei noch einmal, damit auch sie ihr nicht mehr vertrauen.</translation>
+    </message>
+    <message>
+        <source>The key of the new CA is not in the secret store. If it is lost, rotate the CA again before you add a host or renew a certificate.</source>
+        <translation>Der Schlüssel der neuen CA fehlt in den Geheimnissen. Ist er verloren, wechseln Sie die CA erneut, bevor Sie einen Host hinzufügen oder ein Zertifikat erneuern.</translation>
+    </message>
+    <message>
+        <source>This run leaves out %1; deploy after step 2 to add new hosts.</source>
+        <translation>Dieser Lauf lässt %1 aus; rollen Sie nach Schritt 2 aus, um neue Hosts hinzuzufügen.</translation>
+    </message>
+    <message>
+        <source>This run leaves out %1; deploy before step 3 to add new hosts.</source>
+        <translation>Dieser Lauf lässt %1 aus; rollen Sie vor Schritt 3 aus, um neue Hosts hinzuzufügen.</translation>
+    </message>
+    <message>
+        <source>the CA cannot be rotated: %1 has a certificate that is not in these secrets</source>
+        <translation>die CA kann nicht gewechselt werden: %1 hat ein Zertifikat, das in diesen Geheimnissen fehlt</translation>
+    </message>
+    <message>
+        <source>%1 is not connected</source>
+        <translation>%1 ist nicht verbunden</translation>
+    </message>
+    <message>
+        <source>could not write the deployment record on %1</source>
+        <translation>das Bereitstellungsprotokoll auf %1 konnte nicht geschrieben werden</translation>
+    </message>
+    <message>
+        <source>Check that /var/lib is writable and has free space, then deploy again.</source>
+        <translation>Prüfen Sie, ob /var/lib beschreibbar ist und freien Platz hat, und stellen Sie erneut bereit.</translation>
+    </message>
+    <message>
+        <source>write %1</source>
+        <translation>%1 schreiben</translation>
+    </message>
+    <message>
+        <source>PostgreSQL stores only a hash of the password of role %1, so it cannot be recovered; applications that have it keep working. Store it as &quot;%2&quot; in the secrets, or set a new one with howdahctl rotate PROJECT %2 (desktop app: Cluster &gt; Rotate passwords).</source>
+        <translation>PostgreSQL speichert nur einen Hash des Passworts der Rolle %1, daher lässt es sich nicht wiederherstellen; Anwendungen, die es haben, funktionieren weiter. Speichern Sie es als „%2“ in den Geheimnissen, oder setzen Sie mit howdahctl rotate PROJECT %2 ein neues (Desktop-App: Cluster &gt; Passwörter wechseln).</translation>
+    </message>
+    <message>
+        <source>The CA key of cluster %1 is never copied to a host, and is needed only to add a host or renew a certificate. Replace the CA with three runs of howdahctl renew PROJECT --authority (desktop app: Cluster &gt; Rotate the CA).</source>
+        <translation>Der CA-Schlüssel des Clusters %1 wird nie auf einen Host kopiert und wird nur gebraucht, um einen Host hinzuzufügen oder ein Zertifikat zu erneuern. Ersetzen Sie die CA mit drei Läufen von howdahctl renew PROJECT --authority (Desktop-App: Cluster &gt; CA wechseln).</translation>
+    </message>
+    <message>
+        <source>No host that answered has this certificate or key. Run howdahctl pull PROJECT --with-secrets when all hosts are reachable; a host that was reinstalled gets a new certificate after howdahctl renew PROJECT --authority.</source>
+        <translation>Kein erreichter Host hat dieses Zertifikat oder diesen Schlüssel. Führen Sie howdahctl pull PROJECT --with-secrets aus, wenn alle Hosts erreichbar sind; ein neu installierter Host erhält nach howdahctl renew PROJECT --authority ein neues Zertifikat.</translation>
+    </message>
+    <message>
+        <source>No host that answered has this passphrase, and the existing backups cannot be read without it. Run howdahctl pull PROJECT --with-secrets when all hosts are reachable, or store a new one as &quot;%1&quot; and change the path of the repository.</source>
+        <translation>Kein erreichter Host hat diese Passphrase, und ohne sie sind die vorhandenen Backups nicht lesbar. Führen Sie howdahctl pull PROJECT --with-secrets aus, wenn alle Hosts erreichbar sind, oder speichern Sie eine neue als „%1“ und ändern Sie den Pfad des Repositorys.</translation>
+    </message>
+    <message>
+        <source>No host that answered has this secret. Run howdahctl pull PROJECT --with-secrets when all hosts are reachable, or set a new value with howdahctl rotate PROJECT %1.</source>
+        <translation>Kein erreichter Host hat dieses Geheimnis. Führen Sie howdahctl pull PROJECT --with-secrets aus, wenn alle Hosts erreichbar sind, oder setzen Sie mit howdahctl rotate PROJECT %1 einen neuen Wert.</translation>
+    </message>
+    <message>
+        <source>The previous value of %1 is kept as %2. Do not delete it while backups exist that were encrypted with it.</source>
+        <translation>Der bisherige Wert von %1 bleibt als %2 erhalten. Löschen Sie ihn nicht, solange damit verschlüsselte Backups existieren.</translation>
+    </message>
+    <message>
+        <source>%1 already contains secrets for this project that do not belong to cluster %2</source>
+        <translation>%1 enthält für dieses Projekt bereits Geheimnisse, die nicht zum Cluster %2 gehören</translation>
+    </message>
+    <message>
+        <source>Use a new secrets file (--secrets FILE). Nothing was changed.</source>
+        <translation>Verwenden Sie eine neue Geheimnisdatei (--secrets FILE). Nichts wurde geändert.</translation>
+    </message>
+    <message>
+        <source>list the deployment records</source>
+        <translation>Bereitstellungsprotokolle auflisten</translation>
+    </message>
+    <message>
+        <source>could not list the deployment records on %1</source>
+        <translation>die Bereitstellungsprotokolle auf %1 konnten nicht aufgelistet werden</translation>
+    </message>
+    <message>
+        <source>The hosts have no deployment record, so the project was derived from the running cluster. It lacks PostgreSQL parameters, access rules and schedules of your own. Compare it with the hosts and add them before you deploy.</source>
+        <translation>Die Hosts haben kein Bereitstellungsprotokoll, daher wurde das Projekt aus dem laufenden Cluster abgeleitet. Ihre eigenen PostgreSQL-Parameter, Zugriffsregeln und Zeitpläne fehlen. Vergleichen Sie es mit den Hosts und ergänzen Sie sie vor der Bereitstellung.</translation>
+    </message>
+    <message>
+        <source>stopped; nothing was changed</source>
+        <translation>angehalten; nichts wurde geändert</translation>
+    </message>
+    <message>
+        <source>Nothing was read from %1: %2. If this computer needs another address or other SSH settings for it, put them in ~/.ssh/config and pull again.</source>
+        <translation>Von %1 wurde nichts gelesen: %2. Wenn dieser Computer dafür eine andere Adresse oder andere SSH-Einstellungen braucht, tragen Sie sie in ~/.ssh/config ein und rufen Sie erneut ab.</translation>
+    </message>
+    <message>
+        <source>%1 has no deployment record of cluster %2</source>
+        <translation>%1 hat kein Bereitstellungsprotokoll des Clusters %2</translation>
+    </message>
+    <message>
+        <source>Check the cluster name, or name another PostgreSQL host.</source>
+        <translation>Prüfen Sie den Clusternamen, oder geben Sie einen anderen PostgreSQL-Host an.</translation>
+    </message>
+    <message>
+        <source>The project is %1.</source>
+        <translation>Das Projekt ist %1.</translation>
+    </message>
+    <message>
+        <source>%1 has deployment records of several clusters: %2</source>
+        <translation>%1 hat Bereitstellungsprotokolle mehrerer Cluster: %2</translation>
+    </message>
+    <message>
+        <source>Choose one with howdahctl pull --cluster.</source>
+        <translation>Wählen Sie einen mit howdahctl pull --cluster.</translation>
+    </message>
+    <message>
+        <source>The hosts have no deployment record, so no settings were merged. The next deployment creates one.</source>
+        <translation>Die Hosts haben kein Bereitstellungsprotokoll, daher wurden keine Einstellungen übernommen. Die nächste Bereitstellung legt eines an.</translation>
+    </message>
+    <message>
+        <source>cluster %1 has a newer revision on a host that the project does not list yet</source>
+        <translation>Cluster %1 hat eine neuere Revision auf einem Host, der noch nicht im Projekt steht</translation>
+    </message>
+    <message>
+        <source>Pull into a new project file with howdahctl pull --from.</source>
+        <translation>Rufen Sie mit howdahctl pull --from eine neue Projektdatei ab.</translation>
+    </message>
+    <message>
+        <source>%1 names %2, which neither this computer nor the hosts have. Get it from a colleague, and correct the path before you deploy.</source>
+        <translation>%1 nennt %2, das weder auf diesem Computer noch auf den Hosts vorhanden ist. Besorgen Sie es von einem Kollegen und korrigieren Sie den Pfad vor der Bereitstellung.</translation>
+    </message>
+    <message>
+        <source>could not read secret &quot;%1&quot;: %2 and %3 have different values, and no value is on more hosts than the others</source>
+        <translation>Geheimnis „%1“ konnte nicht gelesen werden: %2 und %3 haben verschiedene Werte, und kein Wert ist auf mehr Hosts als die anderen</translation>
+    </message>
+    <message>
+        <source>A rotation may have been interrupted. Make all hosts reachable, or complete it by deploying from the computer that started it, or put the correct value in %1 on both hosts. Then try again.</source>
+        <translation>Möglicherweise wurde ein Wechsel unterbrochen. Machen Sie alle Hosts erreichbar, schließen Sie ihn mit einem Rollout von dem Computer ab, der ihn begonnen hat, oder tragen Sie auf beiden Hosts den richtigen Wert in %1 ein. Versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>cannot decommission cluster %1: its member %2 is not in the project, or is unreachable but still running</source>
+        <translation>Cluster %1 kann nicht stillgelegt werden: sein Mitglied %2 steht nicht im Projekt oder ist unerreichbar, läuft aber noch</translation>
+    </message>
+    <message>
+        <source>Add %1 to the project and restore SSH access to it, or power it off.</source>
+        <translation>Nehmen Sie %1 in das Projekt auf und stellen Sie den SSH-Zugang wieder her, oder schalten Sie den Host aus.</translation>
+    </message>
+    <message>
+        <source>cannot decommission cluster %1: the project lacks %2, which the last deployment had</source>
+        <translation>Cluster %1 kann nicht stillgelegt werden: im Projekt fehlt %2 aus der letzten Bereitstellung</translation>
+    </message>
+    <message>
+        <source>Update the project with howdahctl pull PROJECT, or add what is missing.</source>
+        <translation>Aktualisieren Sie das Projekt mit howdahctl pull PROJECT, oder ergänzen Sie das Fehlende.</translation>
+    </message>
+    <message>
+        <source>Verify archiving</source>
+        <translation>Archivierung prüfen</translation>
+    </message>
+    <message>
+        <source>Switch to a new WAL segment, and wait until the previous one is archived</source>
+        <translation>Zu einem neuen WAL-Segment wechseln und warten, bis das vorige archiviert ist</translation>
+    </message>
+    <message>
+        <source>stops with an error if the last WAL cannot be archived</source>
+        <translation>bricht mit einem Fehler ab, wenn das letzte WAL nicht archiviert werden kann</translation>
+    </message>
+    <message>
+        <source>if the repository is lost, use --skip-archive</source>
+        <translation>verwenden Sie --skip-archive, wenn das Repository verloren ist</translation>
+    </message>
+    <message>
+        <source>Archive the remaining WAL</source>
+        <translation>Das restliche WAL archivieren</translation>
+    </message>
+    <message>
+        <source>Stop load balancing and scheduled jobs</source>
+        <translation>Lastverteilung und geplante Aufgaben stoppen</translation>
+    </message>
+    <message>
+        <source>Stop the leader</source>
+        <translation>Den Leader stoppen</translation>
+    </message>
+    <message>
+        <source>Stop the replica</source>
+        <translation>Das Replikat stoppen</translation>
+    </message>
+    <message>
+        <source>Remove Howdah&apos;s services and files</source>
+        <translation>Dienste und Dateien von Howdah entfernen</translation>
+    </message>
+    <message>
+        <source>Decommissioning</source>
+        <translation>Stilllegung</translation>
+    </message>
+    <message>
+        <source>the services of cluster %1, and its deployment record and history on the hosts</source>
+        <translation>die Dienste des Clusters %1 sowie sein Bereitstellungsstand und sein Verlauf auf den Hosts</translation>
+    </message>
+    <message>
+        <source>The data directories and the backups are kept.</source>
+        <translation>Die Datenverzeichnisse und die Backups bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Decommission cluster %1</source>
+        <translation>Cluster %1 stilllegen</translation>
+    </message>
+    <message>
+        <source>All clients are disconnected, and the cluster does not start again.</source>
+        <translation>Alle Clients werden getrennt, und der Cluster startet nicht wieder.</translation>
+    </message>
+    <message>
+        <source>The data directories, the backups and the files needed to read them stay.</source>
+        <translation>Die Datenverzeichnisse, die Backups und die zum Lesen nötigen Dateien bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable, so its services stay enabled. Keep it powered off until it is reinstalled.</source>
+        <translation>%1 ist nicht erreichbar, daher bleiben seine Dienste aktiviert. Lassen Sie den Host ausgeschaltet, bis er neu installiert ist.</translation>
+    </message>
+    <message>
+        <source>The latest transactions may be only in the data directory on %1, and not in the backup repository.</source>
+        <translation>Die letzten Transaktionen liegen möglicherweise nur im Datenverzeichnis auf %1 und nicht im Backup-Repository.</translation>
+    </message>
+    <message>
+        <source>No service or file of cluster %1 is left to remove. Nothing was changed.</source>
+        <translation>Vom Cluster %1 ist kein Dienst und keine Datei mehr zu entfernen. Es wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Cluster %1 is decommissioned.</source>
+        <translation>Der Cluster %1 ist stillgelegt.</translation>
+    </message>
+    <message>
+        <source>Kept on %1: %2</source>
+        <translation>Auf %1 erhalten: %2</translation>
+    </message>
+    <message>
+        <source>Also kept: mounts, packages, the files of PostgreSQL in %1, and the project and secrets on this computer.</source>
+        <translation>Ebenfalls erhalten: Einhängepunkte, Pakete, die Dateien von PostgreSQL in %1 sowie Projekt und Geheimnisse auf diesem Computer.</translation>
+    </message>
+    <message>
+        <source>%1 has the newest data. To start it there, run: %2</source>
+        <translation>%1 hat die neuesten Daten. Um sie dort zu starten, führen Sie aus: %2</translation>
+    </message>
+    <message>
+        <source>Backups kept in: %1</source>
+        <translation>Backups erhalten in: %1</translation>
+    </message>
+    <message>
+        <source>%1 on the PostgreSQL hosts gives access to them. To restore one, run: %2</source>
+        <translation>%1 auf den PostgreSQL-Hosts ermöglicht den Zugriff darauf. Um eines wiederherzustellen, führen Sie aus: %2</translation>
+    </message>
+    <message>
+        <source>Stop and disable the backups and restore tests</source>
+        <translation>Backups und Wiederherstellungstests stoppen und deaktivieren</translation>
+    </message>
+    <message>
+        <source>Stop and disable Patroni, and shut down PostgreSQL</source>
+        <translation>Patroni stoppen und deaktivieren, und PostgreSQL herunterfahren</translation>
+    </message>
+    <message>
+        <source>Stop and disable %1</source>
+        <translation>%1 stoppen und deaktivieren</translation>
+    </message>
+    <message>
+        <source>nftables: remove the chain %1</source>
+        <translation>nftables: die Kette %1 entfernen</translation>
+    </message>
+    <message>
+        <source>firewalld: remove the policy %1</source>
+        <translation>firewalld: die Policy %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Describe in %1 how to read the data</source>
+        <translation>In %1 beschreiben, wie die Daten zu lesen sind</translation>
+    </message>
+    <message>
+        <source>Remove Howdah&apos;s files, and restore the originals that they replaced</source>
+        <translation>Die Dateien von Howdah entfernen und die ersetzten Originale wiederherstellen</translation>
+    </message>
+    <message>
+        <source>remove or restore: %1
+unless another cluster uses them: %2</source>
+        <translation>entfernen oder wiederherstellen: %1
+sofern kein anderer Cluster sie verwendet: %2</translation>
+    </message>
+    <message>
+        <source>the project has no host &quot;%1&quot;</source>
+        <translation>das Projekt hat keinen Host „%1“</translation>
+    </message>
+    <message>
+        <source>%1 is not an etcd member</source>
+        <translation>%1 ist kein etcd-Mitglied</translation>
+    </message>
+    <message>
+        <source>Remove it without --etcd-to and --keep-etcd.</source>
+        <translation>Entfernen Sie den Host ohne --etcd-to und --keep-etcd.</translation>
+    </message>
+    <message>
+        <source>%1 already has only the etcd role</source>
+        <translation>%1 hat bereits nur die Rolle etcd</translation>
+    </message>
+    <message>
+        <source>To remove it, move that role to another host with --etcd-to HOST.</source>
+        <translation>Um den Host zu entfernen, übertragen Sie diese Rolle mit --etcd-to HOST auf einen anderen Host.</translation>
+    </message>
+    <message>
+        <source>%1 is already an etcd member</source>
+        <translation>%1 ist bereits ein etcd-Mitglied</translation>
+    </message>
+    <message>
+        <source>Choose a host that does not have the etcd role.</source>
+        <translation>Wählen Sie einen Host ohne die Rolle etcd.</translation>
+    </message>
+    <message>
+        <source>cannot remove %1: it is the only PostgreSQL host</source>
+        <translation>%1 kann nicht entfernt werden: es ist der einzige PostgreSQL-Host</translation>
+    </message>
+    <message>
+        <source>To shut the cluster down, use howdahctl decommission (desktop app: Cluster &gt; Decommission cluster).</source>
+        <translation>Um den Cluster abzuschalten, verwenden Sie howdahctl decommission (Desktop-App: Cluster &gt; Cluster stilllegen).</translation>
+    </message>
+    <message>
+        <source>cannot remove %1, because the project would be invalid: %2</source>
+        <translation>%1 kann nicht entfernt werden, weil das Projekt ungültig wäre: %2</translation>
+    </message>
+    <message>
+        <source>Move its etcd role to another host (--etcd-to HOST), or keep it as an etcd member only (--keep-etcd).</source>
+        <translation>Übertragen Sie seine Rolle etcd auf einen anderen Host (--etcd-to HOST), oder behalten Sie ihn nur als etcd-Mitglied (--keep-etcd).</translation>
+    </message>
+    <message>
+        <source>cannot remove %1: it is the leader</source>
+        <translation>%1 kann nicht entfernt werden: der Host ist der Leader</translation>
+    </message>
+    <message>
+        <source>Switch over to another member first (howdahctl switchover PROJECT), then remove it.</source>
+        <translation>Führen Sie zuerst einen Switchover auf ein anderes Mitglied aus (howdahctl switchover PROJECT), und entfernen Sie den Host dann.</translation>
+    </message>
+    <message>
+        <source>cannot remove %1: the cluster is paused, so Patroni would not release its replication slot or choose another synchronous standby</source>
+        <translation>%1 kann nicht entfernt werden: der Cluster ist pausiert, daher würde Patroni weder den Replikationsslot freigeben noch ein anderes synchrones Standby wählen</translation>
+    </message>
+    <message>
+        <source>Resume the cluster first (howdahctl resume PROJECT).</source>
+        <translation>Setzen Sie den Cluster zuerst fort (howdahctl resume PROJECT).</translation>
+    </message>
+    <message>
+        <source>cannot remove %1: a switchover to it is scheduled</source>
+        <translation>%1 kann nicht entfernt werden: ein Switchover auf diesen Host ist geplant</translation>
+    </message>
+    <message>
+        <source>Cancel the switchover first.</source>
+        <translation>Sagen Sie zuerst den Switchover ab.</translation>
+    </message>
+    <message>
+        <source>cannot remove %1: no other replica can be the synchronous standby, so strict synchronous mode would block all commits</source>
+        <translation>%1 kann nicht entfernt werden: kein anderes Replikat kann synchrones Standby werden, daher würde der strikte synchrone Modus alle Commits blockieren</translation>
+    </message>
+    <message>
+        <source>First add or repair a replica, or set patroni.synchronous_mode to on and deploy.</source>
+        <translation>Fügen Sie zuerst ein Replikat hinzu oder reparieren Sie eines, oder setzen Sie patroni.synchronous_mode auf on und stellen Sie bereit.</translation>
+    </message>
+    <message>
+        <source>cannot remove %1: etcd would have no quorum without it</source>
+        <translation>%1 kann nicht entfernt werden: etcd hätte ohne diesen Host kein Quorum</translation>
+    </message>
+    <message>
+        <source>Start the other etcd members first. If it is the only one, assign the etcd role to three hosts and deploy.</source>
+        <translation>Starten Sie zuerst die anderen etcd-Mitglieder. Ist es das einzige, weisen Sie die Rolle etcd drei Hosts zu und stellen Sie bereit.</translation>
+    </message>
+    <message>
+        <source>cannot remove %1: it is unreachable, but Patroni still lists it as a member</source>
+        <translation>%1 kann nicht entfernt werden: der Host ist nicht erreichbar, aber Patroni führt ihn noch als Mitglied</translation>
+    </message>
+    <message>
+        <source>Restore SSH access to it, or power it off and wait %1 seconds.</source>
+        <translation>Stellen Sie den SSH-Zugang wieder her, oder schalten Sie den Host aus und warten Sie %1 Sekunden.</translation>
+    </message>
+    <message>
+        <source>cannot keep %1 as an etcd member: it is unreachable</source>
+        <translation>%1 kann nicht etcd-Mitglied bleiben: der Host ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Restore SSH access to it, or move its etcd role to another host.</source>
+        <translation>Stellen Sie den SSH-Zugang wieder her, oder übertragen Sie die Rolle etcd auf einen anderen Host.</translation>
+    </message>
+    <message>
+        <source>cannot stop the services on %1: it is unreachable</source>
+        <translation>die Dienste auf %1 können nicht gestoppt werden: der Host ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Restore SSH access to it. If it is lost for good, remove it with --unreachable.</source>
+        <translation>Stellen Sie den SSH-Zugang wieder her. Ist der Host endgültig verloren, entfernen Sie ihn mit --unreachable.</translation>
+    </message>
+    <message>
+        <source>cannot remove %1: the cluster has no leader</source>
+        <translation>%1 kann nicht entfernt werden: der Cluster hat keinen Leader</translation>
+    </message>
+    <message>
+        <source>Wait for the failover, or run howdahctl recover PROJECT.</source>
+        <translation>Warten Sie den Failover ab, oder führen Sie howdahctl recover PROJECT aus.</translation>
+    </message>
+    <message>
+        <source>Patroni does not list %1 as a member</source>
+        <translation>Patroni %1 nicht als Mitglied führt</translation>
+    </message>
+    <message>
+        <source>Wait until %1</source>
+        <translation>Warten, bis %1</translation>
+    </message>
+    <message>
+        <source>Stop the member</source>
+        <translation>Das Mitglied stoppen</translation>
+    </message>
+    <message>
+        <source>cannot remove %1: the deployment that follows would destroy %2</source>
+        <translation>%1 kann nicht entfernt werden: die anschließende Bereitstellung würde Folgendes zerstören: %2</translation>
+    </message>
+    <message>
+        <source>Deploy the project first, and confirm that loss there. To replace an etcd member, deploy the new host without the etcd role, then remove the old one with --etcd-to.</source>
+        <translation>Stellen Sie zuerst das Projekt bereit und bestätigen Sie dort diesen Verlust. Um ein etcd-Mitglied zu ersetzen, stellen Sie den neuen Host ohne die etcd-Rolle bereit und entfernen Sie dann den alten mit --etcd-to.</translation>
+    </message>
+    <message>
+        <source>Check the list of members</source>
+        <translation>Die Mitgliederliste prüfen</translation>
+    </message>
+    <message>
+        <source>Howdah&apos;s services and files are removed from %1. Its data stays.</source>
+        <translation>Die Dienste und Dateien von Howdah werden von %1 entfernt. Die Daten bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 remains an etcd member.</source>
+        <translation>%1 bleibt etcd-Mitglied.</translation>
+    </message>
+    <message>
+        <source>%1 becomes an etcd member in its place.</source>
+        <translation>%1 wird an seiner Stelle etcd-Mitglied.</translation>
+    </message>
+    <message>
+        <source>%1 is a synchronous standby. Commits may wait a few seconds while Patroni chooses another one.</source>
+        <translation>%1 ist ein synchrones Standby. Commits können einige Sekunden warten, bis Patroni ein anderes gewählt hat.</translation>
+    </message>
+    <message>
+        <source>%1 is the only synchronous standby. Without it, commits are not replicated synchronously.</source>
+        <translation>%1 ist das einzige synchrone Standby. Ohne es werden Commits nicht synchron repliziert.</translation>
+    </message>
+    <message>
+        <source>Connections through %1 stop working. Point clients to another address first.</source>
+        <translation>Verbindungen über %1 funktionieren danach nicht mehr. Stellen Sie die Clients vorher auf eine andere Adresse um.</translation>
+    </message>
+    <message>
+        <source>Removal of %1</source>
+        <translation>Entfernen von %1</translation>
+    </message>
+    <message>
+        <source>Remove %1 from cluster %2</source>
+        <translation>%1 aus dem Cluster %2 entfernen</translation>
+    </message>
+    <message>
+        <source>Patroni drops the replication slot of %1; Patroni 4 and later first keep it for member_slots_ttl (default: 30 minutes).</source>
+        <translation>Patroni löscht den Replikationsslot von %1; ab Patroni 4 bleibt er zuvor für member_slots_ttl erhalten (Standard: 30 Minuten).</translation>
+    </message>
+    <message>
+        <source>%1 is now only an etcd member of cluster %2.</source>
+        <translation>%1 ist jetzt nur noch etcd-Mitglied des Clusters %2.</translation>
+    </message>
+    <message>
+        <source>%1 was removed from cluster %2.</source>
+        <translation>%1 wurde aus dem Cluster %2 entfernt.</translation>
+    </message>
+    <message>
+        <source>Adoption</source>
+        <translation>Übernahme</translation>
+    </message>
+    <message>
+        <source>Deployment</source>
+        <translation>Rollout</translation>
+    </message>
+    <message>
+        <source>%1, %2 of %3 steps</source>
+        <translation>%1, %2 von %3 Schritten</translation>
     </message>
 </context>
 <context>
@@ -14838,10 +15898,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Die CA von %1 wechseln</translation>
     </message>
     <message>
-        <source>This takes three runs: (1) the hosts trust a new CA as well, (2) the new CA signs all certificates, (3) the old CA is no longer trusted. Clients that verify the server need the new CA certificate before step 2.</source>
-        <translation>Dazu sind drei Läufe nötig: (1) Die Hosts vertrauen zusätzlich einer neuen CA, (2) die neue CA signiert alle Zertifikate, (3) der alten CA wird nicht mehr vertraut. Clients, die den Server prüfen, brauchen das Zertifikat der neuen CA vor Schritt 2.</translation>
-    </message>
-    <message>
         <source>&amp;Run this step</source>
         <translation>Diesen Schritt &amp;ausführen</translation>
     </message>
@@ -14852,6 +15908,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>After this run</source>
         <translation>Nach diesem Lauf</translation>
+    </message>
+    <message>
+        <source>This takes three runs: (1) the hosts trust a new CA as well, (2) the new CA signs all certificates, (3) the old CA is no longer trusted. Clients that verify the server need the new CA certificate before step 2. The key of the old CA is not needed.</source>
+        <translation>Dazu sind drei Läufe nötig: (1) Die Hosts vertrauen zusätzlich einer neuen CA, (2) die neue CA signiert alle Zertifikate, (3) der alten CA wird nicht mehr vertraut. Clients, die den Server prüfen, brauchen das Zertifikat der neuen CA vor Schritt 2. Der Schlüssel der alten CA wird nicht gebraucht.</translation>
     </message>
 </context>
 <context>
@@ -16110,10 +17170,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>%1 wird gefragt…</translation>
     </message>
     <message>
-        <source>Howdah queries Patroni on this host as root over SSH. Nothing is changed.</source>
-        <translation>Ein Host wird als root über SSH gefragt, was Patroni weiß. Geändert wird auf ihm nichts.</translation>
-    </message>
-    <message>
         <source>SSH agent, or from ~/.ssh/config</source>
         <translation>Agent, oder wie in ~/.ssh/config</translation>
     </message>
@@ -16164,6 +17220,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Adopt a server</source>
         <translation>Server übernehmen</translation>
+    </message>
+    <message>
+        <source>Copy the cluster&apos;s &amp;secrets to this computer</source>
+        <translation>Die &amp;Geheimnisse des Clusters auf diesen Computer kopieren</translation>
+    </message>
+    <message>
+        <source>For a cluster that Howdah deployed. You need the secrets to deploy or switch over.</source>
+        <translation>Für einen Cluster, den Howdah bereitgestellt hat. Sie brauchen die Geheimnisse zum Bereitstellen und für einen Switchover.</translation>
+    </message>
+    <message>
+        <source>Howdah reads the cluster&apos;s configuration as root over SSH. Nothing is changed.</source>
+        <translation>Howdah liest die Konfiguration des Clusters als root über SSH. Nichts wird geändert.</translation>
     </message>
 </context>
 <context>
@@ -16304,6 +17372,41 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::DecommissionDialog</name>
+    <message>
+        <source>Decommission cluster %1</source>
+        <translation>Cluster %1 stilllegen</translation>
+    </message>
+    <message>
+        <source>Stops the cluster, archives the last WAL, and removes Howdah&apos;s services, firewall rules and files from the hosts.</source>
+        <translation>Stoppt den Cluster, archiviert das letzte WAL und entfernt Dienste, Firewall-Regeln und Dateien von Howdah von den Hosts.</translation>
+    </message>
+    <message>
+        <source>No service or file of this cluster is left to remove</source>
+        <translation>Von diesem Cluster ist kein Dienst und keine Datei mehr zu entfernen</translation>
+    </message>
+    <message>
+        <source>The &amp;repository is lost: do not archive the last WAL</source>
+        <translation>Das &amp;Repository ist verloren: das letzte WAL nicht archivieren</translation>
+    </message>
+    <message>
+        <source>&amp;Leave out hosts that are unreachable</source>
+        <translation>&amp;Unerreichbare Hosts auslassen</translation>
+    </message>
+    <message>
+        <source>Type %1 to confirm:</source>
+        <translation>Zum Erlauben %1 eintippen:</translation>
+    </message>
+    <message>
+        <source>&amp;Decommission</source>
+        <translation>&amp;Stilllegen</translation>
+    </message>
+    <message>
+        <source>There is no plan to run.</source>
+        <translation>Es gibt keinen ausführbaren Plan.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::DeployFlow</name>
     <message>
         <source>Cannot deploy in read-only mode</source>
@@ -16312,6 +17415,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Turn off read-only mode at the top of the window, then deploy.</source>
         <translation>Oben im Fenster ausschalten, dann ausrollen.</translation>
+    </message>
+    <message>
+        <source>Remove host %1</source>
+        <translation>Host %1 entfernen</translation>
     </message>
 </context>
 <context>
@@ -16608,6 +17715,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Stop this run?</source>
         <translation>Diesen Lauf anhalten?</translation>
+    </message>
+    <message>
+        <source>Save recover&amp;y kit…</source>
+        <translation>Notfallpa&amp;ket speichern…</translation>
     </message>
 </context>
 <context>
@@ -18540,6 +19651,17 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::KitFlow</name>
+    <message>
+        <source>Save recovery kit…</source>
+        <translation>Notfallpaket speichern…</translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation>Nicht jetzt</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::LagChart</name>
     <message>
         <source>Replay lag, now %1, limit %2</source>
@@ -19118,6 +20240,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>TLS is not enabled for this cluster</source>
         <translation>Der Cluster läuft ohne TLS</translation>
+    </message>
+    <message>
+        <source>Save recovery &amp;kit…</source>
+        <translation>Notfallpa&amp;ket speichern…</translation>
+    </message>
+    <message>
+        <source>Decommission cluster…</source>
+        <translation>Cluster stilllegen…</translation>
+    </message>
+    <message>
+        <source>Re&amp;move host…</source>
+        <translation>Host aus de&amp;m Cluster entfernen…</translation>
     </message>
 </context>
 <context>
@@ -20043,6 +21177,18 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <source>127.0.0.1 requires an SSH tunnel; * means all addresses. The page and its password are sent without TLS.</source>
         <translation>127.0.0.1 erfordert einen SSH-Tunnel; * bedeutet alle Adressen. Die Seite und ihr Passwort werden ohne TLS übertragen.</translation>
     </message>
+    <message>
+        <source>Another HAProxy instance on a load balancer already uses some of these ports.</source>
+        <translation>Eine andere HAProxy-Instanz auf einem Load Balancer verwendet bereits einige dieser Ports.</translation>
+    </message>
+    <message>
+        <source>Change a port</source>
+        <translation>Port ändern</translation>
+    </message>
+    <message>
+        <source>Use free HAProxy ports (%1, %2, %3)</source>
+        <translation>Freie HAProxy-Ports verwenden (%1, %2, %3)</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::NewHostDialog</name>
@@ -20178,6 +21324,135 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Show</source>
         <translation>Zeigen</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::OpenKitDialog</name>
+    <message>
+        <source>Open recovery kit</source>
+        <translation>Notfallpaket öffnen</translation>
+    </message>
+    <message>
+        <source>Recovery kit</source>
+        <translation>Notfallpaket</translation>
+    </message>
+    <message>
+        <source>Recovery kits (*.howdah-kit);;All files (*)</source>
+        <translation>Notfallpakete (*.howdah-kit);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Creates the project of a recovery kit on this computer and stores its secrets. No host is contacted, and nothing is overwritten.</source>
+        <translation>Legt das Projekt eines Notfallpakets auf diesem Rechner an und speichert seine Geheimnisse. Kein Host wird kontaktiert, und nichts wird überschrieben.</translation>
+    </message>
+    <message>
+        <source>Recovery &amp;kit</source>
+        <translation>Notfallpa&amp;ket</translation>
+    </message>
+    <message>
+        <source>&amp;Passphrase</source>
+        <translation>&amp;Passphrase</translation>
+    </message>
+    <message>
+        <source>&amp;Unlock</source>
+        <translation>&amp;Entsperren</translation>
+    </message>
+    <message>
+        <source>Enter a file name.</source>
+        <translation>Geben Sie einen Dateinamen ein.</translation>
+    </message>
+    <message>
+        <source>Decrypting…</source>
+        <translation>Entschlüsseln…</translation>
+    </message>
+    <message>
+        <source>Recovery kit of cluster %1, saved %2.
+Not included: %3.</source>
+        <translation>Notfallpaket des Clusters %1, gespeichert am %2.
+Nicht enthalten: %3.</translation>
+    </message>
+    <message>
+        <source>Project file</source>
+        <translation>Projektdatei</translation>
+    </message>
+    <message>
+        <source>Howdah projects (*.howdah)</source>
+        <translation>Howdah-Projekte (*.howdah)</translation>
+    </message>
+    <message>
+        <source>New project &amp;file</source>
+        <translation>Neue Projekt&amp;datei</translation>
+    </message>
+    <message>
+        <source>&amp;SSH user</source>
+        <translation>SSH-&amp;Benutzer</translation>
+    </message>
+    <message>
+        <source>SSH key</source>
+        <translation>SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>SSH agent and default keys</source>
+        <translation>SSH-Agent und Standardschlüssel</translation>
+    </message>
+    <message>
+        <source>SSH ke&amp;y</source>
+        <translation>&amp;SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>&amp;Create project</source>
+        <translation>Pro&amp;jekt anlegen</translation>
+    </message>
+    <message>
+        <source>&amp;Rebuild the cluster from its backups on new hosts</source>
+        <translation>Cluster aus seinen Backups auf &amp;neuen Hosts aufbauen</translation>
+    </message>
+    <message>
+        <source>The &amp;old hosts are permanently off</source>
+        <translation>Die alten H&amp;osts sind dauerhaft ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>Address of %1</source>
+        <translation>Adresse von %1</translation>
+    </message>
+    <message>
+        <source>Res&amp;tore from</source>
+        <translation>&amp;Wiederherstellen aus</translation>
+    </message>
+    <message>
+        <source>Next, check the hosts, choose their disks, and deploy.</source>
+        <translation>Prüfen Sie danach die Hosts, wählen Sie ihre Datenträger und rollen Sie das Projekt aus.</translation>
+    </message>
+    <message>
+        <source>Confirm that the old hosts are permanently off.</source>
+        <translation>Bestätigen Sie, dass die alten Hosts dauerhaft ausgeschaltet sind.</translation>
+    </message>
+    <message>
+        <source>Enter the same passphrase twice, with at least %1 characters.</source>
+        <translation>Geben Sie zweimal dieselbe Passphrase mit mindestens %1 Zeichen ein.</translation>
+    </message>
+    <message>
+        <source>Storing the secrets…</source>
+        <translation>Geheimnisse werden gespeichert…</translation>
+    </message>
+    <message>
+        <source>&amp;Local passphrase</source>
+        <translation>&amp;Lokale Passphrase</translation>
+    </message>
+    <message>
+        <source>Repe&amp;at passphrase</source>
+        <translation>Passphrase wiede&amp;rholen</translation>
+    </message>
+    <message>
+        <source>This computer has no keychain. Choose a passphrase for the encrypted secrets file %1.</source>
+        <translation>Dieser Rechner hat keinen Schlüsselbund. Wählen Sie eine Passphrase für die verschlüsselte Datei der Geheimnisse %1.</translation>
+    </message>
+    <message>
+        <source>Enter the passphrase of the encrypted secrets file %1.</source>
+        <translation>Geben Sie die Passphrase der verschlüsselten Datei der Geheimnisse %1 ein.</translation>
     </message>
 </context>
 <context>
@@ -22006,6 +23281,61 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::RemoveHostDialog</name>
+    <message>
+        <source>Remove a host from %1</source>
+        <translation>Einen Host aus %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Stops the host&apos;s services, deploys the project without it, and then saves the project. Other pending changes of the project are deployed too.</source>
+        <translation>Stoppt die Dienste des Hosts, stellt das Projekt ohne ihn bereit und speichert es danach. Andere ausstehende Änderungen des Projekts werden ebenfalls bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>&amp;Remove host</source>
+        <translation>Host e&amp;ntfernen</translation>
+    </message>
+    <message>
+        <source>The host is &amp;lost: remove it without stopping its services</source>
+        <translation>Der Host ist ver&amp;loren: entfernen, ohne seine Dienste zu stoppen</translation>
+    </message>
+    <message>
+        <source>&amp;Switchover…</source>
+        <translation>&amp;Switchover…</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>etcd role</source>
+        <translation>Rolle etcd</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>&amp;Host</translation>
+    </message>
+    <message>
+        <source>&amp;etcd role</source>
+        <translation>Rolle &amp;etcd</translation>
+    </message>
+    <message>
+        <source>Keep %1 as an etcd member only</source>
+        <translation>%1 nur als etcd-Mitglied behalten</translation>
+    </message>
+    <message>
+        <source>Move it to %1</source>
+        <translation>Auf %1 übertragen</translation>
+    </message>
+    <message>
+        <source>The secret store is not open</source>
+        <translation>Der Geheimnisspeicher ist nicht geöffnet</translation>
+    </message>
+    <message>
+        <source>Wait, answer the keychain&apos;s prompt, or unlock the secret store.</source>
+        <translation>Warten Sie, beantworten Sie die Abfrage des Schlüsselbunds, oder entsperren Sie den Geheimnisspeicher.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::ReportWindow</name>
     <message>
         <source>Save as &amp;HTML…</source>
@@ -22980,6 +24310,99 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::SaveKitDialog</name>
+    <message>
+        <source>Save recovery kit</source>
+        <translation>Notfallpaket speichern</translation>
+    </message>
+    <message>
+        <source>The recovery kit is one encrypted file with the project and all secrets of %1. With the kit and the backups, another computer can manage or rebuild the cluster. The kit cannot be opened without its passphrase.</source>
+        <translation>Das Notfallpaket ist eine verschlüsselte Datei mit dem Projekt und allen Geheimnissen von %1. Mit ihm und den Backups kann ein anderer Rechner den Cluster verwalten oder neu aufbauen. Ohne die Passphrase lässt es sich nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>Recovery kit</source>
+        <translation>Notfallpaket</translation>
+    </message>
+    <message>
+        <source>Recovery kits (*.howdah-kit)</source>
+        <translation>Notfallpakete (*.howdah-kit)</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>&amp;Datei</translation>
+    </message>
+    <message>
+        <source>&amp;Passphrase</source>
+        <translation>&amp;Passphrase</translation>
+    </message>
+    <message>
+        <source>At least %1 characters</source>
+        <translation>Mindestens %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>&amp;Repeat passphrase</source>
+        <translation>Passphrase &amp;wiederholen</translation>
+    </message>
+    <message>
+        <source>&amp;Save kit</source>
+        <translation>&amp;Speichern</translation>
+    </message>
+    <message>
+        <source>The project file has lines that could not be parsed, and the kit would lack them. Correct the file first.</source>
+        <translation>Die Projektdatei enthält nicht lesbare Zeilen, die im Notfallpaket fehlen würden. Korrigieren Sie zuerst die Datei.</translation>
+    </message>
+    <message>
+        <source>Save run&amp;book…</source>
+        <translation>&amp;Runbook speichern…</translation>
+    </message>
+    <message>
+        <source>A printable page without secrets that shows how to restore with plain pgBackRest</source>
+        <translation>Eine druckbare Anleitung ohne Geheimnisse zur Wiederherstellung nur mit pgBackRest (auf Englisch)</translation>
+    </message>
+    <message>
+        <source>Save runbook</source>
+        <translation>Runbook speichern</translation>
+    </message>
+    <message>
+        <source>PDF or HTML (*.pdf *.html)</source>
+        <translation>PDF oder HTML (*.pdf *.html)</translation>
+    </message>
+    <message>
+        <source>The passphrases do not match.</source>
+        <translation>Die Passphrasen stimmen nicht überein.</translation>
+    </message>
+    <message>
+        <source>Enter a file name.</source>
+        <translation>Geben Sie einen Dateinamen ein.</translation>
+    </message>
+    <message>
+        <source>Encrypting and verifying…</source>
+        <translation>Verschlüsseln und verifizieren…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Saved and verified %1. Store the kit and its passphrase separately, away from this computer.
+Not included: %2.</source>
+        <translation>%1 wurde gespeichert und verifiziert. Bewahren Sie das Notfallpaket und die Passphrase getrennt und nicht auf diesem Rechner auf.
+Nicht enthalten: %2.</translation>
+    </message>
+    <message>
+        <source>Recovery runbook: %1</source>
+        <translation>Runbook zur Wiederherstellung: %1</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>%1 gespeichert</translation>
+    </message>
+    <message>
+        <source>Could not write %1: %2. Choose another location.</source>
+        <translation>%1 konnte nicht geschrieben werden: %2. Wählen Sie einen anderen Speicherort.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::ScalingText</name>
     <message>
         <source>The cluster has no leader</source>
@@ -23038,10 +24461,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>Diese Meldung verschwindet spätestens %1 s, nachdem Patroni dort beendet wurde.</translation>
     </message>
     <message>
-        <source>If %1 is still running, run this command on it.</source>
-        <translation>Falls %1 noch läuft, führen Sie dort diesen Befehl aus.</translation>
-    </message>
-    <message>
         <source>The cluster is paused</source>
         <translation>Der Cluster ist pausiert</translation>
     </message>
@@ -23080,6 +24499,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Enter the address of the new host. If %1 was reinstalled, do not replace it: open Review and deploy.</source>
         <translation>Geben Sie die Adresse des neuen Hosts ein. Wurde %1 neu installiert, ersetzen Sie ihn nicht: Öffnen Sie „Prüfen“ und rollen Sie aus.</translation>
+    </message>
+    <message>
+        <source>If %1 is still running, restore SSH access to it or power it off.</source>
+        <translation>Wenn %1 noch läuft, stellen Sie den SSH-Zugang wieder her oder schalten Sie den Host aus.</translation>
+    </message>
+    <message>
+        <source>The new host gets the roles of %1. Howdah then removes its services and files from %1; the data there stays.</source>
+        <translation>Der neue Host erhält die Rollen von %1. Howdah entfernt danach seine Dienste und Dateien von %1; die Daten dort bleiben erhalten.</translation>
     </message>
 </context>
 <context>
@@ -23441,6 +24868,61 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     </message>
 </context>
 <context>
+    <name>howdah::ui::StaleFilesCard</name>
+    <message>
+        <source>Merge changes</source>
+        <translation>Änderungen übernehmen</translation>
+    </message>
+    <message>
+        <source>Overwrite changes…</source>
+        <translation>Änderungen überschreiben…</translation>
+    </message>
+    <message>
+        <source>Do not overwrite</source>
+        <translation>Nicht überschreiben</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Overwrite the records only if you are sure that your project and secrets are current.</source>
+        <translation>Überschreiben Sie die Protokolle nur, wenn Ihr Projekt und Ihre Geheimnisse sicher aktuell sind.</translation>
+    </message>
+    <message>
+        <source>Merging copies these changes into your project and reads the current secrets from the hosts. Your own changes are kept.</source>
+        <translation>Das Übernehmen kopiert diese Änderungen in Ihr Projekt und liest die aktuellen Geheimnisse von den Hosts. Ihre eigenen Änderungen bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>This deployment overwrites changes that were deployed later.</source>
+        <translation>Diese Bereitstellung überschreibt später bereitgestellte Änderungen.</translation>
+    </message>
+    <message>
+        <source>Nothing is changed until you deploy.</source>
+        <translation>Bis zur Bereitstellung wird nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Could not merge the changes: %1</source>
+        <translation>Die Änderungen konnten nicht übernommen werden: %1</translation>
+    </message>
+    <message>
+        <source>the project was edited during the merge</source>
+        <translation>das Projekt wurde währenddessen bearbeitet</translation>
+    </message>
+    <message>
+        <source>Merge again.</source>
+        <translation>Übernehmen Sie die Änderungen erneut.</translation>
+    </message>
+    <message>
+        <source>Conflicts remain. Use the cluster&apos;s values in your project, or overwrite them.</source>
+        <translation>Es bleiben Konflikte. Verwenden Sie die Werte des Clusters in Ihrem Projekt, oder überschreiben Sie sie.</translation>
+    </message>
+    <message>
+        <source>The changes were merged into your project and secrets.</source>
+        <translation>Die Änderungen wurden in Ihr Projekt und Ihre Geheimnisse übernommen.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::StartActions</name>
     <message>
         <source>&amp;New cluster…</source>
@@ -23497,6 +24979,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Keeps the existing data. Needs one PostgreSQL restart.</source>
         <translation>Mit seinen Daten, in einem Neustart</translation>
+    </message>
+    <message>
+        <source>Open a recovery kit or rebui&amp;ld…</source>
+        <translation>N&amp;otfallpaket öffnen…</translation>
+    </message>
+    <message>
+        <source>Manage a cluster from this computer, or rebuild it from its backups</source>
+        <translation>Einen Cluster von diesem Rechner verwalten oder aus seinen Backups neu aufbauen</translation>
     </message>
 </context>
 <context>

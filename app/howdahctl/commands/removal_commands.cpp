@@ -97,14 +97,10 @@ int runRemove(const CommonOptions &common, const RemovalOrder &order)
         }
         return concludeRemoval(common, prepared, outcome, QStringLiteral("remove"));
     };
-    const auto preview = [&](const Prepared &prepared) {
-        const std::optional<int> code = previewRemoval(common, prepared);
-        for (const QString &reduction : workflow.reductions(prepared))
-            tell(QStringLiteral("  ") + reduction);
-        return code;
-    };
-    return runWorkflowCommand(
-        *session, workflow, {.preview = preview, .conclude = conclude, .secrets = WorkflowCommand::Secrets::Complete});
+    return runWorkflowCommand(*session, workflow,
+                              {.preview = [&](const Prepared &prepared) { return previewRemoval(common, prepared); },
+                               .conclude = conclude,
+                               .secrets = WorkflowCommand::Secrets::Complete});
 }
 
 int runDecommission(const CommonOptions &common, bool skipsArchive, bool skipsLostHosts)

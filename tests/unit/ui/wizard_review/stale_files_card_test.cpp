@@ -2,9 +2,10 @@
 
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/wizard_review/compared.h"
+#include "tests/unit/ui/wizard_review/dialogs/dialog_fixture.h"
 #include "ui/wizard/review/review_page.h"
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 #include <QPushButton>
 #include <QSignalSpy>
@@ -20,8 +21,8 @@ TEST(StaleFilesCard, ShowsWhoChangedWhatAndKeepsDeployClosed)
     const auto *card = page.findChild<ui::StaleFilesCard *>();
     EXPECT_FALSE(card->isVisible());
     workspace->comparison.show(changedByAColleague(*workspace));
-    EXPECT_TRUE(wordsOf(*card).contains("alice@laptop"));
-    EXPECT_TRUE(wordsOf(*card).contains("backup.retain_days: 35"));
+    EXPECT_THAT(wordsOf(*card), testing::HasSubstr("alice@laptop"));
+    EXPECT_THAT(wordsOf(*card), testing::HasSubstr("backup.retain_days: 35"));
     EXPECT_NE(buttonOf(*card, "Merge changes"), nullptr);
     EXPECT_FALSE(page.canDeploy());
 }
@@ -39,8 +40,8 @@ TEST(StaleFilesCard, OverwritingComparesAgainAndKeepsTheChangesInSight)
     compared->inputs.origin.overwriteUpTo = 2;
     compared->plan = plan(compared->project, compared->facts, compared->inputs);
     card.setComparison(compared);
-    EXPECT_TRUE(wordsOf(card).contains("This deployment overwrites"));
-    EXPECT_TRUE(wordsOf(card).contains("backup.retain_days: 35"));
+    EXPECT_THAT(wordsOf(card), testing::HasSubstr("This deployment overwrites"));
+    EXPECT_THAT(wordsOf(card), testing::HasSubstr("backup.retain_days: 35"));
 }
 
 TEST(SecretVaultRevision, ReplacesTheStoreAndTheMemory)
