@@ -115,8 +115,7 @@ private:
         runLog_ = log ? path : QString();
         if (const Result<> saved = workflow_.beforeRun(prepared); !saved)
             return fail(saved.error());
-        if (const Result<> announced = workflow_.announce(prepared, session_, stop_); !announced)
-            return fail(announced.error());
+        workflow_.announce(prepared, session_, stop_);
         if (options_.starting)
             options_.starting(prepared.plan);
 

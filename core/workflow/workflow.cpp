@@ -31,9 +31,7 @@ QStringList Workflow::reductions(const Prepared &) const
     return {};
 }
 
-Result<> Workflow::announce(const Prepared &, const ClusterSession &, const std::stop_token &)
-{
-    return {};
+void Workflow::announce(const Prepared &, const ClusterSession &, const std::stop_token &){};
 }
 
 Result<> Workflow::beforeRun(const Prepared &)

@@ -79,8 +79,7 @@ public:
     /// Saves what must exist on this computer before any host is changed.
     [[nodiscard]] virtual Result<> beforeRun(const Prepared &prepared);
     /// Stores on the hosts what other users must know even if the run is interrupted.
-    [[nodiscard]] virtual Result<> announce(const Prepared &prepared, const ClusterSession &session,
-                                            const std::stop_token &stop);
+    virtual void announce(const Prepared &prepared, const ClusterSession &session, const std::stop_token &stop);
     /// Checks the result against the cluster. Also called after a run that failed, to explain it, and for an empty plan.
     [[nodiscard]] virtual Outcome verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
                                          const std::stop_token &stop) = 0;

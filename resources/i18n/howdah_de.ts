@@ -17223,7 +17223,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>Copy the cluster&apos;s &amp;secrets to this computer</source>
-        <translation>Die &amp;Geheimnisse des Clusters auf diesen Computer kopieren</translation>
+        <translation>Die Geheimnisse des Clusters auf diesen &amp;Computer kopieren</translation>
     </message>
     <message>
         <source>For a cluster that Howdah deployed. You need the secrets to deploy or switch over.</source>

@@ -64,15 +64,14 @@ Result<> DeployWorkflow::beforeRun(const Prepared &prepared)
 }
 
 /// Before the first step, because a deployment that fails may have changed the cluster too.
-Result<> DeployWorkflow::announce(const Prepared &prepared, const ClusterSession &session, const std::stop_token &stop)
+void DeployWorkflow::announce(const Prepared &prepared, const ClusterSession &session, const std::stop_token &stop)
 {
-    return recordDeployment(prepared, false, session, stop);
+    recordDeployment(prepared, false, session, stop);
 }
 
 Result<> DeployWorkflow::converged(const Snapshot &snapshot, const ClusterSession &session, const std::stop_token &stop)
 {
-    // The cluster matches the project even if this fails, and each failure has been reported.
-    static_cast<void>(recordDeployment(snapshot, true, session, stop));
+    recordDeployment(snapshot, true, session, stop);
     if (Result<> finished = finishRotation(snapshot, *store_); !finished)
         return finished;
     return removeSourceSecrets(snapshot, *store_);

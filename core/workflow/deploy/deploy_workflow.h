@@ -19,8 +19,7 @@ public:
     [[nodiscard]] Plan plan(const Snapshot &snapshot) const override;
     [[nodiscard]] QStringList reductions(const Prepared &prepared) const override;
     [[nodiscard]] Result<> beforeRun(const Prepared &prepared) override;
-    [[nodiscard]] Result<> announce(const Prepared &prepared, const ClusterSession &session,
-                                    const std::stop_token &stop) override;
+    void announce(const Prepared &prepared, const ClusterSession &session, const std::stop_token &stop) override;
 
     /// What the user must do once the deployment has succeeded; "" = nothing.
     [[nodiscard]] const QString &nextStep() const { return nextStep_; }

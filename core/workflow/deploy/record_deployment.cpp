@@ -40,8 +40,8 @@ Command writeRecordCommand(const QString &file, const FileFact &present, const Q
         .shownAs(WorkflowText::tr("write %1").arg(file));
 }
 
-Result<> recordDeployment(const Snapshot &snapshot, bool finished, const ClusterSession &session,
-                          const std::stop_token &stop)
+void recordDeployment(const Snapshot &snapshot, bool finished, const ClusterSession &session,
+                      const std::stop_token &stop)
 {
     const Project &project = snapshot.project;
     const ProjectOrigin &origin = snapshot.inputs.origin;
@@ -51,24 +51,17 @@ Result<> recordDeployment(const Snapshot &snapshot, bool finished, const Cluster
                    QDateTime::currentDateTimeUtc(), finished});
     const QByteArray text = formatRecord(record);
     const QString file = recordFile(project.cluster);
-    std::optional<Error> failure;
-    bool isStored = false;
     for (const Host *member : project.withRole(Role::Postgres)) {
         const FileFact present = snapshot.facts.value(member->name).file(file);
         const Result<> written =
             present.content == Secret(text)
                 ? Result<>()
                 : writeRecordOn(member->name, writeRecordCommand(file, present, text), session, stop);
-        isStored = isStored || written;
         if (!written && written.error().kind != ErrorKind::Cancelled)
             session.notify(describe(written.error()));
-        if (!written)
-            failure = written.error();
+        else if (written)
+            rememberRevision(project.id, origin.file, record.latest().id);
     }
-    if (failure && !isStored)
-        return fail(*failure);
-    rememberRevision(project.id, origin.file, record.latest().id);
-    return {};
 }
 
 } // namespace howdah

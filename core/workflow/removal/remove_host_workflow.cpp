@@ -82,10 +82,9 @@ QStringList RemoveHostWorkflow::reductions(const Prepared &prepared) const
     return prepared.plan.blocked.empty() ? deploy_.reductions(deployment(prepared)) : QStringList();
 }
 
-Result<> RemoveHostWorkflow::announce(const Prepared &prepared, const ClusterSession &session,
-                                      const std::stop_token &stop)
+void RemoveHostWorkflow::announce(const Prepared &prepared, const ClusterSession &session, const std::stop_token &stop)
 {
-    return deploy_.announce(deployment(prepared), session, stop);
+    deploy_.announce(deployment(prepared), session, stop);
 }
 
 QStringList RemoveHostWorkflow::details(const Prepared &prepared) const

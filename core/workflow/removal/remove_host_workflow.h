@@ -20,8 +20,7 @@ public:
     [[nodiscard]] OperationForecast forecast(const Snapshot &snapshot, const Plan &plan) const override;
     [[nodiscard]] QStringList reductions(const Prepared &prepared) const override;
     [[nodiscard]] Result<> beforeRun(const Prepared &prepared) override;
-    [[nodiscard]] Result<> announce(const Prepared &prepared, const ClusterSession &session,
-                                    const std::stop_token &stop) override;
+    void announce(const Prepared &prepared, const ClusterSession &session, const std::stop_token &stop) override;
     [[nodiscard]] Outcome verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
                                  const std::stop_token &stop) override;
 

@@ -90,7 +90,6 @@ TEST_F(StaleFiles, AChangeThatWasPulledMayBeEditedButAnOldCopyIsStillRefused)
     EXPECT_EQ(refusal().code, ErrorCode::StaleFiles);
     bob = alice.project;
     bob.patroni.synchronousMode = SynchronousMode::Off;
-    bob.backup.retainDays = 40;
     EXPECT_EQ(refusal().what, "");
 }
 

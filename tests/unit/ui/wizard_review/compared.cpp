@@ -34,7 +34,9 @@ std::shared_ptr<ui::ComparedPlan> changedCluster(const ui::Workspace &workspace)
 
 std::shared_ptr<ui::ComparedPlan> changedByAColleague(const ui::Workspace &workspace)
 {
-    Simulation cluster = converged(workspace.document.project());
+    Simulation cluster(workspace.document.project());
+    cluster.inputs = comparedWith(workspace, cluster.facts)->inputs;
+    cluster.run();
     recordAs(cluster, "alice");
     cluster.project.backup.retainDays = 35;
     cluster.project.patroni.synchronousMode = SynchronousMode::On;

@@ -45,29 +45,22 @@ protected:
     {
         cluster_.host(host).expect({.contains = "record.json", .status = status});
     }
-    Result<> announce() { return DeployWorkflow(nullptr).announce(prepared_, cluster_.session(), {}); }
+    void announce() { DeployWorkflow(nullptr).announce(prepared_, cluster_.session(), {}); }
 
     FakeCluster cluster_;
     Prepared prepared_;
 };
 
-TEST_F(Recording, OneMemberIsEnoughToDeploy)
+TEST_F(Recording, AMemberThatFailsDoesNotStopTheOthers)
 {
     answer("pg1", 1);
     answer("pg2", 0);
     answer("pg3", 1);
-    ASSERT_TRUE(announce());
+    announce();
     const Result<ClusterRecord> record = parseRecord(cluster_.host("pg2").ran().back().input(), "demo");
     ASSERT_TRUE(record) << record.error().what.toStdString();
     EXPECT_FALSE(record->latest().finished);
     EXPECT_EQ(record->latest().who, whoIsHere());
-}
-
-TEST_F(Recording, WithoutAnyRecordNothingIsDeployed)
-{
-    for (const char *host : {"pg1", "pg2", "pg3"})
-        answer(host, 1);
-    EXPECT_FALSE(announce());
 }
 
 TEST_F(Recording, OnlyAMemberThatLacksTheRevisionIsWritten)
@@ -77,7 +70,7 @@ TEST_F(Recording, OnlyAMemberThatLacksTheRevisionIsWritten)
     for (const char *host : {"pg1", "pg2"})
         putRecord(prepared_.facts[host], "demo", formatRecord(record));
     answer("pg3", 0);
-    ASSERT_TRUE(announce());
+    announce();
     EXPECT_EQ(cluster_.host("pg3").ran().back().input(), formatRecord(record));
 }
 
