@@ -18,8 +18,9 @@ constexpr QFile::Permissions others =
 Result<Secrets> withoutLineBreaks(Secrets secrets, const QString &path)
 {
     for (auto it = secrets.begin(); it != secrets.end(); ++it) {
-        // Keys and certificates have lines.
-        if (it.key().startsWith(QLatin1String("tls/")) || it.key().endsWith(QLatin1String("/sftp-key")))
+        // Keys and certificates have lines, and superseded values are written to no host.
+        if (it.key().startsWith(QLatin1String("tls/")) || it.key().startsWith(QLatin1String("superseded/"))
+            || it.key().endsWith(QLatin1String("/sftp-key")))
             continue;
         QByteArray value = it.value().reveal();
         while (value.endsWith('\n') || value.endsWith('\r'))

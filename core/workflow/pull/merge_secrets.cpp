@@ -25,7 +25,8 @@ void supersede(Secrets &secrets, const QString &name)
 {
     const Secret value = secrets.take(name);
     secrets.remove(secret_name::replaced(name));
-    if (value.isEmpty())
+    // The hosts' certificates and keys can be issued again.
+    if (value.isEmpty() || (name.startsWith(QLatin1String("tls/")) && !isAuthorityKey(name)))
         return;
     QString kept = secret_name::superseded(name);
     while ((isAuthorityKey(name) || isRepositoryPassphrase(name)) && secrets.value(kept, value) != value)

@@ -11,7 +11,7 @@ struct MergedSecrets {
 };
 
 /// `stored` with the values that the hosts hold. A secret that they do not hold is kept if it is current, and is otherwise marked as
-/// unknown. Every value that is replaced is kept under "superseded/NAME". Pure.
+/// unknown. A password or CA key that is replaced is kept under "superseded/NAME". Pure.
 [[nodiscard]] Result<MergedSecrets> mergeSecrets(const Pulled &pulled, const Secrets &stored);
 
 /// mergeSecrets() for a store that is read later.

@@ -9,6 +9,8 @@
 #include "tests/support/case_files.h"
 #include "tests/support/promised_fields.h"
 
+#include "core/secrets/unknown_secrets.h"
+
 #include <gtest/gtest.h>
 
 #include <QRegularExpression>
@@ -170,8 +172,15 @@ TEST(Promises, EveryKeyKeepsItsDefault)
 TEST(Promises, SecretsKeepTheirNames)
 {
     using namespace secret_name;
-    QStringList names{authority,      authorityKey,       nextAuthorityKey, revoked, hostCertificate("pg1"),
-                      hostKey("pg1"), replaced(superuser)};
+    QStringList names{authority,
+                      authorityKey,
+                      nextAuthorityKey,
+                      revoked,
+                      hostCertificate("pg1"),
+                      hostKey("pg1"),
+                      replaced(superuser),
+                      superseded(superuser),
+                      unknownMarker(superuser)};
     for (const char *file :
          {"bucket.howdah", "company.howdah", "azure-sftp.howdah", "sftp-azure.howdah", "sftp-s3.howdah"}) {
         const Result<Project> project = loadProject(folder() + file);

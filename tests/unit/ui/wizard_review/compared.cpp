@@ -34,9 +34,7 @@ std::shared_ptr<ui::ComparedPlan> changedCluster(const ui::Workspace &workspace)
 
 std::shared_ptr<ui::ComparedPlan> changedByAColleague(const ui::Workspace &workspace)
 {
-    Simulation cluster(workspace.document.project());
-    cluster.inputs = comparedWith(workspace, cluster.facts)->inputs;
-    cluster.run();
+    Simulation cluster = converged(workspace.document.project());
     recordAs(cluster, "alice");
     cluster.project.backup.retainDays = 35;
     cluster.project.patroni.synchronousMode = SynchronousMode::On;

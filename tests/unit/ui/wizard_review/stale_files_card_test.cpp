@@ -37,6 +37,7 @@ TEST(StaleFilesCard, OverwritingComparesAgainAndKeepsTheChangesInSight)
     buttonOf(card, "Overwrite changes")->click();
     EXPECT_EQ(requested.count(), 1);
 
+    compared->inputs = markedInputs(compared->project);
     compared->inputs.origin.overwriteUpTo = 2;
     compared->plan = plan(compared->project, compared->facts, compared->inputs);
     card.setComparison(compared);

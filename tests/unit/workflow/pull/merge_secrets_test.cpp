@@ -3,11 +3,14 @@
 #include "core/plan/rotation.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
+#include "core/secrets/file_secret_store.h"
 #include "core/secrets/unknown_secrets.h"
 #include "core/workflow/deploy/secret_changes.h"
 #include "tests/unit/plan/recorded_cluster.h"
 
 #include <gtest/gtest.h>
+
+#include <QTemporaryDir>
 
 namespace howdah::test::merge_secrets_test {
 namespace {
@@ -48,7 +51,12 @@ protected:
         const Result<MergedSecrets> merged = mergeSecrets(pulled(), stored);
         EXPECT_TRUE(merged) << merged.error().what.toStdString();
         Simulation bob = cluster_;
-        bob.inputs.secrets = merged.value_or(MergedSecrets()).secrets;
+        const QTemporaryDir folder;
+        FileSecretStore file(folder.filePath("secrets"));
+        EXPECT_TRUE(file.store({}, merged.value_or(MergedSecrets()).secrets));
+        const Result<Secrets> loaded = file.load({});
+        EXPECT_TRUE(loaded) << loaded.error().what.toStdString();
+        bob.inputs.secrets = loaded.value_or(Secrets());
         EXPECT_TRUE(generateMissingSecrets(bob.project, bob.inputs.secrets));
         const Plan left = bob.plan();
         EXPECT_TRUE(left.blocked.empty()) << describe(left.blocked.front()).toStdString();
