@@ -31,8 +31,7 @@ QStringList Workflow::reductions(const Prepared &) const
     return {};
 }
 
-void Workflow::announce(const Prepared &, const ClusterSession &, const std::stop_token &){};
-}
+void Workflow::announce(const Prepared &, const ClusterSession &, const std::stop_token &) {}
 
 Result<> Workflow::beforeRun(const Prepared &)
 {
