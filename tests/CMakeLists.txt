@@ -106,7 +106,7 @@ if(NOT HOWDAH_SANITIZE)
         update-el9 take-over take-over-el9 take-over-patroni)
     set(scenarios_second tls break-in interruptions refusals fresh-copy older-timeline frozen-patroni settings room another-postgres set-by-hand new-address rotation growth
         restore-faults restore-targets repositories member-faults leader-lock health-checks differing-members take-over-files watchdog
-        restore-table restore-test team
+        restore-table restore-test
         third-leader clone disk-layout half-a-stanza external-etcd imports questions by-hand window-certificates window-restore)
     if(NOT HOWDAH_BUILD_DESKTOP)
         list(REMOVE_ITEM scenarios monitor-12 monitor window)
@@ -177,6 +177,10 @@ if(NOT HOWDAH_SANITIZE)
     set_tests_properties(lab-operations-12 lab-operations-more lab-firewall lab-cold-start lab-external-etcd lab-imports lab-growth lab-rotation lab-room
         lab-set-by-hand lab-new-address lab-another-postgres lab-red-hat lab-ubuntu lab-update lab-update-el9 lab-take-over lab-take-over-el9
         lab-take-over-patroni lab-clone lab-disk-layout lab-third-leader lab-take-over-files lab-differing-members PROPERTIES LABELS long)
+    # Seven clusters, one after another; two of them install a firewall.
+    add_test(NAME lab-team COMMAND ${tries} team 2400 "${scenarios_folder}/team")
+    set_tests_properties(lab-team PROPERTIES LABELS long RESOURCE_LOCK lab DEPENDS "${scenarios}" TIMEOUT 5000 COST 900 FIXTURES_REQUIRED lab
+        ENVIRONMENT "${environment}")
     # Three clusters and five power cuts take longer than the others may.
     add_test(NAME lab-restore-layout COMMAND ${tries} restore-layout 3000 "${CMAKE_SOURCE_DIR}/tests/lab/apart" second "${scenarios_folder}/restore-layout")
     set_tests_properties(lab-restore-layout PROPERTIES LABELS long RESOURCE_LOCK second-lab TIMEOUT 6200 COST 900 FIXTURES_REQUIRED lab

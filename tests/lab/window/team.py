@@ -1,14 +1,14 @@
 #!/usr/bin/python3
-"""team.py PROGRAM WORK PROJECT SECRETS KNOWN_HOSTS merge | connect ADDRESS KEY: brings PROJECT and SECRETS up to date in the desktop app.
+"""team.py PROGRAM WORK PROJECT SECRETS KNOWN_HOSTS TASK ARGUMENTS…: one task of a team's DBA in the desktop app.
 
-`merge` opens a stale project; `connect` creates both files. Run it with tests/lab/window/desk. Screenshots go to WORK.
+The tasks are the functions below. Run it with tests/lab/window/desk. Screenshots go to WORK.
 """
 
 import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from person import Lost, Person, fail  # noqa: E402
+from person import FIELD, Lost, Person, fail  # noqa: E402
 from program import Program  # noqa: E402
 
 
@@ -41,10 +41,52 @@ def connect(person, program, project, secrets, address, key):
     person.await_text("Saved", 20)
 
 
+def events(person, program, project, secrets, text):
+    program.start("--secrets", secrets, project)
+    person.press("Monitor")
+    person.tick("List")
+    person.await_text(text, 60)
+
+
+def kit(person, program, project, secrets, path, passphrase):
+    program.start("--secrets", secrets, project)
+    person.press("Set up")
+    person.menu("File", "Save recovery kit…")
+    person.write("File", path)
+    for field in ("Passphrase", "Repeat passphrase"):
+        person.write(field, passphrase)
+    person.press("Save kit")
+    person.await_text("Saved and verified", 60)
+
+
+def remove(person, program, project, secrets):
+    """The last replica, which stays an etcd member."""
+    program.start("--secrets", secrets, project)
+    person.press("Set up")
+    person.menu("Cluster", "Remove host…")
+    person.press("Preview")
+    person.await_text("remains an etcd member", 90)
+    person.picture(program.work / "remove-preview.png")
+    person.press("Remove host")
+    person.await_text("is now only an etcd member", 300)
+
+
+def decommission(person, program, project, secrets, cluster):
+    program.start("--secrets", secrets, project)
+    person.press("Set up")
+    person.menu("Cluster", "Decommission cluster…")
+    person.await_text("All clients are disconnected", 90)
+    person.focus(person.find(FIELD, "to confirm", exact=False))
+    person.type(cluster)
+    person.picture(program.work / "decommission-preview.png")
+    person.press("Decommission")
+    person.await_text("is decommissioned", 300)
+
+
 def main(howdah, work, project, secrets, known_hosts, task, *arguments):
     person, program = Person("howdah", patience=90), Program(howdah, work, known_hosts)
     try:
-        {"merge": merge, "connect": connect}[task](person, program, project, secrets, *arguments)
+        {each.__name__: each for each in (merge, connect, events, kit, remove, decommission)}[task](person, program, project, secrets, *arguments)
     except Lost as error:
         fail(str(error))
     finally:

@@ -267,7 +267,7 @@ void WatchPanel::followAlert()
         button->setVisible(view() == Alerts && !isEmpty);
     help_->setProperty("helpTopic", topic);
     note_->setText(view() == Alerts ? QString()
-                                    : tr("sources: Patroni’s history (leader changes), the repository (backups)"));
+                                    : tr("sources: Patroni, the repository, and the history on the hosts"));
     note_->setVisible(width() > 760 && !note_->text().isEmpty());
 }
 
