@@ -57,8 +57,9 @@ void refuseWhatTheProjectLacks(const Project &project, const ClusterFacts &facts
 }
 
 /// The snapshot as if the project had only the hosts that answered.
-Snapshot withoutLostHosts(Snapshot snapshot)
+Snapshot withoutLostHosts(const Snapshot &all)
 {
+    Snapshot snapshot = all;
     std::erase_if(snapshot.project.hosts, [&](const Host &host) { return !snapshot.facts.contains(host.name); });
     return snapshot;
 }

@@ -21,7 +21,7 @@ protected:
         useHome("alice");
         QDir(folder_.path()).mkpath("repository/clusters");
     }
-    ~LocalOrigin() override { qputenv("XDG_DATA_HOME", previousHome_); }
+    void TearDown() override { qputenv("XDG_DATA_HOME", previousHome_); }
 
     void useHome(const QString &user) const { qputenv("XDG_DATA_HOME", folder_.filePath(user).toUtf8()); }
     [[nodiscard]] QString fileIn(const QString &checkout) const
