@@ -25692,10 +25692,6 @@ Nicht enthalten: %2.</translation>
         <translation>Von hier kein Ausweg</translation>
     </message>
     <message>
-        <source>sources: Patroni’s history (leader changes), the repository (backups)</source>
-        <translation>Leader-Wechsel aus Patronis History, Backups aus dem Repository</translation>
-    </message>
-    <message>
         <source>Export events</source>
         <translation>Ereignisse exportieren</translation>
     </message>
@@ -25746,6 +25742,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Kept copies…</source>
         <translation>Aufbewahrte Kopien…</translation>
+    </message>
+    <message>
+        <source>sources: Patroni, the repository, and the history on the hosts</source>
+        <translation>Quellen: Patroni, das Repository und der Verlauf auf den Hosts</translation>
     </message>
 </context>
 <context>
