@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/error.h"
 #include "core/cluster/status/cluster_status.h"
 
 #include <optional>
