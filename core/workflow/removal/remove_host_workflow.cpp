@@ -55,8 +55,7 @@ OperationForecast RemoveHostWorkflow::forecast(const Snapshot &snapshot, const P
 {
     OperationForecast seen = Workflow::forecast(snapshot, plan);
     seen.title = WorkflowText::tr("Remove %1 from cluster %2").arg(order_.host, snapshot.project.cluster);
-    seen.effects = removalEffects(snapshot.project, order_, snapshot.facts)
-                   + removalReductions(snapshot.project, order_, snapshot.facts, plan);
+    seen.effects = removalEffects(snapshot.project, order_, snapshot.facts);
     return seen;
 }
 
@@ -79,7 +78,8 @@ Prepared RemoveHostWorkflow::deployment(Prepared prepared) const
 
 QStringList RemoveHostWorkflow::reductions(const Prepared &prepared) const
 {
-    return prepared.plan.blocked.empty() ? deploy_.reductions(deployment(prepared)) : QStringList();
+    return prepared.plan.blocked.empty() ? removalReductions(prepared.project, order_, prepared.facts, prepared.plan)
+                                         : QStringList();
 }
 
 void RemoveHostWorkflow::announce(const Prepared &prepared, const ClusterSession &session, const std::stop_token &stop)

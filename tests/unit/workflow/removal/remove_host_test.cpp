@@ -163,7 +163,7 @@ TEST_F(HostRemoval, states_what_other_pending_changes_reduce)
 {
     const RemoveHostWorkflow workflow(pg3_, std::make_shared<MemorySecretStore>());
     const auto stated = [&] {
-        return planWorkflow(workflow, {cluster_.project, cluster_.inputs, cluster_.facts, {}, {}}).forecast.effects;
+        return workflow.reductions(planWorkflow(workflow, {cluster_.project, cluster_.inputs, cluster_.facts, {}, {}}));
     };
     const qsizetype before = stated().size();
     cluster_.project.backup.retainDays = 1;
