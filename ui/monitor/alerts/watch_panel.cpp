@@ -266,8 +266,7 @@ void WatchPanel::followAlert()
     for (QPushButton *button : {host_, help_})
         button->setVisible(view() == Alerts && !isEmpty);
     help_->setProperty("helpTopic", topic);
-    note_->setText(view() == Alerts ? QString()
-                                    : tr("sources: Patroni, the repository, and the history on the hosts"));
+    note_->setText(view() == Alerts ? QString() : tr("sources: Patroni, the repository, and the history on the hosts"));
     note_->setVisible(width() > 760 && !note_->text().isEmpty());
 }
 
