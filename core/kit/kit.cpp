@@ -1,5 +1,6 @@
 #include "core/kit/kit.h"
 
+#include "core/base/home_path.h"
 #include "core/base/whole_file.h"
 #include "core/kit/kit_text.h"
 #include "core/project/file/project_file.h"
@@ -29,7 +30,7 @@ QString *caSettingOf(RepositorySettings &repository)
 
 Result<QByteArray> readProjectFileForKit(const QString &path)
 {
-    QFile file(path.startsWith(QLatin1String("~/")) ? QDir::homePath() + path.mid(1) : path);
+    QFile file(expandHome(path));
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorKind::Io,
                     KitText::tr("could not read %1 for the recovery kit: %2").arg(path, file.errorString()),

@@ -1,5 +1,6 @@
 #include "core/plan/planner.h"
 
+#include "core/base/home_path.h"
 #include "core/base/whole_file.h"
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/context.h"
@@ -38,14 +39,9 @@ namespace howdah {
 
 namespace {
 
-QString expanded(const QString &fileName)
-{
-    return fileName.startsWith(QStringLiteral("~/")) ? QDir::homePath() + fileName.mid(1) : fileName;
-}
-
 Result<QByteArray> readNamed(const QString &fileName, const char *field)
 {
-    QFile file(expanded(fileName));
+    QFile file(expandHome(fileName));
     if (!file.open(QIODevice::ReadOnly))
         return fail(
             ErrorKind::Io,
@@ -129,7 +125,7 @@ Result<PlanInputs> readPlanInputs(const Project &project, Secrets secrets)
     PlanInputs inputs{std::move(secrets), {}, {}};
     inputs.origin = originOf(project.id, {});
     if (!project.packages.folder.isEmpty()) {
-        Result<std::vector<CarriedFile>> packages = readPackageFolder(expanded(project.packages.folder));
+        Result<std::vector<CarriedFile>> packages = readPackageFolder(expandHome(project.packages.folder));
         if (!packages)
             return fail(packages.error());
         inputs.packages = std::move(*packages);

@@ -1,5 +1,6 @@
 #include "core/tls/cluster_certificates.h"
 
+#include "core/base/home_path.h"
 #include "core/base/whole_file.h"
 #include "core/project/network_address.h"
 #include "core/project/tls_names.h"
@@ -18,7 +19,7 @@ namespace {
 
 Result<QByteArray> readNamed(const QString &fileName, const char *field)
 {
-    QFile file(fileName.startsWith(QStringLiteral("~/")) ? QDir::homePath() + fileName.mid(1) : fileName);
+    QFile file(expandHome(fileName));
     if (!file.open(QIODevice::ReadOnly))
         return fail(
             ErrorKind::Io,
@@ -268,13 +269,13 @@ Result<bool> completeCertificates(const Project &project, Secrets &secrets, cons
     QList<QByteArray> replaced;
     for (const QString &name : certifiedHosts(project)) {
         const Identity identity = hostIdentity(complete, name);
-        const bool needsKey = anew.contains(name) || isRevokedIn(complete, identity);
-        if (!needsKey && isGood(identity, *authority, certificateNames(project, *project.findHost(name)), now))
+        const bool needsNewKey = anew.contains(name) || isRevokedIn(complete, identity);
+        if (!needsNewKey && isGood(identity, *authority, certificateNames(project, *project.findHost(name)), now))
             continue;
         if (authority->key.isEmpty())
             return withoutAuthorityKey(TlsText::tr("cannot issue a certificate for %1").arg(name));
         if (const Result<> issued =
-                issueForHost(project, name, *authority, needsKey ? Secret() : identity.key, complete, now);
+                issueForHost(project, name, *authority, needsNewKey ? Secret() : identity.key, complete, now);
             !issued)
             return fail(issued.error());
         if (anew.contains(name))

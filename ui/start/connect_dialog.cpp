@@ -229,7 +229,7 @@ void ConnectDialog::go()
     accept();
     Q_EMIT connected(pulled.project);
     if (hasSecrets)
-        workspace_.vault.revise(secretsRevision(pulled));
+        workspace_.vault.rewrite(secretsMerger(pulled));
 }
 
 void ConnectDialog::start()

@@ -4,8 +4,8 @@
 
 namespace howdah {
 
-/// etcd has one file per host, whoever wrote it. Howdah's begins with these words (templates/etcd.default). Hosts of every release have
-/// them, so they never change.
+/// A host has one etcd configuration file. This marks it as Howdah's (templates/etcd.default). Hosts of earlier releases have the same
+/// text, so it must not change.
 [[nodiscard]] inline QByteArray etcdMark(const QString &cluster)
 {
     return "etcd of cluster " + cluster.toUtf8() + '.';

@@ -107,7 +107,7 @@ Result<MergedSecrets> mergeSecrets(const Pulled &pulled, const Secrets &stored)
     return merged;
 }
 
-std::function<Result<Secrets>(const Secrets &)> secretsRevision(Pulled pulled)
+std::function<Result<Secrets>(const Secrets &)> secretsMerger(Pulled pulled)
 {
     return [pulled = std::move(pulled)](const Secrets &stored) {
         return mergeSecrets(pulled, stored).map([](const MergedSecrets &merged) { return merged.secrets; });

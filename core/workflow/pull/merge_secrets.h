@@ -15,7 +15,7 @@ struct MergedSecrets {
 [[nodiscard]] Result<MergedSecrets> mergeSecrets(const Pulled &pulled, const Secrets &stored);
 
 /// mergeSecrets() for a store that is read later.
-[[nodiscard]] std::function<Result<Secrets>(const Secrets &)> secretsRevision(Pulled pulled);
+[[nodiscard]] std::function<Result<Secrets>(const Secrets &)> secretsMerger(Pulled pulled);
 
 /// A record chooses the id of a new project, and the id selects the secrets. Error: Blocked, if `stored` are those of another cluster.
 [[nodiscard]] Result<> requireSameCluster(const Pulled &pulled, const Secrets &stored, const QString &storeName);

@@ -1,5 +1,6 @@
 #include "core/workflow/pull/pulled_files.h"
 
+#include "core/base/home_path.h"
 #include "core/base/whole_file.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/platform/platform.h"
@@ -45,11 +46,6 @@ QByteArray contentOnHosts(const QStringList &paths, const ClusterFacts &facts)
     return {};
 }
 
-QString withHome(const QString &path)
-{
-    return path.startsWith(QStringLiteral("~/")) ? QDir::homePath() + path.mid(1) : path;
-}
-
 } // namespace
 
 QStringList pulledFilePaths(const Project &project)
@@ -79,7 +75,7 @@ QStringList missingFiles(Project project)
 {
     QStringList keys;
     for (const LocalFile &file : localFilesOf(project)) {
-        if (!file.path->isEmpty() && !QFileInfo::exists(withHome(*file.path)))
+        if (!file.path->isEmpty() && !QFileInfo::exists(expandHome(*file.path)))
             keys << file.key;
     }
     return keys;
@@ -90,7 +86,7 @@ FileContents readLocalFiles(Project project)
     const QMap<QString, QStringList> copies = copiesOnHosts(project);
     FileContents contents;
     for (const LocalFile &local : localFilesOf(project)) {
-        QFile file(withHome(*local.path));
+        QFile file(expandHome(*local.path));
         if (copies.contains(local.key) && !local.path->isEmpty() && file.open(QIODevice::ReadOnly))
             contents.insert(local.key, readWholeFile(file).value_or(QByteArray()));
     }

@@ -86,7 +86,7 @@ bool hasRulesIn(const HostFacts &facts, FirewallKind kind)
     });
 }
 
-/// For whoever finds the data directory later. It is written on a host, so it is not translated.
+/// Instructions for reading the kept data directory. It is written on a host, so it is not translated.
 QByteArray removalNoteText(const PlanContext &context, const Host &host)
 {
     QString text = QStringLiteral("Howdah no longer manages cluster %1 on this host. Its data directory is %2.\n\n"

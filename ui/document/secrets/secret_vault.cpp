@@ -19,7 +19,7 @@ bool isTemporarySecret(const QString &name)
 /// The store may have been written to since it was read, by howdahctl or another window: what it has and nobody entered here stays. What it
 /// lacks is filled up from memory, should it have been emptied. What a rotation has removed stays removed.
 Result<Secrets> storeBeside(SecretStore &store, const QString &projectId, const Secrets &entered, const Secrets &known,
-                            const SecretVault::Revision &revision)
+                            const SecretVault::Transform &transform)
 {
     Result<Secrets> all = store.load(projectId);
     if (!all)
@@ -30,8 +30,8 @@ Result<Secrets> storeBeside(SecretStore &store, const QString &projectId, const 
             all->insert(it.key(), it.value());
     }
     all->insert(entered);
-    if (revision)
-        all = revision(*all);
+    if (transform)
+        all = transform(*all);
     if (!all)
         return all;
     if (const Result<> done = store.store(projectId, *all); !done)
@@ -82,7 +82,7 @@ void SecretVault::forget()
 {
     secrets_.clear();
     entered_.clear();
-    revision_ = {};
+    transform_ = {};
     dirty_ = false;
     loaded_ = false;
     goneWithout_ = false;
@@ -118,9 +118,9 @@ void SecretVault::complete(const Secrets &generated)
     write();
 }
 
-void SecretVault::revise(Revision revision)
+void SecretVault::rewrite(Transform transform)
 {
-    revision_ = std::move(revision);
+    transform_ = std::move(transform);
     dirty_ = true;
     write();
 }
@@ -215,10 +215,10 @@ void SecretVault::write()
     setStatus(Status::Busy);
     dirty_ = false;
     const Secrets entered = std::exchange(entered_, {});
-    const Revision revision = std::exchange(revision_, {});
-    work_.start([store = store_, id = projectId_, entered, revision, known = secrets_](
-                    const std::stop_token &) { return storeBeside(*store, id, entered, known, revision); },
-                [this, store = store_, id = projectId_, entered, revision](const Result<Secrets> &stored) {
+    const Transform transform = std::exchange(transform_, {});
+    work_.start([store = store_, id = projectId_, entered, transform, known = secrets_](
+                    const std::stop_token &) { return storeBeside(*store, id, entered, known, transform); },
+                [this, store = store_, id = projectId_, entered, transform](const Result<Secrets> &stored) {
                     if (!opened_)
                         return;
                     if (id != projectId_ || store != store_) {
@@ -229,14 +229,14 @@ void SecretVault::write()
                         Secrets all = entered;
                         all.insert(entered_); // set meanwhile, so newer
                         entered_ = all;
-                        if (!revision_)
-                            revision_ = revision;
+                        if (!transform_)
+                            transform_ = transform;
                         dirty_ = true;
                         setStatus(Status::Refused, stored.error());
                         return;
                     }
                     const Secrets before = secrets_;
-                    if (revision)
+                    if (transform)
                         secrets_ = entered_;
                     take(*stored);
                     setStatus(Status::Open);

@@ -51,8 +51,8 @@ public:
     /// As set(), for what was generated: where the store has others by now, another program made them, and they are the cluster's.
     void complete(const Secrets &generated);
     /// Computes the store's whole content from its present one, in the background. The result also replaces what is in memory.
-    using Revision = std::function<Result<Secrets>(const Secrets &)>;
-    void revise(Revision revision);
+    using Transform = std::function<Result<Secrets>(const Secrets &)>;
+    void rewrite(Transform transform);
     /// Tries the last failed reading or writing again.
     void retry();
 
@@ -79,9 +79,9 @@ private:
     std::shared_ptr<SecretStore> store_;
     QString projectId_;
     Secrets secrets_;
-    Secrets entered_;    ///< by a person, and not stored yet
-    Revision revision_;  ///< not applied yet
-    bool dirty_ = false; ///< the store may lack something
+    Secrets entered_;     ///< by a person, and not stored yet
+    Transform transform_; ///< not applied yet
+    bool dirty_ = false;  ///< the store may lack something
     bool loaded_ = false;
     bool goneWithout_ = false;
     bool opened_ = false; ///< what a worker brings after closing is dropped

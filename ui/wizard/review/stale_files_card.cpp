@@ -157,7 +157,7 @@ void StaleFilesCard::takeMerged(const Project &before, const Pulled &pulled)
     rememberRevision(before.id, workspace_.document.path(), pulled.baseRevision());
     workspace_.document.edit(tr("Merge changes"), {}, [&](Project &project) { project = pulled.project; });
     awaitsVault_ = true;
-    workspace_.vault.revise(secretsRevision(pulled));
+    workspace_.vault.rewrite(secretsMerger(pulled));
     const bool hasConflicts = !pulled.staleness.of(MissedChange::Kind::Conflict).empty();
     result_->setTone(hasConflicts || !secrets->notes.isEmpty() ? Tone::Warn : Tone::Ok);
     result_->setHeadline(hasConflicts

@@ -45,13 +45,13 @@ TEST(StaleFilesCard, OverwritingComparesAgainAndKeepsTheChangesInSight)
     EXPECT_THAT(wordsOf(card), testing::HasSubstr("backup.retain_days: 35"));
 }
 
-TEST(SecretVaultRevision, ReplacesTheStoreAndTheMemory)
+TEST(SecretVaultRewrite, ReplacesTheStoreAndTheMemory)
 {
     const std::unique_ptr<ui::Workspace> workspace = workspaceFor(sampleProject());
     ui::SecretVault &vault = workspace->vault;
     const Secrets revised{{"postgres/superuser", Secret(QByteArray("from the hosts"))}};
     vault.set("tls/ca-key", Secret(QByteArray("outdated")));
-    vault.revise([revised](const Secrets &) { return Result<Secrets>(revised); });
+    vault.rewrite([revised](const Secrets &) { return Result<Secrets>(revised); });
     ASSERT_TRUE(waitUntil([&] { return vault.status() == ui::SecretVault::Status::Open; }));
     EXPECT_TRUE(vault.secrets() == revised);
     EXPECT_TRUE(vault.store()->load(workspace->document.project().id) == revised);
