@@ -7,6 +7,7 @@ TREES=$LAB_DIR/trees
 
 readonly TREE_BASE_PACKAGES=systemd,systemd-sysv,dbus,openssh-server,sudo,python3-minimal,iproute2,ca-certificates,e2fsprogs,udev,kmod,procps,less,apt-utils
 readonly TREE_SERVICES_PACKAGES='apt-cacher-ng haproxy python3-moto python3-flask python3-flask-cors'
+readonly TREE_UPGRADE_PACKAGES='postgresql-15 postgresql-15-postgis-3 postgresql-15-postgis-3-scripts pgbouncer rsync'
 
 tree_stack_packages() {
     local common='postgresql patroni etcd-server etcd-client pgbackrest haproxy xfsprogs python3-etcd curl'
@@ -21,9 +22,10 @@ tree_directories() {
     case $1 in
         12 | 13) printf '%s/base-%s' "$TREES" "$1" ;;
         12-stack | 13-stack) printf '%s/stack-%s:%s/base-%s' "$TREES" "${1%-stack}" "$TREES" "${1%-stack}" ;;
+        13-upgrade) printf '%s/upgrade-13:%s' "$TREES" "$(tree_directories 13-stack)" ;;
         services | stores) printf '%s/%s:%s/base-13' "$TREES" "$1" "$TREES" ;;
         *)
-            system_is_known "$1" || die_usage "no such system '$1': take 12, 13, 12-stack, 13-stack, ${SYSTEMS// /, }"
+            system_is_known "$1" || die_usage "no such system '$1': take 12, 13, 12-stack, 13-stack, 13-upgrade, ${SYSTEMS// /, }"
             printf '%s/%s:%s/base-%s' "$TREES" "$1" "$TREES" "$(system_base "$1")" ;;
     esac
 }
@@ -32,6 +34,7 @@ tree_recipe() {
     case $1 in
         12 | 13) printf '%s %s ' "$TREE_BASE_PACKAGES" "$(mirror_sources "$(codename_of "$1")")" && cat "$LAB_SOURCE/files/base-setup" ;;
         12-stack | 13-stack) tree_stack_packages "${1%-stack}" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-${1%-stack}.recipe" ;;
+        13-upgrade) printf '%s' "$TREE_UPGRADE_PACKAGES" && cat "$TREES/stack-13.recipe" ;;
         services) printf '%s' "$TREE_SERVICES_PACKAGES" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-13.recipe" ;;
         stores) stores_recipe ;;
         *) system_recipe "$1" ;;
@@ -57,6 +60,7 @@ tree_need() {
         case $name in
             12 | 13) ;;
             12-stack | 13-stack) tree_need "${name%-stack}" ;;
+            13-upgrade) tree_need 13-stack ;;
             services | stores) tree_need 13 ;;
             *) tree_need "$(system_base "$name")" ;;
         esac
@@ -82,6 +86,7 @@ tree_build() {
         12 | 13) tree_build_base "$name" "$path.new" ;;
         services) tree_build_layer 13 "$path" "$TREE_SERVICES_PACKAGES" ;;
         *-stack) tree_build_layer "${name%-stack}" "$path" "$(tree_stack_packages "${name%-stack}")" ;;
+        13-upgrade) tree_build_upgrade "$path" ;;
         stores) stores_build "$path" ;;
         *) system_build "$name" "$path" ;;
     esac >"$path.log" 2>&1 || {
@@ -117,7 +122,16 @@ tree_build_layer() {
     local base=$1 path=$2 packages=$3 proxy
     proxy=$(tree_proxy)
     mkdir -p "$path.new" "$path.work" "$path.root"
-    LAB_PACKAGES=$packages LAB_PROXY=$proxy "${TREE_ALONE[@]}" bash "$LAB_SOURCE/files/layer-setup" "$TREES/base-$base" "$path.new" "$path.work" "$path.root" || return
+    LAB_PACKAGES=$packages LAB_PROXY=$proxy "${TREE_ALONE[@]}" bash "$LAB_SOURCE/files/layer-setup" "$(tree_directories "$base")" "$path.new" "$path.work" "$path.root" || return
     rm -rf "$path.work"
     rmdir "$path.root"
+}
+
+# Debian 13 with Debian 12's PostgreSQL 15 next to its own 17. The low priority keeps every other package at Debian 13's version.
+tree_build_upgrade() {
+    mkdir -p "$1.new/etc/apt/"{sources.list.d,preferences.d}
+    mirror_sources bookworm >"$1.new/etc/apt/sources.list.d/bookworm.list"
+    printf 'Package: *\nPin: release n=bookworm*\nPin-Priority: 100\n' >"$1.new/etc/apt/preferences.d/bookworm"
+    tree_build_layer 13-stack "$1" "$TREE_UPGRADE_PACKAGES" || return
+    rm -f "$1.new/etc/systemd/system/multi-user.target.wants/"{pgbouncer,rsync,postgresql}.service
 }

@@ -8,7 +8,8 @@ readonly USER_POSTGRES='getent group postgres >/dev/null || groupadd -g 26 -o -r
 getent passwd postgres >/dev/null || useradd -M -g postgres -o -r -d /var/lib/pgsql -s /bin/bash -c "PostgreSQL Server" -u 26 postgres'
 
 pack_postgres() {
-    local version=$1 release=$2 from=$work/pg-$1 root=$work/roots/pg-$1 at=/usr/pgsql-17 file program clients
+    local version=$1 release=$2 from=$work/pg-$1 root=$work/roots/pg-$1 major=${1%%.*} file program clients
+    local at=/usr/pgsql-$major repository=${PG/\/17\//\/$major\/}
     [ -x "$from/bin/postgres" ] || conda "$from" "$at" "postgresql=$version"
     clients='clusterdb createdb createuser dropdb dropuser pgbench pg_basebackup pg_combinebackup pg_config pg_createsubscriber pg_dump
         pg_dumpall pg_isready pg_receivewal pg_restore pg_waldump pg_walsummary psql reindexdb vacuumdb'
@@ -37,8 +38,8 @@ pack_postgres() {
     sed -i -e "s/^#logging_collector = off/logging_collector = on/; s/^#log_filename = .*/log_filename = 'postgresql-%a.log'/" "$root/server$at/share/postgresql.conf.sample"
 
     install -d "$root/server/usr/lib/systemd/system" "$root/server/usr/lib/tmpfiles.d"
-    printf 'd /run/postgresql 0755 postgres postgres -\n' >"$root/server/usr/lib/tmpfiles.d/postgresql-17.conf"
-    cat >"$root/server/usr/lib/systemd/system/postgresql-17.service" <<'UNIT'
+    printf 'd /run/postgresql 0755 postgres postgres -\n' >"$root/server/usr/lib/tmpfiles.d/postgresql-$major.conf"
+    sed "s/17/$major/g" >"$root/server/usr/lib/systemd/system/postgresql-$major.service" <<'UNIT'
 [Unit]
 Description=PostgreSQL 17 database server
 After=network-online.target
@@ -60,7 +61,7 @@ TimeoutSec=0
 [Install]
 WantedBy=multi-user.target
 UNIT
-    { printf '#!/bin/sh\n' && cat; } >"$root/server$at/bin/postgresql-17-setup" <<'SETUP'
+    { printf '#!/bin/sh\n' && sed "s/17/$major/g"; } >"$root/server$at/bin/postgresql-$major-setup" <<'SETUP'
 # postgresql-17-setup initdb: as PGDG's, the part that makes a cluster.
 [ "$1" = initdb ] || { echo "usage: $0 initdb" >&2; exit 2; }
 data=$(systemctl show -p Environment postgresql-17.service | sed 's/^Environment=//' | tr ' ' '\n' | sed -n 's/^PGDATA=//p' | tail -n 1)
@@ -68,39 +69,39 @@ printf 'Initializing database ... '
 runuser -u postgres -- /usr/pgsql-17/bin/initdb -A scram-sha-256 --auth-local=peer -D "$data" >>/var/lib/pgsql/17/initdb.log 2>&1 </dev/null &&
     echo OK || { echo failed, see /var/lib/pgsql/17/initdb.log; exit 1; }
 SETUP
-    chmod 0755 "$root/server$at/bin/postgresql-17-setup"
+    chmod 0755 "$root/server$at/bin/postgresql-$major-setup"
 
-    rpm_of "$PG" postgresql17-libs "$version-$release" "$root/libs" <<<"Provides: postgresql-libs = 17, libpq5 = $version
+    rpm_of "$repository" "postgresql$major-libs" "$version-$release" "$root/libs" <<<"Provides: postgresql-libs = $major, libpq5 = $version
 Requires: openssl-libs >= 1.1.1k"
-    rpm_of "$PG" postgresql17 "$version-$release" "$root/client" <<SPEC
-Requires: postgresql17-libs = $version-$release
+    rpm_of "$repository" "postgresql$major" "$version-$release" "$root/client" <<SPEC
+Requires: postgresql$major-libs = $version-$release
 Provides: postgresql = $version
 %%
 %post
 for each in psql pg_dump pg_dumpall pg_restore pg_basebackup createdb createuser dropdb dropuser vacuumdb reindexdb clusterdb; do
-    update-alternatives --install /usr/bin/\$each pgsql-\$each $at/bin/\$each 1700 >/dev/null
+    update-alternatives --install /usr/bin/\$each pgsql-\$each $at/bin/\$each ${major}00 >/dev/null
 done
 %postun
 [ \$1 -ne 0 ] || for each in psql pg_dump pg_dumpall pg_restore pg_basebackup createdb createuser dropdb dropuser vacuumdb reindexdb clusterdb; do
     update-alternatives --remove pgsql-\$each $at/bin/\$each >/dev/null
 done
 SPEC
-    rpm_of "$PG" postgresql17-server "$version-$release" "$root/server" <<SPEC
-Requires: postgresql17 = $version-$release, postgresql17-libs = $version-$release, util-linux, systemd
+    rpm_of "$repository" "postgresql$major-server" "$version-$release" "$root/server" <<SPEC
+Requires: postgresql$major = $version-$release, postgresql$major-libs = $version-$release, util-linux, systemd
 Requires(pre): shadow-utils
 Provides: postgresql-server = $version
 own 0700 postgres /var/lib/pgsql
-own 0700 postgres /var/lib/pgsql/17
-own 0700 postgres /var/lib/pgsql/17/data
-own 0700 postgres /var/lib/pgsql/17/backups
+own 0700 postgres /var/lib/pgsql/$major
+own 0700 postgres /var/lib/pgsql/$major/data
+own 0700 postgres /var/lib/pgsql/$major/backups
 %%
 %pre
 $USER_POSTGRES
 $(unit postgresql-17.service restart 'systemd-tmpfiles --create postgresql-17.conf >/dev/null 2>&1 || :
 printf "%%s\n" "[ -f /etc/profile ] && source /etc/profile" "PGDATA=/var/lib/pgsql/17/data" "export PGDATA" "[ -f /var/lib/pgsql/.pgsql_profile ] && source /var/lib/pgsql/.pgsql_profile" >/var/lib/pgsql/.bash_profile
-chown postgres: /var/lib/pgsql/.bash_profile')
+chown postgres: /var/lib/pgsql/.bash_profile' | sed "s/17/$major/g")
 SPEC
-    rpm_of "$PG" postgresql17-contrib "$version-$release" "$root/contrib" <<<"Requires: postgresql17-server = $version-$release
+    rpm_of "$repository" "postgresql$major-contrib" "$version-$release" "$root/contrib" <<<"Requires: postgresql$major-server = $version-$release
 Provides: postgresql-contrib = $version"
 }
 
@@ -269,6 +270,13 @@ own 0755 haproxy /var/lib/haproxy
 getent passwd haproxy >/dev/null || useradd -r -U -M -d /var/lib/haproxy -s /usr/sbin/nologin haproxy
 $(unit haproxy.service restart)
 SPEC
+}
+
+pack_rsync() {
+    local root=$work/roots/rsync version
+    version=$(deb bookworm rsync "$root/from")
+    install -D -t "$root/to/usr/bin" "$root/from/usr/bin/rsync"
+    rpm_of "$BASEOS" rsync "$version-1.el9" "$root/to" <<<'Requires: libzstd, lz4-libs, openssl-libs'
 }
 
 # PostGIS of conda-forge, with those of its libraries that the server's package does not bring.
