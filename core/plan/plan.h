@@ -32,7 +32,8 @@ struct Step {
     bool uninterruptible = false;
     /// If the run fails, these run for every step that had started, latest step first. They must cope with a step that is half done.
     std::vector<Command> undo{};
-    bool endsUndo = false; ///< the point of no return: once it has finished, nothing is undone
+    /// The point of no return: once it has finished, nothing is undone. Without undo commands of its own, that holds once it has started.
+    bool endsUndo = false;
 
     [[nodiscard]] QStringList restarts() const;
     [[nodiscard]] std::vector<Loss> losses() const;

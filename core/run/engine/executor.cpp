@@ -36,7 +36,11 @@ RunReport::Undo undoSteps(const Plan &plan, const RunReport &report, RunHosts &h
                           const ExecutorOptions &options)
 {
     RunReport::Undo undo = RunReport::Undo::None;
-    if (std::ranges::any_of(report.finishedSteps, [&](const QString &id) { return plan.find(id)->endsUndo; }))
+    const auto isFinal = [&](const QString &id) {
+        const Step &step = *plan.find(id);
+        return step.endsUndo && (step.undo.empty() || report.finishedSteps.contains(id));
+    };
+    if (std::ranges::any_of(report.startedSteps, isFinal))
         return undo;
     for (auto id = report.startedSteps.crbegin(); id != report.startedSteps.crend(); ++id) {
         Step step = *plan.find(*id);

@@ -280,5 +280,15 @@ TEST_F(StepRunner, NothingIsUndoneOnceThePointOfNoReturnHasFinished)
     EXPECT_EQ(trace(), "pg1/a pg2/b pg1/a undo-pg1/a");
 }
 
+TEST_F(StepRunner, APointOfNoReturnWithoutUndoCountsOnceItHasStarted)
+{
+    Plan plan = chainOf({"pg1/a", "pg2/b"});
+    plan.steps[1].endsUndo = true;
+    plan.steps[1].undo.clear();
+    answers_["pg2/b"] = prints({}, 1);
+    EXPECT_EQ(run(plan).undo, RunReport::Undo::None);
+    EXPECT_EQ(trace(), "pg1/a pg2/b");
+}
+
 } // namespace
 } // namespace howdah::test::step_runner_test
