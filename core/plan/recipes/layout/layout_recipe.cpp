@@ -3,6 +3,7 @@
 #include "core/facts/host/fstab.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/recipes/pgbackrest/start_from_backup.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/resource/act.h"
@@ -170,9 +171,10 @@ void planRequiredMounts(const PlanContext &context, const Host &host, PlanBuilde
                               .split(QLatin1Char('\n'))
                               .filter(QStringLiteral("RequiresMountsFor="));
     present.sort();
-    const bool isDone = memberData(context, host) != nullptr ? present == wantedMountLines(context, host)
-                                                             : !startsFromBackup(context) && present.isEmpty()
-                                                                   && undeclaredLinks(context, *context.leader).empty();
+    const bool isRestored = startsFromBackup(context) || clonesSource(context);
+    const bool isDone = memberData(context, host) != nullptr
+                            ? present == wantedMountLines(context, host)
+                            : !isRestored && present.isEmpty() && undeclaredLinks(context, *context.leader).empty();
     if (isDone)
         return;
     StepBuilder step(stepId(host, "mounts"), facts, PlanText::tr("Require the disks of WAL and tablespaces"));

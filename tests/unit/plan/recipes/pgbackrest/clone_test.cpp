@@ -121,6 +121,13 @@ TEST(Clone, RefusesWhatCouldAffectTheSourceOrCannotRun)
     EXPECT_THAT(refusalOf(project, source), HasSubstr("runs PostgreSQL 15"));
 }
 
+TEST(Clone, EveryMemberRequiresTheDisksThatTheRestoredDataLinksTo)
+{
+    const Plan plan = cloning(plainProject()).plan();
+    for (const char *step : {"pg1/mounts", "pg2/mounts"})
+        EXPECT_NE(plan.find(step), nullptr) << step;
+}
+
 TEST(Clone, AnEditedProjectIsValidated)
 {
     Project project = cloning().project;
