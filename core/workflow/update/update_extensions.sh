@@ -3,19 +3,24 @@
 #
 # Asked without TimescaleDB's library, which may be gone, and each is updated by a session's first command, as that one wants it. What has no way to
 # the new version, such as pg_repack, has to be dropped and made anew by whoever uses it. Behind a lock that is waited for, everybody else would wait.
+#
+# The session's search path has the schemas of the required extensions, as the update script's has: postgis_tiger_geocoder resets its own to it.
 . core/workflow/update/member_session.sh
 leads || exit 0
 export PGCLIENTENCODING=SQL_ASCII
 databases=$(in_database postgres 'SELECT datname FROM pg_database WHERE datallowconn ORDER BY datname')
 printf '%s\n' "$databases" | while IFS= read -r database; do
     extensions=$(in_database "$database" "SELECT EXISTS (SELECT FROM pg_extension_update_paths(name)
-            WHERE source = installed_version AND target = default_version AND path IS NOT NULL), quote_ident(name), installed_version, default_version
+            WHERE source = installed_version AND target = default_version AND path IS NOT NULL), quote_ident(name), installed_version, default_version,
+            (SELECT regexp_replace(string_agg(',' || required.extnamespace::regnamespace, ''), '([^[:alnum:],_])', chr(92) || chr(92) || chr(92) || '1', 'g')
+                FROM pg_extension own JOIN pg_depend ON classid = own.tableoid AND objid = own.oid AND refclassid = own.tableoid
+                JOIN pg_extension required ON required.oid = refobjid WHERE own.extname = name)
         FROM pg_available_extensions WHERE installed_version <> default_version ORDER BY name <> 'timescaledb', name <> 'postgis', name") || exit
-    printf '%s\n' "$extensions" | while IFS='|' read -r way extension from to; do
+    printf '%s\n' "$extensions" | while IFS='|' read -r way extension from to schemas; do
         case $way in
             t)
                 echo "$database: updating $extension from $from to $to"
-                said=$(PGOPTIONS="$plain -c lock_timeout=10s" in_database "$database" "ALTER EXTENSION $extension UPDATE" 2>&1) || {
+                said=$(PGOPTIONS="$plain -c lock_timeout=10s -c search_path=pg_catalog$schemas" in_database "$database" "ALTER EXTENSION $extension UPDATE" 2>&1) || {
                     echo "ERROR: could not update extension $extension in database $database:" \
                         "$(printf '%s\n' "$said" | sed -E '/^HINT:/d; s/^(ERROR|DETAIL): *//' | paste -sd ';')" >&2
                     exit 1
