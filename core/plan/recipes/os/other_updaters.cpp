@@ -2,6 +2,7 @@
 
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/packages/covered_versions.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/render/text_template.h"
@@ -72,7 +73,12 @@ QStringList unattendedPackages(const PlanContext &context, const Host &host)
     QStringList listed;
     for (const QRegularExpressionMatch &match : entry.globalMatch(text))
         listed << match.captured(1).replace(QLatin1String(".*"), QLatin1String("*"));
-    QStringList own = packagesOfCluster(context, host);
+    const Platform &platform = context.platformOf(host);
+    QStringList own;
+    for (const QString &version :
+         coveredVersions(platform, facts, unattendedRules, QStringLiteral("\"postgresql-%1$\"")))
+        own << packagesOfCluster(context, host).replaceInStrings(QString::number(platform.postgresVersion), version);
+    own.removeDuplicates();
     own.removeIf([&](const QString &name) { return listed.contains(name); });
     return listed + own;
 }

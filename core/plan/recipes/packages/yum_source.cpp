@@ -1,5 +1,7 @@
 #include "core/plan/recipes/packages/package_sources.h"
 
+#include "core/plan/recipes/packages/covered_versions.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -64,22 +66,27 @@ std::vector<ManagedFile> yumSource(const Platform &platform, const HostFacts &fa
 {
     const QStringList active = activeOn(facts, platform.pgdgFile);
     const bool isArm = facts.os.architecture == QLatin1String("aarch64");
-    const auto filled = [&](const char *text) {
+    const auto filled = [&](const char *text, const QString &version) {
         return QString::fromLatin1(text)
-            .replace(QLatin1String("%1"), QString::number(platform.postgresVersion))
+            .replace(QLatin1String("%1"), version)
             .replace(QLatin1String("%2"), platform.release)
             .replace(QLatin1String("%3"), isArm ? QStringLiteral("AARCH64-") : QString())
             .replace(QLatin1String("%4"), platform.modules == Modules::On ? QStringLiteral(" haproxy") : QString());
     };
     QString text = QStringLiteral("# Written by Howdah: the PGDG repositories and their dependencies.\n");
     bool isComplete = true;
+    const QStringList versions = coveredVersions(platform, facts, platform.pgdgFile, QStringLiteral("[howdah-pgdg%1]"));
     for (const YumRepository &one : repositories) {
-        const QRegularExpression known(filled(one.known), QRegularExpression::CaseInsensitiveOption);
-        if (std::any_of(active.begin(), active.end(), [&](const QString &found) { return found.contains(known); }))
-            continue;
-        isComplete = false;
-        text += QStringLiteral("\n[%1]\nname=%2\nbaseurl=%3\ngpgcheck=1\ngpgkey=%4\n%5")
-                    .arg(filled(one.id), filled(one.title), filled(one.address), filled(one.key), filled(one.more));
+        const bool isPerVersion = QLatin1String(one.id).contains(QLatin1String("%1"));
+        for (const QString &version : isPerVersion ? versions : versions.first(1)) {
+            const QRegularExpression known(filled(one.known, version), QRegularExpression::CaseInsensitiveOption);
+            if (std::any_of(active.begin(), active.end(), [&](const QString &found) { return found.contains(known); }))
+                continue;
+            isComplete = false;
+            text += QStringLiteral("\n[%1]\nname=%2\nbaseurl=%3\ngpgcheck=1\ngpgkey=%4\n%5")
+                        .arg(filled(one.id, version), filled(one.title, version), filled(one.address, version),
+                             filled(one.key, version), filled(one.more, version));
+        }
     }
     if (isComplete && facts.file(platform.pgdgFile).kind == FileKind::Absent)
         return {};
