@@ -16,11 +16,6 @@ namespace {
 constexpr auto fastCollector = "fast";
 constexpr auto slowCollector = "slow";
 
-QString collectorProgram(const QString &cluster)
-{
-    return QStringLiteral("/usr/local/lib/howdah/collect-metrics-") + cluster;
-}
-
 /// Without a speed, the template unit. No unit is named howdah-*: the host lock treats those as unfinished changes.
 QString collectorService(const QString &cluster, const char *speed = "")
 {
@@ -75,6 +70,11 @@ QByteArray collectorScript(const Project &project, const Host &host, const Colle
 }
 
 } // namespace
+
+QString collectorProgram(const QString &cluster)
+{
+    return QStringLiteral("/usr/local/lib/howdah/collect-metrics-") + cluster;
+}
 
 std::vector<CollectorFile> collectorFiles(const Project &project, const Host &host, const CollectorInputs &inputs)
 {

@@ -24,6 +24,9 @@ struct CollectorInputs {
     QStringList certificates; ///< the PEM files whose expiry is reported; none without TLS
 };
 
+/// The path of the script.
+[[nodiscard]] QString collectorProgram(const QString &cluster);
+
 /// The script, its service and its timers. Empty for a host that has nothing to collect: no PostgreSQL and no certificates.
 [[nodiscard]] std::vector<CollectorFile> collectorFiles(const Project &project, const Host &host,
                                                         const CollectorInputs &inputs);

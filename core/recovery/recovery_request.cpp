@@ -1,6 +1,7 @@
 #include "core/recovery/recovery_request.h"
 
 #include "core/plan/context.h"
+#include "core/plan/upgrade_state.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/recovery/restore_commands.h"
 #include "core/run/survey/watch.h"
@@ -19,6 +20,7 @@ FactRequest recoveryRequest(const Project &project, const Host &host)
     request.scope = project.cluster;
     request.directories = request.dataDirectories;
     request.units << endRecoveryUnit();
+    request.files << upgradeStateFile(project.cluster);
     if (host.has(Role::Etcd)) {
         request.etcdDataDirectory = etcdDataDirectory(project);
         request.directories << request.etcdDataDirectory;

@@ -25,6 +25,8 @@ public:
           target_(assessTarget(project_, status_, facts_, order_, now)),
           sizing_(project_, status_, facts_, target_.backup)
     {
+        if (target_.isEarlier) // timelines start again with each major version
+            order_.leaderTimeline = 0;
         if (order_.on.isEmpty())
             order_.on = sizing_.bestMember(order_);
         cost_ = sizing_.cost(order_);

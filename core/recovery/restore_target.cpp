@@ -37,6 +37,18 @@ public:
         return newest;
     }
 
+    /// For a time or a label that no current backup leads to. database_of_target() in restore_archive.py chooses the same way.
+    [[nodiscard]] std::optional<BackupStatus> earlierBackup() const
+    {
+        std::optional<BackupStatus> newest;
+        const bool isNamed = order_.target.kind == TargetKind::Time || order_.target.kind == TargetKind::Backup;
+        for (const BackupStatus &backup : status_.earlierBackups) {
+            if (isNamed && !backup.failed && leadsToTarget(backup))
+                newest = backup;
+        }
+        return newest;
+    }
+
     [[nodiscard]] std::optional<Error> refusedRepository(const Project &project) const
     {
         if (repositoryOf(project, order_.repository).type == RepositoryType::None)
@@ -152,14 +164,25 @@ TargetAssessment assessTarget(const Project &project, const ClusterStatus &statu
     if (!result.refused)
         result.refused = assessor.refusedTime(now);
     if (!result.backup) {
+        result.backup = assessor.earlierBackup();
+        result.isEarlier = result.backup.has_value();
+    }
+    if (!result.backup) {
         result.refused = result.refused.value_or(assessor.missingBackup());
         return result;
     }
     const BackupStatus &backup = *result.backup;
+    if (result.isEarlier && !order.onlyCopy && !result.refused)
+        result.refused = refusal(Words::tr("the cluster has changed its major version since %1, so backup %2 of "
+                                           "PostgreSQL %3 cannot replace its data")
+                                     .arg(target, backup.label, QString::number(backup.version)),
+                                 Words::tr("recover single tables or databases (--database), restore a copy "
+                                           "(--only-copy), or clone the cluster with postgres.version %1")
+                                     .arg(backup.version));
     if (const QDateTime time = kind == TargetKind::Backup ? endOfBackup(backup) : targetTime(order.target);
         time.isValid())
         result.lostSpan = Words::tr("covers the last %1").arg(spanText(time.secsTo(now)));
-    if (const QString last = status.repository(order.repository).archivedTo; !last.isEmpty())
+    if (const QString last = status.repository(order.repository).archivedTo; !last.isEmpty() && !result.isEarlier)
         result.found
             << Words::tr("repository %1: the WAL archive ends with segment %2").arg(order.repository).arg(last);
     result.found << Words::tr("backup %1 (%2), finished at %3, database size %4")

@@ -9,11 +9,12 @@ struct TargetAssessment {
     std::optional<BackupStatus>
         backup{}; ///< where the restore starts; an older one, if the target turns out to precede it
     std::optional<Error> refused{};
-    QString title{};       ///< of the restore
-    QStringList found{};   ///< lines for RecoveryPicture::found
-    QStringList effects{}; ///< whether the target is included, and how it is found
-    QString lost{};        ///< what a restore of the cluster discards: "all changes made to demo after …"
-    QString lostSpan{};    ///< "covers the last 2 h"; empty if the target's time is not known
+    QString title{};        ///< of the restore
+    QStringList found{};    ///< lines for RecoveryPicture::found
+    QStringList effects{};  ///< whether the target is included, and how it is found
+    QString lost{};         ///< what a restore of the cluster discards: "all changes made to demo after …"
+    QString lostSpan{};     ///< "covers the last 2 h"; empty if the target's time is not known
+    bool isEarlier = false; ///< the target precedes a major upgrade or its rollback
 };
 
 /// Pure. `now`: UTC.

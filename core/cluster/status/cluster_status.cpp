@@ -295,20 +295,28 @@ void addMembersNotInProject(ClusterStatus &status, const Project &project, const
     }
 }
 
+/// The stanza gets a new database with each major upgrade and each rollback.
 void addStanzaContent(ClusterStatus &status, RepositoryStatus &repository, const QJsonObject &stanza)
 {
+    QMap<int, int> versions; // by the id of the database
+    for (const QJsonValue database : stanza[QLatin1String("db")].toArray())
+        versions.insert(database[QLatin1String("id")].toInt(), database[QLatin1String("version")].toString().toInt());
     for (const QJsonValue backup : stanza[QLatin1String("backup")].toArray()) {
+        const int id = backup[QLatin1String("database")][QLatin1String("id")].toInt();
+        std::vector<BackupStatus> &list =
+            versions.contains(id) && id < versions.lastKey() ? status.earlierBackups : status.backups;
         const QJsonValue info = backup[QLatin1String("info")];
-        status.backups.push_back({backup[QLatin1String("label")].toString(), backup[QLatin1String("type")].toString(),
-                                  backup[QLatin1String("timestamp")][QLatin1String("stop")].toInteger(),
-                                  info[QLatin1String("size")].toInteger(),
-                                  info[QLatin1String("repository")][QLatin1String("delta")].toInteger(),
-                                  backup[QLatin1String("timestamp")][QLatin1String("start")].toInteger(),
-                                  backup[QLatin1String("archive")][QLatin1String("start")].toString(),
-                                  backup[QLatin1String("archive")][QLatin1String("stop")].toString(),
-                                  backup[QLatin1String("error")].toBool(),
-                                  backup[QLatin1String("lsn")][QLatin1String("stop")].toString()});
-        status.backups.back().repository = repository.number;
+        list.push_back({backup[QLatin1String("label")].toString(), backup[QLatin1String("type")].toString(),
+                        backup[QLatin1String("timestamp")][QLatin1String("stop")].toInteger(),
+                        info[QLatin1String("size")].toInteger(),
+                        info[QLatin1String("repository")][QLatin1String("delta")].toInteger(),
+                        backup[QLatin1String("timestamp")][QLatin1String("start")].toInteger(),
+                        backup[QLatin1String("archive")][QLatin1String("start")].toString(),
+                        backup[QLatin1String("archive")][QLatin1String("stop")].toString(),
+                        backup[QLatin1String("error")].toBool(),
+                        backup[QLatin1String("lsn")][QLatin1String("stop")].toString()});
+        list.back().repository = repository.number;
+        list.back().version = versions.value(id);
     }
     const QJsonArray archives = stanza[QLatin1String("archive")].toArray();
     if (!archives.isEmpty()) {
@@ -386,7 +394,8 @@ ClusterStatus ClusterStatus::withOnlyRepository(int number) const
 {
     const RepositoryStatus only = repository(number);
     ClusterStatus status = *this;
-    std::erase_if(status.backups, [number](const BackupStatus &backup) { return backup.repository != number; });
+    for (std::vector<BackupStatus> *list : {&status.backups, &status.earlierBackups})
+        std::erase_if(*list, [number](const BackupStatus &backup) { return backup.repository != number; });
     status.repositoryRead = only.read;
     status.repositoryFault = only.fault;
     status.archivedFrom = only.archivedFrom;

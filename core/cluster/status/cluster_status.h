@@ -105,6 +105,7 @@ struct BackupStatus {
     bool failed = false; ///< pgBackRest found page checksums that are wrong
     QString endLsn{};    ///< where it becomes consistent; older versions of pgBackRest do not report it
     int repository = 1;  ///< 1 or 2; a label is unique only within its repository
+    int version = 0;     ///< PostgreSQL's major version; 0 = not reported
 };
 
 struct RepositoryStatus {
@@ -172,6 +173,8 @@ struct ClusterStatus {
 
     std::vector<RestoreTestStatus> restoreTests{};      ///< one for each repository; empty = the records were not read
     std::optional<RepositoryStatus> secondRepository{}; ///< absent if the project has none
+    /// From before a major upgrade or its rollback. They are not in `backups`, because they cannot replace the cluster's data.
+    std::vector<BackupStatus> earlierBackups{};
 
     [[nodiscard]] RepositoryStatus repository(int number) const
     {

@@ -15,6 +15,15 @@ Commit = NamedTuple("Commit", [("time", float), ("lsn", int)])
 Fork = NamedTuple("Fork", [("timeline", int), ("lsn", int), ("reason", str)])
 
 
+def database_of_target(backups: List[Backup]) -> int:
+    """Each major upgrade, and each rollback, starts a new database in the stanza, with its own backups and WAL."""
+    if ORDER.get("target"):
+        backups = [backup for backup in backups if backup["timestamp"]["stop"] <= ORDER["target"] / 1000] or backups
+    elif ORDER.get("target_kind") == "backup":
+        backups = [backup for backup in backups if backup["label"] == ORDER["target_value"]] or backups
+    return int(backups[-1]["database"]["id"])
+
+
 class Archive:
     """The backups, WAL segments and timelines of the stanza."""
 
@@ -25,7 +34,8 @@ class Archive:
             sys.exit("could not read repository %s: %s" % (os.environ.get("PGBACKREST_REPO"), stanza["repo"][0]["status"]["message"]))
         if not stanza["backup"]:
             raise Stop("restore-no-backup", stanza["status"]["message"].replace("\n", " "))
-        system = stanza["backup"][-1]["database"]["id"]
+        system = database_of_target(stanza["backup"])
+        self.is_earlier: bool = system != max(entry["id"] for entry in stanza.get("db") or [{"id": system}])
         self.backups: List[Backup] = [backup for backup in reversed(stanza["backup"]) if backup["database"]["id"] == system]
         self.folder = "archive/%s/%s" % (ORDER["stanza"], next(entry["id"] for entry in stanza["archive"] if entry["database"]["id"] == system))
         names = output_of(run(pgbackrest("--recurse", "repo-ls", self.folder)))

@@ -7,6 +7,7 @@ import re
 import signal
 import sys
 
+from restore_archive import database_of_target
 from restore_common import COPY, ORDER, Stop, output_of, pgbackrest, psql, run, values_of, write_synced
 from restore_replay import Restore
 from restore_server import Server
@@ -18,8 +19,8 @@ SOURCE_SETTINGS = re.compile(rb"(?im)^[ \t]*(archive_(command|library|mode|clean
 
 def require_same_version() -> None:
     stanza = json.loads(output_of(run(pgbackrest("--stanza=" + ORDER["stanza"], "--output=json", "info"))))[0]
-    for backup in stanza["backup"][-1:]:
-        version = next(entry["version"] for entry in stanza["db"] if entry["id"] == backup["database"]["id"])
+    if stanza["backup"]:
+        version = next(entry["version"] for entry in stanza["db"] if entry["id"] == database_of_target(stanza["backup"]))
         if version != str(ORDER["clone"]["version"]):
             raise Stop("clone-version", "%s %d" % (version, ORDER["clone"]["version"]))
 

@@ -64,10 +64,12 @@ def pgbackrest(*words: str) -> List[str]:
 
 
 def program(name: str) -> str:
+    if ORDER["bin"] and os.access(ORDER["bin"] + "/" + name, os.X_OK):
+        return "%s/%s" % (ORDER["bin"], name)
     with open(COPY + "/PG_VERSION") as file:
         version = file.read().strip()
-    folders = [ORDER["bin"], "/usr/lib/postgresql/%s/bin" % version, "/usr/pgsql-%s/bin" % version]
-    return next((folder + "/" + name for folder in folders if folder and os.access(folder + "/" + name, os.X_OK)), name)
+    folders = ["/usr/lib/postgresql/%s/bin" % version, "/usr/pgsql-%s/bin" % version]
+    return next((folder + "/" + name for folder in folders if os.access(folder + "/" + name, os.X_OK)), name)
 
 
 def psql(socket: str, statements: str, database: str = "postgres") -> "subprocess.CompletedProcess[str]":

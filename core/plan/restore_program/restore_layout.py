@@ -16,11 +16,15 @@ from restore_common import COPY, ORDER, Stop
 from restore_sandbox import as_root
 
 
-def patroni_settings() -> Dict[str, Any]:
+def patroni_file() -> Dict[str, Any]:
     import yaml  # type: ignore  # a dependency of Patroni, whose interpreter runs this script
 
     with open(ORDER["patroni_config"], encoding="utf-8") as file:
-        return dict(yaml.safe_load(file)["postgresql"])
+        return dict(yaml.safe_load(file))
+
+
+def patroni_settings() -> Dict[str, Any]:
+    return dict(patroni_file()["postgresql"])
 
 
 LIVE: str = patroni_settings()["data_dir"].rstrip("/") if "patroni_config" in ORDER else ""

@@ -21,6 +21,8 @@ class Restore:
     def __init__(self, scratch: str) -> None:
         self.scratch = scratch
         self.archive = Archive(scratch)
+        if self.archive.is_earlier:  # the member's files are of another major version
+            ORDER["seed"] = False
         self.timeline: int = ORDER["timeline"]  # 0: to be found in the archive
         self.target: Optional[float] = ORDER["target"] / 1000 if ORDER["target"] else None
         self.kind: str = ORDER["target_kind"]

@@ -28,13 +28,13 @@ class Server:
     While it replays WAL, or with `watched`, the copy is stopped and removed before it fills a disk.
     """
 
-    def __init__(self, scratch: str, *, watched: bool = False, **settings: str) -> None:
+    def __init__(self, scratch: str, *options: str, watched: bool = False, **settings: str) -> None:
         self.socket = scratch
         self.lines: List[str] = []
         write_synced(scratch + "/hba", b"local all postgres trust\n")
         settings = dict(ISOLATION, data_directory=COPY, unix_socket_directories=scratch, hba_file=scratch + "/hba", log_min_messages="warning",
                         archive_mode="on", **settings)
-        self.argv = [program("postgres"), "-D", COPY, "-p", str(ORDER["port"])] + ["--%s=%s" % pair for pair in settings.items()]
+        self.argv = [program("postgres"), "-D", COPY, "-p", str(ORDER["port"]), *options] + ["--%s=%s" % pair for pair in settings.items()]
         if SUFFIX:
             refuse_shared_parts()
         self.parts = copy_directories()[1:]
@@ -126,17 +126,24 @@ def save_live_state() -> None:
     output_of(run(["sync", os.path.dirname(SAVED_STATE)]))
 
 
-def apply_passwords(server: Server) -> None:
-    """The backup may predate a rotation. The running member's verifiers are preferred; Patroni's file has the passwords of its own roles."""
-    passwords = {account["username"]: account["password"] for account in patroni_settings()["authentication"].values()}
-    live = live_state()["verifiers"]
-    passwords.update((role, verifier) for role, verifier in zip(live[::2], live[1::2]) if role in ORDER["roles"])
+def patroni_passwords() -> Dict[str, str]:
+    return {account["username"]: account["password"] for account in patroni_settings()["authentication"].values()}
 
+
+def set_passwords(socket: str, passwords: Dict[str, str]) -> None:
     def literal(text: str) -> str:
         return "convert_from(decode('%s', 'hex'), 'UTF8')" % str(text).encode("utf-8", "surrogateescape").hex()
 
+    change = "SELECT format('ALTER ROLE %%I PASSWORD %%L', rolname, %s) FROM pg_roles WHERE rolname = %s \\gexec\n"
+    output_of(psql(socket, "SET synchronous_commit = local;\n" + "".join(change % (literal(password), literal(role)) for role, password in passwords.items())))
+
+
+def apply_passwords(server: Server) -> None:
+    """The backup may predate a rotation. The running member's verifiers are preferred; Patroni's file has the passwords of its own roles."""
+    passwords = patroni_passwords()
+    live = live_state()["verifiers"]
+    passwords.update((role, verifier) for role, verifier in zip(live[::2], live[1::2]) if role in ORDER["roles"])
     # The backup may also predate the pooler, or come from a cluster that had one: pg_hba.conf would no longer restrict that role.
     output_of(psql(server.socket, ORDER.get("pooler_sql") or
                    "SELECT 'ALTER ROLE howdah_pooler NOLOGIN' FROM pg_roles WHERE rolname = 'howdah_pooler' \\gexec\n"))
-    change = "SELECT format('ALTER ROLE %%I PASSWORD %%L', rolname, %s) FROM pg_roles WHERE rolname = %s \\gexec\n"
-    output_of(psql(server.socket, "".join(change % (literal(password), literal(role)) for role, password in passwords.items())))
+    set_passwords(server.socket, passwords)

@@ -101,7 +101,10 @@ Result<Project> asCloneOf(Project project, const Project &source, int repository
                     CloneText::tr("A clone is restored from backups. Choose a repository that the source has."));
     if (const Result<> separate = requireSeparateClusters(project, source); !separate)
         return fail(separate.error());
-    const int version = source.postgres.version;
+    // Such a target can precede a major upgrade of the source. The restore compares the version with that of the backup.
+    const bool mayBeEarlier = (target.kind == TargetKind::Time || target.kind == TargetKind::Backup)
+                              && project.postgres.version != 0 && project.postgres.version < source.postgres.version;
+    const int version = mayBeEarlier ? project.postgres.version : source.postgres.version;
     if (version != 0 && project.postgres.version != 0 && project.postgres.version != version)
         return fail(ErrorKind::Blocked,
                     CloneText::tr("the source cluster %1 runs PostgreSQL %2, but the clone would run PostgreSQL %3")

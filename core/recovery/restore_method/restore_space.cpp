@@ -29,6 +29,8 @@ bool allFit(const std::vector<RestoreSpace> &space)
 QString leaderDuring(const BackupStatus &backup, const Project &project, const ClusterStatus &status,
                      const ClusterFacts &facts)
 {
+    if (std::ranges::count(status.earlierBackups, backup.label, &BackupStatus::label) > 0)
+        return {}; // no member has files of its version
     const int timeline = backup.walFrom.left(8).toInt(nullptr, 16);
     if (timeline == 0 || timeline == leaderTimeline(status, facts))
         return status.leader;
@@ -51,6 +53,8 @@ qint64 growthOf(const DataPart &part, bool shares, bool restores, const RestoreO
     return shares ? part.size / 50 : fullCopySpace(part.size);
 }
 
+} // namespace
+
 QString obstacleText(const DataPart &part)
 {
     if (part.obstacle == QLatin1String("mount-point"))
@@ -65,8 +69,6 @@ QString obstacleText(const DataPart &part)
         return Words::tr("it also contains files that do not belong to the tablespace");
     return Words::tr("it does not exist");
 }
-
-} // namespace
 
 RestoreSizing::RestoreSizing(const Project &project, const ClusterStatus &status, const ClusterFacts &facts,
                              const std::optional<BackupStatus> &backup)

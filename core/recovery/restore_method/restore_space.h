@@ -4,6 +4,9 @@
 
 namespace howdah {
 
+/// Completes "because …" for a part that has an obstacle.
+[[nodiscard]] QString obstacleText(const DataPart &part);
+
 /// Works out how each member would get the restored data, and how much disk space that takes. Pure; it keeps the references.
 class RestoreSizing {
 public:

@@ -39,6 +39,28 @@ TEST_F(RestoreTarget, AnLsnStartsFromTheNewestBackupBeforeIt)
     EXPECT_THAT(start({TargetKind::Lsn, "0/3000000"}), HasSubstr("no backup is available for recovery target LSN"));
 }
 
+TEST_F(RestoreTarget, ABackupFromBeforeAMajorUpgradeIsRestoredOnlyAsACopy)
+{
+    const auto backup = [](const char *label, int database, int hoursAgo) {
+        return QJsonObject{{"label", label},
+                           {"type", "full"},
+                           {"database", QJsonObject{{"id", database}}},
+                           {"timestamp", QJsonObject{{"stop", now.toSecsSinceEpoch() - qint64{hoursAgo} * 3600}}}};
+    };
+    const QJsonArray databases{QJsonObject{{"id", 1}, {"version", "15"}}, QJsonObject{{"id", 2}, {"version", "17"}}};
+    for (HostFacts &host : facts)
+        host.backupInfo = QJsonArray{QJsonObject{
+            {"name", "demo"}, {"db", databases}, {"backup", QJsonArray{backup("old", 1, 10), backup("new", 2, 2)}}}};
+    status_ = clusterStatus(project, facts);
+    EXPECT_EQ(status_.backups.size(), 1U);
+    EXPECT_EQ(start(timeTarget(now.addSecs(-3600))), "new");
+    EXPECT_THAT(start({TargetKind::Backup, "old"}), HasSubstr("backup old of PostgreSQL 15 cannot replace its data"));
+    EXPECT_THAT(start(timeTarget(now.addSecs(-9000))), HasSubstr("--only-copy"));
+    order.onlyCopy = true;
+    EXPECT_EQ(start(timeTarget(now.addSecs(-9000))), "old");
+    EXPECT_EQ(picture().restore.leaderTimeline, 0);
+}
+
 TEST_F(RestoreTarget, AnUnknownPositionStartsFromTheNewestBackupOfTheTimeline)
 {
     for (const TargetKind kind : {TargetKind::Xid, TargetKind::Name, TargetKind::Latest}) {

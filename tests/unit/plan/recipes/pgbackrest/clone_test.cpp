@@ -121,6 +121,16 @@ TEST(Clone, RefusesWhatCouldAffectTheSourceOrCannotRun)
     EXPECT_THAT(refusalOf(project, source), HasSubstr("runs PostgreSQL 15"));
 }
 
+TEST(Clone, MayHaveTheVersionFromBeforeAnUpgradeOfTheSource)
+{
+    Project source = production();
+    source.postgres.version = 17;
+    Project project = plainProject();
+    project.postgres.version = 15;
+    EXPECT_EQ(asCloneOf(project, source, 1, {TargetKind::Backup, "20261122-010000F"}).value().postgres.version, 15);
+    EXPECT_FALSE(asCloneOf(project, source, 1, {}));
+}
+
 TEST(Clone, EveryMemberRequiresTheDisksThatTheRestoredDataLinksTo)
 {
     const Plan plan = cloning(plainProject()).plan();
