@@ -191,6 +191,10 @@ if(NOT HOWDAH_SANITIZE)
         set_tests_properties(lab-${scenario} PROPERTIES LABELS long RESOURCE_LOCK lab DEPENDS "${scenarios}" TIMEOUT 5000 COST 900
             FIXTURES_REQUIRED lab ENVIRONMENT "${environment}")
     endforeach()
+    # Three clusters, with many power cuts and rollbacks.
+    add_test(NAME lab-upgrade COMMAND ${tries} upgrade 3600 "${scenarios_folder}/upgrade")
+    set_tests_properties(lab-upgrade PROPERTIES LABELS long RESOURCE_LOCK lab DEPENDS "${scenarios}" TIMEOUT 7400 COST 900 FIXTURES_REQUIRED lab
+        ENVIRONMENT "${environment}")
     # Three clusters and five power cuts take longer than the others may.
     add_test(NAME lab-restore-layout COMMAND ${tries} restore-layout 3000 "${CMAKE_SOURCE_DIR}/tests/lab/apart" second "${scenarios_folder}/restore-layout")
     set_tests_properties(lab-restore-layout PROPERTIES LABELS long RESOURCE_LOCK second-lab TIMEOUT 6200 COST 900 FIXTURES_REQUIRED lab

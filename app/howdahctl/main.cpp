@@ -11,6 +11,7 @@
 #include "app/howdahctl/commands/pull_command.h"
 #include "app/howdahctl/commands/removal_commands.h"
 #include "app/howdahctl/commands/restore_command.h"
+#include "app/howdahctl/commands/upgrade/upgrade_command.h"
 #include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/own_usage.h"
 #include "app/howdahctl/terminal/console.h"
@@ -177,6 +178,7 @@ int main(int argc, char **argv)
                    "last, after a\nswitchover that interrupts writes once for a few seconds. If the update stops for "
                    "any reason, run the same\ncommand again to continue.");
     update->callback([&] { code = runUpdate(common, updateOptions); });
+    addUpgradeCommand(app, arguments, common, code);
 
     CLI::App *status = app.add_subcommand("status", "Show cluster health, replication lag, backups and alerts");
     arguments.commonWithOutput(status, common);

@@ -28,6 +28,7 @@
 #include "core/plan/recipes/unusable_secrets.h"
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
 #include "core/plan/restore_test/restore_test_files.h"
+#include "core/plan/upgrade_state.h"
 #include "core/plan/verified_restore.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/tls_names.h"
@@ -242,7 +243,7 @@ FactRequest factRequest(const Project &project, const Host &host)
         request.directories << project.disks.mountPoints << QLatin1String(ClusterPaths::watchdog);
         request.files << paths.patroniConfig() << ClusterPaths::unitFile(paths.patroniUnit())
                       << QLatin1String(ClusterPaths::copyLeader) << QLatin1String(ClusterPaths::pc);
-        request.files << recordFile(project.cluster);
+        request.files << recordFile(project.cluster) << upgradeStateFile(project.cluster);
         request.units << paths.patroniUnit();
         request.restPort = project.patroni.restPort;
         request.postgresPort = project.postgres.port;
@@ -280,6 +281,8 @@ QMap<QString, QString> deployedParameters(const Project &project, const ClusterF
 
 Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs)
 {
+    if (const std::optional<Error> interrupted = refusalOfInterruptedUpgrade(project, facts))
+        return {{}, {*interrupted}};
     PlanBuilder builder;
     const Redactor redactor(inputs.secrets);
 

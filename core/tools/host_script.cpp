@@ -25,8 +25,9 @@ QString expandScript(const QString &name, QStringList &included)
     static const QRegularExpression shellReference(
         QStringLiteral(R"re(^\. core/\S+/([\w.]+)\n|"\$\(cat core/\S+/([\w.]+)\)")re"),
         QRegularExpression::MultilineOption);
-    static const QRegularExpression pythonImport(QStringLiteral(R"re(^from (restore_\w+) import (?:\([^)]*\)|.*)\n)re"),
-                                                 QRegularExpression::MultilineOption);
+    static const QRegularExpression pythonImport(
+        QStringLiteral(R"re(^from ((?:restore|upgrade)_\w+) import (?:\([^)]*\)|.*)\n)re"),
+        QRegularExpression::MultilineOption);
 
     QFile file(QStringLiteral(":/scripts/") + name);
     if (!file.open(QIODevice::ReadOnly))

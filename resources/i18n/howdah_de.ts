@@ -4327,10 +4327,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Geben Sie Platz frei, vergrößern Sie den Datenträger, oder stellen Sie in-place wieder her (howdahctl restore --in-place).</translation>
     </message>
     <message>
-        <source>the member could not be rewound, and there is not enough disk space to reinitialize it next to %1</source>
-        <translation>pg_rewind ist für das Mitglied fehlgeschlagen, und der Speicherplatz reicht nicht, um es neben %1 neu zu initialisieren</translation>
-    </message>
-    <message>
         <source>Enlarge the disk, or remove that copy (howdahctl copies --remove). Then run howdahctl recover.</source>
         <translation>Vergrößern Sie den Datenträger oder entfernen Sie diese Kopie (howdahctl copies --remove). Führen Sie dann howdahctl recover aus.</translation>
     </message>
@@ -4549,6 +4545,74 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Check its log for the cause: journalctl -u &apos;pgbouncer_*&apos;.</source>
         <translation>Suchen Sie die Ursache im Log: journalctl -u &apos;pgbouncer_*&apos;.</translation>
+    </message>
+    <message>
+        <source>there is not enough disk space to reinitialize the member next to %1</source>
+        <translation>es gibt nicht genug Speicherplatz, um das Mitglied neben %1 neu zu initialisieren</translation>
+    </message>
+    <message>
+        <source>pg_upgrade failed: %1</source>
+        <translation>pg_upgrade ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Correct that, and rehearse the upgrade (howdahctl upgrade --rehearse).</source>
+        <translation>Beheben Sie das und proben Sie das Upgrade (howdahctl upgrade --rehearse).</translation>
+    </message>
+    <message>
+        <source>%1 is no longer the leader</source>
+        <translation>%1 ist nicht mehr der Leader</translation>
+    </message>
+    <message>
+        <source>Check the cluster with howdahctl status, and start the upgrade again.</source>
+        <translation>Prüfen Sie den Cluster mit howdahctl status und starten Sie das Upgrade erneut.</translation>
+    </message>
+    <message>
+        <source>could not send the new files to %1: %2</source>
+        <translation>die neuen Dateien konnten nicht an %1 gesendet werden: %2</translation>
+    </message>
+    <message>
+        <source>Check the disk space on %1, and that the leader can connect to PostgreSQL&apos;s port there.</source>
+        <translation>Prüfen Sie den Speicherplatz auf %1 und ob der Leader dort den Port von PostgreSQL erreicht.</translation>
+    </message>
+    <message>
+        <source>the leader did not connect to port %1</source>
+        <translation>der Leader hat sich nicht mit Port %1 verbunden</translation>
+    </message>
+    <message>
+        <source>Check that the leader can connect to that port on this member.</source>
+        <translation>Prüfen Sie, ob der Leader diesen Port auf diesem Mitglied erreicht.</translation>
+    </message>
+    <message>
+        <source>the replica has stopped at checkpoint %1, but the leader at %2</source>
+        <translation>das Replikat hat bei Checkpoint %1 angehalten, der Leader aber bei %2</translation>
+    </message>
+    <message>
+        <source>Wait until the replica streams without lag, and start the upgrade again.</source>
+        <translation>Warten Sie, bis das Replikat ohne Rückstand repliziert, und starten Sie das Upgrade erneut.</translation>
+    </message>
+    <message>
+        <source>the old version has been started on %1 since the upgrade copied it, so the upgraded data is outdated</source>
+        <translation>die alte Version wurde auf %1 gestartet, nachdem das Upgrade es kopiert hat; die aktualisierten Daten sind daher veraltet</translation>
+    </message>
+    <message>
+        <source>Run howdahctl upgrade PROJECT --rollback, which keeps %1, and then upgrade again.</source>
+        <translation>Führen Sie howdahctl upgrade PROJECT --rollback aus, das %1 beibehält, und wiederholen Sie dann das Upgrade.</translation>
+    </message>
+    <message>
+        <source>the programs of the old version are not installed in %1</source>
+        <translation>die Programme der alten Version sind nicht in %1 installiert</translation>
+    </message>
+    <message>
+        <source>Install the old version&apos;s server and extension packages on this member.</source>
+        <translation>Installieren Sie die Server- und Erweiterungspakete der alten Version auf diesem Mitglied.</translation>
+    </message>
+    <message>
+        <source>%1 is open or in use</source>
+        <translation>%1 ist geöffnet oder wird verwendet</translation>
+    </message>
+    <message>
+        <source>Close it (howdahctl copies --close), or stop the server that runs on it.</source>
+        <translation>Schließen Sie die Kopie (howdahctl copies --close), oder stoppen Sie den Server, der darauf läuft.</translation>
     </message>
 </context>
 <context>
@@ -8060,6 +8124,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>The virtual IP address moves to another load balancer within a few seconds.</source>
         <translation>Die virtuelle IP-Adresse wechselt innerhalb weniger Sekunden auf einen anderen Load-Balancer.</translation>
     </message>
+    <message>
+        <source>the cluster has changed its major version since %1, so backup %2 of PostgreSQL %3 cannot replace its data</source>
+        <translation>der Cluster hat seit %1 seine Major-Version gewechselt, daher kann Backup %2 von PostgreSQL %3 seine Daten nicht ersetzen</translation>
+    </message>
+    <message>
+        <source>recover single tables or databases (--database), restore a copy (--only-copy), or clone the cluster with postgres.version %1</source>
+        <translation>stellen Sie einzelne Tabellen oder Datenbanken (--database) oder eine Kopie (--only-copy) wieder her, oder klonen Sie den Cluster mit postgres.version %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -8622,10 +8694,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>%1 on %2 is a PostgreSQL %3 data directory, but the project specifies version %4</source>
         <translation>%1 auf %2 gehört zu PostgreSQL %3, das Projekt verlangt aber %4</translation>
-    </message>
-    <message>
-        <source>set postgres.version to %1; a deployment does not perform major upgrades</source>
-        <translation>setzen Sie postgres.version auf %1; ein Upgrade ist eine eigene Aufgabe</translation>
     </message>
     <message>
         <source>%1 and %2 contain different clusters: system identifiers %3 and %4</source>
@@ -10412,6 +10480,30 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>Switch over</source>
         <translation>Switchover</translation>
+    </message>
+    <message>
+        <source>set postgres.version to %1, or upgrade the cluster with howdahctl upgrade PROJECT --to %2</source>
+        <translation>setzen Sie postgres.version auf %1, oder aktualisieren Sie den Cluster mit howdahctl upgrade PROJECT --to %2</translation>
+    </message>
+    <message>
+        <source>%1 on %2, which records an unfinished major upgrade, is damaged</source>
+        <translation>%1 auf %2, das ein unvollendetes Major-Upgrade festhält, ist beschädigt</translation>
+    </message>
+    <message>
+        <source>Replace it with the file of another member. If none has one, remove it, and run howdahctl recover.</source>
+        <translation>Ersetzen Sie die Datei durch die eines anderen Mitglieds. Hat keines eine, entfernen Sie sie und führen Sie howdahctl recover aus.</translation>
+    </message>
+    <message>
+        <source>the rollback of cluster %1 from PostgreSQL %2 to %3 has not finished</source>
+        <translation>der Rollback von Cluster %1 von PostgreSQL %2 auf %3 ist nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>the upgrade of cluster %1 from PostgreSQL %2 to %3 has not finished</source>
+        <translation>das Upgrade von Cluster %1 von PostgreSQL %2 auf %3 ist nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Run %1 first (desktop app: Cluster &gt; Major upgrade).</source>
+        <translation>Führen Sie zuerst %1 aus (Desktop-App: Cluster &gt; Major-Upgrade).</translation>
     </message>
 </context>
 <context>
@@ -15996,6 +16088,818 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The virtual IP address moves to another load balancer; its clients must reconnect.</source>
         <translation>Die virtuelle IP-Adresse wechselt auf einen anderen Load-Balancer; ihre Clients müssen sich neu verbinden.</translation>
+    </message>
+    <message>
+        <source>before a major upgrade</source>
+        <translation>vor einem Major-Upgrade</translation>
+    </message>
+    <message>
+        <source>before the rollback of an upgrade</source>
+        <translation>vor dem Rollback eines Upgrades</translation>
+    </message>
+    <message>
+        <source>%1 (%2 not shared)</source>
+        <translation>%1 (%2 nicht geteilt)</translation>
+    </message>
+    <message>
+        <source>a rollback of the upgrade needs this data on at least one member</source>
+        <translation>ein Rollback des Upgrades braucht diese Daten auf mindestens einem Mitglied</translation>
+    </message>
+    <message>
+        <source>Install rsync</source>
+        <translation>rsync installieren</translation>
+    </message>
+    <message>
+        <source>cluster %1 cannot be upgraded to PostgreSQL %2 yet; blockers: %3</source>
+        <translation>Cluster %1 kann noch nicht auf PostgreSQL %2 aktualisiert werden; Hindernisse: %3</translation>
+    </message>
+    <message>
+        <source>Resolve the blockers, and check again. The cluster was not interrupted.</source>
+        <translation>Beheben Sie die Hindernisse und prüfen Sie erneut. Der Cluster wurde nicht unterbrochen.</translation>
+    </message>
+    <message>
+        <source>Check the member for PostgreSQL %1</source>
+        <translation>Mitglied für PostgreSQL %1 prüfen</translation>
+    </message>
+    <message>
+        <source>Check cluster %1 for PostgreSQL %2</source>
+        <translation>Cluster %1 für PostgreSQL %2 prüfen</translation>
+    </message>
+    <message>
+        <source>PostgreSQL %1 and its extensions are installed next to the running version. The cluster stays available.</source>
+        <translation>PostgreSQL %1 und seine Erweiterungen werden neben der laufenden Version installiert. Der Cluster bleibt verfügbar.</translation>
+    </message>
+    <message>
+        <source>cluster %1 can be upgraded from PostgreSQL %2 to %3</source>
+        <translation>Cluster %1 kann von PostgreSQL %2 auf %3 aktualisiert werden</translation>
+    </message>
+    <message>
+        <source>Data checksums are on, and stay on.</source>
+        <translation>Datenprüfsummen sind und bleiben eingeschaltet.</translation>
+    </message>
+    <message>
+        <source>Data checksums are off, and stay off.</source>
+        <translation>Datenprüfsummen sind und bleiben ausgeschaltet.</translation>
+    </message>
+    <message>
+        <source>Upgrade the copy to PostgreSQL %1</source>
+        <translation>Kopie auf PostgreSQL %1 aktualisieren</translation>
+    </message>
+    <message>
+        <source>Remove the copy</source>
+        <translation>Kopie entfernen</translation>
+    </message>
+    <message>
+        <source>Rehearse the upgrade of cluster %1 to PostgreSQL %2</source>
+        <translation>Upgrade von Cluster %1 auf PostgreSQL %2 proben</translation>
+    </message>
+    <message>
+        <source>a copy of cluster %1 was upgraded to PostgreSQL %2 on %3</source>
+        <translation>eine Kopie von Cluster %1 wurde auf %3 auf PostgreSQL %2 aktualisiert</translation>
+    </message>
+    <message>
+        <source>cannot upgrade %1: packages.repository names a vendor&apos;s PostgreSQL, and Howdah does not know the packages and paths of its other versions</source>
+        <translation>kein Upgrade von %1 möglich: packages.repository nennt das PostgreSQL eines Herstellers, und Howdah kennt die Pakete und Pfade seiner anderen Versionen nicht</translation>
+    </message>
+    <message>
+        <source>Deploy a second cluster with the new version, and move the data with pg_dump or logical replication.</source>
+        <translation>Stellen Sie einen zweiten Cluster mit der neuen Version bereit und übertragen Sie die Daten mit pg_dump oder logischer Replikation.</translation>
+    </message>
+    <message>
+        <source>no member of cluster %1 has a data directory</source>
+        <translation>kein Mitglied von Cluster %1 hat ein Datenverzeichnis</translation>
+    </message>
+    <message>
+        <source>For a new cluster, set postgres.version and deploy.</source>
+        <translation>Setzen Sie für einen neuen Cluster postgres.version und führen Sie ein Deployment aus.</translation>
+    </message>
+    <message>
+        <source>cannot upgrade to PostgreSQL %1: cluster %2 runs PostgreSQL %3</source>
+        <translation>kein Upgrade auf PostgreSQL %1 möglich: Cluster %2 läuft mit PostgreSQL %3</translation>
+    </message>
+    <message>
+        <source>Choose a later version. To undo an upgrade, use --rollback.</source>
+        <translation>Wählen Sie eine neuere Version. Ein Upgrade nehmen Sie mit --rollback zurück.</translation>
+    </message>
+    <message>
+        <source>Set packages.source to pgdg and deploy, then upgrade.</source>
+        <translation>Setzen Sie packages.source auf pgdg, führen Sie ein Deployment aus und danach das Upgrade.</translation>
+    </message>
+    <message>
+        <source>cannot upgrade: cluster %1 is paused</source>
+        <translation>kein Upgrade möglich: Cluster %1 ist pausiert</translation>
+    </message>
+    <message>
+        <source>Run howdahctl resume, then upgrade.</source>
+        <translation>Führen Sie howdahctl resume aus und danach das Upgrade.</translation>
+    </message>
+    <message>
+        <source>cannot upgrade: cluster %1 is not healthy: %2</source>
+        <translation>kein Upgrade möglich: Cluster %1 ist nicht in Ordnung: %2</translation>
+    </message>
+    <message>
+        <source>Find the cause with howdahctl status. Every member must be running.</source>
+        <translation>Ermitteln Sie die Ursache mit howdahctl status. Jedes Mitglied muss laufen.</translation>
+    </message>
+    <message>
+        <source>cannot upgrade: %1 is %2 behind the leader</source>
+        <translation>kein Upgrade möglich: %1 liegt %2 hinter dem Leader</translation>
+    </message>
+    <message>
+        <source>Wait until it has caught up, or upgrade at a time with fewer writes.</source>
+        <translation>Warten Sie, bis es aufgeholt hat, oder wählen Sie eine Zeit mit weniger Schreibzugriffen.</translation>
+    </message>
+    <message>
+        <source>could not inspect the data directory on %1</source>
+        <translation>die Daten von %1 sind nicht zu sehen</translation>
+    </message>
+    <message>
+        <source>Try again when the host is less busy.</source>
+        <translation>Versuchen Sie es erneut, wenn der Host weniger ausgelastet ist.</translation>
+    </message>
+    <message>
+        <source>an upgrade cannot replace %1 on %2, because %3</source>
+        <translation>ein Upgrade kann %1 auf %2 nicht ersetzen: %3</translation>
+    </message>
+    <message>
+        <source>Give it a directory of its own; see Tablespaces and WAL in the restore manual.</source>
+        <translation>Geben Sie ihm ein eigenes Verzeichnis; siehe „Tablespaces and WAL“ im Handbuch zur Wiederherstellung.</translation>
+    </message>
+    <message>
+        <source>the last upgrade of cluster %1 has been rolled back already</source>
+        <translation>das letzte Upgrade von Cluster %1 wurde bereits zurückgenommen</translation>
+    </message>
+    <message>
+        <source>To go back further, to PostgreSQL %1, first remove the copies from before that rollback (howdahctl copies).</source>
+        <translation>Um weiter zurückzugehen, auf PostgreSQL %1, entfernen Sie zuerst die Kopien von vor diesem Rollback (howdahctl copies).</translation>
+    </message>
+    <message>
+        <source>cannot roll back cluster %1: no member that can become the leader has intact data from before an upgrade</source>
+        <translation>kein Rollback von Cluster %1 möglich: Kein Mitglied, das Leader werden kann, hat intakte Daten von vor einem Upgrade</translation>
+    </message>
+    <message>
+        <source>List the kept data with howdahctl copies. If it was removed, restore a backup from before the upgrade with howdahctl restore --only-copy.</source>
+        <translation>Listen Sie die aufbewahrten Daten mit howdahctl copies auf. Wurden sie entfernt, stellen Sie mit howdahctl restore --only-copy ein Backup von vor dem Upgrade wieder her.</translation>
+    </message>
+    <message>
+        <source>check extensions, settings, locales, slots and space; run pg_upgrade --check; restore the schema into a temporary cluster</source>
+        <translation>Erweiterungen, Einstellungen, Locales, Slots und Speicherplatz prüfen; pg_upgrade --check ausführen; das Schema in einen temporären Cluster einspielen</translation>
+    </message>
+    <message>
+        <source>check extensions, settings, locales and space</source>
+        <translation>Erweiterungen, Einstellungen, Locales und Speicherplatz prüfen</translation>
+    </message>
+    <message>
+        <source>pg_upgrade --link on a copy of %1, then vacuumdb and ALTER EXTENSION … UPDATE on a server without a port</source>
+        <translation>pg_upgrade --link auf einer Kopie von %1, dann vacuumdb und ALTER EXTENSION … UPDATE auf einem Server ohne Port</translation>
+    </message>
+    <message>
+        <source>record the progress in %1</source>
+        <translation>den Fortschritt in %1 festhalten</translation>
+    </message>
+    <message>
+        <source>rsync --archive --delete --hard-links --size-only to %1</source>
+        <translation>rsync --archive --delete --hard-links --size-only an %1</translation>
+    </message>
+    <message>
+        <source>rsync --daemon on port %1, until the leader has sent its files</source>
+        <translation>rsync --daemon auf Port %1, bis der Leader seine Dateien gesendet hat</translation>
+    </message>
+    <message>
+        <source>under /service/%1, replace the key initialize and delete the keys of the previous leader; keep config</source>
+        <translation>unter /service/%1 den Schlüssel initialize ersetzen und die Schlüssel des bisherigen Leaders löschen; config bleibt</translation>
+    </message>
+    <message>
+        <source>have Patroni start PostgreSQL, resume the cluster, and wait for a leader</source>
+        <translation>PostgreSQL durch Patroni starten, den Cluster fortsetzen und auf einen Leader warten</translation>
+    </message>
+    <message>
+        <source>check that PostgreSQL %1 is installed, and that its kept data is not in use</source>
+        <translation>prüfen, dass PostgreSQL %1 installiert ist und seine aufbewahrten Daten nicht verwendet werden</translation>
+    </message>
+    <message>
+        <source>The pooler holds its clients meanwhile, for at most %1 s. Other clients are disconnected.</source>
+        <translation>Der Pooler hält seine Clients währenddessen höchstens %1 s lang. Andere Clients werden getrennt.</translation>
+    </message>
+    <message>
+        <source>All clients are disconnected, because the downtime may not fit the pooler&apos;s longest pause of %1 s.</source>
+        <translation>Alle Clients werden getrennt, weil die Ausfallzeit die längste Pause des Poolers von %1 s überschreiten kann.</translation>
+    </message>
+    <message>
+        <source>All clients are disconnected.</source>
+        <translation>Alle Clients werden getrennt.</translation>
+    </message>
+    <message>
+        <source>The PostgreSQL %1 data is kept on %2 for a rollback, until you remove it.</source>
+        <translation>Die Daten von PostgreSQL %1 bleiben auf %2 für einen Rollback erhalten, bis Sie sie entfernen.</translation>
+    </message>
+    <message>
+        <source>A replica&apos;s data has no rows of unlogged tables, so a rollback would empty them.</source>
+        <translation>Die Daten eines Replikats enthalten keine Zeilen ungeloggter Tabellen; ein Rollback würde diese leeren.</translation>
+    </message>
+    <message>
+        <source>The filesystems have no reflinks, so %1 is not upgraded. It is reinitialized afterwards, if its disks can hold the data twice; otherwise it stays stopped.</source>
+        <translation>Die Dateisysteme haben keine Reflinks, daher wird %1 nicht aktualisiert. Es wird danach neu initialisiert, wenn seine Datenträger die Daten zweimal fassen; sonst bleibt es gestoppt.</translation>
+    </message>
+    <message>
+        <source>The filesystems have no reflinks and no replica can be spared, so %1 copies all its data during the downtime.</source>
+        <translation>Die Dateisysteme haben keine Reflinks und kein Replikat ist entbehrlich, daher kopiert %1 während der Ausfallzeit alle seine Daten.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is stopped on all members while pg_upgrade runs on %1. If pg_upgrade fails, PostgreSQL %2 is started again.</source>
+        <translation>PostgreSQL wird auf allen Mitgliedern gestoppt, während pg_upgrade auf %1 läuft. Schlägt pg_upgrade fehl, wird PostgreSQL %2 wieder gestartet.</translation>
+    </message>
+    <message>
+        <source>The statistics are then refreshed, the extensions are updated, and the project gets version %1.</source>
+        <translation>Danach werden die Statistiken erneuert und die Erweiterungen aktualisiert, und das Projekt erhält Version %1.</translation>
+    </message>
+    <message>
+        <source>A full backup is taken. Earlier backups can then be restored only as a copy.</source>
+        <translation>Ein vollständiges Backup wird erstellt. Frühere Backups lassen sich danach nur als Kopie wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>transactions that are still open when %1 is stopped</source>
+        <translation>Transaktionen, die beim Stoppen von %1 noch offen sind</translation>
+    </message>
+    <message>
+        <source>the PostgreSQL %1 data directory on %2, whose files the new version uses</source>
+        <translation>das Datenverzeichnis von PostgreSQL %1 auf %2, dessen Dateien die neue Version verwendet</translation>
+    </message>
+    <message>
+        <source>logical replication slot %1, with the changes that its consumer has not read</source>
+        <translation>der logische Replikationsslot %1 mit den Änderungen, die sein Empfänger noch nicht gelesen hat</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is stopped on all members, and %1 becomes the leader with the data as of %2.</source>
+        <translation>PostgreSQL wird auf allen Mitgliedern gestoppt, und %1 wird Leader mit den Daten vom %2.</translation>
+    </message>
+    <message>
+        <source>The PostgreSQL %1 data is kept on every member. To copy later changes from it, open it with howdahctl copies.</source>
+        <translation>Die Daten von PostgreSQL %1 bleiben auf jedem Mitglied erhalten. Um spätere Änderungen daraus zu kopieren, öffnen Sie sie mit howdahctl copies.</translation>
+    </message>
+    <message>
+        <source>These members have no data from before the upgrade, and are reinitialized: %1.</source>
+        <translation>Diese Mitglieder haben keine Daten von vor dem Upgrade und werden neu initialisiert: %1.</translation>
+    </message>
+    <message>
+        <source>The project gets version %1. If you have deployed changes to roles or databases since the upgrade, deploy again afterwards.</source>
+        <translation>Das Projekt erhält Version %1. Wenn Sie seit dem Upgrade Rollen oder Datenbanken per Deployment geändert haben, wiederholen Sie es danach.</translation>
+    </message>
+    <message>
+        <source>all changes made to %1 since the upgrade at %2</source>
+        <translation>alle Änderungen an %1 seit dem Upgrade am %2</translation>
+    </message>
+    <message>
+        <source>covers the last %1</source>
+        <translation>das sind die letzten %1</translation>
+    </message>
+    <message>
+        <source>the rows of unlogged tables, because the kept data is a replica&apos;s</source>
+        <translation>die Zeilen ungeloggter Tabellen, weil die aufbewahrten Daten von einem Replikat stammen</translation>
+    </message>
+    <message>
+        <source>{object} does not exist on {hosts}</source>
+        <translation>{object} existiert auf {hosts} nicht</translation>
+    </message>
+    <message>
+        <source>Install the packages of both PostgreSQL {from} and PostgreSQL {to} there.</source>
+        <translation>Installieren Sie dort die Pakete von PostgreSQL {from} und von PostgreSQL {to}.</translation>
+    </message>
+    <message>
+        <source>the PostgreSQL {to} packages have {object} {first} on {hosts}, but {second} on the leader</source>
+        <translation>die Pakete von PostgreSQL {to} haben {object} {first} auf {hosts}, aber {second} auf dem Leader</translation>
+    </message>
+    <message>
+        <source>Install the same package versions on all members.</source>
+        <translation>Installieren Sie auf allen Mitgliedern dieselben Paketversionen.</translation>
+    </message>
+    <message>
+        <source>extension {object} of database {database} is not installed for PostgreSQL {to} on {hosts}</source>
+        <translation>die Erweiterung {object} der Datenbank {database} ist auf {hosts} nicht für PostgreSQL {to} installiert</translation>
+    </message>
+    <message>
+        <source>Install its package for PostgreSQL {to} on every member, or drop the extension.</source>
+        <translation>Installieren Sie ihr Paket für PostgreSQL {to} auf jedem Mitglied, oder löschen Sie die Erweiterung.</translation>
+    </message>
+    <message>
+        <source>database {database} uses the library {object}, which is not installed for PostgreSQL {to} on {hosts}</source>
+        <translation>die Datenbank {database} verwendet die Bibliothek {object}, die auf {hosts} nicht für PostgreSQL {to} installiert ist</translation>
+    </message>
+    <message>
+        <source>Install it for PostgreSQL {to} on every member, or drop the extension or the functions that use it.</source>
+        <translation>Installieren Sie sie auf jedem Mitglied für PostgreSQL {to}, oder löschen Sie die Erweiterung oder die Funktionen, die sie verwenden.</translation>
+    </message>
+    <message>
+        <source>the preloaded library {object} is not installed for PostgreSQL {to} on {hosts}</source>
+        <translation>die vorab geladene Bibliothek {object} ist auf {hosts} nicht für PostgreSQL {to} installiert</translation>
+    </message>
+    <message>
+        <source>Install it for PostgreSQL {to} on every member, or remove it from the preload settings.</source>
+        <translation>Installieren Sie sie auf jedem Mitglied für PostgreSQL {to}, oder entfernen Sie sie aus den Preload-Einstellungen.</translation>
+    </message>
+    <message>
+        <source>database {database} uses TimescaleDB {object}, but PostgreSQL {to} on {hosts} does not have that version</source>
+        <translation>die Datenbank {database} verwendet TimescaleDB {object}, aber PostgreSQL {to} auf {hosts} hat diese Version nicht</translation>
+    </message>
+    <message>
+        <source>TimescaleDB must have the same version before and after the upgrade. Run howdahctl update, or install TimescaleDB {object} for PostgreSQL {to}.</source>
+        <translation>TimescaleDB muss vor und nach dem Upgrade dieselbe Version haben. Führen Sie howdahctl update aus, oder installieren Sie TimescaleDB {object} für PostgreSQL {to}.</translation>
+    </message>
+    <message>
+        <source>parameter {object} in {detail} on {hosts} does not exist in PostgreSQL {to}</source>
+        <translation>den Parameter {object} in {detail} auf {hosts} gibt es in PostgreSQL {to} nicht</translation>
+    </message>
+    <message>
+        <source>Remove it from postgres.parameters and from Patroni&apos;s configuration (howdahctl config), or from that file if it was set there.</source>
+        <translation>Entfernen Sie ihn aus postgres.parameters und aus der Konfiguration von Patroni (howdahctl config), oder aus dieser Datei, falls er dort gesetzt wurde.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {to} rejects the configuration on {hosts}: {detail}</source>
+        <translation>PostgreSQL {to} lehnt die Konfiguration auf {hosts} ab: {detail}</translation>
+    </message>
+    <message>
+        <source>Change that setting to a value that both versions accept.</source>
+        <translation>Setzen Sie diese Einstellung auf einen Wert, den beide Versionen akzeptieren.</translation>
+    </message>
+    <message>
+        <source>{hosts} delays replay (recovery_min_apply_delay), so it cannot stop at the same position as the leader</source>
+        <translation>{hosts} verzögert das Einspielen (recovery_min_apply_delay) und kann daher nicht an derselben Position wie der Leader anhalten</translation>
+    </message>
+    <message>
+        <source>Set recovery_min_apply_delay to 0 until the upgrade has finished.</source>
+        <translation>Setzen Sie recovery_min_apply_delay auf 0, bis das Upgrade abgeschlossen ist.</translation>
+    </message>
+    <message>
+        <source>locale {object} of database {database} is not installed on {hosts}</source>
+        <translation>die Locale {object} der Datenbank {database} ist auf {hosts} nicht installiert</translation>
+    </message>
+    <message>
+        <source>Install or generate the locale there.</source>
+        <translation>Installieren oder erzeugen Sie die Locale dort.</translation>
+    </message>
+    <message>
+        <source>database {database} sorts text with ICU, which changes from version {object} to {detail}</source>
+        <translation>die Datenbank {database} sortiert Text mit ICU, dessen Version von {object} auf {detail} wechselt</translation>
+    </message>
+    <message>
+        <source>After the upgrade, run REINDEX DATABASE there. Until then, index scans can miss rows.</source>
+        <translation>Führen Sie dort nach dem Upgrade REINDEX DATABASE aus. Bis dahin können Index-Scans Zeilen übersehen.</translation>
+    </message>
+    <message>
+        <source>{object} on {hosts} has {available} free, but the upgrade needs {needed}</source>
+        <translation>auf {object} von {hosts} sind {available} frei, das Upgrade braucht aber {needed}</translation>
+    </message>
+    <message>
+        <source>Remove old data directories (howdahctl copies), or enlarge the disk.</source>
+        <translation>Entfernen Sie alte Datenverzeichnisse (howdahctl copies), oder vergrößern Sie den Datenträger.</translation>
+    </message>
+    <message>
+        <source>physical replication slot {object} is not carried over</source>
+        <translation>der physische Replikationsslot {object} wird nicht übernommen</translation>
+    </message>
+    <message>
+        <source>After the upgrade, create the slot again and give its consumer a new base backup.</source>
+        <translation>Legen Sie den Slot nach dem Upgrade neu an und geben Sie seinem Empfänger ein neues Basis-Backup.</translation>
+    </message>
+    <message>
+        <source>logical replication slot {object} of database {database} is not carried over from PostgreSQL {from}</source>
+        <translation>der logische Replikationsslot {object} der Datenbank {database} wird aus PostgreSQL {from} nicht übernommen</translation>
+    </message>
+    <message>
+        <source>Stop the writers and let its consumer catch up before the upgrade, and create the slot again afterwards.</source>
+        <translation>Stoppen Sie vor dem Upgrade die Schreibzugriffe und lassen Sie seinen Empfänger aufholen; legen Sie den Slot danach neu an.</translation>
+    </message>
+    <message>
+        <source>logical replication slot {object} of database {database} has no consumer, and pg_upgrade refuses a slot with unread changes</source>
+        <translation>der logische Replikationsslot {object} der Datenbank {database} hat keinen Empfänger, und pg_upgrade lehnt einen Slot mit ungelesenen Änderungen ab</translation>
+    </message>
+    <message>
+        <source>Start its consumer, or drop the slot.</source>
+        <translation>Starten Sie seinen Empfänger, oder löschen Sie den Slot.</translation>
+    </message>
+    <message>
+        <source>subscription {object} of database {database} will be disabled, and loses its position and its list of tables</source>
+        <translation>die Subskription {object} der Datenbank {database} wird deaktiviert und verliert ihre Position und ihre Tabellenliste</translation>
+    </message>
+    <message>
+        <source>After the upgrade, drop it and create it again.</source>
+        <translation>Löschen Sie sie nach dem Upgrade und legen Sie sie neu an.</translation>
+    </message>
+    <message>
+        <source>{object} on {hosts} does not support PostgreSQL {to}: {detail}</source>
+        <translation>{object} auf {hosts} unterstützt PostgreSQL {to} nicht: {detail}</translation>
+    </message>
+    <message>
+        <source>Update pgBackRest first (howdahctl update). If the distribution has no newer version, set packages.source to pgdg.</source>
+        <translation>Aktualisieren Sie zuerst pgBackRest (howdahctl update). Hat die Distribution keine neuere Version, setzen Sie packages.source auf pgdg.</translation>
+    </message>
+    <message>
+        <source>Patroni {object} on {hosts} does not support PostgreSQL {to}, which requires Patroni {detail} or later</source>
+        <translation>Patroni {object} auf {hosts} unterstützt PostgreSQL {to} nicht; nötig ist Patroni {detail} oder neuer</translation>
+    </message>
+    <message>
+        <source>Update Patroni first (howdahctl update). If the distribution has no newer version, set packages.source to pgdg.</source>
+        <translation>Aktualisieren Sie zuerst Patroni (howdahctl update). Hat die Distribution keine neuere Version, setzen Sie packages.source auf pgdg.</translation>
+    </message>
+    <message>
+        <source>Howdah does not know whether Patroni {object} supports PostgreSQL {to}</source>
+        <translation>Howdah weiß nicht, ob Patroni {object} PostgreSQL {to} unterstützt</translation>
+    </message>
+    <message>
+        <source>Look it up in Patroni&apos;s release notes.</source>
+        <translation>Sehen Sie in den Release Notes von Patroni nach.</translation>
+    </message>
+    <message>
+        <source>column {object} of database {database} has the type {detail}, which pg_upgrade cannot carry over</source>
+        <translation>die Spalte {object} der Datenbank {database} hat den Typ {detail}, den pg_upgrade nicht übernehmen kann</translation>
+    </message>
+    <message>
+        <source>Change the column&apos;s type to text, or drop the column.</source>
+        <translation>Ändern Sie den Typ der Spalte in text, oder löschen Sie die Spalte.</translation>
+    </message>
+    <message>
+        <source>pg_upgrade refuses the cluster: {detail}</source>
+        <translation>pg_upgrade lehnt den Cluster ab: {detail}</translation>
+    </message>
+    <message>
+        <source>Correct that, and check again.</source>
+        <translation>Beheben Sie das und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>pg_upgrade refuses {object} of database {database}: {detail}</source>
+        <translation>pg_upgrade lehnt {object} der Datenbank {database} ab: {detail}</translation>
+    </message>
+    <message>
+        <source>Change or drop that object, and check again.</source>
+        <translation>Ändern oder löschen Sie dieses Objekt und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>{object} of database {database} cannot be created in PostgreSQL {to}: {detail}</source>
+        <translation>{object} der Datenbank {database} lässt sich in PostgreSQL {to} nicht anlegen: {detail}</translation>
+    </message>
+    <message>
+        <source>Change it so that both versions accept it, or drop it and create it again after the upgrade.</source>
+        <translation>Ändern Sie das Objekt so, dass beide Versionen es akzeptieren, oder löschen Sie es und legen Sie es nach dem Upgrade neu an.</translation>
+    </message>
+    <message>
+        <source>database {database} uses a feature of a recent minor release of PostgreSQL {from} that the installed PostgreSQL {to} lacks: {detail}</source>
+        <translation>die Datenbank {database} nutzt eine Funktion eines neuen Minor-Release von PostgreSQL {from}, die dem installierten PostgreSQL {to} fehlt: {detail}</translation>
+    </message>
+    <message>
+        <source>Install a minor release of PostgreSQL {to} that is at least as recent as that of PostgreSQL {from}.</source>
+        <translation>Installieren Sie ein Minor-Release von PostgreSQL {to}, das mindestens so neu ist wie das von PostgreSQL {from}.</translation>
+    </message>
+    <message>
+        <source>the roles and their settings cannot be created in PostgreSQL {to}: {detail}</source>
+        <translation>die Rollen und ihre Einstellungen lassen sich in PostgreSQL {to} nicht anlegen: {detail}</translation>
+    </message>
+    <message>
+        <source>Reset that setting (ALTER ROLE … RESET), or change that role.</source>
+        <translation>Setzen Sie diese Einstellung zurück (ALTER ROLE … RESET), oder ändern Sie diese Rolle.</translation>
+    </message>
+    <message>
+        <source>could not dump the schema of database {database}: {detail}</source>
+        <translation>das Schema der Datenbank {database} konnte nicht exportiert werden: {detail}</translation>
+    </message>
+    <message>
+        <source>If a long transaction locks a table, wait for it to finish. Then check again.</source>
+        <translation>Falls eine lange Transaktion eine Tabelle sperrt, warten Sie auf ihr Ende. Prüfen Sie dann erneut.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {to} does not start with the configuration of {hosts}: {detail}</source>
+        <translation>PostgreSQL {to} startet nicht mit der Konfiguration von {hosts}: {detail}</translation>
+    </message>
+    <message>
+        <source>Correct that setting, and check again.</source>
+        <translation>Korrigieren Sie diese Einstellung und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>extension {object} of database {database} stays at version {first}, because it has no update path to {second}</source>
+        <translation>die Erweiterung {object} der Datenbank {database} bleibt bei Version {first}, weil sie keinen Update-Pfad zu {second} hat</translation>
+    </message>
+    <message>
+        <source>After the upgrade, drop the extension and create it again.</source>
+        <translation>Löschen Sie die Erweiterung nach dem Upgrade und legen Sie sie neu an.</translation>
+    </message>
+    <message>
+        <source>updating the extensions failed in the rehearsal: {detail}</source>
+        <translation>das Aktualisieren der Erweiterungen ist in der Probe fehlgeschlagen: {detail}</translation>
+    </message>
+    <message>
+        <source>Remove the cause. If that is possible only after the upgrade, run howdahctl update then.</source>
+        <translation>Beheben Sie die Ursache. Geht das erst nach dem Upgrade, führen Sie dann howdahctl update aus.</translation>
+    </message>
+    <message>
+        <source>vacuumdb failed in the rehearsal: {detail}</source>
+        <translation>vacuumdb ist in der Probe fehlgeschlagen: {detail}</translation>
+    </message>
+    <message>
+        <source>Remove the cause before the upgrade; otherwise some tables will have no statistics.</source>
+        <translation>Beheben Sie die Ursache vor dem Upgrade; sonst haben einige Tabellen keine Statistiken.</translation>
+    </message>
+    <message>
+        <source>the schema was not checked, because the other blockers prevent that</source>
+        <translation>das Schema wurde nicht geprüft, weil die anderen Hindernisse das verhindern</translation>
+    </message>
+    <message>
+        <source>Resolve them, and check again.</source>
+        <translation>Beheben Sie diese und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>the cluster has no backups; the kept data on the members will be the only way back</source>
+        <translation>der Cluster hat keine Backups; die aufbewahrten Daten auf den Mitgliedern sind der einzige Weg zurück</translation>
+    </message>
+    <message>
+        <source>Configure a backup repository first, or take a backup by other means.</source>
+        <translation>Richten Sie zuerst ein Backup-Repository ein, oder erstellen Sie auf anderem Weg ein Backup.</translation>
+    </message>
+    <message>
+        <source>could not read repository {object}, whose stanza must be upgraded: {detail}</source>
+        <translation>Repository {object}, dessen Stanza aktualisiert werden muss, konnte nicht gelesen werden: {detail}</translation>
+    </message>
+    <message>
+        <source>Test access to the repository with howdahctl check.</source>
+        <translation>Testen Sie den Zugriff auf das Repository mit howdahctl check.</translation>
+    </message>
+    <message>
+        <source>archiving fails at WAL file {object}, so the repository would lack the last changes before the upgrade</source>
+        <translation>die Archivierung scheitert an der WAL-Datei {object}; dem Repository würden die letzten Änderungen vor dem Upgrade fehlen</translation>
+    </message>
+    <message>
+        <source>Find the cause with howdahctl status.</source>
+        <translation>Ermitteln Sie die Ursache mit howdahctl status.</translation>
+    </message>
+    <message>
+        <source>the cluster has no backup from the last 26 hours</source>
+        <translation>der Cluster hat kein Backup aus den letzten 26 Stunden</translation>
+    </message>
+    <message>
+        <source>Take one with howdahctl backup.</source>
+        <translation>Erstellen Sie eines mit howdahctl backup.</translation>
+    </message>
+    <message>
+        <source>could not read the result of the check on {hosts}</source>
+        <translation>das Ergebnis der Prüfung auf {hosts} konnte nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>See the run log, and check again.</source>
+        <translation>Sehen Sie im Ausführungsprotokoll nach und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Check the data from before the upgrade</source>
+        <translation>Daten von vor dem Upgrade prüfen</translation>
+    </message>
+    <message>
+        <source>Run howdahctl recover, and then %1 again.</source>
+        <translation>Führen Sie howdahctl recover aus und dann erneut %1.</translation>
+    </message>
+    <message>
+        <source>cannot continue without %1, which is unreachable and was to become the leader</source>
+        <translation>ohne %1 kann nicht fortgefahren werden: Der Host ist nicht erreichbar und sollte Leader werden</translation>
+    </message>
+    <message>
+        <source>Bring the host back, and run %1 again.</source>
+        <translation>Bringen Sie den Host wieder in Betrieb und führen Sie %1 erneut aus.</translation>
+    </message>
+    <message>
+        <source>Bring the host back, or return to PostgreSQL %1 on the other members with --rollback.</source>
+        <translation>Bringen Sie den Host wieder in Betrieb, oder kehren Sie mit --rollback auf den anderen Mitgliedern zu PostgreSQL %1 zurück.</translation>
+    </message>
+    <message>
+        <source>Create the PostgreSQL %1 data directory</source>
+        <translation>Datenverzeichnis für PostgreSQL %1 anlegen</translation>
+    </message>
+    <message>
+        <source>Remove leftovers of an earlier attempt</source>
+        <translation>Reste eines früheren Versuchs entfernen</translation>
+    </message>
+    <message>
+        <source>Pause automatic failover</source>
+        <translation>Automatisches Failover pausieren</translation>
+    </message>
+    <message>
+        <source>Stop PostgreSQL %1; downtime starts</source>
+        <translation>PostgreSQL %1 stoppen; die Ausfallzeit beginnt</translation>
+    </message>
+    <message>
+        <source>Run pg_upgrade on a copy of the data</source>
+        <translation>pg_upgrade auf einer Kopie der Daten ausführen</translation>
+    </message>
+    <message>
+        <source>Stop PostgreSQL %1</source>
+        <translation>PostgreSQL %1 stoppen</translation>
+    </message>
+    <message>
+        <source>Send the new catalogs to the replicas</source>
+        <translation>Neue Kataloge an die Replikate senden</translation>
+    </message>
+    <message>
+        <source>Receive the new catalogs</source>
+        <translation>Neue Kataloge empfangen</translation>
+    </message>
+    <message>
+        <source>Commit to PostgreSQL %1</source>
+        <translation>Auf PostgreSQL %1 festlegen</translation>
+    </message>
+    <message>
+        <source>Compare it with that of %1</source>
+        <translation>Mit der von %1 vergleichen</translation>
+    </message>
+    <message>
+        <source>%1 responds; the next command runs there</source>
+        <translation>%1 antwortet; der nächste Befehl läuft dort</translation>
+    </message>
+    <message>
+        <source>Read the position of the shutdown checkpoint</source>
+        <translation>Position des Shutdown-Checkpoints lesen</translation>
+    </message>
+    <message>
+        <source>Record the progress</source>
+        <translation>Fortschritt festhalten</translation>
+    </message>
+    <message>
+        <source>Set the PostgreSQL %1 data aside</source>
+        <translation>Daten von PostgreSQL %1 beiseitelegen</translation>
+    </message>
+    <message>
+        <source>Swap in the PostgreSQL %1 data</source>
+        <translation>Daten von PostgreSQL %1 einsetzen</translation>
+    </message>
+    <message>
+        <source>Start PostgreSQL %1</source>
+        <translation>PostgreSQL %1 starten</translation>
+    </message>
+    <message>
+        <source>Store the system identifier in etcd</source>
+        <translation>Systemkennung in etcd speichern</translation>
+    </message>
+    <message>
+        <source>Patroni starts only data with that identifier</source>
+        <translation>Patroni startet nur Daten mit dieser Kennung</translation>
+    </message>
+    <message>
+        <source>Start PostgreSQL %1; downtime ends</source>
+        <translation>PostgreSQL %1 starten; die Ausfallzeit endet</translation>
+    </message>
+    <message>
+        <source>Upgrade the stanza in every repository</source>
+        <translation>Stanza in jedem Repository aktualisieren</translation>
+    </message>
+    <message>
+        <source>Reinitialize the member from the leader</source>
+        <translation>Mitglied vom Leader neu initialisieren</translation>
+    </message>
+    <message>
+        <source>Remove the old names of the linked files</source>
+        <translation>Alte Namen der verlinkten Dateien entfernen</translation>
+    </message>
+    <message>
+        <source>Take a full backup</source>
+        <translation>Ein volles Backup machen</translation>
+    </message>
+    <message>
+        <source>Remove the record of the progress</source>
+        <translation>Fortschrittsdatei entfernen</translation>
+    </message>
+    <message>
+        <source>Refresh the planner statistics</source>
+        <translation>Statistiken des Planers erneuern</translation>
+    </message>
+    <message>
+        <source>Update the extensions</source>
+        <translation>Erweiterungen aktualisieren</translation>
+    </message>
+    <message>
+        <source>Wait for %1 to rejoin as a replica</source>
+        <translation>Warten, bis %1 folgt</translation>
+    </message>
+    <message>
+        <source>Start PostgreSQL %1 again</source>
+        <translation>PostgreSQL %1 wieder starten</translation>
+    </message>
+    <message>
+        <source>Expected downtime: roughly %1. A rehearsal gives a better estimate.</source>
+        <translation>Erwartete Ausfallzeit: grob %1. Eine Probe liefert eine bessere Schätzung.</translation>
+    </message>
+    <message>
+        <source>Expected downtime: %1, according to the rehearsal of %2.</source>
+        <translation>Erwartete Ausfallzeit: %1, laut der Probe vom %2.</translation>
+    </message>
+    <message>
+        <source>Refreshing the statistics then takes about %1; until it ends, queries can be slow.</source>
+        <translation>Das Erneuern der Statistiken dauert danach etwa %1; bis dahin können Abfragen langsam sein.</translation>
+    </message>
+    <message>
+        <source>The cluster runs PostgreSQL %1, but cannot archive WAL until you run %2 again.</source>
+        <translation>Der Cluster läuft mit PostgreSQL %1, kann aber kein WAL archivieren, bis Sie %2 erneut ausführen.</translation>
+    </message>
+    <message>
+        <source>The cluster runs PostgreSQL %1. To run the remaining steps, run %2 again.</source>
+        <translation>Der Cluster läuft mit PostgreSQL %1. Führen Sie für die restlichen Schritte %2 erneut aus.</translation>
+    </message>
+    <message>
+        <source>The cluster may be paused or down. Run %1 again.</source>
+        <translation>Der Cluster kann pausiert oder ausgefallen sein. Führen Sie %1 erneut aus.</translation>
+    </message>
+    <message>
+        <source>The cluster may be down. To continue, run %1 again; to return to PostgreSQL %2, use --rollback.</source>
+        <translation>Der Cluster kann ausgefallen sein. Führen Sie zum Fortsetzen %1 erneut aus; mit --rollback kehren Sie zu PostgreSQL %2 zurück.</translation>
+    </message>
+    <message>
+        <source>The cluster still runs PostgreSQL %1, with all its data.</source>
+        <translation>Der Cluster läuft weiter mit PostgreSQL %1 und allen seinen Daten.</translation>
+    </message>
+    <message>
+        <source>The cluster may be paused or down. Run %1 again; if %2 stays unreachable, run howdahctl recover and howdahctl resume.</source>
+        <translation>Der Cluster kann pausiert oder ausgefallen sein. Führen Sie %1 erneut aus; bleibt %2 unerreichbar, führen Sie howdahctl recover und howdahctl resume aus.</translation>
+    </message>
+    <message>
+        <source>cluster %1 has not been checked for PostgreSQL %2</source>
+        <translation>Cluster %1 wurde nicht für PostgreSQL %2 geprüft</translation>
+    </message>
+    <message>
+        <source>Run the check first.</source>
+        <translation>Führen Sie zuerst die Prüfung aus.</translation>
+    </message>
+    <message>
+        <source>Major upgrade of cluster %1</source>
+        <translation>Major-Upgrade von Cluster %1</translation>
+    </message>
+    <message>
+        <source>Roll back cluster %1 from PostgreSQL %2 to %3</source>
+        <translation>Cluster %1 von PostgreSQL %2 auf %3 zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Upgrade cluster %1 from PostgreSQL %2 to %3</source>
+        <translation>Cluster %1 von PostgreSQL %2 auf %3 aktualisieren</translation>
+    </message>
+    <message>
+        <source>Return cluster %1 to PostgreSQL %2 after the interrupted upgrade to %3</source>
+        <translation>Cluster %1 nach dem unterbrochenen Upgrade auf %3 zu PostgreSQL %2 zurückführen</translation>
+    </message>
+    <message>
+        <source>The upgrade had not changed any data directory. The members are started again, and you can then repeat the upgrade.</source>
+        <translation>Das Upgrade hatte kein Datenverzeichnis geändert. Die Mitglieder werden wieder gestartet; danach können Sie das Upgrade wiederholen.</translation>
+    </message>
+    <message>
+        <source>An earlier run has passed its point of no return. Its remaining steps are run.</source>
+        <translation>Ein früherer Lauf hat den Punkt ohne Umkehr überschritten. Seine restlichen Schritte werden ausgeführt.</translation>
+    </message>
+    <message>
+        <source>cluster %1 already runs PostgreSQL %2</source>
+        <translation>Cluster %1 läuft bereits mit PostgreSQL %2</translation>
+    </message>
+    <message>
+        <source>cluster %1 runs PostgreSQL %2 again</source>
+        <translation>Cluster %1 läuft wieder mit PostgreSQL %2</translation>
+    </message>
+    <message>
+        <source>The upgrade to PostgreSQL %1 has not been made. Start it again when you are ready for its downtime.</source>
+        <translation>Das Upgrade auf PostgreSQL %1 wurde nicht durchgeführt. Starten Sie es erneut, wenn die Ausfallzeit passt.</translation>
+    </message>
+    <message>
+        <source>cluster %1 runs PostgreSQL %2</source>
+        <translation>Cluster %1 läuft mit PostgreSQL %2</translation>
+    </message>
+    <message>
+        <source>The leader was down for %1.</source>
+        <translation>Der Leader war %1 lang nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>To see the space that the kept data takes, or to remove it, use howdahctl copies, or Backups &gt; Kept copies in the desktop app.</source>
+        <translation>Den Speicherplatz der aufbewahrten Daten sehen Sie mit howdahctl copies oder in der Desktop-App unter Backups &gt; Aufbewahrte Kopien; dort können Sie sie auch entfernen.</translation>
+    </message>
+    <message>
+        <source>%1, but some steps failed</source>
+        <translation>%1, aber einige Schritte sind fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>See After the upgrade in the manual&apos;s page on major upgrades.</source>
+        <translation>Siehe „After the upgrade“ auf der Handbuchseite zu Major-Upgrades.</translation>
+    </message>
+    <message>
+        <source>%1, but these hosts are unreachable: %2</source>
+        <translation>%1, aber diese Hosts sind nicht erreichbar: %2</translation>
+    </message>
+    <message>
+        <source>When they are back, run howdahctl recover.</source>
+        <translation>Führen Sie howdahctl recover aus, sobald sie wieder erreichbar sind.</translation>
+    </message>
+    <message>
+        <source>When they are back, or have been removed (howdahctl remove), run %1 again.</source>
+        <translation>Führen Sie %1 erneut aus, sobald sie wieder erreichbar oder entfernt sind (howdahctl remove).</translation>
+    </message>
+    <message>
+        <source>A recovery kit from before this run has the other version; save a new one.</source>
+        <translation>Ein Notfallpaket von vor diesem Lauf enthält die andere Version; speichern Sie ein neues.</translation>
+    </message>
+    <message>
+        <source>The package source must offer PostgreSQL %1 and every extension in use for it.</source>
+        <translation>Die Paketquelle muss PostgreSQL %1 und dafür jede verwendete Erweiterung anbieten.</translation>
+    </message>
+    <message>
+        <source>Writes are blocked until a replica is available, because synchronous mode is strict.</source>
+        <translation>Bis dahin kann nichts geschrieben werden: der synchrone Modus ist strikt.</translation>
     </message>
 </context>
 <context>
@@ -21895,16 +22799,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>&amp;SSH-Terminal</translation>
     </message>
     <message>
-        <source>Old data directories, kept until you remove them: %1</source>
-        <translation>Alte Kopien, die bleiben, bis Sie sie entfernen: %1</translation>
-    </message>
-    <message>
         <source>member</source>
         <translation>Mitglied</translation>
     </message>
     <message>
         <source>Virtual IP</source>
         <translation>Virtuelle IP</translation>
+    </message>
+    <message>
+        <source>Old data directories, kept until you remove them (Backups &gt; Kept copies shows their size): %1</source>
+        <translation>Alte Datenverzeichnisse, die erhalten bleiben, bis Sie sie entfernen (ihre Größe zeigt Backups &gt; Aufbewahrte Kopien): %1</translation>
     </message>
 </context>
 <context>
@@ -23188,6 +24092,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Measure downtime and data loss when the leader changes</source>
         <translation>Ausfallzeit und Datenverlust beim Leader-Wechsel messen</translation>
+    </message>
+    <message>
+        <source>Major upgrade…</source>
+        <translation>Major-Upgrade…</translation>
+    </message>
+    <message>
+        <source>Upgrade PostgreSQL to a new major version, or roll that back</source>
+        <translation>PostgreSQL auf eine neue Major-Version aktualisieren oder das zurücknehmen</translation>
     </message>
 </context>
 <context>
@@ -28312,6 +29224,96 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Keep Howdah running and this computer awake.</source>
         <translation>Howdah muss weiterlaufen, und dieser Rechner darf nicht in den Ruhezustand wechseln.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::UpgradeDialog</name>
+    <message>
+        <source>Inspecting all hosts without making changes…</source>
+        <translation>Es wird gelesen, was jeder Host noch hat; nichts wird geändert…</translation>
+    </message>
+    <message>
+        <source>Type the cluster name, %1, to confirm:</source>
+        <translation>Geben Sie zur Bestätigung den Clusternamen %1 ein:</translation>
+    </message>
+    <message>
+        <source>Upgrade</source>
+        <translation>Upgrade starten</translation>
+    </message>
+    <message>
+        <source>Roll b&amp;ack…</source>
+        <translation>Ro&amp;llback…</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>&amp;Zurück</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k</source>
+        <translation>&amp;Prüfen</translation>
+    </message>
+    <message>
+        <source>&amp;Rehearse</source>
+        <translation>Pr&amp;oben</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <translation>&amp;Fortsetzen</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <translation>Anhal&amp;ten</translation>
+    </message>
+    <message>
+        <source>Major upgrade: %1</source>
+        <translation>Major-Upgrade: %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>&amp;Upgrade to:</source>
+        <translation>&amp;Upgrade auf:</translation>
+    </message>
+    <message>
+        <source>Roll back</source>
+        <translation>Rollback starten</translation>
+    </message>
+    <message>
+        <source>Set the version to PostgreSQL %1</source>
+        <translation>Version auf PostgreSQL %1 setzen</translation>
+    </message>
+    <message>
+        <source>Data loss</source>
+        <translation>Datenverlust</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::UpgradeReview</name>
+    <message>
+        <source>Check: installs the new version next to the running one, and looks for blockers. No downtime.</source>
+        <translation>Prüfung: installiert die neue Version neben der laufenden und sucht nach Hindernissen. Keine Ausfallzeit.</translation>
+    </message>
+    <message>
+        <source>Check: no blockers.</source>
+        <translation>Prüfung: keine Hindernisse.</translation>
+    </message>
+    <message>
+        <source>Check: resolve the blockers below, and check again.</source>
+        <translation>Prüfung: Beheben Sie die folgenden Hindernisse und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Rehearsal (recommended): upgrades a restored copy, and predicts the downtime. No downtime.</source>
+        <translation>Probe (empfohlen): aktualisiert eine wiederhergestellte Kopie und schätzt die Ausfallzeit. Keine Ausfallzeit.</translation>
+    </message>
+    <message>
+        <source>Rehearsal of %1: about %2 of downtime.</source>
+        <translation>Probe vom %1: etwa %2 Ausfallzeit.</translation>
+    </message>
+    <message>
+        <source>Upgrade: stops the cluster, runs pg_upgrade, and keeps the old data for a rollback.</source>
+        <translation>Upgrade: stoppt den Cluster, führt pg_upgrade aus und bewahrt die alten Daten für einen Rollback auf.</translation>
     </message>
 </context>
 <context>

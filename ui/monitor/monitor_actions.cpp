@@ -21,6 +21,7 @@
 #include "ui/monitor/operations/switchover_dialog.h"
 #include "ui/monitor/restore/restore_dialog.h"
 #include "ui/monitor/scaling/new_host_dialog.h"
+#include "ui/monitor/upgrade/upgrade_dialog.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/text.h"
 
@@ -42,6 +43,12 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     failover = make(QStringLiteral("flag"), tr("Failover…"), [this] { failOverTo({}); });
     drill = make(QStringLiteral("speedometer"), tr("Failover drill…"),
                  [this] { open(new DrillDialog(workspace_, window_)); });
+    upgrade = make(QStringLiteral("server-database"), tr("Major upgrade…"), [this] {
+        auto *dialog = new UpgradeDialog(workspace_, window_);
+        connect(dialog, &UpgradeDialog::versionChanged, this, &MonitorActions::versionChanged);
+        open(dialog);
+        dialog->inspect();
+    });
     pause = make(QStringLiteral("media-playback-pause"), tr("&Pause…"), [this] {
         if (workspace_.monitor.status().paused)
             ask(Resume{});
@@ -243,11 +250,13 @@ void MonitorActions::updateCluster()
     OperationForecast measuring{tr("Measure downtime and data loss when the leader changes"), {}};
     measuring.refused = foreign;
     judge(drill, measuring);
-    for (const auto &[action, title] : {std::pair{addReplica, tr("Add a PostgreSQL host to the cluster")},
-                                        std::pair{replaceHost, tr("Move the roles of a host to a new host")}}) {
-        OperationForecast scaling{title, {}};
-        scaling.refused = foreign;
-        judge(action, scaling);
+    for (const auto &[action, title] :
+         {std::pair{upgrade, tr("Upgrade PostgreSQL to a new major version, or roll that back")},
+          std::pair{addReplica, tr("Add a PostgreSQL host to the cluster")},
+          std::pair{replaceHost, tr("Move the roles of a host to a new host")}}) {
+        OperationForecast change{title, {}};
+        change.refused = foreign;
+        judge(action, change);
     }
     for (QAction *action : {recover, keptCopies, charts, allLogs, report})
         action->setEnabled(watching_);

@@ -24,6 +24,7 @@ public:
     QAction *switchover;
     QAction *failover;
     QAction *drill;
+    QAction *upgrade;
     QAction *pause;            ///< or resume, by what the cluster is
     QAction *cancelSwitchover; ///< visible while one is scheduled
     QAction *configure;
@@ -69,6 +70,7 @@ Q_SIGNALS:
     void reviewRequested();                     ///< everything is to be compared with the project
     void removalRequested(const QString &host); ///< its replacement has been added to the project
     void told(const QString &text);             ///< what came of something that was not asked for at this moment
+    void versionChanged();                      ///< by an upgrade or its rollback; the project should be saved
     void logsRequested(const QString &host);
     void filesRequested(const QString &host);
     void activityRequested();

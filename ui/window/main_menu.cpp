@@ -196,6 +196,7 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
     connect(add(*cluster, "list-remove", tr("Re&move host…")), &QAction::triggered, this,
             [this] { Q_EMIT maintenanceChosen(Maintenance::RemoveHost); });
     cluster->addSeparator();
+    cluster->addAction(actions.upgrade);
     fillMaintenance(*cluster, workspace.document);
     cluster->addSeparator();
     cluster->addActions({actions.clients, actions.charts, actions.allLogs, actions.report});

@@ -100,6 +100,7 @@ void MainWindow::makeSetup()
             workspace_->comparison.clear(); // whoever comes from the running cluster wants to see it as it is
         maybeCompare();
     });
+    connect(&monitor_->actions(), &MonitorActions::versionChanged, this, [this] { files_->save(); });
     connect(monitor_, &MonitorPage::tabRequested, this, &MainWindow::showMonitor);
     connect(monitor_, &MonitorPage::alertRaised, this,
             [this](const Alert &alert) { notifier_->tell(workspace_->document.title(), alert.what, true); });

@@ -3,7 +3,6 @@
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
 
-#include "core/base/amount.h"
 #include "core/base/moment.h"
 #include "core/workflow/copies/kept_copy_workflow.h"
 
@@ -21,7 +20,7 @@ void printCopiesTable(const Project &project, const KeptCopies &list)
                                    QStringLiteral("SIZE"), QStringLiteral("STATE")}};
     for (const KeptCopy &copy : list.copies)
         rows.push_back({copy.location(), copy.kindText(), copy.created.isValid() ? momentText(copy.created) : QString(),
-                        bytesText(copy.bytes), copy.stateText()});
+                        copy.sizeText(), copy.stateText()});
     QList<qsizetype> widths(rows.front().size());
     for (const QStringList &row : rows) {
         for (qsizetype i = 0; i < row.size(); ++i)

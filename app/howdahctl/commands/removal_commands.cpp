@@ -1,6 +1,7 @@
 #include "app/howdahctl/commands/removal_commands.h"
 
 #include "app/howdahctl/output/plan_text.h"
+#include "app/howdahctl/project_edit.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
 
@@ -8,8 +9,6 @@
 #include "core/workflow/removal/decommission_workflow.h"
 #include "core/workflow/removal/remove_host_workflow.h"
 
-#include <QFile>
-#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -48,42 +47,21 @@ int concludeRemoval(const CommonOptions &common, const Prepared &prepared, const
     return common.json && !outcome.error ? Success : printSummary(prepared, outcome);
 }
 
-/// The file is read again, because it may have been edited during the run. Rewriting it loses its comments, so a copy keeps them.
-Result<> saveProjectAfter(const QString &fileName, const RemovalOrder &order)
-{
-    const Result<Project> project = loadProject(fileName);
-    const Result<Project> after = project ? projectAfter(*project, order) : project;
-    if (!after)
-        return fail(after.error());
-    QFile file(fileName);
-    if (file.open(QIODevice::ReadOnly) && file.readAll() != formatProject(*project)) {
-        const QString copy = QStringLiteral("%1.before-%2")
-                                 .arg(fileName, QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'hhmmss'Z'"));
-        if (!file.copy(copy))
-            return fail(ErrorKind::Io, QStringLiteral("could not write %1: %2").arg(copy, file.errorString()));
-        tell(QStringLiteral("The previous project file, with its comments and layout, is kept as %1.").arg(copy));
-    }
-    return saveProject(*after, fileName);
-}
-
 int runRemove(const CommonOptions &common, const RemovalOrder &order)
 {
     // The project needs to be valid only without the host: next to its replacement, there may be one etcd member too many.
     const Result<Project> project = loadProject(common.projectFile);
     if (const Result<Project> after = project ? projectAfter(*project, order) : project; !after)
         return report(after.error());
-    const QFileInfo file(common.projectFile);
-    if (!common.dryRun && !(file.isWritable() && QFileInfo(file.canonicalPath()).isWritable()))
-        return report({ErrorKind::Io,
-                       QStringLiteral("cannot remove %1: %2 cannot be written").arg(order.host, common.projectFile),
-                       QStringLiteral("make the file and its directory writable; nothing was changed"),
-                       {}});
+    if (const Result<> writable = common.dryRun ? Result<>() : requireWritableProject(common.projectFile); !writable)
+        return report(writable.error());
     const Result<Session> session = Session::open(common, Purpose::Tend, false);
     if (!session)
         return report(session.error());
     RemoveHostWorkflow workflow(order, session->secrets());
+    const auto without = [&](const Project &current) { return projectAfter(current, order); };
     const auto conclude = [&](const Prepared &prepared, Outcome outcome) {
-        if (const Result<> saved = workflow.isRemoved() ? saveProjectAfter(common.projectFile, order) : Result<>();
+        if (const Result<> saved = workflow.isRemoved() ? editProjectFile(common.projectFile, without) : Result<>();
             !saved) {
             outcome.error = saved.error();
             outcome.error->hint =

@@ -177,9 +177,7 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Free space or enlarge the disk, or restore in place (howdahctl restore --in-place).")},
     {u"^howdah-error reinitialize-space (.+)",
-     QT_TRANSLATE_NOOP(
-         "howdah::Diagnosis",
-         "the member could not be rewound, and there is not enough disk space to reinitialize it next to %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "there is not enough disk space to reinitialize the member next to %1"),
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
          "Enlarge the disk, or remove that copy (howdahctl copies --remove). Then run howdahctl recover.")},
@@ -224,7 +222,8 @@ const std::vector<FailurePattern> &failurePatterns()
         std::vector<FailurePattern> joined(std::begin(ofHost), std::end(ofHost));
         for (const std::span<const FailurePattern> part : {packagePatterns(), servicePatterns()})
             joined.insert(joined.end(), part.begin(), part.end());
-        joined.insert(joined.begin(), extractPatterns().begin(), extractPatterns().end());
+        for (const std::span<const FailurePattern> part : {extractPatterns(), upgradePatterns()})
+            joined.insert(joined.begin(), part.begin(), part.end());
         return joined;
     }();
     return all;

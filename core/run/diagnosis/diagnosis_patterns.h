@@ -21,7 +21,8 @@ struct FailurePattern {
 /// Its parts, behind those that are about the host itself.
 [[nodiscard]] std::span<const FailurePattern> packagePatterns();
 [[nodiscard]] std::span<const FailurePattern> servicePatterns();
-/// The first part: these codes follow a server log, in which other patterns could match.
+/// The first parts: these codes follow a server log, in which other patterns could match.
 [[nodiscard]] std::span<const FailurePattern> extractPatterns();
+[[nodiscard]] std::span<const FailurePattern> upgradePatterns();
 
 } // namespace howdah

@@ -1,5 +1,6 @@
 #include "core/workflow/copies/kept_copy.h"
 
+#include "core/base/amount.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/workflow_text.h"
 
@@ -14,10 +15,12 @@ namespace howdah {
 namespace {
 
 // In the order of the enumerations.
-constexpr std::array<const char *, 4> copyKindNames{"restored", "before-restore", "before-copy", "before-give-back"};
+constexpr std::array<const char *, 6> copyKindNames{"restored",         "before-restore", "before-copy",
+                                                    "before-give-back", "before-upgrade", "before-rollback"};
 constexpr std::array<const char *, 4> copyStateNames{"closed", "open", "in-use", "incomplete"};
 
-template <typename Enum> std::optional<Enum> enumNamed(const std::array<const char *, 4> &names, const QString &name)
+template <typename Enum, std::size_t Size>
+std::optional<Enum> enumNamed(const std::array<const char *, Size> &names, const QString &name)
 {
     for (std::size_t i = 0; i < names.size(); ++i) {
         if (name == QLatin1String(names.at(i)))
@@ -49,6 +52,8 @@ Result<std::vector<KeptCopy>> inspectCopies(std::vector<KeptCopy> copies, Transp
                         QString::fromUtf8(output->err).trimmed());
         copy.state = *state;
         copy.bytes = static_cast<qint64>(words.value(1).left(15).toULongLong()) * 1024;
+        if (words.size() > 3)
+            copy.exclusiveBytes = std::max<qint64>(copy.bytes - words.value(3).left(15).toLongLong() * 1024, 0);
         if (!copy.created.isValid() && words.value(2).toUInt() > 0)
             copy.created = QDateTime::fromSecsSinceEpoch(words.value(2).toUInt(), Qt::UTC);
     }
@@ -64,6 +69,7 @@ QJsonObject keptCopyJson(const Project &project, const KeptCopy &copy)
             {QStringLiteral("created"),
              copy.created.isValid() ? QJsonValue(copy.created.toString(Qt::ISODate)) : QJsonValue()},
             {QStringLiteral("bytes"), copy.bytes},
+            {QStringLiteral("exclusive_bytes"), copy.exclusiveBytes ? QJsonValue(*copy.exclusiveBytes) : QJsonValue()},
             {QStringLiteral("connect"),
              copy.state == KeptCopy::State::Open ? QJsonValue(psqlCommandFor(project, copy)) : QJsonValue()}};
 }
@@ -84,8 +90,17 @@ QString KeptCopy::kindText() const
     case Kind::BeforeRestore: return WorkflowText::tr("before a restore");
     case Kind::BeforeReinitialization: return WorkflowText::tr("before a reinitialization");
     case Kind::BeforeGiveBack: return WorkflowText::tr("before a give-back");
+    case Kind::BeforeUpgrade: return WorkflowText::tr("before a major upgrade");
+    case Kind::BeforeRollback: return WorkflowText::tr("before the rollback of an upgrade");
     }
     return {};
+}
+
+QString KeptCopy::sizeText() const
+{
+    if (!exclusiveBytes || *exclusiveBytes >= bytes)
+        return bytesText(bytes);
+    return WorkflowText::tr("%1 (%2 not shared)").arg(bytesText(bytes), bytesText(*exclusiveBytes));
 }
 
 QString KeptCopy::stateText() const
@@ -125,7 +140,7 @@ Result<KeptCopy> KeptCopies::find(const QString &name) const
 std::optional<KeptCopy> keptCopyAt(const QString &host, const QString &path)
 {
     static const QRegularExpression form(QStringLiteral(
-        R"(\A(/[^\n]*[^/\n])(\.(?|(restored)-[^/\s]+|(before-restore|before-copy|before-give-back)-(\d{8})[-T](\d{6})(?:Z|-in-place)?))\z)"));
+        R"(\A(/[^\n]*[^/\n])(\.(?|(restored)-[^/\s]+|(before-restore|before-copy|before-give-back|before-upgrade|before-rollback)-(\d{8})[-T](\d{6})(?:Z|-in-place)?))\z)"));
     const QRegularExpressionMatch match = form.match(path);
     const std::optional<KeptCopy::Kind> kind = enumNamed<KeptCopy::Kind>(copyKindNames, match.captured(3));
     if (!kind)

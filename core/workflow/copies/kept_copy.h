@@ -6,9 +6,9 @@
 
 namespace howdah {
 
-/// A data directory that a restore, a reinitialization or a give-back has left next to a member's own.
+/// A data directory that a restore, a reinitialization, a give-back, an upgrade or a rollback has left next to a member's own.
 struct KeptCopy {
-    enum class Kind { Restored, BeforeRestore, BeforeReinitialization, BeforeGiveBack };
+    enum class Kind { Restored, BeforeRestore, BeforeReinitialization, BeforeGiveBack, BeforeUpgrade, BeforeRollback };
     enum class State {
         Closed,
         Open,      ///< by KeptCopyWorkflow
@@ -23,6 +23,7 @@ struct KeptCopy {
     State state = State::Closed;
     QDateTime created{}; ///< UTC; invalid = not known
     qint64 bytes = 0;    ///< with its tablespaces and WAL, including blocks that it shares with other files
+    std::optional<qint64> exclusiveBytes{}; ///< without those blocks: what its removal frees
 
     [[nodiscard]] QString path() const { return data + suffix; }
     [[nodiscard]] QString location() const { return host + QLatin1Char(':') + path(); }
@@ -30,6 +31,8 @@ struct KeptCopy {
     [[nodiscard]] QString unit() const;
     [[nodiscard]] QString kindText() const;
     [[nodiscard]] QString stateText() const;
+    /// "4.1 GiB", or with reflinks "4.1 GiB (210 MiB not shared)".
+    [[nodiscard]] QString sizeText() const;
 };
 
 struct KeptCopies {

@@ -1,6 +1,5 @@
 #include "core/workflow/copies/kept_copy_workflow.h"
 
-#include "core/base/amount.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/workflow_text.h"
@@ -98,7 +97,10 @@ Change KeptCopyWorkflow::change(const Project &project) const
     } else {
         change.commands = {removeKeptCopy(copy_.data, copy_.suffix)};
         change.losses = {{WorkflowText::tr("the data in %1").arg(copy_.location()),
-                          {copy_.kindText() + QStringLiteral(", ") + bytesText(copy_.bytes)}}};
+                          {copy_.kindText() + QStringLiteral(", ") + copy_.sizeText()}}};
+        if (copy_.kind == KeptCopy::Kind::BeforeUpgrade)
+            change.losses.front().facts << WorkflowText::tr(
+                "a rollback of the upgrade needs this data on at least one member");
     }
     return change;
 }

@@ -28,6 +28,31 @@ Result<> writeRecordOn(const QString &host, const Command &command, const Cluste
     return {};
 }
 
+/// Returns the id of the latest revision if any member has it now.
+std::optional<QString> recordState(const Snapshot &snapshot, const DeployedState &state, bool finished,
+                                   const ClusterSession &session, const std::stop_token &stop)
+{
+    const Project &project = snapshot.project;
+    const ClusterRecord record = withState(recordIn(snapshot.facts, project.cluster).record, state,
+                                           {0, QUuid::createUuid().toString(QUuid::Id128), whoIsHere(),
+                                            snapshot.inputs.origin.author, QDateTime::currentDateTimeUtc(), finished});
+    const QByteArray text = formatRecord(record);
+    const QString file = recordFile(project.cluster);
+    std::optional<QString> revision;
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        const FileFact present = snapshot.facts.value(member->name).file(file);
+        const Result<> written =
+            present.content == Secret(text)
+                ? Result<>()
+                : writeRecordOn(member->name, writeRecordCommand(file, present, text), session, stop);
+        if (!written && written.error().kind != ErrorKind::Cancelled)
+            session.notify(describe(written.error()));
+        else if (written)
+            revision = record.latest().id;
+    }
+    return revision;
+}
+
 } // namespace
 
 Command writeRecordCommand(const QString &file, const FileFact &present, const QByteArray &record)
@@ -43,25 +68,19 @@ Command writeRecordCommand(const QString &file, const FileFact &present, const Q
 void recordDeployment(const Snapshot &snapshot, bool finished, const ClusterSession &session,
                       const std::stop_token &stop)
 {
-    const Project &project = snapshot.project;
-    const ProjectOrigin &origin = snapshot.inputs.origin;
-    const ClusterRecord record =
-        withState(recordIn(snapshot.facts, project.cluster).record, deployedState(project, snapshot.inputs),
-                  {0, QUuid::createUuid().toString(QUuid::Id128), whoIsHere(), origin.author,
-                   QDateTime::currentDateTimeUtc(), finished});
-    const QByteArray text = formatRecord(record);
-    const QString file = recordFile(project.cluster);
-    for (const Host *member : project.withRole(Role::Postgres)) {
-        const FileFact present = snapshot.facts.value(member->name).file(file);
-        const Result<> written =
-            present.content == Secret(text)
-                ? Result<>()
-                : writeRecordOn(member->name, writeRecordCommand(file, present, text), session, stop);
-        if (!written && written.error().kind != ErrorKind::Cancelled)
-            session.notify(describe(written.error()));
-        else if (written)
-            rememberRevision(project.id, origin.file, record.latest().id);
-    }
+    const DeployedState state = deployedState(snapshot.project, snapshot.inputs);
+    if (const std::optional<QString> revision = recordState(snapshot, state, finished, session, stop))
+        rememberRevision(snapshot.project.id, snapshot.inputs.origin.file, *revision);
+}
+
+void recordPostgresVersion(const Snapshot &snapshot, int version, const ClusterSession &session)
+{
+    const FoundRecord found = recordIn(snapshot.facts, snapshot.project.cluster);
+    if (!found.record || found.problem || found.record->project.postgres.version == version)
+        return;
+    DeployedState state{found.record->project, {}};
+    state.project.postgres.version = version;
+    recordState(snapshot, state, true, session, {});
 }
 
 } // namespace howdah

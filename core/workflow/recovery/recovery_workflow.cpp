@@ -1,5 +1,6 @@
 #include "core/workflow/recovery/recovery_workflow.h"
 
+#include "core/plan/upgrade_state.h"
 #include "core/recovery/recovery_request.h"
 #include "core/recovery/restore_commands.h"
 #include "core/recovery/restore_picture.h"
@@ -136,6 +137,13 @@ Result<> RecoveryWorkflow::decide(Snapshot &snapshot, ClusterSession &, const st
 
 RecoveryPicture RecoveryWorkflow::picture(const Snapshot &snapshot) const
 {
+    if (const std::optional<Error> interrupted = refusalOfInterruptedUpgrade(snapshot.project, snapshot.facts)) {
+        RecoveryPicture refused;
+        refused.verdict = RecoveryVerdict::Refused;
+        refused.summary = interrupted->what;
+        refused.forecast.refused = interrupted;
+        return refused;
+    }
     return restore_
                ? restorePicture(snapshot.project, snapshot.facts, *restore_, snapshot.when)
                : recoveryPicture(snapshot.project, recoveryLook(snapshot.project, snapshot.facts, snapshot.failures));

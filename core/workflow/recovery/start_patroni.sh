@@ -13,7 +13,7 @@ if [ -n "${2-}" ] && [ ! -d "$2" ]; then
     [ "${3-}" != if-present ] || exit 0
     # Patroni reinitializes the member next to its kept data, and does not watch the free space.
     kept=
-    for copy in "$2".before-restore-*; do [ ! -d "$copy" ] || kept=$copy; done
+    for copy in "$2".before-upgrade-* "$2".before-rollback-* "$2".before-restore-*; do [ ! -d "$copy" ] || kept=$copy; done
     [ -z "$kept" ] || fits_again "$kept" || layout_error "howdah-error reinitialize-space $kept"
 fi
 systemctl reset-failed "$1" 2>/dev/null || :

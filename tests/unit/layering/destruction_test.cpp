@@ -133,6 +133,9 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
          QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp"),
          QStringLiteral("core/workflow/removal/remove_cluster_files.sh"),  // Howdah's records of a cluster
          QStringLiteral("core/plan/recipes/metrics/remove_monitoring.sh"), // monitoring's configuration and metrics
+         QStringLiteral(
+             "core/workflow/upgrade/scripts/swap_version.sh"), // within an upgrade's own copy, and pgBackRest's spool
+         QStringLiteral("core/workflow/upgrade/program/upgrade_copy.py"), // likewise
          QStringLiteral("core/tools/scripts/data_layout.sh")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),
                  {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
@@ -142,14 +145,16 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
                  {QStringLiteral("templates/copy-leader"), QStringLiteral("templates/replica-layout")});
 }
 
-// A kept copy is a loss that the user confirms. The temporary copy of a table recovery belongs to that run.
-TEST(Destruction, CopiesAreRemovedByTwoWorkflows)
+// A kept copy is a loss that the user confirms. The temporary copy of a table recovery or an upgrade belongs to that run;
+// upgradeLosses() names the data that an upgrade without reflinks does not keep.
+TEST(Destruction, CopiesAreRemovedByThreeWorkflows)
 {
     expectOnlyIn(QStringLiteral(R"(\bremove_copy\.sh\b)"),
                  {QStringLiteral("core/workflow/copies/kept_copy_workflow.cpp")});
     expectOnlyIn(QStringLiteral(R"(\bremoveKeptCopy\((?!const ))"),
                  {QStringLiteral("core/workflow/copies/kept_copy_workflow.cpp"),
-                  QStringLiteral("core/workflow/extract/extract_workflow.cpp")});
+                  QStringLiteral("core/workflow/extract/extract_workflow.cpp"),
+                  QStringLiteral("core/workflow/upgrade/upgrade_commands.cpp")});
 }
 
 // A host loses Howdah's files only when it is removed, or when its cluster is decommissioned, which is a loss that the user confirms.
@@ -230,7 +235,7 @@ qsizetype placeIn(const QString &path, const char *head, const char *text)
 
 } // namespace
 
-// The data of a member are renamed in two places: by the wait for a copy that was interrupted, and by a restore. Who overwrites them in
+// The data of a member are renamed by the wait for a copy that was interrupted, by a restore, and by an upgrade. Who overwrites them in
 // place has no other copy.
 TEST(Destruction, DataGiveWayToARestoreInOnePlace)
 {
@@ -238,7 +243,10 @@ TEST(Destruction, DataGiveWayToARestoreInOnePlace)
     expectOnlyIn(QStringLiteral(R"(--type=time\b)"), {QStringLiteral("core/plan/restore_program/restore_replay.py"),
                                                       QStringLiteral("templates/documents/runbook.html")});
     expectOnlyIn(QStringLiteral(R"(\b(rename_data|swap_in_restored_data|rewind_member|discard_working_copy)\.sh\b)"),
-                 {QStringLiteral("core/recovery/restore_commands.cpp")});
+                 {QStringLiteral("core/recovery/restore_commands.cpp"),
+                  QStringLiteral("core/workflow/upgrade/scripts/swap_version.sh")});
+    expectOnlyIn(QStringLiteral(R"(\b(swap_version|set_system_identifier)\.sh\b)"),
+                 {QStringLiteral("core/workflow/upgrade/upgrade_commands.cpp")});
     expectOnlyIn(QStringLiteral(
                      R"((putDataAside|takeCopy|endRecovery|releaseData|rewindMember|discardWorkingCopy)\((?!const ))"),
                  {QStringLiteral("core/workflow/recovery/recovery_plan.cpp")});
@@ -268,6 +276,7 @@ TEST(Destruction, ThereIsNoWayPastTheGuard)
                  {QStringLiteral("core/base/guard.cpp"), QStringLiteral("app/howdahctl/terminal/agreement.cpp"),
                   QStringLiteral("ui/monitor/operations/operation_dialog.cpp"),
                   QStringLiteral("ui/monitor/drill/drill_dialog.cpp"),
+                  QStringLiteral("ui/monitor/upgrade/upgrade_dialog.cpp"),
                   QStringLiteral("ui/monitor/backups/recovery_dialog.cpp"),
                   QStringLiteral("ui/monitor/copies/kept_copies_dialog.cpp"),
                   QStringLiteral("ui/wizard/review/dialogs/decommission_dialog.cpp"),

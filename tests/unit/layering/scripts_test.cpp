@@ -158,7 +158,7 @@ TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exist
         path = path.section('/', -1);
     }
     for (const QString &text : scripts) {
-        static const QRegularExpression module(R"((?m)^from (restore_\w+) import)");
+        static const QRegularExpression module(R"((?m)^from ((?:restore|upgrade)_\w+) import)");
         for (const QRegularExpressionMatch &match : module.globalMatch(text))
             used << match.captured(1) + ".py";
     }
@@ -173,11 +173,14 @@ TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exist
     EXPECT_EQ(used.join('\n').toStdString(), names.join('\n').toStdString());
 }
 
-// Files in templates/ run on a host without Howdah, and the restore is a Python program. They have their own calls.
+// Files in templates/ run on a host without Howdah, and the restore and the upgrade are Python programs. They have their own calls.
 TEST(HostScripts, tools_are_called_from_one_place)
 {
     QMap<QString, QString> files = scriptsAndTemplates();
-    files.removeIf([](const auto &file) { return file.key().startsWith("core/plan/restore_program/"); });
+    files.removeIf([](const auto &file) {
+        return file.key().startsWith("core/plan/restore_program/")
+               || file.key().startsWith("core/workflow/upgrade/program/");
+    });
     EXPECT_EQ(matching(files, R"((?<!\w)psql"?\)?,? +"?-)"), "core/tools/scripts/psql.sh\n"
                                                              "templates/give-back\n"
                                                              "templates/leads-here\n");
@@ -192,18 +195,22 @@ TEST(HostScripts, tools_are_called_from_one_place)
               "core/tools/tool_calls.cpp\n");
 }
 
-// Apart from http.sh, these test whether a port is open, read a certificate, or send a request to S3.
+// Apart from http.sh, these test whether a port is open, read a certificate, send a request to S3, or carry rsync. The start after an upgrade has
+// its own client, because it polls locally during the downtime and logs in with the password in the member's file.
 TEST(HostScripts, patroni_has_one_http_client)
 {
-    EXPECT_EQ(matching(scriptsAndTemplates(), R"(/dev/tcp/|\bs_client\b|\b(curl|wget) |\bwrap_socket\b)"),
-              "core/facts/live/resident_http.py\n"
-              "core/facts/live/services.sh\n"
-              "core/plan/recipes/patroni/await_certificate.sh\n"
-              "core/preflight/backup/send_https.py\n"
-              "core/preflight/backup/send_https.sh\n"
-              "core/preflight/ports/probe_ports.sh\n"
-              "core/tools/scripts/http.sh\n"
-              "core/workflow/alerting/send_test_alert.py\n");
+    EXPECT_EQ(
+        matching(scriptsAndTemplates(), R"(/dev/tcp/|\bs_client\b|\b(curl|wget) |\bwrap_socket\b|\bHTTPConnection\b)"),
+        "core/facts/live/resident_http.py\n"
+        "core/facts/live/services.sh\n"
+        "core/plan/recipes/patroni/await_certificate.sh\n"
+        "core/preflight/backup/send_https.py\n"
+        "core/preflight/backup/send_https.sh\n"
+        "core/preflight/ports/probe_ports.sh\n"
+        "core/tools/scripts/http.sh\n"
+        "core/workflow/alerting/send_test_alert.py\n"
+        "core/workflow/upgrade/program/upgrade_start.py\n"
+        "core/workflow/upgrade/program/upgrade_tunnel.py\n");
 }
 
 } // namespace

@@ -291,7 +291,7 @@ TEST(Blocked, another_major_version)
         plan.blocked[0].what.toStdString(),
         "/var/lib/postgresql/data_prod on pg1 is a PostgreSQL 17 data directory, but the project specifies version 18");
     EXPECT_EQ(plan.blocked[0].hint.toStdString(),
-              "set postgres.version to 17; a deployment does not perform major upgrades");
+              "set postgres.version to 17, or upgrade the cluster with howdahctl upgrade PROJECT --to 18");
 }
 
 TEST(Blocked, a_foreign_etcd)

@@ -142,7 +142,7 @@ void KeptCopiesDialog::setCopies(KeptCopies list)
         const QString created =
             copy.created.isValid() ? clockText(copy.created, QDateTime::currentDateTimeUtc()) : QString();
         auto *row = new QTreeWidgetItem(
-            table_, {copy.host, copy.path(), copy.kindText(), created, sizeText(copy.bytes), copy.stateText()});
+            table_, {copy.host, copy.path(), copy.kindText(), created, copy.sizeText(), copy.stateText()});
         row->setToolTip(1, copy.path().toHtmlEscaped());
         if (table_->topLevelItemCount() == 1 || copy.location() == before)
             table_->setCurrentItem(row);

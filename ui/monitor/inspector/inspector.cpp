@@ -268,7 +268,7 @@ void Inspector::show(const ClusterPicture &picture, const ClusterMonitor &monito
     const std::optional<HostFacts> &facts = monitor.host(host).facts;
     const QStringList copies = facts ? facts->oldCopies : QStringList();
     copies_->setVisible(!copies.isEmpty());
-    copies_->setText(tr("Old data directories, kept until you remove them: %1")
+    copies_->setText(tr("Old data directories, kept until you remove them (Backups > Kept copies shows their size): %1")
                          .arg(QLatin1Char('\n') + copies.join(QLatin1Char('\n'))));
     copies_->setAccessibleName(copies_->text());
 }

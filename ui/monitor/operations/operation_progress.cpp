@@ -110,7 +110,7 @@ void OperationProgress::take(const std::vector<RunEvent> &events)
     for (const RunEvent &event : events) {
         if (const auto *started = std::get_if<StepStarted>(&event.what)) {
             showTransfer({});
-            addRow(started->title);
+            addRow(showsHosts_ ? started->host + QStringLiteral(": ") + started->title : started->title);
         } else if (const auto *log = std::get_if<StepLog>(&event.what)) {
             if (log->level == LogLevel::Wait)
                 showTransfer(log->progress, log->line);

@@ -28,6 +28,8 @@ public:
 
     /// Clears the view for a run that is about to start.
     void begin(const QString &title, Logs logs);
+    /// Names the host of each step, for a plan whose titles do not.
+    void showHosts() { showsHosts_ = true; }
 
 private:
     void take(const std::vector<RunEvent> &events);
@@ -41,6 +43,7 @@ private:
 
     OperationRun &run_;
     std::vector<FactRow> rows_;
+    bool showsHosts_ = false;
     bool endsWithWait_ = false;     ///< the next row replaces the last one
     std::optional<Failure> failed_; ///< the step that failed last
     StateIcon *icon_;

@@ -70,8 +70,12 @@ void refuseForeign(const PlanContext &context, const Host &host, StepBuilder &st
                       .arg(data, host.name)
                       .arg(control->majorVersion)
                       .arg(context.platformOf(host).postgresVersion),
-                  PlanText::tr("set postgres.version to %1; a deployment does not perform major upgrades")
-                      .arg(control->majorVersion),
+                  control->majorVersion < context.platformOf(host).postgresVersion
+                      ? PlanText::tr(
+                            "set postgres.version to %1, or upgrade the cluster with howdahctl upgrade PROJECT --to %2")
+                            .arg(control->majorVersion)
+                            .arg(context.platformOf(host).postgresVersion)
+                      : PlanText::tr("set postgres.version to %1").arg(control->majorVersion),
                   {}});
 
     for (const Host *other : context.project.withRole(Role::Postgres)) {

@@ -6,6 +6,7 @@
 #include "tests/unit/recovery/found.h"
 #include "tests/unit/ui/monitor/history_sample.h"
 #include "tests/unit/ui/monitor/live_sample.h"
+#include "tests/unit/workflow/upgrade/upgradable_cluster.h"
 #include "ui/monitor/activity/activity_tab.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/recovery_dialog.h"
@@ -26,6 +27,7 @@
 #include "ui/monitor/operations/switchover_dialog.h"
 #include "ui/monitor/restore/restore_dialog.h"
 #include "ui/monitor/restore/target_field.h"
+#include "ui/monitor/upgrade/upgrade_dialog.h"
 #include "ui/monitor/view_switch.h"
 
 #include <QComboBox>
@@ -68,6 +70,22 @@ Scene recovery(const QString &name, const std::function<void(Found &)> &bend)
     });
 }
 
+Scene upgrade(const QString &name, bool rollsBack)
+{
+    return dialog(
+        name, [](LiveSample &) {},
+        [rollsBack](ui::Workspace &workspace) {
+            UpgradableCluster cluster;
+            const UpgradeOrder order = rollsBack ? UpgradeOrder() : UpgradableCluster::checkedOrder();
+            if (rollsBack)
+                cluster.keepOldData({"pg1", "pg2"});
+            auto *made = new ui::UpgradeDialog(workspace);
+            made->showReport(order.checked);
+            made->offer(std::make_shared<UpgradeWorkflow>(order), cluster.prepared(order));
+            return made;
+        });
+}
+
 /// Howdah was killed in the middle of a restore, when the data of pg1 and pg2 had been renamed.
 void cutRestore(Found &found)
 {
@@ -96,6 +114,18 @@ std::vector<Scene> monitorDialogScenes()
                    made->findChildren<QRadioButton *>().last()->setChecked(true);
                    return made;
                }),
+        dialog("upgrade-blockers", plain,
+               [](ui::Workspace &workspace) {
+                   auto *made = new ui::UpgradeDialog(workspace);
+                   made->showReport(UpgradeReport{17,
+                                                  18,
+                                                  {{"column-type", "public.audit.call", "reg*", "orders"},
+                                                   {"extension", "vector", {}, "orders", {"pg2", "pg3"}},
+                                                   {"physical-slot", "reports"}}});
+                   return made;
+               }),
+        upgrade("upgrade", false),
+        upgrade("upgrade-rollback", true),
         dialog("drill-refused", hasNoLeader, [](ui::Workspace &workspace) { return new ui::DrillDialog(workspace); }),
         dialog("reinitialize", withSpace,
                [](ui::Workspace &workspace) { return new ui::ReinitializeDialog(workspace, "pg3"); }),

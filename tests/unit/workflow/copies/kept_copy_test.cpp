@@ -24,6 +24,7 @@ TEST(KeptCopyNames, OnlyHowdahsOwnAreCopies)
     EXPECT_EQ(keptCopyAt("pg1", "/d.restored-20261122T110000.000-on-2").value().suffix,
               ".restored-20261122T110000.000-on-2");
     EXPECT_EQ(keptCopyAt("pg1", "/d.before-give-back-20261123T101500Z").value().kind, KeptCopy::Kind::BeforeGiveBack);
+    EXPECT_EQ(keptCopyAt("pg1", "/d.before-upgrade-20261123-101500").value().kind, KeptCopy::Kind::BeforeUpgrade);
     for (const char *path : {"/data1/data_demo", "/d.before-upgrade", "/d.before-restore-mine", "/d.restored-1/../d",
                              "d.restored-1", "/.restored-1", "/d.restored-1\n"})
         EXPECT_FALSE(keptCopyAt("pg1", path)) << path;
@@ -46,11 +47,12 @@ protected:
 TEST_F(Copies, AreListedWithTheMembersThatCouldNotBeRead)
 {
     show({{.dead = {"pg3"}, .oldCopies = {oldData, "/data1/data_demo.before-upgrade", "/data1/data_demo.restored-x"}}});
-    host("pg1").expect({.contains = "inspect", .out = "open 2048 5\nincomplete 4 0\n"});
+    host("pg1").expect({.contains = "inspect", .out = "open 2048 5 1024\nincomplete 4 0\n"});
     host("pg2").expect({.contains = "inspect", .out = "closed 1 5\nin-use 4 1800000000\n"});
     const KeptCopies list = listKeptCopies(session(), {}).value();
     ASSERT_EQ(list.copies.size(), 4U);
     EXPECT_EQ(list.copies[0].bytes, 2 << 20);
+    EXPECT_EQ(list.copies[0].sizeText(), "2 MiB (1 MiB not shared)");
     EXPECT_EQ(list.copies[3].state, KeptCopy::State::InUse);
     EXPECT_EQ(list.copies[3].created.toSecsSinceEpoch(), 1800000000);
     expectPromised("copies.txt", {toJson(project, list)});

@@ -1,0 +1,47 @@
+#include "core/run/diagnosis/diagnosis_patterns.h"
+
+#include <QCoreApplication>
+
+namespace howdah {
+
+namespace {
+
+// Error codes of the programs and scripts in core/workflow/upgrade.
+constexpr FailurePattern ofUpgrade[] = {
+    {u"^howdah-error pg-upgrade +(.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "pg_upgrade failed: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Correct that, and rehearse the upgrade (howdahctl upgrade --rehearse).")},
+    {u"^howdah-error upgrade-not-leader (\\S+)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is no longer the leader"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the cluster with howdahctl status, and start the upgrade again.")},
+    {u"^howdah-error upgrade-transfer (\\S+) (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "could not send the new files to %1: %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Check the disk space on %1, and that the leader can connect to PostgreSQL's port there.")},
+    {u"^howdah-error upgrade-no-sender (\\d+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the leader did not connect to port %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check that the leader can connect to that port on this member.")},
+    {u"^howdah-error upgrade-position (\\S+) (\\S+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the replica has stopped at checkpoint %1, but the leader at %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Wait until the replica streams without lag, and start the upgrade again.")},
+    {u"^howdah-error upgrade-outdated (.*)",
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "the old version has been started on %1 since the upgrade copied it, so the upgraded data is outdated"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Run howdahctl upgrade PROJECT --rollback, which keeps %1, and then upgrade again.")},
+    {u"^howdah-error rollback-programs (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the programs of the old version are not installed in %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Install the old version's server and extension packages on this member.")},
+    {u"^howdah-error rollback-copy-open (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is open or in use"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Close it (howdahctl copies --close), or stop the server that runs on it.")},
+};
+
+} // namespace
+
+std::span<const FailurePattern> upgradePatterns()
+{
+    return ofUpgrade;
+}
+
+} // namespace howdah

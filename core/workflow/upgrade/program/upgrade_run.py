@@ -1,0 +1,104 @@
+"""Runs initdb and pg_upgrade on the copy."""
+
+import glob
+import os
+import re
+import subprocess
+from typing import Dict, List
+
+from restore_common import COPY, ORDER, Stop, output_of, program, run, write_synced
+from restore_layout import LIVE, refuse_shared_parts
+from upgrade_common import NEW_VERSION, OLD_VERSION, add_finding, has_finding, old_control_data, query_rows
+from upgrade_copy import OLD_COPY, copy_configuration, copy_last_wal, copy_old_data, create_new_directories, sync_copy, unshare_files
+
+
+def isolated_settings(scratch: str) -> Dict[str, str]:
+    """The servers that pg_upgrade starts have the member's configuration, except for these settings."""
+    write_synced(scratch + "/hba", b"local all postgres trust\n")
+    settings = dict(hba_file=scratch + "/hba", ident_file="/dev/null", external_pid_file=scratch + "/pid", ssl="off", archive_mode="off",
+                    synchronous_standby_names="", huge_pages="off", shared_buffers="128MB", logging_collector="off", log_destination="stderr",
+                    log_statement="none", log_min_duration_statement="-1", log_min_error_statement="panic", lc_messages="C",
+                    default_transaction_read_only="off", statement_timeout="0", temp_tablespaces="", default_tablespace="")
+    settings["timescaledb.restoring"] = "on"
+    if OLD_VERSION >= 17:  # a login trigger could write to a table whose file the original shares
+        settings["event_triggers"] = "off"
+    return settings
+
+
+def create_new_cluster(scratch: str) -> None:
+    """With the checksums, WAL segment size, encoding and locale of the old one."""
+    control = old_control_data(LIVE)
+    encoding, collate, ctype, provider, locale = query_rows(5, """
+        SELECT pg_encoding_to_char(encoding), datcollate, datctype, more ->> 'datlocprovider', coalesce(more ->> 'datlocale', more ->> 'daticulocale')
+        FROM pg_database, to_jsonb(pg_database) AS more WHERE datname = 'template0'""")[0]
+    options = ["--encoding=" + encoding, "--lc-collate=" + collate, "--lc-ctype=" + ctype, "--auth=reject", "--username=postgres", "--no-sync",
+               "--wal-segsize=%d" % (int(control["Bytes per WAL segment"]) >> 20)]
+    options += {"i": ["--locale-provider=icu", "--icu-locale=" + locale], "b": ["--locale-provider=builtin", "--builtin-locale=" + locale]}.get(provider, [])
+    if control["Data page checksum version"] != "0":
+        options.append("--data-checksums")
+    elif NEW_VERSION >= 18:
+        options.append("--no-data-checksums")
+    wal = create_new_directories()
+    output_of(run([program("initdb"), "-D", COPY, *options, *(["--waldir=" + wal] if wal else [])]))
+    copy_configuration(COPY, isolated_settings(scratch))
+
+
+def call_pg_upgrade(scratch: str, old: str, *options: str) -> "subprocess.CompletedProcess[str]":
+    os.chdir(scratch)  # it writes scripts into the current directory
+    try:
+        return run([program("pg_upgrade"), "-b", ORDER["old_bin"], "-B", ORDER["bin"], "-d", old, "-D", COPY, "-U", "postgres", "-s", scratch,
+                    "-p", str(ORDER["port"]), "-P", str(ORDER["port"] ^ 1), *options], PGCTLTIMEOUT="3600")
+    finally:
+        os.chdir("/")
+
+
+def pg_upgrade_files(pattern: str) -> Dict[str, str]:
+    texts = {}
+    for path in glob.glob(glob.escape(COPY) + "/pg_upgrade_output.d/*/" + pattern):
+        with open(path, encoding="utf-8", errors="replace") as file:
+            texts[os.path.basename(path)] = file.read()
+    return texts
+
+
+def pg_upgrade_failure(result: "subprocess.CompletedProcess[str]") -> str:
+    """Its own explanation, and the errors in its logs. The statements in those logs can contain passwords, and are left out."""
+    explanation = re.split(r"(?m)\bfatal$|^\*failure\*$|\bok$", result.stdout + result.stderr)[-1]
+    explanation = re.sub(r"(?s)(A list of|Consult the last few lines|Failure, exiting).*", "", explanation)
+    errors = [line for text in pg_upgrade_files("log/*.log").values() for line in re.findall(r"(?m)(?:ERROR|FATAL): +(?!lock file)(.*?)(?: at character \d+)?$", text)]
+    return " ".join(explanation.split() + sorted(set(errors))[:3])
+
+
+def check_with_pg_upgrade(scratch: str) -> None:
+    """Against the running server. It stops at the first kind of problem."""
+    result = call_pg_upgrade(scratch, LIVE, "--check")
+    if result.returncode == 0:
+        return
+    lists = pg_upgrade_files("*.txt")
+    for name, text in lists.items():
+        database = ""
+        for line in filter(None, map(str.strip, text.splitlines())):
+            if line.startswith("In database: "):
+                database = line[len("In database: "):]
+            elif name in ("tables_using_reg.txt", "tables_using_aclitem.txt"):
+                add_finding("column-type", line, "reg*" if "reg" in name else "aclitem", database)
+            elif name != "loadable_libraries.txt" or not has_finding("library", "timescaledb"):
+                add_finding("pg-upgrade-object", line, pg_upgrade_failure(result), database)
+    if not lists:
+        add_finding("pg-upgrade", "", pg_upgrade_failure(result))
+
+
+def upgrade_copy_of(source: str, scratch: str, user_files: List[str], first_wal: str = "") -> None:
+    """Upgrades a copy of the stopped data directory into the cluster that create_new_cluster() has made."""
+    copy_old_data(source, hard_links=ORDER["hard_links"])
+    if ORDER["hard_links"]:
+        unshare_files(source, set(user_files))
+    copy_last_wal(source, first_wal)
+    for directory in (OLD_COPY, COPY):
+        copy_configuration(directory, isolated_settings(scratch))
+    print("running pg_upgrade --link")
+    result = call_pg_upgrade(scratch, OLD_COPY, "--link", "--no-sync", "--jobs=%d" % ORDER["jobs"])
+    if result.returncode != 0:
+        raise Stop("pg-upgrade", pg_upgrade_failure(result))
+    refuse_shared_parts()
+    copy_configuration(COPY)
+    sync_copy()

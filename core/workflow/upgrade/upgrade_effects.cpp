@@ -1,0 +1,134 @@
+#include "core/workflow/upgrade/upgrade_effects.h"
+
+#include "core/base/amount.h"
+#include "core/base/moment.h"
+#include "core/plan/client_guard/client_guard.h"
+#include "core/workflow/workflow_text.h"
+
+namespace howdah {
+
+namespace {
+
+QString listOfMembers(const QStringList &names)
+{
+    return names.join(QStringLiteral(", "));
+}
+
+QString clientEffect(const Snapshot &snapshot, const UpgradeReport &report)
+{
+    if (holdsClients(snapshot, report))
+        return WorkflowText::tr("The pooler holds its clients meanwhile, for at most %1 s. Other clients are "
+                                "disconnected.")
+            .arg(poolerPauseLimit.count());
+    if (pausesPooler(snapshot.project, snapshot.facts))
+        return WorkflowText::tr("All clients are disconnected, because the downtime may not fit the pooler's longest "
+                                "pause of %1 s.")
+            .arg(poolerPauseLimit.count());
+    return WorkflowText::tr("All clients are disconnected.");
+}
+
+QStringList keptDataEffects(const Snapshot &snapshot, const UpgradeState &state)
+{
+    QStringList keepers = memberNames(snapshot.project);
+    keepers.removeIf([&](const QString &member) { return state.linked.contains(member); });
+    QStringList lines{WorkflowText::tr("The PostgreSQL %1 data is kept on %2 for a rollback, until you remove it.")
+                          .arg(QString::number(state.from), listOfMembers(keepers))};
+    if (!state.rebuilt.isEmpty())
+        lines << WorkflowText::tr("The filesystems have no reflinks, so %1 is not upgraded. It is reinitialized "
+                                  "afterwards, if its disks can hold the data twice; otherwise it stays stopped.")
+                     .arg(listOfMembers(state.rebuilt));
+    else if (keepers.contains(state.leader) && !hasReflinksOn(snapshot, state.leader))
+        lines << WorkflowText::tr("The filesystems have no reflinks and no replica can be spared, so %1 copies all "
+                                  "its data during the downtime.")
+                     .arg(state.leader);
+    if (state.linked.contains(state.leader))
+        lines << WorkflowText::tr("A replica's data has no rows of unlogged tables, so a rollback would empty them.");
+    return lines;
+}
+
+} // namespace
+
+bool holdsClients(const Snapshot &snapshot, const UpgradeReport &report)
+{
+    return pausesPooler(snapshot.project, snapshot.facts) && report.downtimeSeconds
+           && *report.downtimeSeconds * 13 / 10 + poolerPauseWait.count() <= poolerPauseLimit.count();
+}
+
+QStringList upgradeEffects(const Snapshot &snapshot, const UpgradeState &state, const UpgradeReport &report)
+{
+    QStringList lines{WorkflowText::tr("PostgreSQL is stopped on all members while pg_upgrade runs on %1. If "
+                                       "pg_upgrade fails, PostgreSQL %2 is started again.")
+                          .arg(state.leader)
+                          .arg(state.from)};
+    lines << report.estimates() << clientEffect(snapshot, report) << keptDataEffects(snapshot, state);
+    lines << WorkflowText::tr("The statistics are then refreshed, the extensions are updated, and the project gets "
+                              "version %1.")
+                 .arg(state.to);
+    if (snapshot.project.backup.type != RepositoryType::None)
+        lines << WorkflowText::tr("A full backup is taken. Earlier backups can then be restored only as a copy.");
+    return lines;
+}
+
+std::vector<Loss> upgradeLosses(const Snapshot &snapshot, const UpgradeState &state, const UpgradeReport &report)
+{
+    std::vector<Loss> losses{
+        {WorkflowText::tr("transactions that are still open when %1 is stopped").arg(snapshot.project.cluster)}};
+    if (!state.linked.isEmpty())
+        losses.push_back({WorkflowText::tr("the PostgreSQL %1 data directory on %2, whose files the new version uses")
+                              .arg(QString::number(state.from), listOfMembers(state.linked))});
+    for (const UpgradeFinding &finding : report.findings) {
+        if (finding.code == QLatin1String("lost-slot"))
+            losses.push_back(
+                {WorkflowText::tr("logical replication slot %1, with the changes that its consumer has not read")
+                     .arg(finding.object)});
+    }
+    return losses;
+}
+
+QStringList rollbackEffects(const Snapshot &snapshot, const Rollback &rollback)
+{
+    const UpgradeState &state = rollback.state;
+    QStringList lines{
+        WorkflowText::tr("PostgreSQL is stopped on all members, and %1 becomes the leader with the data as of %2.")
+            .arg(state.leader, momentText(rollback.stopped)),
+        WorkflowText::tr("The PostgreSQL %1 data is kept on every member. To copy later changes from it, open it with "
+                         "howdahctl copies.")
+            .arg(state.from)};
+    if (!state.rebuilt.isEmpty())
+        lines << WorkflowText::tr("These members have no data from before the upgrade, and are reinitialized: %1.")
+                     .arg(listOfMembers(state.rebuilt));
+    if (blocksWritesWithout(snapshot.project, state.rebuilt.size()))
+        lines << WorkflowText::tr(
+            "Writes are blocked until a replica is available, because synchronous mode is strict.");
+    if (snapshot.project.backup.type != RepositoryType::None)
+        lines << WorkflowText::tr("A full backup is taken. Earlier backups can then be restored only as a copy.");
+    return lines << WorkflowText::tr("The project gets version %1. If you have deployed changes to roles or "
+                                     "databases since the upgrade, deploy again afterwards.")
+                        .arg(state.to);
+}
+
+std::vector<Loss> rollbackLosses(const Snapshot &snapshot, const Rollback &rollback)
+{
+    std::vector<Loss> losses{
+        {WorkflowText::tr("all changes made to %1 since the upgrade at %2")
+             .arg(snapshot.project.cluster, momentText(rollback.stopped)),
+         {WorkflowText::tr("covers the last %1").arg(spanText(rollback.stopped.secsTo(snapshot.when)))}}};
+    if (rollback.isFromReplica)
+        losses.push_back({WorkflowText::tr("the rows of unlogged tables, because the kept data is a replica's")});
+    return losses;
+}
+
+QStringList keptLocations(const Snapshot &snapshot, const UpgradeState &state)
+{
+    QStringList locations;
+    for (const QString &member : memberNames(snapshot.project)) {
+        const QString path = dataDirectoryOn(snapshot, member) + replacedSuffix(state, member);
+        const bool isKept =
+            dataVersionOn(snapshot, member) == state.from || snapshot.facts.value(member).oldCopies.contains(path);
+        if (isKept && !state.linked.contains(member))
+            locations << member + QLatin1Char(':') + path;
+    }
+    return locations;
+}
+
+} // namespace howdah

@@ -1,0 +1,222 @@
+#include "core/base/amount.h"
+#include "core/workflow/upgrade/upgrade_report.h"
+#include "core/workflow/workflow_text.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+/// Each name in braces is replaced by a field of the finding. {first} and {second} are the words of its detail.
+struct FindingWords {
+    const char *code;
+    bool isBlocker;
+    const char *what;
+    const char *hint;
+};
+
+constexpr FindingWords findingWords[] = {
+    {"program", true, QT_TRANSLATE_NOOP("howdah::Workflow", "{object} does not exist on {hosts}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Install the packages of both PostgreSQL {from} and PostgreSQL {to} there.")},
+    {"unequal", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "the PostgreSQL {to} packages have {object} {first} on {hosts}, but {second} on the leader"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Install the same package versions on all members.")},
+    {"extension", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "extension {object} of database {database} is not installed for PostgreSQL {to} on {hosts}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Install its package for PostgreSQL {to} on every member, or drop the extension.")},
+    {"library", true,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "database {database} uses the library {object}, which is not installed for PostgreSQL {to} on {hosts}"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Install it for PostgreSQL {to} on every member, or drop the extension or the functions that use it.")},
+    {"preloaded-library", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "the preloaded library {object} is not installed for PostgreSQL {to} on {hosts}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Install it for PostgreSQL {to} on every member, or remove it from the preload settings.")},
+    {"timescaledb", true,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "database {database} uses TimescaleDB {object}, but PostgreSQL {to} on {hosts} does not have that version"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "TimescaleDB must have the same version before and after the upgrade. Run "
+                                           "howdahctl update, or install TimescaleDB {object} for PostgreSQL {to}.")},
+    {"parameter", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "parameter {object} in {detail} on {hosts} does not exist in PostgreSQL {to}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Remove it from postgres.parameters and from Patroni's configuration "
+                                           "(howdahctl config), or from that file if it was set there.")},
+    {"configuration", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "PostgreSQL {to} rejects the configuration on {hosts}: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Change that setting to a value that both versions accept.")},
+    {"delayed", true,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "{hosts} delays replay (recovery_min_apply_delay), so it cannot stop at the same position as the leader"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Set recovery_min_apply_delay to 0 until the upgrade has finished.")},
+    {"locale", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "locale {object} of database {database} is not installed on {hosts}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Install or generate the locale there.")},
+    {"icu", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "database {database} sorts text with ICU, which changes from version {object} to {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "After the upgrade, run REINDEX DATABASE there. Until then, index scans can miss rows.")},
+    {"space", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "{object} on {hosts} has {available} free, but the upgrade needs {needed}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Remove old data directories (howdahctl copies), or enlarge the disk.")},
+    {"physical-slot", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "physical replication slot {object} is not carried over"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "After the upgrade, create the slot again and give its consumer a new base backup.")},
+    {"lost-slot", false,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "logical replication slot {object} of database {database} is not carried over from PostgreSQL {from}"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Stop the writers and let its consumer catch up before the upgrade, and create the slot again afterwards.")},
+    {"idle-slot", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "logical replication slot {object} of database {database} has no consumer, "
+                                           "and pg_upgrade refuses a slot with unread changes"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Start its consumer, or drop the slot.")},
+    {"subscription", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "subscription {object} of database {database} will be disabled, and loses "
+                                           "its position and its list of tables"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "After the upgrade, drop it and create it again.")},
+    {"pgbackrest", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "{object} on {hosts} does not support PostgreSQL {to}: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Update pgBackRest first (howdahctl update). If the distribution has no "
+                                           "newer version, set packages.source to pgdg.")},
+    {"patroni", true,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Patroni {object} on {hosts} does not support PostgreSQL {to}, which requires Patroni {detail} or later"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Update Patroni first (howdahctl update). If the distribution has no newer "
+                                           "version, set packages.source to pgdg.")},
+    {"patroni-unknown", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Howdah does not know whether Patroni {object} supports PostgreSQL {to}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Look it up in Patroni's release notes.")},
+    {"column-type", true,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "column {object} of database {database} has the type {detail}, which pg_upgrade cannot carry over"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Change the column's type to text, or drop the column.")},
+    {"pg-upgrade", true, QT_TRANSLATE_NOOP("howdah::Workflow", "pg_upgrade refuses the cluster: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Correct that, and check again.")},
+    {"pg-upgrade-object", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "pg_upgrade refuses {object} of database {database}: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Change or drop that object, and check again.")},
+    {"schema", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "{object} of database {database} cannot be created in PostgreSQL {to}: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Change it so that both versions accept it, or drop it and create it again after the upgrade.")},
+    {"newer-minor", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "database {database} uses a feature of a recent minor release of PostgreSQL "
+                                           "{from} that the installed PostgreSQL {to} lacks: {detail}"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Install a minor release of PostgreSQL {to} that is at least as recent as that of PostgreSQL {from}.")},
+    {"roles", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "the roles and their settings cannot be created in PostgreSQL {to}: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Reset that setting (ALTER ROLE … RESET), or change that role.")},
+    {"dump", true, QT_TRANSLATE_NOOP("howdah::Workflow", "could not dump the schema of database {database}: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "If a long transaction locks a table, wait for it to finish. Then check again.")},
+    {"server", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "PostgreSQL {to} does not start with the configuration of {hosts}: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Correct that setting, and check again.")},
+    {"extension-path", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "extension {object} of database {database} stays at version {first}, "
+                                           "because it has no update path to {second}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "After the upgrade, drop the extension and create it again.")},
+    {"extension-update", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "updating the extensions failed in the rehearsal: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Remove the cause. If that is possible only after the upgrade, run howdahctl update then.")},
+    {"statistics", false, QT_TRANSLATE_NOOP("howdah::Workflow", "vacuumdb failed in the rehearsal: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Remove the cause before the upgrade; otherwise some tables will have no statistics.")},
+    {"incomplete", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "the schema was not checked, because the other blockers prevent that"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Resolve them, and check again.")},
+    {"no-repository", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "the cluster has no backups; the kept data on the members will be the only way back"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Configure a backup repository first, or take a backup by other means.")},
+    {"repository", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "could not read repository {object}, whose stanza must be upgraded: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Test access to the repository with howdahctl check.")},
+    {"archiving", true,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "archiving fails at WAL file {object}, so the repository would lack the last changes before the upgrade"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Find the cause with howdahctl status.")},
+    {"old-backup", true, QT_TRANSLATE_NOOP("howdah::Workflow", "the cluster has no backup from the last 26 hours"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Take one with howdahctl backup.")},
+};
+
+constexpr FindingWords unreadableReport{
+    "no-report", true, QT_TRANSLATE_NOOP("howdah::Workflow", "could not read the result of the check on {hosts}"),
+    QT_TRANSLATE_NOOP("howdah::Workflow", "See the run log, and check again.")};
+
+const FindingWords &wordsFor(const QString &code)
+{
+    const auto *found = std::ranges::find_if(
+        findingWords, [&](const FindingWords &words) { return code == QLatin1String(words.code); });
+    return found == std::end(findingWords) ? unreadableReport : *found;
+}
+
+/// In one pass, so that a name from the database stays as it is.
+QString withFields(const QString &text, const QMap<QString, QString> &fields)
+{
+    static const QRegularExpression name(QStringLiteral(R"(\{(\w+)\})"));
+    QString result;
+    qsizetype from = 0;
+    for (const QRegularExpressionMatch &match : name.globalMatch(text)) {
+        result += text.mid(from, match.capturedStart() - from) + fields.value(match.captured(1));
+        from = match.capturedEnd();
+    }
+    return result + text.mid(from);
+}
+
+} // namespace
+
+bool UpgradeFinding::isBlocker() const
+{
+    return wordsFor(code).isBlocker;
+}
+
+Error UpgradeFinding::text(int from, int to) const
+{
+    const QStringList parts = detail.split(QLatin1Char(' '));
+    const QMap<QString, QString> fields{{QStringLiteral("object"), object},
+                                        {QStringLiteral("detail"), detail},
+                                        {QStringLiteral("database"), database},
+                                        {QStringLiteral("hosts"), hosts.join(QStringLiteral(", "))},
+                                        {QStringLiteral("from"), QString::number(from)},
+                                        {QStringLiteral("to"), QString::number(to)},
+                                        {QStringLiteral("first"), parts.value(0)},
+                                        {QStringLiteral("second"), parts.value(1)},
+                                        {QStringLiteral("available"), bytesText(parts.value(0).toLongLong())},
+                                        {QStringLiteral("needed"), bytesText(parts.value(1).toLongLong())}};
+    const FindingWords &words = wordsFor(code);
+    return {ErrorKind::Blocked,
+            withFields(WorkflowText::tr(words.what), fields),
+            withFields(WorkflowText::tr(words.hint), fields),
+            {}};
+}
+
+} // namespace howdah
