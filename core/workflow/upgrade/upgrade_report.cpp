@@ -19,7 +19,7 @@ constexpr qint64 oldestBackupSeconds = qint64{26} * 3600; // a daily backup, and
 constexpr int oldestRehearsalDays = 30;
 
 // What a rehearsal cannot measure. tests/bench/upgrade is the source of these figures.
-constexpr double stopAndStartSeconds = 12;
+constexpr double stopAndStartSeconds = 8;
 constexpr double transferBytesPerSecond = 50e6;
 constexpr double secondsBesidesSchema = 4;
 
