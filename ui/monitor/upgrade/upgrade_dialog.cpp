@@ -201,7 +201,8 @@ void UpgradeDialog::inspect()
         hasKeptData_ = unfinished ? !unfinished->isRollback && unfinished->phase >= UpgradeState::Phase::Committed
                                   : keepsDataOfUpgrade(prepared.facts);
         fillVersions(prepared);
-        const OperationForecast forecast = planWorkflow(UpgradeCheckWorkflow(target()), prepared).forecast;
+        const OperationForecast forecast =
+            planWorkflow(UpgradeCheckWorkflow(target()), static_cast<const Snapshot &>(prepared)).forecast;
         if (unfinished)
             review({unfinished->isRollback ? 0 : unfinished->to});
         else if (forecast.refused)
