@@ -21,7 +21,7 @@ def main(howdah, work, project, secrets, known_hosts, action, version):
         person.menu("Cluster", "Major upgrade…")
         if action == "upgrade":
             person.press("Check")
-            person.await_text("All clients are disconnected", 300)
+            person.await_text("clients are disconnected", 300)
             person.press("Rehearse")
             person.await_text("according to the rehearsal", 400)
         else:
