@@ -16750,7 +16750,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Mitglied vom Leader neu initialisieren</translation>
     </message>
     <message>
-        <source>Remove the old names of the linked files</source>
+        <source>Remove the old hard-linked directories</source>
         <translation>Alte Namen der verlinkten Dateien entfernen</translation>
     </message>
     <message>
@@ -16758,7 +16758,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Ein volles Backup machen</translation>
     </message>
     <message>
-        <source>Remove the record of the progress</source>
+        <source>Remove the upgrade progress file</source>
         <translation>Fortschrittsdatei entfernen</translation>
     </message>
     <message>

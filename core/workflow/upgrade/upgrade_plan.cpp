@@ -296,7 +296,7 @@ private:
             refreshDatabases(leader);
         for (const QString &member : std::as_const(members_)) {
             if (state_.linked.contains(member))
-                add(member, "clean-up", WorkflowText::tr("Remove the old names of the linked files"),
+                add(member, "clean-up", WorkflowText::tr("Remove the old hard-linked directories"),
                     {commands_.discard(member, linkedSuffix)});
         }
         if (hasBackups)
@@ -308,7 +308,7 @@ private:
 
     void removeState()
     {
-        const QString title = WorkflowText::tr("Remove the record of the progress");
+        const QString title = WorkflowText::tr("Remove the upgrade progress file");
         nextStage();
         for (const QString &replica : std::as_const(replicas_))
             add(replica, "finish", title, {commands_.removeState()});

@@ -62,7 +62,7 @@ def rehearse(scratch: str) -> None:
         seconds, size = time.monotonic() - began, bytes_for_replicas()
         figures = dict(upgrade_seconds=seconds, transfer_bytes=size, statistics_seconds=measure_statistics(scratch), finished=int(time.time()))
         figures.update({"from": ORDER["from"], "to": ORDER["to"]})
-        with as_root():  # for whoever runs the upgrade
+        with as_root():  # A later upgrade reads these figures, from any computer.
             os.makedirs(os.path.dirname(ORDER["rehearsal_file"]), 0o700, exist_ok=True)
             write_synced(ORDER["rehearsal_file"], json.dumps(figures).encode())
         print_report(**figures)
