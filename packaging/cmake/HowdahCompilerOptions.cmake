@@ -74,6 +74,8 @@ target_compile_options(howdah_options INTERFACE
     $<$<CXX_COMPILER_ID:GNU>:-Wduplicated-branches>
     $<$<CXX_COMPILER_ID:GNU>:-Wduplicated-cond>
     $<$<CXX_COMPILER_ID:GNU>:-Wlogical-op>
+    # GCC also reports the fields that a designated initializer omits on purpose. clang still checks positional initializers.
+    $<$<CXX_COMPILER_ID:GNU>:-Wno-missing-field-initializers>
     $<$<BOOL:${HOWDAH_WERROR}>:-Werror>)
 
 find_package(Threads REQUIRED)
