@@ -13,6 +13,7 @@
 #include "app/howdahctl/commands/restore_command.h"
 #include "app/howdahctl/commands/upgrade/upgrade_command.h"
 #include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/own_usage.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/terminal/terminal_interaction.h"
@@ -42,6 +43,7 @@ int tellUsage(const CLI::App &app, const CLI::ParseError &error, const QString &
         commands << QString::fromStdString(command->get_name());
     if (first.isEmpty() || first.startsWith(QLatin1Char('-')) || commands.contains(first)) {
         app.exit(error);
+        setJsonError({howdah::ErrorKind::Usage, QString::fromLocal8Bit(error.what()), {}, {}});
         return UsageError;
     }
     const QString near = howdah::nearestWord(first, commands);
@@ -103,7 +105,7 @@ int main(int argc, char **argv)
     plan->callback([&] { code = runPlan(common, planOptions); });
 
     CLI::App *deploy = app.add_subcommand("deploy", "Deploy the cluster, or apply project changes to it");
-    arguments.common(deploy, common);
+    arguments.commonWithOutput(deploy, common);
     deploy->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     arguments.workflow(deploy, common);
     deploy->add_flag_callback(
@@ -126,7 +128,7 @@ int main(int argc, char **argv)
 
     std::vector<std::string> what;
     CLI::App *rotate = app.add_subcommand("rotate", "Rotate the cluster's passwords and deploy them to every host");
-    arguments.common(rotate, common);
+    arguments.commonWithOutput(rotate, common);
     rotate->add_option("secret", what, "Secrets to rotate, for example \"database-owner/app\"")->type_name(secretKind);
     rotate->add_flag("--typed", deployOptions.typed, "Prompt for the new passwords instead of generating them");
     asForDeploy(rotate);
@@ -144,7 +146,7 @@ int main(int argc, char **argv)
     std::vector<std::string> hosts;
     CLI::App *renew =
         app.add_subcommand("renew", "Renew the hosts' TLS keys and certificates, and revoke the old ones");
-    arguments.common(renew, common);
+    arguments.commonWithOutput(renew, common);
     renew->add_option("--host", hosts, "Renew only this host (can be repeated)")->type_name(hostKind);
     renew
         ->add_flag("--authority", deployOptions.changeAuthority,
@@ -162,7 +164,7 @@ int main(int argc, char **argv)
     });
 
     CLI::App *update = app.add_subcommand("update", "Run a rolling update of the cluster to the latest packages");
-    arguments.common(update, common);
+    arguments.commonWithOutput(update, common);
     update->add_flag("--check", common.onlyCheck,
                      "Only list the available updates (exits with code 6 if there are any)");
     update->add_flag("--system", updateOptions.system,
@@ -292,7 +294,9 @@ int main(int argc, char **argv)
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError &error) {
-        return tellUsage(app, error, argc > 1 ? QString::fromLocal8Bit(argv[1]) : QString());
+        code = tellUsage(app, error, argc > 1 ? QString::fromLocal8Bit(argv[1]) : QString());
     }
+    if (common.json)
+        printJsonResult(code);
     return wasInterrupted() ? Interrupted : code;
 }

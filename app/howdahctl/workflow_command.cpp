@@ -1,5 +1,6 @@
 #include "app/howdahctl/workflow_command.h"
 
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/plan_text.h"
 #include "app/howdahctl/output/progress.h"
 #include "app/howdahctl/terminal/agreement.h"
@@ -24,7 +25,7 @@ int showDryRun(const CommonOptions &common, const Prepared &prepared, bool hasSu
     const Plan &plan = prepared.plan;
     if (common.json) {
         const QJsonObject json = hasSummary ? deploymentJson(prepared.project, prepared.facts, plan) : planJson(plan);
-        print(QString::fromUtf8(QJsonDocument(json).toJson()).trimmed());
+        setJsonResult(json, QJsonDocument::Indented);
     } else {
         print((hasSummary ? deploymentText(prepared.project, prepared.facts, plan, true) : planText(plan, true))
                   .trimmed());
@@ -64,6 +65,8 @@ int runWorkflowCommand(const Session &session, Workflow &workflow, const Workflo
     const Result<Prepared> prepared = prepareWorkflow(workflow, cluster, preparing, session.stop());
     if (!prepared)
         return report(prepared.error());
+    if (!prepared->plan.blocked.empty())
+        setJsonError(prepared->plan.blocked.front());
     if (!command.hasSummary) {
         for (const QString &reduction : workflow.reductions(*prepared))
             tell(reduction);
@@ -94,6 +97,8 @@ int runWorkflowCommand(const Session &session, Workflow &workflow, const Workflo
         .window = command.window};
     const Outcome outcome = runWorkflow(workflow, *prepared, *consent, cluster, options, session.stop());
     progress.reset();
+    if (outcome.error)
+        setJsonError(*outcome.error);
     if (!outcome.runLogError.isEmpty())
         tell(QStringLiteral("howdahctl: the run log is incomplete: %1").arg(outcome.runLogError));
     else if (outcome.error && !outcome.runLog.isEmpty())

@@ -36,26 +36,25 @@ Error withoutPrimary(const AdoptionWish &wish, const std::vector<FoundHost> &hos
     QStringList ports;
     for (const FoundHost &host : hosts) {
         if (host.server.standby)
-            return {
-                ErrorKind::Blocked,
+            return refusal(
+                "adoption-blocked",
                 AdoptText::tr("%1 is a standby, and its primary is not among the specified hosts").arg(host.address),
-                AdoptText::tr("Add the primary to the list of hosts."),
-                {}};
+                AdoptText::tr("Add the primary to the list of hosts."));
         ports << host.server.otherPorts;
     }
     ports.removeDuplicates();
-    return {ErrorKind::Blocked,
-            AdoptText::tr("PostgreSQL is not running on port %1 on any of the specified hosts").arg(wish.port),
-            ports.isEmpty()
-                ? AdoptText::tr("Start PostgreSQL. Only a running server can be inspected.")
-                : AdoptText::tr("Specify the port of a running server: %1.").arg(ports.join(QStringLiteral(", "))),
-            {}};
+    return refusal(
+        "adoption-blocked",
+        AdoptText::tr("PostgreSQL is not running on port %1 on any of the specified hosts").arg(wish.port),
+        ports.isEmpty()
+            ? AdoptText::tr("Start PostgreSQL. Only a running server can be inspected.")
+            : AdoptText::tr("Specify the port of a running server: %1.").arg(ports.join(QStringLiteral(", "))));
 }
 
 void checkStandbys(const FoundHost &primary, const std::vector<FoundHost> &hosts, std::vector<Error> &obstacles)
 {
     const auto add = [&](const QString &what, const QString &hint) {
-        obstacles.push_back({ErrorKind::Blocked, what, hint, {}});
+        obstacles.push_back(refusal("adoption-blocked", what, hint));
     };
     QStringList coming;
     for (const FoundHost &host : hosts) {
@@ -94,7 +93,7 @@ Adoption adoptionOf(const AdoptionWish &wish, const std::vector<FoundHost> &host
     for (const FoundHost &host : hosts) {
         for (const Error &obstacle : host.server.obstacles)
             adoption.obstacles.push_back(
-                {obstacle.kind, host.address + QStringLiteral(": ") + obstacle.what, obstacle.hint, {}});
+                {obstacle.kind, host.address + QStringLiteral(": ") + obstacle.what, obstacle.hint, {}, obstacle.code});
     }
     const auto primary = std::find_if(hosts.begin(), hosts.end(), [](const FoundHost &host) {
         return !host.server.identifier.isEmpty() && !host.server.standby;
@@ -112,7 +111,7 @@ Adoption adoptionOf(const AdoptionWish &wish, const std::vector<FoundHost> &host
     for (const Finding &finding : validate(project)) {
         if (finding.severity == Severity::Problem)
             adoption.obstacles.push_back(
-                {ErrorKind::Blocked, finding.field + QStringLiteral(": ") + finding.text, finding.hint, {}});
+                refusal("invalid-setting", finding.field + QStringLiteral(": ") + finding.text, finding.hint));
     }
     return adoption;
 }

@@ -28,7 +28,7 @@ void addDifferences(const FoundHost &host, const std::vector<MemberDifference> &
     QStringList replaced;
     for (const MemberDifference &one : differences) {
         if (one.kind == Kind::Missing && host.server.standby)
-            adoption.obstacles.push_back({ErrorKind::Blocked, one.what, one.hint, {}});
+            adoption.obstacles.push_back(refusal("adoption-blocked", one.what, one.hint));
         else if (one.kind == Kind::Missing || one.kind == Kind::Version)
             adoption.notes << one.what + QLatin1Char(' ') + one.hint;
         else if (one.kind == Kind::IdentMap)

@@ -100,7 +100,7 @@ Result<FoundServer> parseFoundServer(const QByteArray &output)
         const QJsonObject json = QJsonDocument::fromJson(rest.toUtf8()).object();
         if (word == u"howdah-error" && rest.startsWith(u"adoption-blocked ")) {
             const QStringList halves = rest.section(QLatin1Char(' '), 1).split(QStringLiteral(" => "));
-            server.obstacles.push_back({ErrorKind::Blocked, halves.front(), halves.value(1), {}});
+            server.obstacles.push_back(refusal("adoption-blocked", halves.front(), halves.value(1)));
         } else if (word == u"data") {
             server.data = rest;
         } else if (word == u"other") {

@@ -18,7 +18,7 @@ void takeRules(const FoundServer &server, Adoption &adoption)
     for (qsizetype i = 0; i < server.hba.size(); ++i) {
         const HbaLine line = parseHbaLine(server.hba[i]).value_or(HbaLine());
         const auto refuse = [&](const QString &what, const QString &hint) {
-            adoption.obstacles.push_back({ErrorKind::Blocked, what.arg(i + 1), hint, {}});
+            adoption.obstacles.push_back(refusal("adoption-blocked", what.arg(i + 1), hint));
         };
         if (QStringLiteral(",%1,%2").arg(line.database, line.user).contains(QLatin1String(",@")))
             refuse(AdoptText::tr("rule %1 in pg_hba.conf reads database or user names from a file"),

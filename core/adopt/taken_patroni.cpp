@@ -45,14 +45,13 @@ void takeMembers(const FoundPatroni &leader, const std::vector<FoundHost> &hosts
         if (host != hosts.end())
             adoption.project.hosts[static_cast<std::size_t>(host - hosts.begin())].tags = tagsOf(member[u"Tags"]);
         else
-            adoption.obstacles.push_back(
-                {ErrorKind::Blocked,
-                 AdoptText::tr(
-                     "member %1 (%2) would remain in the old cluster and could be promoted, causing split-brain")
-                     .arg(name, member[u"Host"].toString()),
-                 AdoptText::tr(
-                     "Add its host to the list of hosts, with PostgreSQL running, or stop and disable Patroni on it."),
-                 {}});
+            adoption.obstacles.push_back(refusal(
+                "member-not-in-project",
+                AdoptText::tr(
+                    "member %1 (%2) would remain in the old cluster and could be promoted, causing split-brain")
+                    .arg(name, member[u"Host"].toString()),
+                AdoptText::tr(
+                    "Add its host to the list of hosts, with PostgreSQL running, or stop and disable Patroni on it.")));
     }
 }
 
@@ -72,13 +71,13 @@ void takePatroni(const FoundHost &primary, const std::vector<FoundHost> &hosts, 
     if (old.unit.isEmpty())
         return;
     if (old.unit == project.patroniUnit() || old.file == ClusterPaths(project.cluster).patroniConfig())
-        adoption.obstacles.push_back({ErrorKind::Blocked,
-                                      AdoptText::tr("the existing Patroni (%1, configured in %2) conflicts with the "
-                                                    "unit or configuration file of a cluster named %3")
-                                          .arg(old.unit, old.file, project.cluster),
-                                      AdoptText::tr("If Howdah deployed that cluster, open its project. Otherwise, "
-                                                    "choose another name: howdahctl adopt --cluster NAME."),
-                                      {}});
+        adoption.obstacles.push_back(
+            refusal("adoption-blocked",
+                    AdoptText::tr("the existing Patroni (%1, configured in %2) conflicts with the "
+                                  "unit or configuration file of a cluster named %3")
+                        .arg(old.unit, old.file, project.cluster),
+                    AdoptText::tr("If Howdah deployed that cluster, open its project. Otherwise, "
+                                  "choose another name: howdahctl adopt --cluster NAME.")));
     takeMembers(old, hosts, adoption);
     const SynchronousMode waited = project.patroni.synchronousMode; // also where that was set past Patroni
     project.patroni = liveSettings(project.patroni, old.config);

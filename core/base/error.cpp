@@ -2,6 +2,16 @@
 
 namespace howdah {
 
+Error refusal(const char *code, QString what, QString hint, QString evidence)
+{
+    return {ErrorKind::Blocked, std::move(what), std::move(hint), std::move(evidence), QLatin1String(code)};
+}
+
+QString codeOf(const Error &error)
+{
+    return error.code.isEmpty() ? name(error.kind) : error.code;
+}
+
 QString describe(const Error &error)
 {
     QString text = error.what;

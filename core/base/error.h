@@ -21,13 +21,15 @@ enum class ErrorKind {
     Cancelled,    ///< the user stopped it; never shown as a failure
 };
 
-/// Identifies an error that a caller must distinguish from others of its kind. Never compare the text instead: it is translated.
-enum class ErrorCode {
-    None,
-    SudoRefused,
-    StaleFiles,      ///< the project or its secrets are older than the cluster: merge or overwrite
-    OutdatedSecrets, ///< only the secrets on the hosts can resolve it
-    UnusableRecord,  ///< the hosts' records are damaged or disagree: only overwriting resolves it
+/// The codes that Howdah itself acts on. Never compare an error's text instead: it is translated.
+struct ErrorCode {
+    static constexpr QLatin1String sudoRefused{"sudo-refused"};
+    /// The project or its secrets are older than the cluster: merge or overwrite.
+    static constexpr QLatin1String staleFiles{"stale-files"};
+    /// Only the secrets on the hosts can resolve it.
+    static constexpr QLatin1String outdatedSecrets{"outdated-secrets"};
+    /// The hosts' records are damaged or disagree: only overwriting resolves it.
+    static constexpr QLatin1String unusableRecord{"unusable-record"};
 };
 
 struct Error {
@@ -35,10 +37,16 @@ struct Error {
     QString what;     ///< what was tried, on which object, and the cause as far as it is known; one sentence
     QString hint;     ///< what to do next; may be empty
     QString evidence; ///< the decisive line(s) of the host's own output, redacted; may be empty
-    ErrorCode code = ErrorCode::None; ///< not stored in run logs
+    QString code{};   ///< the cause, from resources/help/error-codes.md; empty if only the kind is known
 
     bool operator==(const Error &) const = default;
 };
+
+/// An error of the kind Blocked.
+[[nodiscard]] Error refusal(const char *code, QString what, QString hint = {}, QString evidence = {});
+
+/// The error's code, or the name of its kind if it has none.
+[[nodiscard]] QString codeOf(const Error &error);
 
 /// "what: evidence" and the hint on lines of their own, as a terminal shows it.
 [[nodiscard]] QString describe(const Error &error);

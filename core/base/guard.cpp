@@ -28,10 +28,10 @@ Result<Consent> Consent::typed(const Peril &peril, const QString &name)
     const QStringList lost = namesOf(peril.losses);
     // A peril without a name could be agreed to by typing nothing.
     if (peril.name.isEmpty() || name != peril.name)
-        return fail(
-            ErrorKind::Blocked,
+        return fail(refusal(
+            "not-confirmed",
             GuardText::tr("the loss of %1 was not confirmed; nothing was changed").arg(lost.join(QStringLiteral("; "))),
-            GuardText::tr("type %1 to confirm").arg(peril.name));
+            GuardText::tr("type %1 to confirm").arg(peril.name)));
     consent.agreed_ = lost;
     return consent;
 }
@@ -45,10 +45,10 @@ Result<> Consent::covers(const std::vector<Loss> &losses) const
     }
     if (open.isEmpty())
         return {};
-    return fail(ErrorKind::Blocked,
-                GuardText::tr("the confirmation does not cover the loss of %1; nothing was changed")
-                    .arg(open.join(QStringLiteral("; "))),
-                GuardText::tr("review what would be lost and confirm again"));
+    return fail(refusal("not-confirmed",
+                        GuardText::tr("the confirmation does not cover the loss of %1; nothing was changed")
+                            .arg(open.join(QStringLiteral("; "))),
+                        GuardText::tr("review what would be lost and confirm again")));
 }
 
 } // namespace howdah

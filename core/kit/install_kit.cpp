@@ -57,11 +57,12 @@ Result<> addKitSecrets(const Kit &kit, SecretStore &store)
             different << it.key();
     }
     if (!different.isEmpty())
-        return fail(ErrorKind::Blocked,
+        return fail(
+            refusal("secrets-conflict",
                     KitText::tr("%1 already has secrets that differ from those in the recovery kit: %2")
                         .arg(store.name(), different.join(QLatin1String(", "))),
                     KitText::tr("the stored secrets may be newer, so nothing was changed. To open the kit anyway, "
-                                "name a new secrets file with --secrets FILE"));
+                                "name a new secrets file with --secrets FILE")));
     return all == *stored ? Result<>() : store.store(kit.project.id, all);
 }
 
@@ -72,14 +73,15 @@ Result<Kit> kitForRebuild(Kit kit, int repository)
     Project &project = kit.project;
     const QString hint = KitText::tr("open the kit without rebuilding the cluster");
     if (project.isForeign())
-        return fail(ErrorKind::Blocked,
-                    KitText::tr("cannot rebuild %1: Howdah did not deploy this cluster").arg(project.cluster), hint);
+        return fail(refusal("cluster-unmanaged",
+                            KitText::tr("cannot rebuild %1: Howdah did not deploy this cluster").arg(project.cluster),
+                            hint));
     if (repository < 1 || repository > static_cast<int>(repositoriesOf(project).size()))
-        return fail(ErrorKind::Blocked,
-                    KitText::tr("cannot rebuild %1: the project has no backup repository %2")
-                        .arg(project.cluster)
-                        .arg(repository),
-                    hint);
+        return fail(refusal("no-repository",
+                            KitText::tr("cannot rebuild %1: the project has no backup repository %2")
+                                .arg(project.cluster)
+                                .arg(repository),
+                            hint));
     project.backup.startFromBackup = true;
     project.backup.startFromRepository = repository;
     project.disks.allowWipe.clear();

@@ -67,13 +67,14 @@ Result<> checkBeforeSaving(const Kit &kit, const QString &path)
     const QString hint =
         KitText::tr("use the secret store that deployed the cluster, or pull the secrets from its hosts");
     if (!missing.isEmpty())
-        return fail(ErrorKind::Blocked,
-                    KitText::tr("a recovery kit could not read the backups of %1: the secret store lacks %2")
-                        .arg(kit.project.cluster, missing.join(QLatin1String(", "))),
-                    hint);
+        return fail(refusal("secret-missing",
+                            KitText::tr("a recovery kit could not read the backups of %1: the secret store lacks %2")
+                                .arg(kit.project.cluster, missing.join(QLatin1String(", "))),
+                            hint));
     if (kit.secrets.isEmpty())
-        return fail(ErrorKind::Blocked,
-                    KitText::tr("the secret store has no secrets of cluster %1").arg(kit.project.cluster), hint);
+        return fail(refusal("secret-missing",
+                            KitText::tr("the secret store has no secrets of cluster %1").arg(kit.project.cluster),
+                            hint));
     return requireUnusedPath(path);
 }
 

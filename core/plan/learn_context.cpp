@@ -60,12 +60,12 @@ std::optional<Error> refusalOfForeign(const Project &project)
 {
     if (!project.isForeign())
         return std::nullopt;
-    return Error{
-        ErrorKind::Blocked,
+    return refusal(
+        "cluster-unmanaged",
         PlanText::tr("cluster %1 runs under %2, which Howdah did not set up, so Howdah can only monitor and operate it")
             .arg(project.cluster, project.patroniUnit()),
-        PlanText::tr("use the tool that deployed the cluster, or adopt the running cluster with howdahctl adopt HOST…"),
-        {}};
+        PlanText::tr(
+            "use the tool that deployed the cluster, or adopt the running cluster with howdahctl adopt HOST…"));
 }
 
 std::optional<PlanContext> learnContext(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs,
@@ -79,10 +79,9 @@ std::optional<PlanContext> learnContext(const Project &project, const ClusterFac
     for (const Host &host : project.hosts) {
         if (!facts.contains(host.name)) {
             builder.refuse(
-                Error{ErrorKind::Blocked,
-                      PlanText::tr("cannot create a plan: no information could be collected from %1").arg(host.name),
-                      PlanText::tr("make the host reachable, or remove it from the project"),
-                      {}});
+                refusal("host-unreadable",
+                        PlanText::tr("cannot create a plan: no information could be collected from %1").arg(host.name),
+                        PlanText::tr("make the host reachable, or remove it from the project")));
             continue;
         }
         Result<Platform> platform = platformFor(project, facts[host.name].os);

@@ -63,17 +63,16 @@ void refuseMixedVersions(const PlanContext &context, PlanBuilder &builder)
         const int first = context.platformOf(*members.front()).postgresVersion;
         const int own = context.platformOf(*member).postgresVersion;
         if (own != first)
-            builder.refuse(Error{
-                ErrorKind::Blocked,
+            builder.refuse(refusal(
+                "version-mismatch",
                 PlanText::tr(
                     "%1 would run PostgreSQL %2, but %3 would run PostgreSQL %4; all members must run the same version")
                     .arg(members.front()->name)
                     .arg(first)
                     .arg(member->name)
                     .arg(own),
-                PlanText::tr(
-                    "use the same OS release on all members, or set packages.source to pgdg and set postgres.version"),
-                {}});
+                PlanText::tr("use the same OS release on all members, or set packages.source to pgdg and set "
+                             "postgres.version")));
     }
 }
 
@@ -99,13 +98,12 @@ void refuseMixedSorting(const PlanContext &context, PlanBuilder &builder)
         const QString &expected = context.factsOf(*model).libc;
         if (libc.isEmpty() || expected.isEmpty() || libc == expected || !isNewMember(context, *member))
             continue;
-        builder.refuse(Error{ErrorKind::Blocked,
-                             PlanText::tr("%1 has %2 and %3 has %4, which sort locale %5 differently; after a "
-                                          "switchover, index scans could miss existing rows")
-                                 .arg(model->name, expected, member->name, libc, context.project.postgres.locale),
-                             PlanText::tr("use the same OS release on all members; for a new cluster, you can set "
-                                          "postgres.locale to C.UTF-8 instead"),
-                             {}});
+        builder.refuse(refusal("version-mismatch",
+                               PlanText::tr("%1 has %2 and %3 has %4, which sort locale %5 differently; after a "
+                                            "switchover, index scans could miss existing rows")
+                                   .arg(model->name, expected, member->name, libc, context.project.postgres.locale),
+                               PlanText::tr("use the same OS release on all members; for a new cluster, you can set "
+                                            "postgres.locale to C.UTF-8 instead")));
     }
 }
 

@@ -85,11 +85,11 @@ Result<std::optional<UpgradeState>> upgradeStateIn(const Project &project, const
             continue;
         const std::optional<UpgradeState> own = parseUpgradeState(file.content.value_or(Secret()).reveal());
         if (!own)
-            return fail(
-                ErrorKind::Blocked,
+            return fail(refusal(
+                "upgrade-unfinished",
                 PlanText::tr("%1 on %2, which records an unfinished major upgrade, is damaged").arg(path, host.key()),
                 PlanText::tr("Replace it with the file of another member. If none has one, remove it, and run "
-                             "howdahctl recover."));
+                             "howdahctl recover.")));
         states.insert(host.key(), *own);
     }
     if (states.isEmpty())
@@ -105,12 +105,12 @@ Result<std::optional<UpgradeState>> upgradeStateIn(const Project &project, const
 
 Error unfinishedUpgrade(const QString &cluster, const UpgradeState &state)
 {
-    return {ErrorKind::Blocked,
-            (state.isRollback ? PlanText::tr("the rollback of cluster %1 from PostgreSQL %2 to %3 has not finished")
-                              : PlanText::tr("the upgrade of cluster %1 from PostgreSQL %2 to %3 has not finished"))
-                .arg(cluster, QString::number(state.from), QString::number(state.to)),
-            PlanText::tr("Run %1 first (desktop app: Cluster > Major upgrade).").arg(state.command()),
-            {}};
+    return refusal("upgrade-unfinished",
+                   (state.isRollback
+                        ? PlanText::tr("the rollback of cluster %1 from PostgreSQL %2 to %3 has not finished")
+                        : PlanText::tr("the upgrade of cluster %1 from PostgreSQL %2 to %3 has not finished"))
+                       .arg(cluster, QString::number(state.from), QString::number(state.to)),
+                   PlanText::tr("Run %1 first (desktop app: Cluster > Major upgrade).").arg(state.command()));
 }
 
 std::optional<Error> refusalOfInterruptedUpgrade(const Project &project, const ClusterFacts &facts)

@@ -52,13 +52,12 @@ std::optional<Error> cloudRefusal(const Project &project, const HostFacts &facts
     direct.haproxy.virtualIp.clear();
     ConnectionWish wish;
     wish.database = firstDatabase(project);
-    return Error{ErrorKind::Blocked,
-                 PlatformText::tr("%1 runs in %2, whose network does not deliver traffic to a virtual IP address")
-                     .arg(facts.host, cloud),
-                 PlatformText::tr("Remove haproxy.virtual_ip and list all load balancers in the connection string. "
-                                  "The client then tries them in turn: %1")
-                     .arg(connectionString(direct, ConnectionForm::Uri, wish)),
-                 {}};
+    return refusal("unsupported-system",
+                   PlatformText::tr("%1 runs in %2, whose network does not deliver traffic to a virtual IP address")
+                       .arg(facts.host, cloud),
+                   PlatformText::tr("Remove haproxy.virtual_ip and list all load balancers in the connection string. "
+                                    "The client then tries them in turn: %1")
+                       .arg(connectionString(direct, ConnectionForm::Uri, wish)));
 }
 
 } // namespace howdah

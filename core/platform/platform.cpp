@@ -108,30 +108,32 @@ Result<Platform> platformFor(const Project &project, const OsFacts &os)
             continue;
         Platform platform = filled(project, *family, *release);
         if (!platform.oldEtcd.isEmpty() && platform.source == PackageSource::Pgdg)
-            return fail(ErrorKind::Blocked,
+            return fail(
+                refusal("package-signature",
                         PlatformText::tr("%1 does not ship the signing key of the PGDG repository").arg(os.prettyName),
                         PlatformText::tr("set packages.source to custom and configure that repository and its key, or "
-                                         "use a newer operating system release"));
+                                         "use a newer operating system release")));
         if (platform.source != PackageSource::Distribution || !project.packages.folder.isEmpty())
             return platform;
         if (platform.postgresVersion != release->postgresVersion)
-            return fail(ErrorKind::Blocked,
-                        PlatformText::tr("%1 ships PostgreSQL %3, not PostgreSQL %2")
-                            .arg(os.prettyName)
-                            .arg(platform.postgresVersion)
-                            .arg(release->postgresVersion),
-                        PlatformText::tr("remove postgres.version, or set packages.source to pgdg"));
+            return fail(refusal("package-missing",
+                                PlatformText::tr("%1 ships PostgreSQL %3, not PostgreSQL %2")
+                                    .arg(os.prettyName)
+                                    .arg(platform.postgresVersion)
+                                    .arg(release->postgresVersion),
+                                PlatformText::tr("remove postgres.version, or set packages.source to pgdg")));
         if (!release->hasTimescale && project.postgres.extensions.contains(QStringLiteral("timescaledb")))
-            return fail(ErrorKind::Blocked, PlatformText::tr("%1 does not ship TimescaleDB").arg(os.prettyName),
+            return fail(
+                refusal("package-missing", PlatformText::tr("%1 does not ship TimescaleDB").arg(os.prettyName),
                         PlatformText::tr(
                             "use Debian 13 or Ubuntu 26.04, set packages.source to pgdg (or to custom, with a "
-                            "repository that provides TimescaleDB), or remove timescaledb from postgres.extensions"));
+                            "repository that provides TimescaleDB), or remove timescaledb from postgres.extensions")));
         return platform;
     }
-    return fail(ErrorKind::Blocked,
-                os.prettyName.isEmpty() ? PlatformText::tr("this operating system is not supported")
-                                        : PlatformText::tr("%1 is not supported").arg(os.prettyName),
-                PlatformText::tr("supported systems: %1").arg(supportedSystems()));
+    return fail(refusal("unsupported-system",
+                        os.prettyName.isEmpty() ? PlatformText::tr("this operating system is not supported")
+                                                : PlatformText::tr("%1 is not supported").arg(os.prettyName),
+                        PlatformText::tr("supported systems: %1").arg(supportedSystems())));
 }
 
 QString supportedSystems()

@@ -40,11 +40,12 @@ bool isEarlierStateOf(const ClusterRecord &own, const ClusterRecord &newest)
 
 Error unusableRecord(const QString &what, const QString &cluster, const QString &evidence)
 {
-    return {ErrorKind::Blocked, what,
-            RecordText::tr("Remove %1 from each host whose record is wrong, and try again. If you are sure that your "
-                           "project and secrets are current, replace all records with howdahctl deploy --overwrite.")
-                .arg(recordFile(cluster)),
-            evidence, ErrorCode::UnusableRecord};
+    return refusal(
+        "unusable-record", what,
+        RecordText::tr("Remove %1 from each host whose record is wrong, and try again. If you are sure that your "
+                       "project and secrets are current, replace all records with howdahctl deploy --overwrite.")
+            .arg(recordFile(cluster)),
+        evidence);
 }
 
 } // namespace

@@ -60,7 +60,7 @@ inline constexpr auto recordsDirectory = "/var/lib/howdah/clusters";
 
 struct FoundRecord {
     std::optional<ClusterRecord> record; ///< the newest that could be read; absent = no host has one
-    /// A host's record is unreadable, or is not an earlier state of `record`. ErrorCode::UnusableRecord.
+    /// A host's record is unreadable, or is not an earlier state of `record`. ErrorCode::unusableRecord.
     std::optional<Error> problem;
 };
 [[nodiscard]] FoundRecord recordIn(const ClusterFacts &facts, const QString &cluster);

@@ -205,7 +205,7 @@ Error staleFilesError(const Staleness &staleness, const QString &cluster)
     if (secrets > 0 && !staleness.missed.back().revision.finished)
         hint += QLatin1Char(' ')
                 + RecordText::tr("The hosts may not have the new secrets until that user completes the deployment.");
-    return {ErrorKind::Blocked, what.arg(cluster), hint, missedText(staleness.missed), ErrorCode::StaleFiles};
+    return refusal("stale-files", what.arg(cluster), hint, missedText(staleness.missed));
 }
 
 } // namespace howdah

@@ -34,7 +34,7 @@ struct Staleness {
 /// Who changed what: a heading for each revision, and an indented line for each change.
 [[nodiscard]] QString missedText(const std::vector<MissedChange> &missed);
 
-/// The refusal of a deployment with missed changes. ErrorCode::StaleFiles.
+/// The refusal of a deployment with missed changes. ErrorCode::staleFiles.
 [[nodiscard]] Error staleFilesError(const Staleness &staleness, const QString &cluster);
 
 } // namespace howdah

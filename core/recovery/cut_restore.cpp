@@ -37,7 +37,8 @@ std::optional<Error> refusedCutRestore(const RecoveryLook &look)
     }
     if (!look.leader.isEmpty() || !isAnyRenamed || unseen.isEmpty() || standsCopy(look))
         return std::nullopt;
-    return refusal(Words::tr("a restore was interrupted, and the restored data directory may be in use on %1, whose "
+    return refusal("restore-interrupted",
+                   Words::tr("a restore was interrupted, and the restored data directory may be in use on %1, whose "
                              "data could not be inspected")
                        .arg(unseen.join(QStringLiteral(", "))),
                    Words::tr("power on that host, mount its disk, and try again. If the host is permanently lost, "

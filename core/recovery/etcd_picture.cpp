@@ -24,14 +24,13 @@ std::optional<Error> splitIn(const RecoveryLook &look)
         if (first == nullptr)
             first = &voter;
         else if (voter.members != first->members)
-            return Error{
-                ErrorKind::Blocked,
+            return refusal(
+                "etcd-membership",
                 Words::tr("etcd has split into two clusters: %1 is in a cluster with members %2, and %3 is in one with "
                           "members %4")
                     .arg(first->host, joined(first->members), voter.host, joined(voter.members)),
                 Words::tr(
-                    "stop the etcd members that should not have been restarted (systemctl stop etcd), then try again"),
-                {}};
+                    "stop the etcd members that should not have been restarted (systemctl stop etcd), then try again"));
     }
     return std::nullopt;
 }
@@ -143,12 +142,11 @@ void pictureEmpty(const RecoveryLook &look, EtcdPicture &picture)
     if (!picture.unreached.isEmpty()) {
         picture.verdict = EtcdVerdict::Undecidable;
         picture.refused =
-            Error{ErrorKind::Blocked,
-                  Words::tr("no reachable etcd member has data; the data may still exist on %1 (unreachable)")
-                      .arg(joined(picture.unreached)),
-                  Words::tr("bring %1 back online first; initializing etcd now would create a second etcd cluster")
-                      .arg(joined(picture.unreached)),
-                  {}};
+            refusal("etcd-data-lost",
+                    Words::tr("no reachable etcd member has data; the data may still exist on %1 (unreachable)")
+                        .arg(joined(picture.unreached)),
+                    Words::tr("bring %1 back online first; initializing etcd now would create a second etcd cluster")
+                        .arg(joined(picture.unreached)));
         return;
     }
     for (const VoterFound &voter : look.voters) {

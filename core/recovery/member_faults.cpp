@@ -17,7 +17,8 @@ Error unmountedRefusal(const QString &host, const QString &mountPoint, bool isIn
                 + Words::tr("Only if the disk is permanently lost, remove its line from /etc/fstab instead. Any data "
                             "that exists only on %1 is then lost.")
                       .arg(host);
-    return refusal(Words::tr("%2 may have the newest data, but its data disk %1 is not mounted").arg(mountPoint, host),
+    return refusal("disk-not-mounted",
+                   Words::tr("%2 may have the newest data, but its data disk %1 is not mounted").arg(mountPoint, host),
                    hint);
 }
 
@@ -48,7 +49,7 @@ std::optional<Error> refusedWaiting(const RecoveryLook &look, const std::vector<
 {
     for (const MemberFound &member : look.members) {
         if (!member.unmounted.isEmpty())
-            return refusal(Words::tr("%2: %1 is not mounted").arg(member.unmounted, member.name),
+            return refusal("disk-not-mounted", Words::tr("%2: %1 is not mounted").arg(member.unmounted, member.name),
                            unmountedDiskAdvice(member.name, member.unmounted, member.isInFstab));
     }
     if (newestFirst.empty())
@@ -57,7 +58,8 @@ std::optional<Error> refusedWaiting(const RecoveryLook &look, const std::vector<
     for (const MemberFound *member : newestFirst) {
         const bool shouldLead = look.leader.isEmpty() ? member == newestFirst.front() || member->led() : member->leads;
         if (shouldLead && !member->fullDisk.isEmpty())
-            return refusal(Words::tr("%1 cannot accept writes: %2 is full").arg(member->name, member->fullDisk),
+            return refusal("disk-full",
+                           Words::tr("%1 cannot accept writes: %2 is full").arg(member->name, member->fullDisk),
                            fullDiskAdvice(member->name, member->fullDisk, failoverCandidate(newestFirst)));
     }
     const auto fails = [](const MemberFound *member) { return !member->failure.isEmpty(); };
@@ -65,6 +67,7 @@ std::optional<Error> refusedWaiting(const RecoveryLook &look, const std::vector<
         return std::nullopt;
     const MemberFound &newest = *newestFirst.front();
     return refusal(
+        "postgres-error",
         Words::tr("PostgreSQL fails to start on every member; %1 reports: %2").arg(newest.name, newest.failure),
         Words::tr("Fix the error on %1 first, because it has the newest data. For the full log, run howdahctl logs "
                   "PROJECT %1.")

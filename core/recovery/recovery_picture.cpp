@@ -282,6 +282,7 @@ std::optional<Error> refusedFor(const RecoveryLook &look, const RecoveryPicture 
                      look.members.empty() ? QString() : look.members.front().silence};
     if (identifier.isEmpty() && anyData(look))
         return refusal(
+            "foreign-data",
             Words::tr("the members have different system identifiers, and Howdah cannot determine which one belongs to "
                       "this cluster"),
             Words::tr("compare the system identifiers above, move the wrong data directory aside, then try again"));
@@ -292,12 +293,13 @@ std::optional<Error> refusedFor(const RecoveryLook &look, const RecoveryPicture 
     }
     // Without a quorum of etcd nothing can be deployed: that comes first.
     if (look.leader.isEmpty() && !lockedOut.isEmpty() && !etcdIsLost(picture))
-        return refusal(Words::tr("the members cannot start because another server is using their port: %1")
+        return refusal("port-in-use",
+                       Words::tr("the members cannot start because another server is using their port: %1")
                            .arg(lockedOut.join(QStringLiteral(", "))),
                        Words::tr("run howdahctl deploy. The plan identifies the conflicting server; if it is Debian’s "
                                  "default cluster, it is stopped and disabled at boot, and its data is kept"));
     if (look.leader.isEmpty() && picture.newest.isEmpty())
-        return refusal(Words::tr("the cluster’s data was not found on any reachable member"),
+        return refusal("data-missing", Words::tr("the cluster’s data was not found on any reachable member"),
                        Words::tr("mount the data disk, or bring the other members back online; starting now would "
                                  "initialize an empty cluster. If all data is lost, restore from backup first"));
     return std::nullopt;
@@ -321,7 +323,7 @@ std::optional<Error> refusedHeldElection(const RecoveryLook &look, const std::ve
     const std::optional<HeldElection> held = heldElection(contenders, look.keys ? look.keys->timeline : 0);
     if (!held)
         return std::nullopt;
-    return refusal(Words::tr("no member will be promoted automatically: %1").arg(causeOf(*held)),
+    return refusal("no-candidate", Words::tr("no member will be promoted automatically: %1").arg(causeOf(*held)),
                    wayOutOf(*held, missing));
 }
 
@@ -331,9 +333,9 @@ void notePause(const RecoveryLook &look, RecoveryPicture &picture)
     if (!look.paused || !look.leader.isEmpty())
         return;
     if (picture.steps.empty() && !picture.forecast.refused)
-        picture.forecast.refused =
-            refusal(Words::tr("the cluster is paused, so Patroni does not start or promote any member"),
-                    Words::tr("run howdahctl resume, then try again"));
+        picture.forecast.refused = refusal(
+            "cluster-paused", Words::tr("the cluster is paused, so Patroni does not start or promote any member"),
+            Words::tr("run howdahctl resume, then try again"));
     else
         picture.forecast.effects << Words::tr("The cluster is paused, so Patroni does not promote any member "
                                               "automatically. Run howdahctl resume when Patroni is running again.");

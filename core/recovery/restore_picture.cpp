@@ -84,13 +84,13 @@ RestoreMembers Restoring::members() const
 std::optional<Error> Restoring::refusedCluster() const
 {
     if (project_.backup.type == RepositoryType::None)
-        return refusal(Words::tr("%1 has no backup repository").arg(project_.cluster),
+        return refusal("no-repository", Words::tr("%1 has no backup repository").arg(project_.cluster),
                        Words::tr("configure a repository in the project, then deploy"));
     if (status_.leader.isEmpty())
-        return refusal(Words::tr("the cluster has no leader"),
+        return refusal("no-leader", Words::tr("the cluster has no leader"),
                        Words::tr("run howdahctl recover first, so that the newest data is preserved as well"));
     if (!project_.findHost(order_.on) || !project_.findHost(order_.on)->has(Role::Postgres))
-        return refusal(Words::tr("%1 is not a member of the cluster").arg(order_.on),
+        return refusal("unknown-member", Words::tr("%1 is not a member of the cluster").arg(order_.on),
                        Words::tr("specify a database host of the project, or omit the host"));
     QStringList away;
     for (const MemberStatus &member : status_.members) {
@@ -101,21 +101,24 @@ std::optional<Error> Restoring::refusedCluster() const
             continue;
         if (sizing_.hasOnlyWorkingCopy(member.name))
             return refusal(
-                Words::tr("an interrupted restore has left %1 without data").arg(member.name),
+                "restore-interrupted", Words::tr("an interrupted restore has left %1 without data").arg(member.name),
                 Words::tr("continue on that member with --in-place, or reinitialize it with howdahctl recover"));
         away << member.name;
     }
     if (!away.isEmpty())
-        return refusal(Words::tr("could not inspect the data directory on %1").arg(away.join(QStringLiteral(", "))),
+        return refusal("host-unreadable",
+                       Words::tr("could not inspect the data directory on %1").arg(away.join(QStringLiteral(", "))),
                        Words::tr("every member must be available; a member that rejoined later would bring back data "
                                  "from before the restore"));
     const MemberStatus *on = memberOf(status_, order_.on);
     if (on != nullptr && on->noFailover && !order_.onlyCopy)
         return refusal(
+            "no-candidate",
             Words::tr("%1 is tagged nofailover and cannot become the leader after the restore").arg(order_.on),
             Words::tr("run the restore on another member"));
     if (status_.paused && !order_.onlyCopy)
-        return refusal(Words::tr("the cluster is paused, so stopping Patroni would leave PostgreSQL running"),
+        return refusal("cluster-paused",
+                       Words::tr("the cluster is paused, so stopping Patroni would leave PostgreSQL running"),
                        Words::tr("run howdahctl resume first"));
     return std::nullopt;
 }
@@ -123,13 +126,16 @@ std::optional<Error> Restoring::refusedCluster() const
 std::optional<Error> Restoring::refusedInPlace() const
 {
     if (order_.inPlace && order_.onlyCopy)
-        return refusal(Words::tr("a restore cannot be both in place and only a copy"), Words::tr("choose one of them"));
+        return refusal("unsupported-request", Words::tr("a restore cannot be both in place and only a copy"),
+                       Words::tr("choose one of them"));
     if (order_.inPlace && order_.on == status_.leader)
         return refusal(
+            "member-is-leader",
             Words::tr("an in-place restore cannot run on the leader %1, whose data must stay untouched").arg(order_.on),
             Words::tr("run it on a replica that can become the leader; add one if there is none"));
     if (order_.inPlace && status_.members.size() == 2 && project_.patroni.synchronousMode == SynchronousMode::Strict)
         return refusal(
+            "writes-would-block",
             Words::tr("an in-place restore stops the only replica, so strict synchronous mode would block all writes"),
             Words::tr("set patroni.synchronous_mode to on and deploy, or add a member"));
     return std::nullopt;
@@ -145,7 +151,8 @@ std::optional<Error> Restoring::refusedRoom() const
     }
     if (tight.isEmpty())
         return std::nullopt;
-    return refusal(Words::tr("not enough disk space for the restore: %1").arg(tight.join(QStringLiteral(", "))),
+    return refusal("disk-space",
+                   Words::tr("not enough disk space for the restore: %1").arg(tight.join(QStringLiteral(", "))),
                    cost_.offersInPlace
                        ? Words::tr("free space or enlarge the disks, or restore in place (--in-place), which does not "
                                    "keep the current data directories")

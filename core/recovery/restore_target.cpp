@@ -52,10 +52,12 @@ public:
     [[nodiscard]] std::optional<Error> refusedRepository(const Project &project) const
     {
         if (repositoryOf(project, order_.repository).type == RepositoryType::None)
-            return refusal(Words::tr("%1 has no repository %2").arg(project.cluster).arg(order_.repository),
+            return refusal("no-repository",
+                           Words::tr("%1 has no repository %2").arg(project.cluster).arg(order_.repository),
                            Words::tr("restore from repository 1"));
         if (!status_.repositoryFault.isEmpty())
             return refusal(
+                "repository-unreachable",
                 Words::tr("could not read repository %1: %2").arg(order_.repository).arg(status_.repositoryFault),
                 repositoriesOf(project).size() > 1
                     ? Words::tr("restore from the other repository (--repo %1)").arg(3 - order_.repository)
@@ -69,10 +71,11 @@ public:
         if (!time.isValid())
             return std::nullopt;
         if (time > now)
-            return refusal(Words::tr("recovery target %1 is in the future").arg(momentText(time)),
+            return refusal("restore-target", Words::tr("recovery target %1 is in the future").arg(momentText(time)),
                            Words::tr("the current time is %1").arg(momentText(now)));
         if (const std::optional<LeftBranch> left = branchAt(branches_, time); left && order_.timeline == 0)
             return refusal(
+                "restore-target",
                 Words::tr("at %1, the cluster was restored to its state as of %2; changes made between those "
                           "times are on timeline %3")
                     .arg(momentText(left->until), momentText(left->from))
@@ -87,12 +90,12 @@ public:
     {
         if (!since_.isValid())
             return refusal(
-                Words::tr("no backup was found in the repository"),
+                "no-backup", Words::tr("no backup was found in the repository"),
                 Words::tr(
                     "test access to the repository with howdahctl check, or take a backup with howdahctl backup"));
         if (order_.target.kind != TargetKind::Backup)
             return refusal(
-                Words::tr("no backup is available for recovery target %1").arg(describe(order_.target)),
+                "no-backup", Words::tr("no backup is available for recovery target %1").arg(describe(order_.target)),
                 Words::tr("the oldest backup finished at %1; choose a later recovery target").arg(momentText(since_)));
         QStringList labels;
         for (const BackupStatus &backup : status_.backups) {
@@ -100,6 +103,7 @@ public:
                 labels.prepend(backup.label);
         }
         return refusal(
+            "no-backup",
             Words::tr("repository %1 has no intact backup %2").arg(order_.repository).arg(order_.target.value),
             Words::tr("the newest backups are %1").arg(labels.mid(0, 3).join(QStringLiteral(", "))));
     }
@@ -173,7 +177,8 @@ TargetAssessment assessTarget(const Project &project, const ClusterStatus &statu
     }
     const BackupStatus &backup = *result.backup;
     if (result.isEarlier && !order.onlyCopy && !result.refused)
-        result.refused = refusal(Words::tr("the cluster has changed its major version since %1, so backup %2 of "
+        result.refused = refusal("version-mismatch",
+                                 Words::tr("the cluster has changed its major version since %1, so backup %2 of "
                                            "PostgreSQL %3 cannot replace its data")
                                      .arg(target, backup.label, QString::number(backup.version)),
                                  Words::tr("recover single tables or databases (--database), restore a copy "

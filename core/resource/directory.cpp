@@ -32,21 +32,18 @@ Check Directory::check(const HostFacts &facts) const
         return Unchanged{QStringLiteral("%1 exists").arg(path)};
     // Owner and mode would land on its target, which the facts do not show: such a plan would never become empty.
     if (found.kind == FileKind::Link)
-        return Blocked{Error{
-            ErrorKind::Blocked,
+        return Blocked{refusal(
+            "path-conflict",
             ResourceText::tr("%1 on %2 is a symbolic link to %3").arg(path, facts.host, found.linkTarget),
-            ResourceText::tr("specify the link's target in the project, or replace %1 with a directory").arg(path),
-            {}}};
+            ResourceText::tr("specify the link's target in the project, or replace %1 with a directory").arg(path))};
     if (!found.problem.isEmpty())
-        return Blocked{Error{ErrorKind::Blocked,
-                             ResourceText::tr("could not access %1 on %2: %3").arg(path, facts.host, found.problem),
-                             ResourceText::tr("make the path accessible to root and plan again"),
-                             {}}};
+        return Blocked{refusal("host-unreadable",
+                               ResourceText::tr("could not access %1 on %2: %3").arg(path, facts.host, found.problem),
+                               ResourceText::tr("make the path accessible to root and plan again"))};
     if (found.kind != FileKind::Absent && found.kind != FileKind::Directory)
-        return Blocked{Error{ErrorKind::Blocked,
-                             ResourceText::tr("%1 on %2 is a file, not a directory").arg(path, facts.host),
-                             ResourceText::tr("move the file aside and plan again"),
-                             {}}};
+        return Blocked{refusal("path-conflict",
+                               ResourceText::tr("%1 on %2 is a file, not a directory").arg(path, facts.host),
+                               ResourceText::tr("move the file aside and plan again"))};
 
     const QString octal = QStringLiteral("%1").arg(mode, 4, 8, QLatin1Char('0'));
     Change change;

@@ -112,10 +112,9 @@ Check Files::check(const HostFacts &facts) const
             continue;
         if (found.kind == FileKind::Directory || found.kind == FileKind::Other)
             return Blocked{
-                Error{ErrorKind::Blocked,
-                      ResourceText::tr("cannot write %1 on %2: not a regular file").arg(wanted.path, facts.host),
-                      ResourceText::tr("move the file aside and plan again"),
-                      {}}};
+                refusal("path-conflict",
+                        ResourceText::tr("cannot write %1 on %2: not a regular file").arg(wanted.path, facts.host),
+                        ResourceText::tr("move the file aside and plan again"))};
         differing.push_back(wanted);
         change.diffs.push_back(diffOf(wanted, found));
         if (originals::isExpected(wanted.path, found)) {

@@ -52,16 +52,15 @@ Check FirewalldAccess::check(const HostFacts &facts) const
     if (std::holds_alternative<Unchanged>(files) && found->own == rules)
         return Unchanged{QStringLiteral("firewalld rules are up to date")};
     if (found->passing)
-        return Blocked{Error{
-            ErrorKind::Blocked,
+        return Blocked{refusal(
+            "firewall-unsaved",
             ResourceText::tr("firewalld on %1 has runtime-only rules, which would be lost in the reload that the new "
                              "policy requires")
                 .arg(facts.host),
             ResourceText::tr(
                 "keep the rules with firewall-cmd --runtime-to-permanent, or discard them with firewall-cmd --reload; "
                 "or set security.firewall to \"leave\" and allow connections from %1")
-                .arg(describe(rules)),
-            {}}};
+                .arg(describe(rules)))};
     Change change;
     if (auto *written = std::get_if<Change>(&files))
         change = std::move(*written);

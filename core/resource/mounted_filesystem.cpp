@@ -34,9 +34,9 @@ QString contentOf(const BlockDevice &device)
     return parts.join(QStringLiteral("; "));
 }
 
-Blocked refuse(QString what, QString hint)
+Blocked refuse(const char *code, QString what, QString hint)
 {
-    return Blocked{Error{ErrorKind::Blocked, std::move(what), std::move(hint), {}}};
+    return Blocked{refusal(code, std::move(what), std::move(hint))};
 }
 
 QByteArray withFstabLine(const QByteArray &fstab, const QByteArray &mountPoint, const QByteArray &line)
@@ -119,11 +119,13 @@ std::optional<Blocked> refusedPlace(const MountedFilesystem &wanted, const HostF
     if (const Mount *mounted = facts.mountAt(wanted.mountPoint); mounted != nullptr) {
         const BlockDevice *other = facts.device(mounted->source);
         if (other == nullptr || other->path != device.path)
-            return refuse(ResourceText::tr("mount point %1 on %2 is in use: %3 is mounted there instead of %4")
+            return refuse("disk-in-use",
+                          ResourceText::tr("mount point %1 on %2 is in use: %3 is mounted there instead of %4")
                               .arg(wanted.mountPoint, facts.host, mounted->source, device.path),
                           ResourceText::tr("choose another mount point, or set disks.mode to ownership"));
         if (!isOurs(wanted, device))
             return refuse(
+                "disk-has-data",
                 ResourceText::tr("%1 on %2 is already mounted at %3 with a file system that Howdah did not create (%4)")
                     .arg(device.path, facts.host, wanted.mountPoint, contentOf(device)),
                 ResourceText::tr("to use the existing file system, set disks.mode to ownership"));
@@ -131,11 +133,13 @@ std::optional<Blocked> refusedPlace(const MountedFilesystem &wanted, const HostF
     }
     const FileFact &below = facts.file(wanted.mountPoint);
     if (below.kind == FileKind::Directory && !below.empty)
-        return refuse(ResourceText::tr("%1 on %2 is not empty: mounting a file system there would hide its contents")
+        return refuse("path-conflict",
+                      ResourceText::tr("%1 on %2 is not empty: mounting a file system there would hide its contents")
                           .arg(wanted.mountPoint, facts.host),
                       ResourceText::tr("move the contents elsewhere, or choose another mount point"));
     if (below.kind != FileKind::Absent && below.kind != FileKind::Directory)
-        return refuse(ResourceText::tr("cannot mount at %1 on %2: not a directory").arg(wanted.mountPoint, facts.host),
+        return refuse("path-conflict",
+                      ResourceText::tr("cannot mount at %1 on %2: not a directory").arg(wanted.mountPoint, facts.host),
                       ResourceText::tr("move the file aside, or choose another mount point"));
     return std::nullopt;
 }
@@ -144,18 +148,21 @@ std::optional<Blocked> refusedPlace(const MountedFilesystem &wanted, const HostF
 std::optional<Blocked> refusedDevice(const MountedFilesystem &wanted, const HostFacts &facts, const BlockDevice &device)
 {
     if (device.readOnly)
-        return refuse(ResourceText::tr("%1 on %2 is read-only").arg(device.path, facts.host),
+        return refuse("disk-read-only", ResourceText::tr("%1 on %2 is read-only").arg(device.path, facts.host),
                       ResourceText::tr("choose another device"));
     if (device.signature == QLatin1String("unreadable"))
         return refuse(
+            "host-unreadable",
             ResourceText::tr("could not read %1 on %2, so its contents are unknown").arg(device.path, facts.host),
             ResourceText::tr("check the host's kernel log (dmesg), or choose another device"));
     if (const QStringList inUse = mountedOn(facts, device); !inUse.isEmpty())
-        return refuse(ResourceText::tr("cannot format %1 on %2: the device is in use (mounted at %3)")
+        return refuse("disk-in-use",
+                      ResourceText::tr("cannot format %1 on %2: the device is in use (mounted at %3)")
                           .arg(device.path, facts.host, inUse.join(QStringLiteral(", "))),
                       ResourceText::tr("choose another device, or unmount it first"));
     if (!device.isBlank() && !wanted.mayWipe)
-        return refuse(ResourceText::tr("cannot format %1 on %2: the device is not blank (%3, %4)")
+        return refuse("disk-has-data",
+                      ResourceText::tr("cannot format %1 on %2: the device is not blank (%3, %4)")
                           .arg(device.path, facts.host, contentOf(device), sizeOf(device)),
                       ResourceText::tr("choose another device, or, if its data can be destroyed, allow wiping it in "
                                        "the project: disks: {allow_wipe: [{host: %1, device: %2}]}")
@@ -230,13 +237,15 @@ Check MountedFilesystem::check(const HostFacts &facts) const
 {
     const BlockDevice *found = deviceFor(*this, facts);
     if (found == nullptr)
-        return refuse(ResourceText::tr("%1 has no block device %2 to mount at %3").arg(facts.host, device, mountPoint),
+        return refuse("disk-missing",
+                      ResourceText::tr("%1 has no block device %2 to mount at %3").arg(facts.host, device, mountPoint),
                       blankDevicesOf(facts));
     if (const std::optional<Blocked> refused = refusedPlace(*this, facts, *found))
         return *refused;
     const FileFact &fstab = facts.file(QStringLiteral("/etc/fstab"));
     if (fstab.kind != FileKind::Absent && !fstab.content)
         return refuse(
+            "path-conflict",
             ResourceText::tr("cannot add an entry to /etc/fstab on %1: not a readable regular file").arg(facts.host),
             ResourceText::tr("make /etc/fstab a regular file, or mount %1 manually and set disks.mode to ownership")
                 .arg(mountPoint));

@@ -9,10 +9,9 @@ namespace {
 
 Blocked unknownManager(const HostFacts &facts)
 {
-    return Blocked{Error{ErrorKind::Blocked,
-                         ResourceText::tr("%1 has no supported package manager").arg(facts.host),
-                         ResourceText::tr("Howdah supports apt-get and dnf"),
-                         {}}};
+    return Blocked{refusal("unsupported-system",
+                           ResourceText::tr("%1 has no supported package manager").arg(facts.host),
+                           ResourceText::tr("Howdah supports apt-get and dnf"))};
 }
 
 } // namespace

@@ -101,12 +101,10 @@ Check Service::check(const HostFacts &facts) const
     for (const QString &one : all) {
         const UnitFact found = facts.unit(one);
         if (found.enabled.startsWith(QLatin1String("masked")))
-            return Blocked{Error{
-                ErrorKind::Blocked,
-                ResourceText::tr("%1 on %2 is masked and cannot be started").arg(one, facts.host),
+            return Blocked{refusal(
+                "service-masked", ResourceText::tr("%1 on %2 is masked and cannot be started").arg(one, facts.host),
                 ResourceText::tr("find out why the unit was masked; if it may run again, run: systemctl unmask %1")
-                    .arg(one),
-                {}}};
+                    .arg(one))};
         due.add(*this, one, found);
     }
     Change change;

@@ -109,7 +109,7 @@ tl::unexpected<Error> withoutAuthorityKey(const QString &what)
             "with howdahctl renew PROJECT --authority (desktop app: Cluster > Rotate the CA)")
             .arg(QLatin1String(secret_name::authorityKey)),
         {},
-        ErrorCode::OutdatedSecrets});
+        ErrorCode::outdatedSecrets});
 }
 
 /// The CA that signs; made where there is none yet.

@@ -42,11 +42,11 @@ Result<> MaintenanceWindow::await(const std::stop_token &stop) const
     }
     constexpr qint64 grace = 15LL * 60;
     if (QDateTime::currentDateTimeUtc() >= (until.isValid() ? until : from.addSecs(grace)))
-        return fail(
-            ErrorKind::Blocked,
+        return fail(refusal(
+            "window-missed",
             RunText::tr("The update missed its scheduled start at %1; nothing was changed").arg(momentText(from)),
             RunText::tr(
-                "This computer may have been suspended. Schedule the update again on a computer that stays awake."));
+                "This computer may have been suspended. Schedule the update again on a computer that stays awake.")));
     return {};
 }
 

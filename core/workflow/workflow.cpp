@@ -78,10 +78,8 @@ std::vector<Command> commandsOf(const Step &step)
 
 Error planIsStale()
 {
-    return {ErrorKind::Blocked,
-            WorkflowText::tr("The hosts have changed since the plan was made; nothing was run"),
-            WorkflowText::tr("Review the new plan, then try again."),
-            {}};
+    return refusal("plan-changed", WorkflowText::tr("The hosts have changed since the plan was made; nothing was run"),
+                   WorkflowText::tr("Review the new plan, then try again."));
 }
 
 } // namespace howdah

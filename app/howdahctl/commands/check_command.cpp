@@ -1,5 +1,6 @@
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/preflight_text.h"
 #include "app/howdahctl/session.h"
 #include "app/howdahctl/terminal/console.h"
@@ -47,7 +48,7 @@ void show(const CommonOptions &common, const Project &project, const std::vector
           const std::vector<PreflightItem> *items)
 {
     if (common.json)
-        print(QString::fromUtf8(QJsonDocument(checkJson(findings, items)).toJson(QJsonDocument::Indented)).trimmed());
+        setJsonResult(checkJson(findings, items), QJsonDocument::Indented);
     else if (items != nullptr)
         print(preflightText(project, *items).trimmed());
 }

@@ -1,12 +1,11 @@
 #include "app/howdahctl/commands/copies_command.h"
 
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
 
 #include "core/base/moment.h"
 #include "core/workflow/copies/kept_copy_workflow.h"
-
-#include <QJsonDocument>
 
 namespace howdah::ctl {
 
@@ -42,7 +41,7 @@ void printCopiesTable(const Project &project, const KeptCopies &list)
 int showCopies(const Session &session, const KeptCopies &list)
 {
     if (session.common().json)
-        print(QString::fromUtf8(QJsonDocument(toJson(session.project(), list)).toJson(QJsonDocument::Compact)));
+        setJsonResult(toJson(session.project(), list));
     else if (!list.copies.empty())
         printCopiesTable(session.project(), list);
     else if (list.failures.isEmpty())

@@ -1,6 +1,7 @@
 // deploy, rotate, renew and update.
 
 #include "app/howdahctl/commands/kit_commands.h"
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/plan_text.h"
 #include "app/howdahctl/output/status_text.h"
 #include "app/howdahctl/terminal/console.h"
@@ -30,22 +31,35 @@ Result<Secret> askNewSecret(const Session &session, const RequiredSecret &requir
                     .arg(session.secrets()->name()));
 }
 
-int concludeDeployment(const Prepared &prepared, const Outcome &outcome, const DeploymentResult &result,
-                       const QString &command)
+/// With -o json, stdout is reserved for the result.
+void printText(const CommonOptions &common, const QString &text)
 {
+    common.json ? tell(text) : print(text);
+}
+
+void setDeploymentResult(const Plan &plan, bool done)
+{
+    setJsonResult(
+        {{QStringLiteral("done"), done}, {QStringLiteral("planned_steps"), static_cast<int>(plan.steps.size())}});
+}
+
+int concludeDeployment(const CommonOptions &common, const Prepared &prepared, const Outcome &outcome,
+                       const DeploymentResult &result, const QString &command)
+{
+    setDeploymentResult(prepared.plan, !outcome.error);
     if (const std::optional<int> code = reportUnfinished(prepared, outcome, command))
         return *code;
     if (result.status)
-        print(statusText(prepared.project, *result.status, result.status->isHealthy()).trimmed());
+        printText(common, statusText(prepared.project, *result.status, result.status->isHealthy()).trimmed());
     for (const Proof &proof : result.proofs) {
-        print(QStringLiteral("Verification\n  write at LSN %1 through %2 (%3)")
-                  .arg(proof.position, proof.writtenThrough, proof.leaderAddress));
+        printText(common, QStringLiteral("Verification\n  write at LSN %1 through %2 (%3)")
+                              .arg(proof.position, proof.writtenThrough, proof.leaderAddress));
         if (!proof.readThrough.isEmpty())
-            print(QStringLiteral("  read through %1 (%2), which had replayed the write")
-                      .arg(proof.readThrough, proof.replicaAddress));
+            printText(common, QStringLiteral("  read through %1 (%2), which had replayed the write")
+                                  .arg(proof.readThrough, proof.replicaAddress));
     }
     if (const QString unmet = result.settings ? settingsText(*result.settings) : QString(); !unmet.isEmpty())
-        print(unmet.trimmed());
+        printText(common, unmet.trimmed());
     if (!outcome.error)
         return Success;
     Error error = *outcome.error;
@@ -57,11 +71,12 @@ int concludeDeployment(const Prepared &prepared, const Outcome &outcome, const D
 std::optional<int> previewDeployment(const CommonOptions &common, const Prepared &prepared)
 {
     const Plan &plan = prepared.plan;
+    setDeploymentResult(plan, plan.isEmpty());
     if (const std::optional<Error> stale =
             common.overwrite ? staleFiles(prepared.project, prepared.facts, prepared.inputs) : std::nullopt)
         tell(QStringLiteral("--overwrite: %1\n%2").arg(stale->what, stale->evidence).trimmed());
     if (plan.isEmpty())
-        print(QStringLiteral("Nothing to do: all hosts match the project. Nothing was changed."));
+        printText(common, QStringLiteral("Nothing to do: all hosts match the project. Nothing was changed."));
     else if (!common.assumeYes || !plan.blocked.empty())
         tell(deploymentText(prepared.project, prepared.facts, plan, false).trimmed());
     else if (const QString notes = notesText(plan); !notes.isEmpty())
@@ -76,12 +91,13 @@ std::optional<int> previewDeployment(const CommonOptions &common, const Prepared
 std::optional<int> previewUpdate(const CommonOptions &common, const Prepared &prepared)
 {
     const Plan &plan = prepared.plan;
+    setDeploymentResult(plan, plan.isEmpty());
     if (plan.isEmpty()) {
-        print(QStringLiteral("All hosts already run the latest packages. Nothing was changed."));
+        printText(common, QStringLiteral("All hosts already run the latest packages. Nothing was changed."));
         return Success;
     }
     if (common.onlyCheck && plan.blocked.empty()) {
-        print(planText(plan, false).trimmed());
+        printText(common, planText(plan, false).trimmed());
         return Pending;
     }
     tell((QStringList{planText(plan, false).trimmed()} + prepared.forecast.effects).join(QLatin1Char('\n')));
@@ -104,9 +120,9 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options)
     const auto ask = [&](const RequiredSecret &required) { return askNewSecret(*session, required); };
     DeployWorkflow workflow(session->secrets(), {*rotated, options.typed, ask, options.renew, options.changeAuthority});
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
-        const int code = concludeDeployment(prepared, outcome, workflow.result(), QStringLiteral("deploy"));
+        const int code = concludeDeployment(common, prepared, outcome, workflow.result(), QStringLiteral("deploy"));
         if (workflow.result().status && !workflow.nextStep().isEmpty())
-            print(workflow.nextStep());
+            printText(common, workflow.nextStep());
         if (code == Success)
             remindOfKit(*session, prepared);
         return code;
@@ -129,7 +145,7 @@ int runUpdate(const CommonOptions &common, const UpdateOptions &options)
         return report(session.error());
     UpdateWorkflow workflow(options.system, window->from.isValid());
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
-        return concludeDeployment(prepared, outcome, workflow.result(), QStringLiteral("update"));
+        return concludeDeployment(common, prepared, outcome, workflow.result(), QStringLiteral("update"));
     };
     return runWorkflowCommand(*session, workflow,
                               {.preview = [&](const Prepared &prepared) { return previewUpdate(common, prepared); },

@@ -1,12 +1,11 @@
 #include "app/howdahctl/commands/extract_options.h"
 
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
 
 #include "core/recovery/recovery_json.h"
 #include "core/workflow/extract/extract_workflow.h"
-
-#include <QJsonDocument>
 
 namespace howdah::ctl {
 
@@ -46,7 +45,7 @@ int ExtractOptions::run(const CommonOptions &common, const RestoreOrder &restore
     QJsonObject json;
     const auto finish = [&](int code) {
         if (common.json)
-            print(QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact)));
+            setJsonResult(json);
         return code;
     };
     const auto preview = [&](const Prepared &prepared) -> std::optional<int> {

@@ -1,6 +1,7 @@
 #include "app/howdahctl/commands/operate.h"
 
 #include "app/howdahctl/commands/asked_cluster.h"
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/plan_text.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
@@ -56,7 +57,7 @@ int concludeOperation(const CommonOptions &common, const QString &title, const O
             {QStringLiteral("text"), result->answer.text}, {QStringLiteral("settled"), result->settled},
             {QStringLiteral("open"), result->open},        {QStringLiteral("seconds"), outcome.seconds()},
             {QStringLiteral("leader"), result->leader}};
-        print(QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact)));
+        setJsonResult(json);
     }
     if (outcome.error)
         return report(*outcome.error);

@@ -1,5 +1,6 @@
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/plan_text.h"
 #include "app/howdahctl/output/status_text.h"
 #include "app/howdahctl/session.h"
@@ -26,14 +27,15 @@ int runPlan(const CommonOptions &common, const PlanOptions &options)
     lookIntoDisksToWipe(session->project(), *found, session->stop());
     const Plan wanted = plan(session->project(), found->facts, *inputs);
     if (common.json)
-        print(QString::fromUtf8(QJsonDocument(deploymentJson(session->project(), found->facts, wanted)).toJson())
-                  .trimmed());
+        setJsonResult(deploymentJson(session->project(), found->facts, wanted), QJsonDocument::Indented);
     else
         print((deploymentText(session->project(), found->facts, wanted, options.diff)
                + settingsText(settingsSeen(found->facts)))
                   .trimmed());
-    if (!wanted.blocked.empty())
+    if (!wanted.blocked.empty()) {
+        setJsonError(wanted.blocked.front());
         return BlockedPlan;
+    }
     return options.check && !wanted.isEmpty() ? Pending : Success;
 }
 

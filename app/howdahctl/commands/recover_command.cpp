@@ -1,5 +1,6 @@
 // recover and restore.
 
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
 
@@ -7,7 +8,6 @@
 #include "core/workflow/recovery/recovery_workflow.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 
 namespace howdah::ctl {
 
@@ -81,7 +81,7 @@ int runRecovery(const CommonOptions &common, const std::optional<RestoreOrder> &
     QJsonObject json;
     const auto finish = [&](int code) {
         if (common.json)
-            print(QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact)));
+            setJsonResult(json);
         return code;
     };
     const auto preview = [&](const Prepared &prepared) -> std::optional<int> {

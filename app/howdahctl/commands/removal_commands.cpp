@@ -1,5 +1,6 @@
 #include "app/howdahctl/commands/removal_commands.h"
 
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/plan_text.h"
 #include "app/howdahctl/project_edit.h"
 #include "app/howdahctl/terminal/console.h"
@@ -10,7 +11,6 @@
 #include "core/workflow/removal/remove_host_workflow.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 
 namespace howdah::ctl {
 
@@ -40,7 +40,7 @@ int concludeRemoval(const CommonOptions &common, const Prepared &prepared, const
         const QJsonObject json{{QStringLiteral("done"), !outcome.error},
                                {QStringLiteral("summary"), outcome.error ? outcome.error->what : outcome.summary},
                                {QStringLiteral("details"), QJsonArray::fromStringList(outcome.details)}};
-        print(QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact)));
+        setJsonResult(json);
     }
     if (const std::optional<int> code = reportUnfinished(prepared, outcome, command))
         return *code;

@@ -1,5 +1,6 @@
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/status_text.h"
 #include "app/howdahctl/session.h"
 #include "app/howdahctl/terminal/console.h"
@@ -25,7 +26,7 @@ void show(const CommonOptions &common, const Project &project, const ClusterStat
         all.insert(QStringLiteral("alerts"), toJson(alerts));
         all.insert(QStringLiteral("recoverable"), recoverableJson(status, facts));
         all.insert(QStringLiteral("healthy"), isHealthy(status, alerts));
-        print(QString::fromUtf8(QJsonDocument(all).toJson(QJsonDocument::Compact)));
+        setJsonResult(all);
     } else {
         print((statusText(project, status, isHealthy(status, alerts), facts) + alertText(alerts)).trimmed());
     }
@@ -51,6 +52,8 @@ int tellFound(const Session &session, const Survey &found, std::optional<std::ve
     const Result<Survey> answered = requireAnyHost(session.project(), found);
     if (!answered && !common.json)
         return report(answered.error());
+    if (!answered)
+        setJsonError(answered.error());
     const ClusterStatus status = clusterStatus(session.project(), found.facts);
     alerts = alertsOf({session.project(), status, found.facts, found.failures, QDateTime::currentDateTimeUtc()},
                       alerts ? &*alerts : nullptr);
@@ -85,6 +88,8 @@ int runStatus(const CommonOptions &common, const StatusOptions &options)
         const int code = tellFound(*session, *found, alerts);
         if (!options.watch)
             return code;
+        if (common.json)
+            printJsonResult(code);
         known = answering(*found);
         for (const std::shared_ptr<Transport> &transport : std::as_const(known))
             useForPolling(*transport);

@@ -1,6 +1,7 @@
 #include "app/howdahctl/commands/test_alert_command.h"
 
 #include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/session.h"
 #include "app/howdahctl/terminal/console.h"
 #include "core/workflow/alerting/test_alert.h"
@@ -26,7 +27,7 @@ void printTestAlertJson(const Project &project, const std::vector<TestAlertResul
                                {"hint", failure.hint}};
     }
     const QJsonObject document{{"cluster", project.cluster}, {"delivered", delivered}, {"results", entries}};
-    print(QString::fromUtf8(QJsonDocument(document).toJson()).trimmed());
+    setJsonResult(document, QJsonDocument::Indented);
 }
 
 void printTestAlertText(const std::vector<TestAlertResult> &results)

@@ -1,12 +1,11 @@
 #include "app/howdahctl/commands/verify_command.h"
 
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
 
 #include "core/cluster/status/restore_tests.h"
 #include "core/workflow/verify/verify_workflow.h"
-
-#include <QJsonDocument>
 
 namespace howdah::ctl {
 
@@ -33,7 +32,7 @@ int runVerify(const CommonOptions &common, const VerifyOptions &options)
         if (common.json) {
             const QJsonObject json{{QStringLiteral("passed"), !outcome.error},
                                    {QStringLiteral("restore_tests"), toJson(workflow.results())}};
-            print(QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact)));
+            setJsonResult(json);
             return outcome.error ? report(*outcome.error) : Success;
         }
         if (outcome.error && !outcome.details.isEmpty())

@@ -198,7 +198,8 @@ QJsonObject planJson(const Plan &plan)
     }
     QJsonArray blocked;
     for (const Error &error : plan.blocked)
-        blocked.append(QJsonObject{{QStringLiteral("what"), error.what},
+        blocked.append(QJsonObject{{QStringLiteral("code"), codeOf(error)},
+                                   {QStringLiteral("what"), error.what},
                                    {QStringLiteral("hint"), error.hint},
                                    {QStringLiteral("detail"), error.evidence}});
     return QJsonObject{{QStringLiteral("steps"), steps}, {QStringLiteral("blocked"), blocked}};

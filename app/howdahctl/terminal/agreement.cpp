@@ -1,5 +1,6 @@
 #include "app/howdahctl/terminal/agreement.h"
 
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/terminal/terminal_interaction.h"
 
@@ -12,6 +13,17 @@ QString joined(const QStringList &lines)
     return QStringLiteral("  ") + lines.join(QStringLiteral("\n  "));
 }
 
+void reportUnconfirmed(const QString &option)
+{
+    const Error error{ErrorKind::Usage,
+                      QStringLiteral("not confirmed; nothing was changed"),
+                      QStringLiteral("use %1 to skip the prompt").arg(option),
+                      {},
+                      QStringLiteral("not-confirmed")};
+    setJsonError(error);
+    tell(QStringLiteral("howdahctl: %1 (%2)").arg(error.what, error.hint));
+}
+
 } // namespace
 
 std::optional<Consent> agreed(const CommonOptions &common, const Peril &peril, const QString &confirm,
@@ -21,7 +33,7 @@ std::optional<Consent> agreed(const CommonOptions &common, const Peril &peril, c
         const bool isNamed = !confirm.isEmpty() && confirm == peril.name; // whoever agrees to a loss agrees to none
         if (common.assumeYes || isNamed || (!common.noInput && promptYes(question)))
             return Consent();
-        tell(QStringLiteral("howdahctl: not confirmed; nothing was changed (use --yes to skip the prompt)"));
+        reportUnconfirmed(QStringLiteral("--yes"));
         return std::nullopt;
     }
     for (const Loss &loss : peril.losses) {
@@ -35,8 +47,7 @@ std::optional<Consent> agreed(const CommonOptions &common, const Peril &peril, c
     const Result<Consent> consent = Consent::typed(peril, typed);
     if (consent)
         return *consent;
-    tell(QStringLiteral("howdahctl: not confirmed; nothing was changed (use --confirm %1 to skip the prompt)")
-             .arg(peril.name));
+    reportUnconfirmed(QStringLiteral("--confirm ") + peril.name);
     return std::nullopt;
 }
 

@@ -1,6 +1,7 @@
 #include "app/howdahctl/terminal/console.h"
 
 #include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/json_result.h"
 #include "core/base/line_splitter.h"
 
 #include <QRegularExpression>
@@ -49,6 +50,7 @@ void tell(const QString &line)
 
 int report(const Error &error)
 {
+    setJsonError(error);
     if (error.kind == ErrorKind::Cancelled)
         tell(QStringLiteral("howdahctl: %1").arg(error.what));
     else

@@ -40,14 +40,16 @@ Result<TopQueries> parseTopQueries(const QByteArray &output)
 {
     const QByteArray answer = output.trimmed();
     if (answer == "not-loaded")
-        return fail(ErrorKind::Blocked, ClusterText::tr("pg_stat_statements is not loaded on this server"),
+        return fail(
+            refusal("dependency-missing", ClusterText::tr("pg_stat_statements is not loaded on this server"),
                     ClusterText::tr("add pg_stat_statements to the project’s extensions and to those of a database, "
-                                    "then deploy and restart the members"));
+                                    "then deploy and restart the members")));
     if (answer == "not-created")
-        return fail(ErrorKind::Blocked,
+        return fail(
+            refusal("dependency-missing",
                     ClusterText::tr("Extension pg_stat_statements is not installed in the postgres database or in the "
                                     "other most active databases"),
-                    ClusterText::tr("run CREATE EXTENSION pg_stat_statements in the postgres database on the leader"));
+                    ClusterText::tr("run CREATE EXTENSION pg_stat_statements in the postgres database on the leader")));
     const QJsonDocument document = QJsonDocument::fromJson(answer);
     if (!document[QLatin1String("known")].isDouble())
         return fail(ErrorKind::Parse, ClusterText::tr("Could not parse the result of the pg_stat_statements query"), {},

@@ -243,8 +243,9 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
     if (std::any_of(members.begin(), members.end(), [](const QJsonValue &member) {
             return parseMemberRole(member[QLatin1String("role")].toString()) == MemberRole::StandbyLeader;
         }))
-        return fail(ErrorKind::Blocked, ClusterText::tr("%1 is a member of a standby cluster.").arg(address),
-                    ClusterText::tr("Standby clusters are not supported. Connect to the primary cluster instead."));
+        return fail(
+            refusal("cluster-unmanaged", ClusterText::tr("%1 is a member of a standby cluster.").arg(address),
+                    ClusterText::tr("Standby clusters are not supported. Connect to the primary cluster instead.")));
     RunningCluster running{newProject(), {}};
     Project &project = running.project;
     project.ssh = access;

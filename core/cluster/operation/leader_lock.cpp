@@ -6,13 +6,15 @@ namespace howdah {
 
 Error notInProject(const QString &member)
 {
-    return refusal(Words::tr("%1 is a member of the cluster but is not in the project").arg(member),
+    return refusal("member-not-in-project",
+                   Words::tr("%1 is a member of the cluster but is not in the project").arg(member),
                    Words::tr("open the current project file, or add %1 to the project").arg(member));
 }
 
 Error leaderNotInProject(const QString &leader)
 {
     return refusal(
+        "member-not-in-project",
         Words::tr("%1 holds the leader lock but is not in the project, so its health cannot be checked").arg(leader),
         notInProject(leader).hint);
 }
@@ -23,7 +25,7 @@ Error silentLockHolder(const QString &leader, int ttl, bool paused)
                                             "failover is paused, so fail over or resume when the lock has expired")
                                 : Words::tr("%1 is not responding but holds the leader lock; Patroni is waiting up to "
                                             "%2 s for the lock to expire before it elects a new leader");
-    return refusal(what.arg(leader).arg(ttl),
+    return refusal("leader-unchecked", what.arg(leader).arg(ttl),
                    Words::tr("wait for the lock to expire. If it does not, %1 is still running and renewing it: check "
                              "the connection from this computer to %1")
                        .arg(leader));

@@ -21,12 +21,13 @@ std::optional<Error> unseen(const ClusterStatus &status, const QString &name)
 {
     const MemberStatus *member = memberOf(status, name);
     if (member == nullptr)
-        return refusal(Words::tr("%1 is not a member of the cluster").arg(name), {});
+        return refusal("unknown-member", Words::tr("%1 is not a member of the cluster").arg(name), {});
     if (!member->inProject)
         return notInProject(name);
     if (member->isListed())
         return std::nullopt;
-    return refusal(Words::tr("Patroni on %1 is not responding, and no other member lists it").arg(name),
+    return refusal("host-unreadable",
+                   Words::tr("Patroni on %1 is not responding, and no other member lists it").arg(name),
                    Words::tr("check howdahctl status"));
 }
 
@@ -65,7 +66,7 @@ QString whyNot(const std::vector<CandidateVerdict> &verdicts)
 std::optional<Error> refusedSwitchover(const ClusterStatus &status, const QString &to)
 {
     if (status.leader.isEmpty())
-        return refusal(Words::tr("cluster %1 has no leader to switch over from").arg(status.cluster),
+        return refusal("no-leader", Words::tr("cluster %1 has no leader to switch over from").arg(status.cluster),
                        Words::tr("use a failover when the cluster has no leader"));
     if (const MemberStatus *candidate = memberOf(status, to); candidate != nullptr && !candidate->inProject)
         return notInProject(to);
@@ -75,7 +76,8 @@ std::optional<Error> refusedSwitchover(const ClusterStatus &status, const QStrin
 Error unfitCandidate(const ClusterStatus &status, const QString &to)
 {
     const MemberStatus *candidate = memberOf(status, to);
-    return refusal(Words::tr("%1 cannot be promoted: %2")
+    return refusal("no-candidate",
+                   Words::tr("%1 cannot be promoted: %2")
                        .arg(to, candidate == nullptr  ? Words::tr("it is not a member")
                                 : to == status.leader ? Words::tr("it is already the leader")
                                                       : Words::tr("its state is \"%1\"").arg(candidate->state)),
@@ -102,6 +104,7 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
         return f;
     if (to.isEmpty()) {
         f.refused = refusal(
+            "no-candidate",
             verdicts.empty() ? Words::tr("%1 has no replica to promote").arg(status.cluster)
                              : Words::tr("no replica of %1 can be promoted: %2").arg(status.cluster, whyNot(verdicts)),
             Words::tr("bring a replica back online first"));
@@ -114,6 +117,7 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
     }
     if (status.paused && operation.candidate.isEmpty()) {
         f.refused = refusal(
+            "cluster-paused",
             Words::tr("cluster %1 is paused, so Patroni does not choose a candidate automatically").arg(status.cluster),
             Words::tr("specify a candidate, or resume automatic failover first"));
         return f;
@@ -170,13 +174,14 @@ OperationForecast forecastOf(const Failover &operation, const Project &project, 
     const MemberStatus *leader = memberOf(status, status.leader);
     if (leader != nullptr && servesIn(leader->state)) {
         f.refused = uncheckedLeader(status).value_or(
-            refusal(Words::tr("%1 is the leader and is healthy").arg(status.leader),
+            refusal("leader-healthy", Words::tr("%1 is the leader and is healthy").arg(status.leader),
                     Words::tr("use a switchover to change the leader without data loss")));
         return f;
     }
     const MemberStatus *candidate = memberOf(status, operation.candidate);
     if (candidate == nullptr || !servesIn(candidate->state)) {
-        f.refused = refusal(Words::tr("%1 cannot be promoted: %2")
+        f.refused = refusal("no-candidate",
+                            Words::tr("%1 cannot be promoted: %2")
                                 .arg(operation.candidate, candidate == nullptr
                                                               ? Words::tr("it is not a member of the cluster")
                                                               : Words::tr("its state is \"%1\"").arg(candidate->state)),
@@ -202,8 +207,9 @@ void addOrder(OperationForecast &f, const MemberStatus &member, bool onlyPending
     const QString why = Words::tr("these settings must not be lower on a replica than on the leader, %1: %2")
                             .arg(leader->name, settingsText(order.afterLeader));
     if (onlyPending && order.isInVain) {
-        f.refused = refusal(Words::tr("%1 would still have a pending restart: %2").arg(member.name, why),
-                            Words::tr("restart %1 first, then %2").arg(leader->name, member.name));
+        f.refused =
+            refusal("restart-order", Words::tr("%1 would still have a pending restart: %2").arg(member.name, why),
+                    Words::tr("restart %1 first, then %2").arg(leader->name, member.name));
         return;
     }
     if (!order.untilReplayed.empty() && member.replayBehind.value_or(1) > 0)
@@ -239,7 +245,7 @@ OperationForecast forecastOf(const Restart &operation, const Project &, const Cl
         return f;
     const MemberStatus *member = memberOf(status, operation.member);
     if (operation.onlyPending && !member->pendingRestart) {
-        f.refused = refusal(Words::tr("%1 has no pending restart").arg(operation.member), {});
+        f.refused = refusal("nothing-to-do", Words::tr("%1 has no pending restart").arg(operation.member), {});
         return f;
     }
     if (operation.member == status.leader) {
@@ -268,7 +274,8 @@ OperationForecast forecastOf(const RollingRestart &operation, const Project &pro
                   : Words::tr("Rolling restart of PostgreSQL on all replicas");
     const std::vector<Operation> turns = turnsOf(operation, status);
     if (turns.empty()) {
-        f.refused = refusal(operation.onlyPending ? Words::tr("no member has a pending restart")
+        f.refused = refusal("nothing-to-do",
+                            operation.onlyPending ? Words::tr("no member has a pending restart")
                                                   : Words::tr("there is no member to restart"),
                             {});
         return f;
@@ -323,33 +330,38 @@ Loss lossOf(const MemberStatus &member, const ClusterStatus &status)
 std::optional<Error> refusedCopy(const Reinitialize &operation, const MemberStatus &member, const ClusterStatus &status)
 {
     if (operation.fromLeader && !choosesSource(member))
-        return refusal(Words::tr("Patroni %1 on %2 does not support reinitializing from the leader; it always uses "
+        return refusal("version-too-old",
+                       Words::tr("Patroni %1 on %2 does not support reinitializing from the leader; it always uses "
                                  "create_replica_methods")
                            .arg(member.patroni, member.name),
                        Words::tr("reinitializing from the leader requires Patroni 4.1 or later"));
     if (operation.overwrite)
         return std::nullopt;
     if (operation.fromLeader)
-        return refusal(Words::tr("forcing a reinitialization from the leader requires overwriting the old data"),
+        return refusal("unsupported-request",
+                       Words::tr("forcing a reinitialization from the leader requires overwriting the old data"),
                        Words::tr("choose to overwrite the old data, or use the configured source"));
     if (member.dataDirectory.isEmpty())
         return refusal(
+            "data-missing",
             Words::tr("cannot keep the old data of %1: no readable data directory was found").arg(member.name),
             Words::tr("reinitialize with the option to overwrite the old data"));
     // A program that copies goes on without its Patroni, and would write into the next copy.
     if (member.state == QLatin1String("creating replica"))
         return refusal(
-            Words::tr("%1 is already being initialized").arg(member.name),
+            "operation-pending", Words::tr("%1 is already being initialized").arg(member.name),
             Words::tr(
                 "wait for the initialization to finish, or reinitialize with the option to overwrite the old data"));
     const qint64 needed = lastBackupSize(status);
     if (member.freeBesideData && *member.freeBesideData <= needed)
         return refusal(
+            "disk-space",
             Words::tr("not enough disk space on %1 to keep the old data: the new copy needs %2, and %3 is free")
                 .arg(member.name, bytesText(needed), bytesText(*member.freeBesideData)),
             Words::tr("free disk space, or choose to overwrite the old data"));
     if (status.paused)
         return refusal(
+            "cluster-paused",
             Words::tr("the cluster is paused, and Patroni does not initialize an empty data directory while paused"),
             Words::tr("resume automatic failover first, or choose to overwrite the old data"));
     return std::nullopt;
@@ -361,8 +373,9 @@ OperationForecast forecastOf(const Reinitialize &operation, const Project &proje
     f.danger = 2;
     f.title = Words::tr("Reinitialize %1").arg(operation.member);
     if (operation.member == status.leader) {
-        f.refused = refusal(Words::tr("%1 is the leader and cannot be reinitialized").arg(operation.member),
-                            Words::tr("switch over first"));
+        f.refused =
+            refusal("member-is-leader", Words::tr("%1 is the leader and cannot be reinitialized").arg(operation.member),
+                    Words::tr("switch over first"));
         return f;
     }
     const MemberStatus *member = memberOf(status, operation.member);
@@ -372,7 +385,7 @@ OperationForecast forecastOf(const Reinitialize &operation, const Project &proje
     if (f.refused)
         return f;
     if (status.leader.isEmpty()) {
-        f.refused = refusal(Words::tr("the cluster has no leader to reinitialize from"), {});
+        f.refused = refusal("no-leader", Words::tr("the cluster has no leader to reinitialize from"), {});
         return f;
     }
     f.refused = refusedCopy(operation, *member, status);
@@ -405,7 +418,7 @@ OperationForecast forecastOf(const Pause &, const Project &, const ClusterStatus
         {Words::tr("If %1 fails, no replica is promoted until you resume automatic failover.").arg(status.leader)},
         1};
     if (status.paused)
-        f.refused = refusal(Words::tr("cluster %1 is already paused").arg(status.cluster), {});
+        f.refused = refusal("nothing-to-do", Words::tr("cluster %1 is already paused").arg(status.cluster), {});
     return f;
 }
 
@@ -416,7 +429,7 @@ OperationForecast forecastOf(const Resume &, const Project &, const ClusterStatu
         {Words::tr(
             "Patroni resumes managing the cluster: it starts stopped members and elects a leader if there is none.")}};
     if (!status.paused)
-        f.refused = refusal(Words::tr("cluster %1 is not paused").arg(status.cluster), {});
+        f.refused = refusal("nothing-to-do", Words::tr("cluster %1 is not paused").arg(status.cluster), {});
     return f;
 }
 
@@ -426,6 +439,7 @@ std::optional<Error> refusedQuorumCommit(const ClusterStatus &status)
     for (const MemberStatus &member : status.members) {
         if (!member.patroni.isEmpty() && QVersionNumber::fromString(member.patroni) < required)
             return refusal(
+                "version-too-old",
                 Words::tr("Patroni %1 on %2 does not support quorum commit").arg(member.patroni, member.name),
                 Words::tr("update every member to Patroni %1 or later first").arg(required.toString()));
     }
@@ -449,7 +463,7 @@ OperationForecast forecastOf(const PatchConfig &operation, const Project &, cons
     if (effect.hostRules)
         f.effects << Words::tr("All pg_hba.conf rules are replaced. Existing connections are not affected.");
     if (operation.changes.isEmpty())
-        f.refused = refusal(Words::tr("there are no changes to apply"), {});
+        f.refused = refusal("nothing-to-do", Words::tr("there are no changes to apply"), {});
     else if (liveSettings({}, operation.changes).quorumCommit)
         f.refused = refusedQuorumCommit(status);
     return f;

@@ -20,12 +20,6 @@ struct Words {
     Q_DECLARE_TR_FUNCTIONS(howdah::Operation)
 };
 
-/// For what would make no sense, or do harm, as things stand.
-[[nodiscard]] inline Error refusal(const QString &what, const QString &hint)
-{
-    return {ErrorKind::Blocked, what, hint, {}};
-}
-
 /// The member to call about the whole cluster: the leader, or any other whose Patroni answers. "" = none answers.
 [[nodiscard]] QString anyMember(const ClusterStatus &status);
 

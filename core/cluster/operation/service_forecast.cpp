@@ -122,19 +122,20 @@ OperationForecast forecastOf(const ServiceOrder &order, const Project &project, 
     OperationForecast f;
     f.danger = 1;
     f.title = titleOf(order);
-    const auto refuse = [&](const QString &what, const QString &hint) {
-        f.refused = Error{ErrorKind::Blocked, what, hint, {}};
+    const auto refuse = [&](const char *code, const QString &what, const QString &hint) {
+        f.refused = refusal(code, what, hint);
         return f;
     };
     const Host *host = project.findHost(order.host);
     const QLatin1String service(serviceOf(order.role).name);
     if (host == nullptr || !host->has(order.role))
-        return refuse(Words::tr("the project does not assign service %1 to host %2").arg(service, order.host), {});
+        return refuse("unknown-member",
+                      Words::tr("the project does not assign service %1 to host %2").arg(service, order.host), {});
     if (status.unreachable.contains(order.host))
-        return refuse(Words::tr("%1 is not responding").arg(order.host), {});
+        return refuse("host-unreadable", Words::tr("%1 is not responding").arg(order.host), {});
     const bool serves = isServing(order, status);
     if (serves && order.start)
-        return refuse(Words::tr("%1 is already running on %2").arg(service, order.host), {});
+        return refuse("nothing-to-do", Words::tr("%1 is already running on %2").arg(service, order.host), {});
     // What hangs or cannot start is stopped all the same.
     if (order.start) {
         f.effects << (order.role == Role::Postgres

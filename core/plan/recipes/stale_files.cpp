@@ -69,8 +69,8 @@ std::optional<Error> staleFiles(const Project &project, const ClusterFacts &fact
 
 bool isAboutStaleFiles(const Error &refusal)
 {
-    return refusal.code == ErrorCode::StaleFiles || refusal.code == ErrorCode::OutdatedSecrets
-           || refusal.code == ErrorCode::UnusableRecord;
+    return refusal.code == ErrorCode::staleFiles || refusal.code == ErrorCode::outdatedSecrets
+           || refusal.code == ErrorCode::unusableRecord;
 }
 
 void refuseStaleFiles(const PlanContext &context, PlanBuilder &plan)

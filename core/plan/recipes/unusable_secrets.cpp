@@ -64,15 +64,13 @@ std::optional<Error> refusalOfOutdatedCertificates(const Project &project, const
         if (list.isEmpty())
             continue;
         if (const QString what = undoneRevocation(project, host.key(), list, secrets); !what.isEmpty())
-            return Error{ErrorKind::Blocked, what, pullSecretsHint(), {}, ErrorCode::OutdatedSecrets};
+            return refusal("outdated-secrets", what, pullSecretsHint());
     }
     if (restoresRetiredAuthority(project, facts, secrets))
-        return Error{
-            ErrorKind::Blocked,
+        return refusal(
+            "outdated-secrets",
             PlanText::tr("these secrets are out of date: with them, the hosts would trust the previous CA again"),
-            pullSecretsHint(),
-            {},
-            ErrorCode::OutdatedSecrets};
+            pullSecretsHint());
     return std::nullopt;
 }
 
@@ -89,11 +87,9 @@ void refuseUnusableSecrets(const PlanContext &context, PlanBuilder &plan)
                                       ? PlanText::tr("%1, or store it as \"%2\" in the secrets")
                                       : PlanText::tr("%1, or set a new value with howdahctl rotate PROJECT %2");
         plan.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("the %1 is unknown, but a deployment must write it to the hosts").arg(secret.label),
-                  otherwise.arg(pullSecretsHint(), secret.name),
-                  {},
-                  ErrorCode::OutdatedSecrets});
+            refusal("outdated-secrets",
+                    PlanText::tr("the %1 is unknown, but a deployment must write it to the hosts").arg(secret.label),
+                    otherwise.arg(pullSecretsHint(), secret.name)));
     }
 }
 

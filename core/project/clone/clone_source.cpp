@@ -30,31 +30,32 @@ const Host *hostOfSource(const Project &project, const Host &host, const Project
 Result<> requireSeparateClusters(const Project &project, const Project &source)
 {
     if (project.id == source.id)
-        return fail(
-            ErrorKind::Blocked,
+        return fail(refusal(
+            "clone-conflict",
             CloneText::tr("the clone and its source have the same project id, so they would share their secrets"),
-            CloneText::tr("Create a new project for the clone instead of copying the source's file."));
+            CloneText::tr("Create a new project for the clone instead of copying the source's file.")));
     for (const Host &host : project.hosts) {
         if (const Host *other = hostOfSource(project, host, source))
-            return fail(ErrorKind::Blocked,
-                        CloneText::tr("host %1 (%2) is host %3 of the source cluster %4")
-                            .arg(host.name, host.address, other->name, source.cluster),
-                        CloneText::tr("Give the clone hosts of its own."));
+            return fail(refusal("clone-conflict",
+                                CloneText::tr("host %1 (%2) is host %3 of the source cluster %4")
+                                    .arg(host.name, host.address, other->name, source.cluster),
+                                CloneText::tr("Give the clone hosts of its own.")));
     }
     // A deployment finds the address in use only while the source is running.
     if (const QString &address = project.haproxy.virtualIp;
         !address.isEmpty() && address == source.haproxy.virtualIp && project.ssh.jumpHost == source.ssh.jumpHost)
-        return fail(ErrorKind::Blocked,
-                    CloneText::tr("the clone would take the virtual IP address %1 of the source cluster %2")
-                        .arg(address, source.cluster),
-                    CloneText::tr("Change or remove haproxy.virtual_ip in the clone."));
+        return fail(refusal("clone-conflict",
+                            CloneText::tr("the clone would take the virtual IP address %1 of the source cluster %2")
+                                .arg(address, source.cluster),
+                            CloneText::tr("Change or remove haproxy.virtual_ip in the clone.")));
     for (const Repository &own : repositoriesOf(project)) {
         const auto isShared = [&](const Repository &other) { return isSameLocation(own, other); };
         if (project.cluster == source.cluster && std::ranges::any_of(repositoriesOf(source), isShared))
-            return fail(ErrorKind::Blocked,
+            return fail(
+                refusal("clone-conflict",
                         CloneText::tr("the clone would write its backups into those of the source cluster %1 (%2)")
                             .arg(source.cluster, locationText(own)),
-                        CloneText::tr("Set a different %1 in the clone.").arg(own.key("path")));
+                        CloneText::tr("Set a different %1 in the clone.").arg(own.key("path"))));
     }
     return {};
 }
@@ -96,9 +97,10 @@ Result<Project> asCloneOf(Project project, const Project &source, int repository
 {
     const Repository chosen = repositoryOf(source, repository);
     if (source.backup.type == RepositoryType::None || chosen.type == RepositoryType::None)
-        return fail(ErrorKind::Blocked,
+        return fail(
+            refusal("no-repository",
                     CloneText::tr("the source cluster %1 has no repository %2").arg(source.cluster).arg(repository),
-                    CloneText::tr("A clone is restored from backups. Choose a repository that the source has."));
+                    CloneText::tr("A clone is restored from backups. Choose a repository that the source has.")));
     if (const Result<> separate = requireSeparateClusters(project, source); !separate)
         return fail(separate.error());
     // Such a target can precede a major upgrade of the source. The restore compares the version with that of the backup.
@@ -106,10 +108,11 @@ Result<Project> asCloneOf(Project project, const Project &source, int repository
                               && project.postgres.version != 0 && project.postgres.version < source.postgres.version;
     const int version = mayBeEarlier ? project.postgres.version : source.postgres.version;
     if (version != 0 && project.postgres.version != 0 && project.postgres.version != version)
-        return fail(ErrorKind::Blocked,
+        return fail(
+            refusal("version-mismatch",
                     CloneText::tr("the source cluster %1 runs PostgreSQL %2, but the clone would run PostgreSQL %3")
                         .arg(source.cluster, QString::number(version), QString::number(project.postgres.version)),
-                    CloneText::tr("Set postgres.version to %1 in the clone.").arg(version));
+                    CloneText::tr("Set postgres.version to %1 in the clone.").arg(version)));
 
     RepositorySettings location; // retention and schedules do not apply
     location.type = chosen.type;

@@ -232,6 +232,7 @@ std::optional<Error> RestoreSizing::refusedLayout(const RestoreOrder &order) con
                 part.obstacle == QLatin1String("mount-point") || part.obstacle == QLatin1String("nested");
             if (order.onlyCopy ? blocksCopy : !part.obstacle.isEmpty())
                 return refusal(
+                    "data-layout",
                     Words::tr("a restore cannot replace %1 on %2, because %3")
                         .arg(part.path, member.name, obstacleText(part)),
                     Words::tr("give it a directory of its own below the mount point; see Tablespaces and WAL "

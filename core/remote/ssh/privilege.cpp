@@ -50,7 +50,7 @@ tl::unexpected<Error> accountMissing(const QString &user, const Endpoint &endpoi
 
 tl::unexpected<Error> sudoError(const QString &what, const QString &hint, const QString &evidence = {})
 {
-    return fail(Error{ErrorKind::Auth, what, hint, evidence, ErrorCode::SudoRefused});
+    return fail(Error{ErrorKind::Auth, what, hint, evidence, ErrorCode::sudoRefused});
 }
 
 tl::unexpected<Error> sudoRefused(const QString &user, const Endpoint &endpoint, const CommandOutput &output)

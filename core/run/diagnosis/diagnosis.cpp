@@ -109,7 +109,10 @@ Diagnosis diagnose(const FailureOutput &output)
         if (!lastMatch(output.lines, known.expression, match, line)
             && !lastMatch(diagnostics, known.expression, match, line))
             continue;
-        Diagnosis diagnosis{filled(known.pattern->cause, match), filled(known.pattern->hint, match), {line}};
+        Diagnosis diagnosis{filled(known.pattern->cause, match),
+                            filled(known.pattern->hint, match),
+                            {line},
+                            QLatin1String(known.pattern->code)};
         if (!own.isEmpty() && own != line)
             diagnosis.evidence.append(own);
         return diagnosis;
@@ -130,6 +133,7 @@ Error explained(Error error)
         return error;
     error.what += QStringLiteral(": ") + diagnosis.cause;
     error.hint = diagnosis.hint;
+    error.code = diagnosis.code;
     error.evidence = diagnosis.evidence.join(QLatin1Char('\n'));
     return error;
 }

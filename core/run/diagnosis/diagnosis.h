@@ -11,6 +11,7 @@ struct Diagnosis {
     QString cause;        ///< half a sentence, without a full stop; empty when nothing known was found
     QString hint;         ///< what to do next; may be empty
     QStringList evidence; ///< the decisive line(s), as they stand in the output
+    QString code{};       ///< see Error::code
     bool operator==(const Diagnosis &) const = default;
 };
 

@@ -10,6 +10,7 @@ namespace howdah {
 /// One known failure: what a line looks like, what it means, what helps. %1 and %2 in the texts are the expression's captures.
 /// The texts are translated where they are shown.
 struct FailurePattern {
+    const char *code; ///< see Error::code
     QStringView expression;
     const char *cause;
     const char *hint; ///< null = none

@@ -159,12 +159,12 @@ private:
         }
         switch (header->state) {
         case UnitHeader::State::Busy:
-            return fail(
-                ErrorKind::Blocked,
+            return fail(refusal(
+                "host-locked",
                 RunText::tr("%1 on %2 has been running a different command since %3 and was not interrupted")
                     .arg(unit_.service(), run_.host, header->detail),
                 RunText::tr("Wait for that command to finish and try again, or stop it on the host: systemctl stop %1")
-                    .arg(unit_.service()));
+                    .arg(unit_.service())));
         case UnitHeader::State::CalledOff: return fail(ErrorKind::Cancelled, RunText::tr("Stopped."));
         case UnitHeader::State::Refused:
             return fail(ErrorKind::RemoteExit,

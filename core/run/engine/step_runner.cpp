@@ -178,7 +178,7 @@ private:
             ErrorKind::RemoteExit,
             RunText::tr("%1 on %2: %3")
                 .arg(step_.title, run_.host, cause.isEmpty() ? result : QStringLiteral("%1 (%2)").arg(cause, result)),
-            diagnosis.hint, diagnosis.evidence.join(QLatin1Char('\n'))};
+            diagnosis.hint, diagnosis.evidence.join(QLatin1Char('\n')), diagnosis.code};
     }
 
     Error runError(const Command &command, Error error)
@@ -188,8 +188,10 @@ private:
             return error;
         askHost();
         const Diagnosis diagnosis = diagnose(log_.kept());
-        if (!diagnosis.cause.isEmpty() && error.evidence.isEmpty())
+        if (!diagnosis.cause.isEmpty() && error.evidence.isEmpty()) {
             error.what += QStringLiteral(": ") + diagnosis.cause;
+            error.code = diagnosis.code;
+        }
         error.what += QStringLiteral(" (“%1”)").arg(shortDisplay(command));
         if (error.hint.isEmpty())
             error.hint = diagnosis.hint;

@@ -146,6 +146,7 @@ public:
         error.what = inner.text(QStringLiteral("what"));
         error.hint = inner.json_.value(QStringLiteral("hint")).toString();
         error.evidence = inner.json_.value(QStringLiteral("evidence")).toString();
+        error.code = inner.json_.value(QStringLiteral("code")).toString();
         if (!inner.missing().isEmpty())
             miss(QStringLiteral("error.") + inner.missing());
         return error;
@@ -212,6 +213,8 @@ QString name(NoteKind kind)
 QJsonObject toJson(const Error &error)
 {
     QJsonObject json{{QStringLiteral("kind"), name(error.kind)}, {QStringLiteral("what"), error.what}};
+    if (!error.code.isEmpty())
+        json[QStringLiteral("code")] = error.code;
     if (!error.hint.isEmpty())
         json[QStringLiteral("hint")] = error.hint;
     if (!error.evidence.isEmpty())

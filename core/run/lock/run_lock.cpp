@@ -58,22 +58,19 @@ void forgetTheDead(const QString &folder)
 Error refusal(const QString &host, const QString &directory, const std::optional<RunHolder> &holder)
 {
     if (!holder)
-        return {ErrorKind::Blocked,
-                RunText::tr("%1 is locked by another, unidentified Howdah run").arg(host),
-                RunText::tr("Try again shortly. On the host, `fuser -v %1/run.lock` shows the process that "
-                            "holds the lock.")
-                    .arg(directory),
-                {}};
-    return {ErrorKind::Blocked,
-            RunText::tr("%1 has been locked by another run since %5: %2@%3 %4 (process %6 on that computer)")
-                .arg(host, holder->run.user, holder->run.computer, holder->run.task, holder->since)
-                .arg(holder->run.process),
-            RunText::tr("Nothing was changed. Wait for that run to finish, or contact %1. If that computer is "
-                        "permanently gone, release the lock with `sudo kill %2` on %3, then try again.")
-                .arg(holder->run.user)
-                .arg(holder->keeper)
-                .arg(host),
-            {}};
+        return refusal("host-locked", RunText::tr("%1 is locked by another, unidentified Howdah run").arg(host),
+                       RunText::tr("Try again shortly. On the host, `fuser -v %1/run.lock` shows the process that "
+                                   "holds the lock.")
+                           .arg(directory));
+    return refusal("host-locked",
+                   RunText::tr("%1 has been locked by another run since %5: %2@%3 %4 (process %6 on that computer)")
+                       .arg(host, holder->run.user, holder->run.computer, holder->run.task, holder->since)
+                       .arg(holder->run.process),
+                   RunText::tr("Nothing was changed. Wait for that run to finish, or contact %1. If that computer is "
+                               "permanently gone, release the lock with `sudo kill %2` on %3, then try again.")
+                       .arg(holder->run.user)
+                       .arg(holder->keeper)
+                       .arg(host));
 }
 
 } // namespace

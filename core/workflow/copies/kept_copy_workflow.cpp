@@ -56,24 +56,27 @@ std::optional<Error> KeptCopyWorkflow::refused(const Snapshot &snapshot) const
     if (snapshot.failures.contains(copy_.host))
         return snapshot.failures.value(copy_.host);
     if (!keptCopyAt(copy_.host, copy_.path()) || !snapshot.facts.value(copy_.host).oldCopies.contains(copy_.path()))
-        return refusal(WorkflowText::tr("%1 is not a kept copy").arg(location),
+        return refusal("unknown-copy", WorkflowText::tr("%1 is not a kept copy").arg(location),
                        WorkflowText::tr("List the kept copies with howdahctl copies, and specify one as HOST:PATH."));
     if (copy_.state == KeptCopy::State::InUse)
         return refusal(
+            "copy-in-use",
             WorkflowText::tr("%1 is in use by a restore or by a server that Howdah did not start").arg(location),
             WorkflowText::tr("Wait for the restore to finish, or stop that server."));
     if (action_ == Action::Close)
         return std::nullopt;
     if (copy_.kind != KeptCopy::Kind::BeforeGiveBack && mayBeInInterruptedRestore(snapshot))
-        return refusal(WorkflowText::tr("%1 may be needed to finish or revert an interrupted restore: a member is "
+        return refusal("restore-interrupted",
+                       WorkflowText::tr("%1 may be needed to finish or revert an interrupted restore: a member is "
                                         "unreachable, disabled or without data")
                            .arg(location),
                        WorkflowText::tr("Run howdahctl recover first."));
     if (action_ == Action::Remove && copy_.state == KeptCopy::State::Open)
-        return refusal(WorkflowText::tr("%1 is open").arg(location),
+        return refusal("copy-in-use", WorkflowText::tr("%1 is open").arg(location),
                        WorkflowText::tr("Close it first (howdahctl copies --close)."));
     if (action_ == Action::Open && copy_.state == KeptCopy::State::Incomplete)
         return refusal(
+            "copy-incomplete",
             WorkflowText::tr("%1 is incomplete, because its restore or removal did not finish").arg(location),
             WorkflowText::tr("Repeat the restore, or remove the copy."));
     return std::nullopt;

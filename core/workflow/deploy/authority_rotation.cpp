@@ -118,18 +118,19 @@ Result<QString> advanceAuthority(Snapshot &snapshot)
     postponeHosts(snapshot.project, snapshot.facts, postponed);
     for (const QString &host : canDeploy ? QStringList() : certifiedHosts(snapshot.project)) {
         if (!secrets.contains(secret_name::hostCertificate(host)))
-            return fail(ErrorKind::Blocked,
+            return fail(
+                refusal("outdated-secrets",
                         WorkflowText::tr("the CA cannot be rotated: %1 has a certificate that is not in these secrets")
                             .arg(host),
-                        pullSecretsHint());
+                        pullSecretsHint()));
     }
 
     // A host that has missed the previous step would meet certificates that it does not trust.
     const bool hostsAreCurrent = plan(snapshot.project, snapshot.facts, snapshot.inputs).isEmpty();
     if (!hostsAreCurrent && canDeploy)
-        return fail(ErrorKind::Blocked,
-                    WorkflowText::tr("the CA cannot be rotated while the hosts differ from the project"),
-                    WorkflowText::tr("deploy first"));
+        return fail(refusal("undeployed-changes",
+                            WorkflowText::tr("the CA cannot be rotated while the hosts differ from the project"),
+                            WorkflowText::tr("deploy first")));
     const Secret before = secrets.value(QLatin1String(secret_name::authority));
     const bool wasRotating = isRotatingAuthority(snapshot.project, secrets);
     const Result<AuthorityChange> change = changeAuthority(snapshot.project, secrets, snapshot.when, hostsAreCurrent);

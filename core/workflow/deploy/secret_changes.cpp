@@ -84,9 +84,10 @@ Result<QString> applySecretChanges(const SecretChanges &changes, Snapshot &snaps
     }
     const bool enablesDeployment = changes.rotateAuthority && needsNewAuthority(snapshot);
     if (changes.onlyIfDeployed && !enablesDeployment && !isDeployed(snapshot))
-        return fail(ErrorKind::Blocked,
+        return fail(
+            refusal("undeployed-changes",
                     WorkflowText::tr("secrets cannot be replaced while the hosts differ from the project"),
-                    WorkflowText::tr("Deploy the project first. That also completes an interrupted rotation."));
+                    WorkflowText::tr("Deploy the project first. That also completes an interrupted rotation.")));
     resumeRotation(changes.rotate, snapshot, session);
     Secrets &secrets = snapshot.inputs.secrets;
     for (const RequiredSecret &required : requiredSecrets(snapshot.project)) {

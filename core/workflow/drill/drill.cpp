@@ -25,7 +25,8 @@ std::optional<Error> drillHealthRefusal(const Snapshot &snapshot, const ClusterS
         alertsOf({snapshot.project, status, snapshot.facts, snapshot.failures, snapshot.when});
     if (isHealthy(status, alerts))
         return std::nullopt;
-    Error error = refusal(WorkflowText::tr("cannot run a drill: cluster %1 is unhealthy").arg(status.cluster),
+    Error error = refusal("cluster-unhealthy",
+                          WorkflowText::tr("cannot run a drill: cluster %1 is unhealthy").arg(status.cluster),
                           WorkflowText::tr("Resolve the problems that howdahctl status reports, then try again."));
     error.evidence = alerts.empty() ? QString() : alerts.front().what;
     return error;
@@ -34,10 +35,11 @@ std::optional<Error> drillHealthRefusal(const Snapshot &snapshot, const ClusterS
 std::optional<Error> drillScheduleRefusal(const ClusterStatus &status)
 {
     if (status.paused)
-        return refusal(WorkflowText::tr("cannot run a drill: cluster %1 is paused").arg(status.cluster),
+        return refusal("cluster-paused",
+                       WorkflowText::tr("cannot run a drill: cluster %1 is paused").arg(status.cluster),
                        WorkflowText::tr("Resume automatic failover with howdahctl resume."));
     if (status.scheduled)
-        return refusal(WorkflowText::tr("cannot run a drill: a switchover is scheduled"),
+        return refusal("operation-pending", WorkflowText::tr("cannot run a drill: a switchover is scheduled"),
                        WorkflowText::tr("Wait for it, or cancel it with howdahctl switchover --cancel."));
     for (const MemberStatus &member : status.members) {
         if (!member.inProject)
@@ -45,6 +47,7 @@ std::optional<Error> drillScheduleRefusal(const ClusterStatus &status)
         // The drill would apply the settings on some members only.
         if (member.pendingRestart || member.restartsAt.isValid())
             return refusal(
+                "operation-pending",
                 WorkflowText::tr("cannot run a drill: %1 has a pending or scheduled restart").arg(member.name),
                 WorkflowText::tr("Complete the restart first."));
     }
@@ -66,15 +69,16 @@ std::optional<Error> drillRoleRefusal(const Drill &drill, const Project &project
         reasons << QStringLiteral("%1: %2").arg(verdict.member, verdict.reason);
     }
     if (!isEligible || memberOf(status, drill.candidate)->watchdogFailed)
-        return Error{
-            ErrorKind::Blocked,
+        return refusal(
+            "no-candidate",
             WorkflowText::tr("cannot run a drill: no replica of %1 is ready for promotion").arg(status.cluster),
             WorkflowText::tr("Check the replicas' lag and nofailover tags with howdahctl status."),
-            reasons.join(QLatin1Char('\n'))};
+            reasons.join(QLatin1Char('\n')));
     const SynchronousMode mode = status.patroni.synchronousMode;
     if (memberOf(status, status.leader)->noFailover
         || (mode != SynchronousMode::Off && isTaggedNoSync(project, status.leader)))
-        return refusal(WorkflowText::tr("cannot run a drill: %1 is tagged nofailover or nosync, and could not become "
+        return refusal("no-candidate",
+                       WorkflowText::tr("cannot run a drill: %1 is tagged nofailover or nosync, and could not become "
                                         "the leader again")
                            .arg(status.leader),
                        WorkflowText::tr("Switch over to another member first."));
@@ -82,7 +86,8 @@ std::optional<Error> drillRoleRefusal(const Drill &drill, const Project &project
         return member.name != status.leader && member.name != drill.candidate && !isTaggedNoSync(project, member.name);
     });
     if (mode == SynchronousMode::Strict && !hasStandbyLeft)
-        return refusal(WorkflowText::tr("cannot run a drill: in strict synchronous mode, writes would be blocked until "
+        return refusal("writes-would-block",
+                       WorkflowText::tr("cannot run a drill: in strict synchronous mode, writes would be blocked until "
                                         "%1 is back, because the new leader would have no synchronous standby")
                            .arg(status.leader),
                        WorkflowText::tr("Add a replica first."));

@@ -65,19 +65,23 @@ Command checkDrillCommand(const Project &project, bool isCrash)
 std::optional<Error> drillBlocker(const QString &leader, const Result<CommandOutput> &output)
 {
     if (const std::optional<QString> failure = drillRequestFailure(output))
-        return Error{ErrorKind::Blocked, WorkflowText::tr("cannot run a drill: could not check %1").arg(leader),
-                     WorkflowText::tr("Resolve the problems that howdahctl status reports, then try again."), *failure};
+        return refusal("host-unreadable", WorkflowText::tr("cannot run a drill: could not check %1").arg(leader),
+                       WorkflowText::tr("Resolve the problems that howdahctl status reports, then try again."),
+                       *failure);
     const QByteArray reason = drillMarkerValue(output, "howdah-drill-blocker ");
     if (reason == "backup")
-        return refusal(WorkflowText::tr("cannot run a drill: a backup is running on %1").arg(leader),
+        return refusal("operation-pending",
+                       WorkflowText::tr("cannot run a drill: a backup is running on %1").arg(leader),
                        WorkflowText::tr("Wait until the backup has finished."));
     if (reason == "outside-unit")
         return refusal(
+            "drill-blocked",
             WorkflowText::tr("cannot simulate a crash: PostgreSQL on %1 was not started by Patroni's service")
                 .arg(leader),
             WorkflowText::tr("Restart the member with howdahctl restart, or run the drill with a switchover."));
     if (reason == "watchdog")
-        return refusal(WorkflowText::tr("cannot simulate a crash: the watchdog on %1 may be impossible to disarm "
+        return refusal("watchdog-unusable",
+                       WorkflowText::tr("cannot simulate a crash: the watchdog on %1 may be impossible to disarm "
                                         "(nowayout), and would then reset the host")
                            .arg(leader),
                        WorkflowText::tr("Run the drill with a switchover."));

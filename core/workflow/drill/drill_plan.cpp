@@ -44,7 +44,7 @@ Wait afterDrillRequest(Wait wait, const Error &error)
 {
     wait.check = [check = wait.check, error](const WaitInput &input) {
         const std::optional<QString> failure = drillRequestFailure(input.output);
-        return failure ? WaitState::failed({error.kind, error.what, error.hint, *failure}) : check(input);
+        return failure ? WaitState::failed({error.kind, error.what, error.hint, *failure, error.code}) : check(input);
     };
     return wait;
 }
@@ -130,6 +130,7 @@ private:
         appendDrillStep(plan_, leader_, drill_step::role, WorkflowText::tr("Create a temporary role and table"),
                         {createDrillRole(project_, password, limit)});
         const Error refused = refusal(
+            "drill-blocked",
             WorkflowText::tr("cannot run a drill: the test client on %1 could not write through %2")
                 .arg(writer_, drillEndpoint(project_).description()),
             WorkflowText::tr("Check that the endpoint is up, and that postgres.hba allows the role howdah_drill to "

@@ -92,7 +92,8 @@ RecoveryPicture ExtractWorkflow::picture(const Snapshot &snapshot) const
     forecast.title = WorkflowText::tr("Recover %1 as of %2").arg(order_.subject(), describe(restore.target));
     if (!forecast.refused && !order_.isDump() && on != leader)
         forecast.refused =
-            refusal(WorkflowText::tr("cannot load from %1: the restore must run on the leader, %2").arg(on, leader),
+            refusal("leader-required",
+                    WorkflowText::tr("cannot load from %1: the restore must run on the leader, %2").arg(on, leader),
                     WorkflowText::tr("omit the member, or recover to a dump file"));
     if (forecast.refused) {
         picture.verdict = RecoveryVerdict::Refused;

@@ -151,14 +151,13 @@ Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanI
     PlanBuilder builder;
     const Redactor redactor(inputs.secrets);
     if (project.postgres.adopted && !project.hasAdoptedHost()) {
-        builder.refuse(
-            {ErrorKind::Blocked,
-             AdoptText::tr(
-                 "the adoption of cluster %1 cannot be undone: the adopted hosts have been removed from the project")
-                 .arg(project.cluster),
-             AdoptText::tr("only the original primary has the original configuration; if it is still a member, restore "
-                           "its \"adopt\" key in the project file"),
-             {}});
+        builder.refuse(refusal(
+            "not-adopted",
+            AdoptText::tr(
+                "the adoption of cluster %1 cannot be undone: the adopted hosts have been removed from the project")
+                .arg(project.cluster),
+            AdoptText::tr("only the original primary has the original configuration; if it is still a member, restore "
+                          "its \"adopt\" key in the project file")));
         return builder.finish(redactor);
     }
     const std::optional<PlanContext> context = learnContext(project, facts, inputs, builder);
@@ -169,21 +168,19 @@ Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanI
                                     [&](const Host *host) { return was("primary", context->factsOf(*host)); });
     const Host *primary = taken != members.end() ? *taken : oldPrimary(*context);
     if (primary == nullptr) {
-        builder.refuse({ErrorKind::Blocked,
-                        AdoptText::tr("no host of %1 has an adopted primary").arg(project.cluster),
-                        AdoptText::tr("the adopted host must have the \"adopt\" key in the project"),
-                        {}});
+        builder.refuse(refusal("not-adopted",
+                               AdoptText::tr("no host of %1 has an adopted primary").arg(project.cluster),
+                               AdoptText::tr("the adopted host must have the \"adopt\" key in the project")));
         return builder.finish(redactor);
     }
     // Once it has its data back, those of members that are stopped count no more.
     if (context->leader != primary
         && (oldDataOf(*context, *primary) == nullptr || saysLeader(context->factsOf(*context->leader)))) {
-        builder.refuse({ErrorKind::Blocked,
-                        AdoptText::tr("%1 has the newest data, but the original primary is %2")
-                            .arg(context->leader->name, primary->name),
-                        AdoptText::tr("run howdahctl switchover PROJECT --candidate %1, then undo the adoption")
-                            .arg(primary->name),
-                        {}});
+        builder.refuse(refusal("leader-required",
+                               AdoptText::tr("%1 has the newest data, but the original primary is %2")
+                                   .arg(context->leader->name, primary->name),
+                               AdoptText::tr("run howdahctl switchover PROJECT --candidate %1, then undo the adoption")
+                                   .arg(primary->name)));
         return builder.finish(redactor);
     }
     // The original pg_hba.conf would not restrict the pooler's role.

@@ -51,12 +51,10 @@ WaitState checkResult(const Operation &operation, const OperationContext &contex
 {
     const OperationAnswer answer = answerOf(operation, input.output);
     if (answer.answered == Answered::Refused)
-        return WaitState::failed({ErrorKind::Blocked,
-                                  isForHost(operation)
-                                      ? WorkflowText::tr("The command failed on the host: %1").arg(answer.text)
-                                      : WorkflowText::tr("Patroni rejected the request: %1").arg(answer.text),
-                                  {},
-                                  {}});
+        return WaitState::failed(
+            refusal("request-rejected", isForHost(operation)
+                                            ? WorkflowText::tr("The command failed on the host: %1").arg(answer.text)
+                                            : WorkflowText::tr("Patroni rejected the request: %1").arg(answer.text)));
     const bool isUnknowable = answer.answered == Answered::Unsure && !isObservable(operation, context.before);
     const ClusterStatus now = clusterStatus(context.project, input.facts);
     if (!isUnknowable && isSettled(operation, context.before, now))

@@ -51,6 +51,7 @@ std::optional<Error> interruptsNewLeader(const Operation &operation, const QStri
     if (leader.isEmpty() || leader == reviewed || interruptedMember(operation, leader) != leader)
         return std::nullopt;
     return refusal(
+        "member-is-leader",
         WorkflowText::tr("%1 has become the leader, and this operation would interrupt its service").arg(leader),
         WorkflowText::tr("Check the cluster, then try again."));
 }
@@ -64,7 +65,8 @@ Wait leaderGuard(const Operation &next, const OperationContext &context)
                 const QString leader = clusterStatus(project, input.facts).leader;
                 if (leader.isEmpty())
                     return WaitState::failed(
-                        refusal(WorkflowText::tr("the cluster has no leader; the remaining members were not restarted"),
+                        refusal("no-leader",
+                                WorkflowText::tr("the cluster has no leader; the remaining members were not restarted"),
                                 WorkflowText::tr("Wait until the failover completes, then try again.")));
                 const std::optional<Error> refused = interruptsNewLeader(next, reviewed, leader);
                 return refused ? WaitState::failed(*refused) : WaitState{WaitState::Kind::Met};

@@ -129,10 +129,11 @@ Result<> requireSameCluster(const Pulled &pulled, const Secrets &stored, const Q
     if (!isComparable || !stored.contains(QLatin1String(secret_name::superuser))
         || std::ranges::any_of(passwords, isOfCluster))
         return {};
-    return fail(ErrorKind::Blocked,
+    return fail(
+        refusal("secrets-conflict",
                 WorkflowText::tr("%1 already contains secrets for this project that do not belong to cluster %2")
                     .arg(storeName, pulled.project.cluster),
-                WorkflowText::tr("Use a new secrets file (--secrets FILE). Nothing was changed."));
+                WorkflowText::tr("Use a new secrets file (--secrets FILE). Nothing was changed.")));
 }
 
 } // namespace howdah

@@ -237,10 +237,11 @@ Result<Pulled> mergeProject(const Project &project, const ProjectOrigin &origin,
         !found)
         return fail(found.error());
     if (pulled.record.value_or(record).latest().id != record.latest().id)
-        return fail(ErrorKind::Blocked,
+        return fail(
+            refusal("stale-files",
                     WorkflowText::tr("cluster %1 has a newer revision on a host that the project does not list yet")
                         .arg(project.cluster),
-                    WorkflowText::tr("Pull into a new project file with howdahctl pull --from."));
+                    WorkflowText::tr("Pull into a new project file with howdahctl pull --from.")));
     keys += missingFiles(pulled.project);
     return withFilesAndNotes(std::move(pulled), keys);
 }

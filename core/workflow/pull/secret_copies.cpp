@@ -42,14 +42,15 @@ Result<Secret> agreedValue(const QString &name, SecretCopies copies)
     const auto other = std::ranges::find_if(copies, [&](const SecretCopy &copy) { return copy.value != first.value; });
     if (other == copies.end())
         return first.value;
-    return fail(ErrorKind::Blocked,
+    return fail(
+        refusal("secrets-conflict",
                 WorkflowText::tr("could not read secret \"%1\": %2 and %3 have different values, and no value is on "
                                  "more hosts than the others")
                     .arg(name, first.host, other->host),
                 WorkflowText::tr("A rotation may have been interrupted. Make all hosts reachable, or complete it by "
                                  "deploying from the computer that started it, or put the correct value in %1 on both "
                                  "hosts. Then try again.")
-                    .arg(first.path));
+                    .arg(first.path)));
 }
 
 } // namespace howdah

@@ -173,7 +173,8 @@ Wait clusterIsUnchanged(const Project &project, const RecoveryPicture &restore)
                                            : WorkflowText::tr("some members are not responding");
                 return change.isEmpty()
                            ? WaitState{WaitKind::Met}
-                           : WaitState::failed(refusal(change, WorkflowText::tr("Check the cluster, then try again.")));
+                           : WaitState::failed(
+                               refusal("plan-changed", change, WorkflowText::tr("Check the cluster, then try again.")));
             }};
 }
 

@@ -22,13 +22,12 @@ void refuseUnknownMembers(const PlanContext &context, PlanBuilder &plan)
     for (const MemberStatus &member : clusterStatus(context.project, context.facts).members) {
         if (member.inProject)
             continue;
-        plan.refuse(
-            {ErrorKind::Blocked,
-             WorkflowText::tr("cannot decommission cluster %1: its member %2 is not in the project, or is unreachable "
-                              "but still running")
-                 .arg(context.project.cluster, member.name),
-             WorkflowText::tr("Add %1 to the project and restore SSH access to it, or power it off.").arg(member.name),
-             {}});
+        plan.refuse(refusal(
+            "member-not-in-project",
+            WorkflowText::tr("cannot decommission cluster %1: its member %2 is not in the project, or is unreachable "
+                             "but still running")
+                .arg(context.project.cluster, member.name),
+            WorkflowText::tr("Add %1 to the project and restore SSH access to it, or power it off.").arg(member.name)));
     }
 }
 
@@ -48,12 +47,12 @@ void refuseWhatTheProjectLacks(const Project &project, const ClusterFacts &facts
             missing << shortLine(locationText(repository));
     }
     if (!missing.isEmpty())
-        plan.refuse(
-            {ErrorKind::Blocked,
-             WorkflowText::tr("cannot decommission cluster %1: the project lacks %2, which the last deployment had")
-                 .arg(project.cluster, missing.join(QStringLiteral(", "))),
-             WorkflowText::tr("Update the project with howdahctl pull PROJECT, or add what is missing."),
-             revisionText(record->latest())});
+        plan.refuse(refusal(
+            "stale-files",
+            WorkflowText::tr("cannot decommission cluster %1: the project lacks %2, which the last deployment had")
+                .arg(project.cluster, missing.join(QStringLiteral(", "))),
+            WorkflowText::tr("Update the project with howdahctl pull PROJECT, or add what is missing."),
+            revisionText(record->latest())));
 }
 
 /// The snapshot as if the project had only the hosts that answered.

@@ -17,7 +17,7 @@ namespace {
 
 Error removalRefused(const QString &what, const QString &hint)
 {
-    return {ErrorKind::Blocked, what, hint, {}};
+    return refusal("removal-blocked", what, hint);
 }
 
 Result<> checkRemovalOrder(const Project &project, const RemovalOrder &order)

@@ -11,29 +11,26 @@ namespace howdah {
 
 namespace {
 
-Error blocked(const QString &what, const QString &hint)
-{
-    return Error{ErrorKind::Blocked, what, hint, {}};
-}
-
 /// One more host will be away each time, so that none may be away already, but where an update has left it so.
 void refuseUnreadyCluster(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr || !context.initialized || nobodyLeads(context)) {
         plan.refuse(
-            blocked(PlanText::tr("cluster %1 has no leader").arg(context.project.cluster),
+            refusal("no-leader", PlanText::tr("cluster %1 has no leader").arg(context.project.cluster),
                     PlanText::tr("find the cause with howdahctl status; a rolling update requires a healthy cluster")));
         return;
     }
     const HostFacts &leader = context.factsOf(*context.leader);
     if (leader.patroniConfig && leader.patroniConfig->value(QLatin1String("pause")).toBool())
         plan.refuse(
-            blocked(PlanText::tr("cannot start the rolling update: %1 is paused, so automatic failover is disabled")
+            refusal("cluster-paused",
+                    PlanText::tr("cannot start the rolling update: %1 is paused, so automatic failover is disabled")
                         .arg(context.project.cluster),
                     PlanText::tr("run howdahctl resume, then update")));
     for (const Host &host : context.project.hosts) {
         if (const HostUpdate update(context, host, false); update.isAway() && !update.wasCut())
-            plan.refuse(blocked(
+            plan.refuse(refusal(
+                "cluster-unhealthy",
                 PlanText::tr(
                     "cannot start the rolling update: %1 is unhealthy, and the update would take another host offline")
                     .arg(host.name),
@@ -53,12 +50,14 @@ void refuseEtcdsLeap(const PlanContext &context, PlanBuilder &plan)
             continue;
         if (to.majorVersion() != from.majorVersion() || to.minorVersion() > from.minorVersion() + 1)
             plan.refuse(
-                blocked(PlanText::tr(
+                refusal("update-blocked",
+                        PlanText::tr(
                             "cannot update etcd on %1 from %2 to %3: etcd must be upgraded one minor version at a time")
                             .arg(voter->name, from.toString(), to.toString()),
                         PlanText::tr("first update etcd to the intermediate version, using your package source")));
         else if (to >= QVersionNumber(3, 6) && from < QVersionNumber(3, 5, 32))
-            plan.refuse(blocked(
+            plan.refuse(refusal(
+                "update-blocked",
                 PlanText::tr(
                     "cannot update etcd on %1 from %2 to %3: version 3.6 could bring back members that were removed")
                     .arg(voter->name, from.toString(), to.toString()),
@@ -80,7 +79,8 @@ void refusePatronisLeap(const PlanContext &context, PlanBuilder &plan)
         if (from.isNull() || to.isNull() || to.majorVersion() < 4 || from >= QVersionNumber(3, 1))
             continue;
         plan.refuse(
-            blocked(PlanText::tr("cannot run a rolling update of Patroni on %1 from %2 to %3: failover may not "
+            refusal("update-blocked",
+                    PlanText::tr("cannot run a rolling update of Patroni on %1 from %2 to %3: failover may not "
                                  "work while these versions are mixed")
                         .arg(member->name, from.toString(), to.toString()),
                     PlanText::tr("first update Patroni to a version from 3.1 to 3.3, using your package source")));
@@ -109,7 +109,8 @@ void refuseUnequalMembers(const PlanContext &context, PlanBuilder &plan)
             first.insert(it.key(), {other, version});
             if (version == own)
                 continue;
-            plan.refuse(blocked(
+            plan.refuse(refusal(
+                "version-mismatch",
                 PlanText::tr(
                     "package %1 would have version %2 on %3 but version %4 on %5; all members need the same version")
                     .arg(it.key(), version.toString(), other, own.toString(), member->name),

@@ -37,7 +37,7 @@ Result<> refreshPackageLists(ClusterSession &session, const std::stop_token &sto
     if (refreshed->errors.empty())
         return {};
     const Error &first = refreshed->errors.front();
-    return fail(ErrorKind::Blocked, first.what, first.hint, first.evidence);
+    return fail(Error{ErrorKind::Blocked, first.what, first.hint, first.evidence, first.code});
 }
 
 } // namespace
@@ -60,11 +60,11 @@ SurveyOptions UpdateWorkflow::surveyOptions() const
 Result<Survey> UpdateWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
 {
     if (!session.project().packages.folder.isEmpty())
-        return fail(
-            ErrorKind::Blocked,
+        return fail(refusal(
+            "unsupported-request",
             WorkflowText::tr(
                 "An update requires package repositories, but this project installs packages from a folder"),
-            WorkflowText::tr("Install the newer packages on the hosts, then run howdahctl restart --role any."));
+            WorkflowText::tr("Install the newer packages on the hosts, then run howdahctl restart --role any.")));
     if (const Result<> refreshed = refreshPackageLists(session, stop); !refreshed)
         return fail(refreshed.error());
     const auto began = std::chrono::steady_clock::now();
@@ -98,12 +98,12 @@ Result<> UpdateWorkflow::confirm(const Prepared &reviewed, const Prepared &curre
             return one.package == update.package && one.to == update.to;
         };
         if (std::ranges::none_of(seen, isIt))
-            return fail(
-                ErrorKind::Blocked,
+            return fail(refusal(
+                "plan-changed",
                 WorkflowText::tr(
                     "package %1 version %2 has become available since the update was reviewed; nothing was changed")
                     .arg(update.package, update.to),
-                WorkflowText::tr("Review the new plan, then try again."));
+                WorkflowText::tr("Review the new plan, then try again.")));
     }
     return scheduled_ ? Result<>() : Workflow::confirm(reviewed, current);
 }

@@ -71,7 +71,8 @@ Outcome outcomeOfReport(const UpgradeReport &report, const QString &cluster, con
     const std::vector<Error> blockers = report.blockers();
     if (blockers.empty())
         return {std::nullopt, success, report.estimates()};
-    return {refusal(WorkflowText::tr("cluster %1 cannot be upgraded to PostgreSQL %2 yet; blockers: %3")
+    return {refusal("upgrade-blocked",
+                    WorkflowText::tr("cluster %1 cannot be upgraded to PostgreSQL %2 yet; blockers: %3")
                         .arg(cluster, QString::number(report.to), QString::number(blockers.size())),
                     WorkflowText::tr("Resolve the blockers, and check again. The cluster was not interrupted."))};
 }

@@ -55,7 +55,8 @@ std::optional<Error> refusedProject(const Project &project)
     const CustomRepository &vendor = project.packages.repository;
     if (vendor.binDir.isEmpty() && !vendor.packageNames.contains(QStringLiteral("postgresql")))
         return std::nullopt;
-    return refusal(WorkflowText::tr("cannot upgrade %1: packages.repository names a vendor's PostgreSQL, and Howdah "
+    return refusal("unsupported-request",
+                   WorkflowText::tr("cannot upgrade %1: packages.repository names a vendor's PostgreSQL, and Howdah "
                                     "does not know the packages and paths of its other versions")
                        .arg(project.cluster),
                    WorkflowText::tr("Deploy a second cluster with the new version, and move the data with pg_dump or "
@@ -66,17 +67,18 @@ std::optional<Error> refusedVersion(const Snapshot &snapshot, int from, int to)
 {
     const QString &cluster = snapshot.project.cluster;
     if (from == 0)
-        return refusal(WorkflowText::tr("no member of cluster %1 has a data directory").arg(cluster),
+        return refusal("data-missing", WorkflowText::tr("no member of cluster %1 has a data directory").arg(cluster),
                        WorkflowText::tr("For a new cluster, set postgres.version and deploy."));
     if (to <= from)
-        return refusal(WorkflowText::tr("cannot upgrade to PostgreSQL %1: cluster %2 runs PostgreSQL %3")
+        return refusal("version-mismatch",
+                       WorkflowText::tr("cannot upgrade to PostgreSQL %1: cluster %2 runs PostgreSQL %3")
                            .arg(QString::number(to), cluster, QString::number(from)),
                        WorkflowText::tr("Choose a later version. To undo an upgrade, use --rollback."));
     for (const QString &member : memberNames(snapshot.project)) {
         const Result<Platform> platform =
             platformFor(withPostgresVersion(snapshot.project, to), snapshot.facts.value(member).os);
         if (!platform)
-            return refusal(member + QStringLiteral(": ") + platform.error().what,
+            return refusal("package-missing", member + QStringLiteral(": ") + platform.error().what,
                            snapshot.project.packages.source == PackageSource::Distribution
                                ? WorkflowText::tr("Set packages.source to pgdg and deploy, then upgrade.")
                                : platform.error().hint);
@@ -87,10 +89,11 @@ std::optional<Error> refusedVersion(const Snapshot &snapshot, int from, int to)
 std::optional<Error> refusedHealth(const Snapshot &snapshot, const ClusterStatus &status)
 {
     if (status.paused)
-        return refusal(WorkflowText::tr("cannot upgrade: cluster %1 is paused").arg(status.cluster),
+        return refusal("cluster-paused", WorkflowText::tr("cannot upgrade: cluster %1 is paused").arg(status.cluster),
                        WorkflowText::tr("Run howdahctl resume, then upgrade."));
     if (!status.isHealthy())
-        return refusal(WorkflowText::tr("cannot upgrade: cluster %1 is not healthy: %2")
+        return refusal("cluster-unhealthy",
+                       WorkflowText::tr("cannot upgrade: cluster %1 is not healthy: %2")
                            .arg(status.cluster, unhealthyText(status)),
                        WorkflowText::tr("Find the cause with howdahctl status. Every member must be running."));
     for (const MemberStatus &member : status.members) {
@@ -98,15 +101,18 @@ std::optional<Error> refusedHealth(const Snapshot &snapshot, const ClusterStatus
             return notInProject(member.name);
         if (const qint64 lag = member.behind().value_or(0); lag > largestUpgradeLag)
             return refusal(
+                "upgrade-position",
                 WorkflowText::tr("cannot upgrade: %1 is %2 behind the leader").arg(member.name, bytesText(lag)),
                 WorkflowText::tr("Wait until it has caught up, or upgrade at a time with fewer writes."));
         const std::vector<DataPart> parts = snapshot.facts.value(member.name).dataParts;
         if (parts.empty())
-            return refusal(WorkflowText::tr("could not inspect the data directory on %1").arg(member.name),
+            return refusal("host-unreadable",
+                           WorkflowText::tr("could not inspect the data directory on %1").arg(member.name),
                            WorkflowText::tr("Try again when the host is less busy."));
         for (const DataPart &part : parts) {
             if (!part.obstacle.isEmpty())
                 return refusal(
+                    "data-layout",
                     WorkflowText::tr("an upgrade cannot replace %1 on %2, because %3")
                         .arg(part.path, member.name, obstacleText(part)),
                     WorkflowText::tr("Give it a directory of its own; see Tablespaces and WAL in the restore manual."));
@@ -229,12 +235,12 @@ Result<Rollback> rollbackToKeptCopies(const Snapshot &snapshot, const QString &s
             rollback.stopped = time.isValid() ? time : copy.created;
     }
     if (state.to != 0 && isRolledBackSince(snapshot, stampTime(state.restoredStamp)))
-        return fail(
-            ErrorKind::Blocked,
+        return fail(refusal(
+            "nothing-to-do",
             WorkflowText::tr("the last upgrade of cluster %1 has been rolled back already").arg(project.cluster),
             WorkflowText::tr("To go back further, to PostgreSQL %1, first remove the copies from before that "
                              "rollback (howdahctl copies).")
-                .arg(state.to));
+                .arg(state.to)));
     return rollback;
 }
 
@@ -338,12 +344,13 @@ Result<Rollback> newRollback(const Snapshot &snapshot, const std::optional<Upgra
                                     ? rollbackOfUnfinished(snapshot, *unfinished, stamp)
                                     : rollbackToKeptCopies(snapshot, stamp);
     if (rollback && rollback->state.leader.isEmpty())
-        return fail(ErrorKind::Blocked,
+        return fail(
+            refusal("rollback-unavailable",
                     WorkflowText::tr("cannot roll back cluster %1: no member that can become the leader has intact "
                                      "data from before an upgrade")
                         .arg(snapshot.project.cluster),
                     WorkflowText::tr("List the kept data with howdahctl copies. If it was removed, restore a backup "
-                                     "from before the upgrade with howdahctl restore --only-copy."));
+                                     "from before the upgrade with howdahctl restore --only-copy.")));
     if (rollback)
         rollback->state.phase = UpgradeState::Phase::Committed;
     return rollback;

@@ -213,10 +213,8 @@ Error UpgradeFinding::text(int from, int to) const
                                         {QStringLiteral("available"), bytesText(parts.value(0).toLongLong())},
                                         {QStringLiteral("needed"), bytesText(parts.value(1).toLongLong())}};
     const FindingWords &words = wordsFor(code);
-    return {ErrorKind::Blocked,
-            withFields(WorkflowText::tr(words.what), fields),
-            withFields(WorkflowText::tr(words.hint), fields),
-            {}};
+    return refusal("upgrade-blocked", withFields(WorkflowText::tr(words.what), fields),
+                   withFields(WorkflowText::tr(words.hint), fields));
 }
 
 } // namespace howdah

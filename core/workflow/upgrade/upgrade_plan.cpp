@@ -79,7 +79,7 @@ public:
         const bool isServing = state_.phase == UpgradePhase::Serving;
         if (isServing && !hasLeader)
             return {{},
-                    {refusal(WorkflowText::tr("cluster %1 has no leader").arg(project_.cluster),
+                    {refusal("no-leader", WorkflowText::tr("cluster %1 has no leader").arg(project_.cluster),
                              WorkflowText::tr("Run howdahctl recover, and then %1 again.").arg(state_.command()))}};
         if (!isServing && !members_.contains(state_.leader))
             return {{}, {missingLeader()}};
@@ -103,6 +103,7 @@ private:
     [[nodiscard]] Error missingLeader() const
     {
         return refusal(
+            "host-unreadable",
             WorkflowText::tr("cannot continue without %1, which is unreachable and was to become the leader")
                 .arg(state_.leader),
             state_.isRollback

@@ -123,7 +123,8 @@ Plan UpgradeWorkflow::plan(const Snapshot &snapshot) const
     }
     if (!order_.checked || order_.checked->from != state.from || order_.checked->to != state.to)
         return {{},
-                {refusal(WorkflowText::tr("cluster %1 has not been checked for PostgreSQL %2")
+                {refusal("upgrade-blocked",
+                         WorkflowText::tr("cluster %1 has not been checked for PostgreSQL %2")
                              .arg(snapshot.project.cluster)
                              .arg(state.to),
                          WorkflowText::tr("Run the check first."))}};

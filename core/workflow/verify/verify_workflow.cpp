@@ -113,10 +113,10 @@ Result<MemberStatus> VerifyWorkflow::chooseMember(const Snapshot &snapshot) cons
         return member.dataDirectory.isEmpty() || (!wanted.isEmpty() && member.name != wanted);
     });
     if (members.empty())
-        return fail(ErrorKind::Blocked,
-                    WorkflowText::tr("cannot run a restore test: no data directory was found on %1")
-                        .arg(wanted.isEmpty() ? WorkflowText::tr("any reachable member") : wanted),
-                    WorkflowText::tr("Check the members with howdahctl status."));
+        return fail(refusal("host-unreadable",
+                            WorkflowText::tr("cannot run a restore test: no data directory was found on %1")
+                                .arg(wanted.isEmpty() ? WorkflowText::tr("any reachable member") : wanted),
+                            WorkflowText::tr("Check the members with howdahctl status.")));
     const auto rank = [&](const MemberStatus &member) {
         return std::tuple(mayHoldTestRestore(member, status), member.name != status.leader,
                           member.freeBesideData.value_or(0));
@@ -128,18 +128,19 @@ Result<MemberStatus> VerifyWorkflow::chooseMember(const Snapshot &snapshot) cons
 Plan VerifyWorkflow::plan(const Snapshot &snapshot) const
 {
     const Project &project = snapshot.project;
-    const auto refusal = [](ErrorKind kind, const QString &what, const QString &hint) {
-        return Plan{{}, {Error{kind, what, hint, {}}}};
+    const auto noRepository = [](const QString &what) {
+        return Plan{{}, {Error{ErrorKind::Usage, what, {}, {}, QStringLiteral("no-repository")}}};
     };
     if (project.backup.type == RepositoryType::None)
-        return refusal(ErrorKind::Usage, WorkflowText::tr("%1 has no backup repository").arg(project.cluster), {});
+        return noRepository(WorkflowText::tr("%1 has no backup repository").arg(project.cluster));
     if (repositories(project).empty())
-        return refusal(ErrorKind::Usage, WorkflowText::tr("%1 has no second repository").arg(project.cluster), {});
+        return noRepository(WorkflowText::tr("%1 has no second repository").arg(project.cluster));
     if (const std::optional<Error> error = refusalOfTestSettings(project))
         return {{}, {*error}};
     if (const QString busy = runningRestoreTest(project, snapshot.facts); !busy.isEmpty())
-        return refusal(ErrorKind::Blocked, WorkflowText::tr("a restore test is already running on %1").arg(busy),
-                       WorkflowText::tr("Wait for its result, which howdahctl status shows."));
+        return {{},
+                {refusal("operation-pending", WorkflowText::tr("a restore test is already running on %1").arg(busy),
+                         WorkflowText::tr("Wait for its result, which howdahctl status shows."))}};
     const Result<MemberStatus> member = chooseMember(snapshot);
     if (!member)
         return {{}, {member.error()}};

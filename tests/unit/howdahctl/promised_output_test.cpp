@@ -135,7 +135,9 @@ TEST_F(PromisedOutput, OfPlan)
     answer("127.0.0.1", recorded("hosts/debian13-leader").replace("/data1/pg/main", "/data1/data_demo"));
     project("demo", 1, "postgres: {data_parent: /data1, parameters: {synchronous_commit: 'off'}}\n");
     const QJsonValue reduced = QJsonDocument::fromJson(run({"plan", "-o", "json"}).out).object();
-    expectPromised("plan.txt", {steps, blocked, replicated, restore, reduced});
+    expectPromised("plan.txt", {steps, blocked, replicated, restore, reduced}, {"error"});
+    EXPECT_EQ(blocked["blocked"][0]["code"], "foreign-etcd");
+    EXPECT_EQ(blocked["error"]["code"], "foreign-etcd");
 }
 
 TEST_F(PromisedOutput, OfClone)
@@ -178,6 +180,35 @@ TEST_F(PromisedOutput, OfStatusAndOperations)
     const QJsonValue status = ask(0, {"status"});
     EXPECT_TRUE(status["members"].isArray() && status["alerts"].isArray()) << "more of them: status.txt, alerts.txt";
     expectPromised("operation.txt", {ask(0, {"reload", "pg1", "--yes"})});
+}
+
+TEST_F(PromisedOutput, OfErrors)
+{
+    EXPECT_EQ(ask(2, {"status"})["error"]["code"], "io");
+    answer("127.0.0.1", recorded("hosts/debian13-leader"));
+    project("demo", 1);
+    EXPECT_EQ(ask(2, {"status", "--colour"})["error"]["code"], "usage");
+    EXPECT_TRUE(ask(0, {"reload", "pg1", "--yes"})["error"].isUndefined());
+    const QJsonValue unknown = ask(4, {"reload", "pg9", "--yes"})["error"];
+    const QJsonValue unconfirmed = ask(2, {"reload", "pg1"})["error"];
+    EXPECT_EQ(unknown["code"], "unknown-member");
+    EXPECT_EQ(unconfirmed["code"], "not-confirmed");
+    expectPromised("error.txt", {unknown, unconfirmed});
+
+    answer("rest", "HTTP/1.0 400 Bad Request\r\n\r\nrefused\n");
+    const QJsonValue rejected = ask(4, {"reload", "pg1", "--yes"});
+    EXPECT_EQ(rejected["error"]["code"], "request-rejected");
+    expectPromised("operation.txt", {rejected}, {"error"});
+}
+
+TEST_F(PromisedOutput, OfDeploy)
+{
+    answer("127.0.0.1", recorded("hosts/debian12-fresh"));
+    project("shop", 1);
+    const QJsonValue result = ask(2, {"deploy"});
+    EXPECT_EQ(result["error"]["code"], "not-confirmed");
+    EXPECT_EQ(result["done"], false);
+    expectPromised("deploy.txt", {result}, {"error"});
 }
 
 TEST_F(PromisedOutput, OfADryRun)
@@ -224,7 +255,7 @@ TEST_F(PromisedOutput, OfRecover)
     answer("later", recorded("hosts/debian13-leader"));
     project("cold", 1);
     expectPromised("recover-command.txt", {ask(6, {"recover"}), ask(0, {"recover", "--yes"})},
-                   {"picture", "outcome.status"});
+                   {"picture", "outcome.status", "error"});
 }
 
 TEST_F(PromisedOutput, OfTheAnswersToOperations)

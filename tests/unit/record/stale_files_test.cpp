@@ -60,7 +60,7 @@ TEST_F(StaleFiles, AnOldCopyIsRefusedWithWhoChangedWhat)
     aliceRotates();
     bob.postgres.parameters["work_mem"] = "9MB";
     const Error error = refusal();
-    EXPECT_EQ(error.code, ErrorCode::StaleFiles);
+    EXPECT_EQ(error.code, ErrorCode::staleFiles);
     for (const char *text : {"revision 2, by alice@laptop", "backup.retain_days: 35 (your project: default)",
                              "patroni.synchronous_mode: on", "revision 3", "secret database-owner/app"})
         EXPECT_TRUE(error.evidence.contains(text)) << text << " in " << error.evidence.toStdString();
@@ -87,7 +87,7 @@ TEST_F(StaleFiles, UsersMayRevertTheirOwnChanges)
 TEST_F(StaleFiles, AChangeThatWasPulledMayBeEditedButAnOldCopyIsStillRefused)
 {
     bobsInputs.origin.seenRevision = aliceStrengthensTheCluster();
-    EXPECT_EQ(refusal().code, ErrorCode::StaleFiles);
+    EXPECT_EQ(refusal().code, ErrorCode::staleFiles);
     bob = alice.project;
     bob.patroni.synchronousMode = SynchronousMode::Off;
     EXPECT_EQ(refusal().what, "");
@@ -109,7 +109,7 @@ TEST_F(StaleFiles, AChangeInTheGitHistoryMayBeReverted)
 {
     aliceStrengthensTheCluster();
     bobsInputs.origin.versions << digestOf(settingsOf(sharedProject(bob)));
-    EXPECT_EQ(refusal().code, ErrorCode::StaleFiles);
+    EXPECT_EQ(refusal().code, ErrorCode::staleFiles);
     bobsInputs.origin.versions.prepend(digestOf(settingsOf(sharedProject(alice.project))));
     EXPECT_EQ(refusal().what, "");
 }
@@ -130,7 +130,7 @@ TEST_F(StaleFiles, OverwritingCoversOnlyTheRevisionsThatWereShown)
     bobsInputs.origin.overwriteUpTo = 2;
     EXPECT_EQ(refusal().what, "");
     aliceRotates();
-    EXPECT_EQ(refusal().code, ErrorCode::StaleFiles);
+    EXPECT_EQ(refusal().code, ErrorCode::staleFiles);
     bobsInputs.origin.overwriteUpTo = everyRevision;
     EXPECT_EQ(refusal().what, "");
 }
@@ -220,7 +220,7 @@ TEST_F(StaleFiles, AMemberThatIsBehindOrNewIsNoDisagreement)
     aliceStrengthensTheCluster();
     alice.facts["pg1"] = behind;
     alice.facts["pg2"].files.remove(recordFile(bob.cluster));
-    EXPECT_EQ(refusal().code, ErrorCode::StaleFiles);
+    EXPECT_EQ(refusal().code, ErrorCode::staleFiles);
 }
 
 TEST_F(StaleFiles, HostsThatDisagreeAreRefused)
@@ -231,7 +231,7 @@ TEST_F(StaleFiles, HostsThatDisagreeAreRefused)
     aliceStrengthensTheCluster();
     alice.facts["pg3"] = other.facts["pg3"];
     bob = alice.project;
-    EXPECT_EQ(refusal().code, ErrorCode::UnusableRecord);
+    EXPECT_EQ(refusal().code, ErrorCode::unusableRecord);
     EXPECT_TRUE(refusal().evidence.contains("pg3: revision 2, by carol@laptop"));
     bobsInputs.origin.overwriteUpTo = everyRevision;
     EXPECT_EQ(refusal().what, "");

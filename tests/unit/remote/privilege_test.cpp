@@ -165,7 +165,7 @@ TEST_F(PrivilegeTest, aWrongPasswordIsAskedAgainAndThenGivenUp)
     const auto line = wrap(command_);
     ASSERT_FALSE(line);
     EXPECT_EQ(line.error().kind, ErrorKind::Auth);
-    EXPECT_EQ(line.error().code, ErrorCode::SudoRefused);
+    EXPECT_EQ(line.error().code, ErrorCode::sudoRefused);
     EXPECT_THAT(line.error().what.toStdString(), HasSubstr("rejected the password for admin"));
     EXPECT_EQ(interaction_.secrets.size(), 3);
 }

@@ -18,12 +18,13 @@ QString manualFile(const QString &page)
 QStringList manualPages()
 {
     QStringList pages =
-        QStringLiteral("index requirements install quickstart concepts "
-                       "hosts disks packages postgresql network deploy connecting pooler virtual-ip import take-over "
-                       "monitor alerting high-availability drill maintenance scaling updates upgrade team decommission "
-                       "backups repositories restore-tests restore recover-table kept-copies clone recovery "
-                       "recovery-kit tls secrets aws "
-                       "cli cli-reference project-file alerts host-layout troubleshooting performance keyboard")
+        QStringLiteral(
+            "index requirements install quickstart concepts "
+            "hosts disks packages postgresql network deploy connecting pooler virtual-ip import take-over "
+            "monitor alerting high-availability drill maintenance scaling updates upgrade team decommission "
+            "backups repositories restore-tests restore recover-table kept-copies clone recovery "
+            "recovery-kit tls secrets aws "
+            "cli cli-reference error-codes project-file alerts host-layout troubleshooting performance keyboard")
             .split(QLatin1Char(' '));
     pages.removeIf([](const QString &page) { return !QFile::exists(manualFile(page)); });
     return pages;

@@ -36,7 +36,7 @@ QString nameOf(const Error &error)
     switch (error.kind) {
     case ErrorKind::HostKey:
     case ErrorKind::KeyChanged: return Tr::tr("Host key");
-    case ErrorKind::Auth: return error.code == ErrorCode::SudoRefused ? Tr::tr("No sudo") : Tr::tr("Cannot log in");
+    case ErrorKind::Auth: return error.code == ErrorCode::sudoRefused ? Tr::tr("No sudo") : Tr::tr("Cannot log in");
     case ErrorKind::Connect: return Tr::tr("Unreachable");
     case ErrorKind::Timeout: return Tr::tr("No response");
     default: return problemsText(1);

@@ -65,7 +65,7 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
     for (const Error &blocked : compared.plan.blocked)
         gate.items.push_back({State::Problem,
                               blocked.what,
-                              blocked.code == ErrorCode::StaleFiles ? blocked.evidence : withFieldLabels(blocked.hint),
+                              blocked.code == ErrorCode::staleFiles ? blocked.evidence : withFieldLabels(blocked.hint),
                               {},
                               false});
     for (const howdah::Step &step : compared.plan.steps) {

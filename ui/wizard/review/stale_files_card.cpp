@@ -88,12 +88,12 @@ void StaleFilesCard::showRefusal(const Error &refusal, int revision)
     refusal_->setHeadline(sentence(workspace_.document.project(), refusal.what));
     refusal_->setEvidence(firstLinesOf(refusal.evidence));
     refusal_->setDetail(
-        refusal.code == ErrorCode::UnusableRecord
+        refusal.code == ErrorCode::unusableRecord
             ? tr("Overwrite the records only if you are sure that your project and secrets are current.")
             : tr("Merging copies these changes into your project and reads the current secrets from "
                  "the hosts. Your own changes are kept."));
-    merge_->setVisible(refusal.code != ErrorCode::UnusableRecord);
-    overwrite_->setVisible(refusal.code != ErrorCode::OutdatedSecrets);
+    merge_->setVisible(refusal.code != ErrorCode::unusableRecord);
+    overwrite_->setVisible(refusal.code != ErrorCode::outdatedSecrets);
     keep_->hide();
     refusal_->show();
 }

@@ -1,11 +1,10 @@
 #include "app/howdahctl/commands/drill/drill_command.h"
 
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
 
 #include "core/workflow/drill/drill_workflow.h"
-
-#include <QJsonDocument>
 
 namespace howdah::ctl {
 
@@ -26,8 +25,7 @@ int runDrill(const CommonOptions &common, const Drill &drill)
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) -> int {
         const int code = outcome.error ? report(*outcome.error) : Success;
         if (common.json)
-            print(QString::fromUtf8(QJsonDocument(drillJson(drill, prepared.project, outcome, workflow.after()))
-                                        .toJson(QJsonDocument::Compact)));
+            setJsonResult(drillJson(drill, prepared.project, outcome, workflow.after()));
         else if (!outcome.error)
             print(QStringLiteral("%1: %2").arg(prepared.forecast.title, outcome.summary));
         for (const QString &line : outcome.details)

@@ -1,5 +1,6 @@
 #include "app/howdahctl/commands/upgrade/upgrade_command.h"
 
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/project_edit.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
@@ -7,8 +8,6 @@
 #include "core/project/parameter_table.h"
 #include "core/workflow/upgrade/upgrade_check_workflow.h"
 #include "core/workflow/upgrade/upgrade_workflow.h"
-
-#include <QJsonDocument>
 
 namespace howdah::ctl {
 
@@ -33,7 +32,7 @@ public:
         const int code = options_.onlyCheck || options_.rehearse ? checkOrRehearse() : upgrade();
         if (common_.json && !common_.dryRun) {
             const QJsonObject json = upgradeJson(report_, code == Success, summary_, downtime_);
-            print(QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact)));
+            setJsonResult(json);
         }
         return code;
     }

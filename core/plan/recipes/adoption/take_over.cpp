@@ -36,7 +36,7 @@ qint64 timeOfSecondAdoption(const PlanContext &context)
 
 void decline(PlanBuilder &plan, const QString &what, const QString &hint)
 {
-    plan.refuse(Error{ErrorKind::Blocked, what, hint, {}});
+    plan.refuse(refusal("adoption-blocked", what, hint));
 }
 
 void refuseOldData(const PlanContext &context, const Host &host, const ControlData &data, PlanBuilder &plan)

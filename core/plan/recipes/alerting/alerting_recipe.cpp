@@ -156,13 +156,12 @@ void refuseForeignServer(const HostFacts &facts, const MonitoringServer &server,
     const bool hasUnit = facts.file(unitFile).kind != FileKind::Absent;
     if (originals::hasHeader(facts.file(unitFile)) || (!hasUnit && facts.file(server.dataDirectory).empty))
         return;
-    step.refuse(
-        {ErrorKind::Blocked,
-         PlanText::tr("%1 on %2 was not written by Howdah").arg(hasUnit ? unitFile : server.dataDirectory, facts.host),
-         PlanText::tr(
-             "rename it, or choose other hosts in monitoring.hosts; Howdah needs the name for the cluster's own %1")
-             .arg(server.program),
-         {}});
+    step.refuse(refusal(
+        "path-conflict",
+        PlanText::tr("%1 on %2 was not written by Howdah").arg(hasUnit ? unitFile : server.dataDirectory, facts.host),
+        PlanText::tr(
+            "rename it, or choose other hosts in monitoring.hosts; Howdah needs the name for the cluster's own %1")
+            .arg(server.program)));
 }
 
 void addMonitoringServer(const PlanContext &context, const Host &host, const MonitoringServer &server,

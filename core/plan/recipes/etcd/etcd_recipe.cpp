@@ -143,15 +143,14 @@ void refuseToForgetCluster(const PlanContext &context, PlanBuilder &plan)
         || std::none_of(members.begin(), members.end(), hasPatroni)
         || 2 * lost <= static_cast<qsizetype>(voters.size()))
         return;
-    plan.refuse(Error{ErrorKind::Blocked,
-                      PlanText::tr("%1 of %2 etcd members have lost their data, but the members of cluster %3 still "
-                                   "have their PostgreSQL data")
-                          .arg(lost)
-                          .arg(voters.size())
-                          .arg(context.project.cluster),
-                      PlanText::tr("run howdahctl recover instead (desktop app: Cluster > Recover), which rebuilds "
-                                   "etcd and starts the most advanced member first"),
-                      {}});
+    plan.refuse(refusal("etcd-data-lost",
+                        PlanText::tr("%1 of %2 etcd members have lost their data, but the members of cluster %3 still "
+                                     "have their PostgreSQL data")
+                            .arg(lost)
+                            .arg(voters.size())
+                            .arg(context.project.cluster),
+                        PlanText::tr("run howdahctl recover instead (desktop app: Cluster > Recover), which rebuilds "
+                                     "etcd and starts the most advanced member first")));
 }
 
 /// With an empty data directory, every etcd member would lose its identity at once. True if the plan is refused.
@@ -165,16 +164,15 @@ bool refuseMovedEtcd(const PlanContext &context, PlanBuilder &plan)
             continue;
         const Platform &platform = context.platformOf(*host);
         plan.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr(
-                      "etcd on %1 stores its data in %2, but the project specifies %3; a deployment does not move it")
-                      .arg(host->name, present, wanted),
-                  PlanText::tr("revert etcd.data_parent, or move the data on one host at a time, as root: %1")
-                      .arg(QStringLiteral("mkdir -p %4 && systemctl stop %1 && mv -T %2 %3 && sed -i "
-                                          "'s|^ETCD_DATA_DIR=.*|ETCD_DATA_DIR=%3|' %5 && systemctl start %1")
-                               .arg(platform.etcdUnit, present, wanted, etcdDataParent(context.project),
-                                    platform.etcdEnvironmentFile)),
-                  {}});
+            refusal("unsupported-change",
+                    PlanText::tr(
+                        "etcd on %1 stores its data in %2, but the project specifies %3; a deployment does not move it")
+                        .arg(host->name, present, wanted),
+                    PlanText::tr("revert etcd.data_parent, or move the data on one host at a time, as root: %1")
+                        .arg(QStringLiteral("mkdir -p %4 && systemctl stop %1 && mv -T %2 %3 && sed -i "
+                                            "'s|^ETCD_DATA_DIR=.*|ETCD_DATA_DIR=%3|' %5 && systemctl start %1")
+                                 .arg(platform.etcdUnit, present, wanted, etcdDataParent(context.project),
+                                      platform.etcdEnvironmentFile))));
         isRefused = true;
     }
     return isRefused;
@@ -189,10 +187,8 @@ void refuseFullEtcd(const PlanContext &context, PlanBuilder &plan)
     });
     if (isFull)
         plan.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("etcd is out of space (NOSPACE alarm) and rejects writes"),
-                  PlanText::tr("free space in etcd first with howdahctl recover (desktop app: Cluster > Recover)"),
-                  {}});
+            refusal("etcd-full", PlanText::tr("etcd is out of space (NOSPACE alarm) and rejects writes"),
+                    PlanText::tr("free space in etcd first with howdahctl recover (desktop app: Cluster > Recover)")));
 }
 
 /// A running etcd is not taken from plain connections to TLS or back: halfway its members would not understand each other.
@@ -207,15 +203,14 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
         return;
     const bool speaksTls = file.content->reveal().contains("\nETCD_LISTEN_CLIENT_URLS=https://");
     if (speaksTls != project.security.tls)
-        step.refuse(Error{ErrorKind::Blocked,
-                          speaksTls
-                              ? PlanText::tr("etcd on %1 uses TLS, but the project disables TLS").arg(host.name)
+        step.refuse(
+            refusal("unsupported-change",
+                    speaksTls ? PlanText::tr("etcd on %1 uses TLS, but the project disables TLS").arg(host.name)
                               : PlanText::tr("etcd on %1 does not use TLS, but the project enables TLS").arg(host.name),
-                          speaksTls ? PlanText::tr("remove \"tls: false\" from the project's security section: TLS "
-                                                   "cannot be disabled on a deployed cluster")
-                                    : PlanText::tr("add \"security: {tls: false}\" to the project: TLS cannot be "
-                                                   "enabled on a cluster that was deployed without it"),
-                          {}});
+                    speaksTls ? PlanText::tr("remove \"tls: false\" from the project's security section: TLS "
+                                             "cannot be disabled on a deployed cluster")
+                              : PlanText::tr("add \"security: {tls: false}\" to the project: TLS cannot be "
+                                             "enabled on a cluster that was deployed without it")));
     const FileFact &authority = facts.file(tlsAuthorityFile(project.cluster));
     const FileFact &own = facts.file(tlsCertificateFile(project.cluster, QStringLiteral("etcd")));
     const QByteArray ours = context.inputs.secrets.value(QLatin1String(secret_name::authority)).reveal();
@@ -223,15 +218,13 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
     const bool isRenewed = own.content && isIssuedByAny(own.content->reveal(), ours);
     if (project.security.tls && speaksTls && authority.content && !ours.isEmpty() && authority.content->reveal() != ours
         && !isRenewed)
-        step.refuse(Error{
-            ErrorKind::Blocked,
+        step.refuse(refusal(
+            "outdated-secrets",
             PlanText::tr("%1 trusts a different CA than the one in this project's secrets").arg(host.name),
             PlanText::tr("%1, or deploy with the cluster's original secrets (%2 and %3): with a new CA, the members "
                          "would no longer trust each other")
                 .arg(pullSecretsHint(), QLatin1String(secret_name::authority),
-                     QLatin1String(secret_name::authorityKey)),
-            {},
-            ErrorCode::OutdatedSecrets});
+                     QLatin1String(secret_name::authorityKey))));
 }
 
 void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step)
@@ -240,42 +233,38 @@ void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step
     const Platform &platform = context.platformOf(host);
     const QString data = context.paths.etcdData(etcdDataParent(context.project));
     if (isForeign(context, host))
-        step.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("etcd is already running on %1 with a configuration that does not belong to cluster %2")
-                      .arg(host.name, context.project.cluster),
-                  PlanText::tr("assign the etcd role to other hosts, or stop that etcd and move %1 aside; to run both, "
-                               "set etcd.own_service and different ports")
-                      .arg(platform.etcdEnvironmentFile),
-                  {}});
+        step.refuse(refusal(
+            "foreign-etcd",
+            PlanText::tr("etcd is already running on %1 with a configuration that does not belong to cluster %2")
+                .arg(host.name, context.project.cluster),
+            PlanText::tr("assign the etcd role to other hosts, or stop that etcd and move %1 aside; to run both, "
+                         "set etcd.own_service and different ports")
+                .arg(platform.etcdEnvironmentFile)));
     const QString installed = facts.installed.value(platform.packagesOf(Component::Etcd).value(0));
     if (!platform.oldEtcd.isEmpty() && platform.source != PackageSource::Custom
         && ((installed.isEmpty() && context.project.packages.folder.isEmpty())
             || installed.startsWith(platform.oldEtcd)))
-        step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("the operating system of %2 (%1) provides etcd %3, which Patroni cannot use")
-                              .arg(facts.os.prettyName, host.name, platform.oldEtcd),
-                          PlanText::tr("assign the etcd role to hosts with a newer OS release, or set packages.source "
-                                       "to custom with a repository that provides etcd 3.4 or later"),
-                          {}});
+        step.refuse(
+            refusal("version-too-old",
+                    PlanText::tr("the operating system of %2 (%1) provides etcd %3, which Patroni cannot use")
+                        .arg(facts.os.prettyName, host.name, platform.oldEtcd),
+                    PlanText::tr("assign the etcd role to hosts with a newer OS release, or set packages.source "
+                                 "to custom with a repository that provides etcd 3.4 or later")));
     if (hasForeignData(context, host, data))
-        step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("%1 on %2 contains etcd data that Howdah did not create").arg(data, host.name),
-                          context.initialized
-                              ? PlanText::tr("if etcd.own_service was changed, revert the change. Otherwise, if no "
-                                             "cluster needs the data, move it aside: mv %1 %1.old")
-                                    .arg(data)
-                              : PlanText::tr("if no cluster needs the data, move it aside: mv %1 %1.old").arg(data),
-                          {}});
+        step.refuse(refusal(
+            "foreign-etcd", PlanText::tr("%1 on %2 contains etcd data that Howdah did not create").arg(data, host.name),
+            context.initialized ? PlanText::tr("if etcd.own_service was changed, revert the change. Otherwise, if no "
+                                               "cluster needs the data, move it aside: mv %1 %1.old")
+                                      .arg(data)
+                                : PlanText::tr("if no cluster needs the data, move it aside: mv %1 %1.old").arg(data)));
     if (!parseIpAddress(host.memberAddress()))
-        step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("etcd on %1 cannot listen on %2: etcd requires an IP address, not a host name")
-                              .arg(host.name, host.memberAddress()),
-                          facts.addresses.isEmpty()
-                              ? PlanText::tr("set cluster_address of %1 to the host's IP address").arg(host.name)
-                              : PlanText::tr("set cluster_address of %1 to one of the host's IP addresses (%2)")
-                                    .arg(host.name, facts.addresses.join(QStringLiteral(", "))),
-                          {}});
+        step.refuse(refusal("invalid-setting",
+                            PlanText::tr("etcd on %1 cannot listen on %2: etcd requires an IP address, not a host name")
+                                .arg(host.name, host.memberAddress()),
+                            facts.addresses.isEmpty()
+                                ? PlanText::tr("set cluster_address of %1 to the host's IP address").arg(host.name)
+                                : PlanText::tr("set cluster_address of %1 to one of the host's IP addresses (%2)")
+                                      .arg(host.name, facts.addresses.join(QStringLiteral(", ")))));
     refuseOtherTransport(context, host, step);
 }
 

@@ -209,11 +209,10 @@ bool refuseToMove(const PlanContext &context, const EtcdVoters &voters, qsizetyp
         const QString known = formerPlace(context, voters.running, *host);
         if (known.isEmpty())
             continue;
-        plan.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("the other etcd members reach %1 at %2, but the project specifies %3")
-                              .arg(host->name, known, placeOf(etcdPeerUrl(context.project, *host))),
-                          hint,
-                          {}});
+        plan.refuse(refusal("unsupported-change",
+                            PlanText::tr("the other etcd members reach %1 at %2, but the project specifies %3")
+                                .arg(host->name, known, placeOf(etcdPeerUrl(context.project, *host))),
+                            hint));
         refused = true;
     }
     return refused;
@@ -287,21 +286,19 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
     for (const Host *host : voters.joining) {
         const QString data = context.paths.etcdData(etcdDataParent(context.project));
         if (const QString target = unmountedFstabEntry(data, context.factsOf(*host)); !target.isEmpty())
-            plan.refuse(Error{
-                ErrorKind::Blocked,
+            plan.refuse(refusal(
+                "disk-not-mounted",
                 PlanText::tr(
                     "%1 would rejoin etcd as a new member, but %2, where its etcd data is stored, is not mounted")
                     .arg(host->name, target),
-                PlanText::tr("mount the file system, which may still contain the data, or remove it from /etc/fstab"),
-                {}});
+                PlanText::tr("mount the file system, which may still contain the data, or remove it from /etc/fstab")));
     }
     for (const Host *host : voters.joining) {
         if (context.factsOf(*host).hasQuorum() && formerPlace(context, voters.running, *host).isEmpty())
-            plan.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("etcd on %1 is running, but is not a member of the etcd cluster on %2")
-                                  .arg(host->name, voters.server->name),
-                              PlanText::tr("find out which etcd cluster Patroni uses, and stop the other one"),
-                              {}});
+            plan.refuse(refusal("etcd-membership",
+                                PlanText::tr("etcd on %1 is running, but is not a member of the etcd cluster on %2")
+                                    .arg(host->name, voters.server->name),
+                                PlanText::tr("find out which etcd cluster Patroni uses, and stop the other one")));
     }
     const qsizetype votes = votesOf(voters.running, [](const QJsonValue &) { return true; });
     const qsizetype leaving =
@@ -310,8 +307,8 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
     if ((voters.server == nullptr || leaving > spare) && refuseToMove(context, voters, spare, plan))
         return;
     if (!voters.joining.empty() && leaving > spare)
-        plan.refuse(Error{
-            ErrorKind::Blocked,
+        plan.refuse(refusal(
+            "etcd-quorum",
             PlanText::tr(
                 "%1 of %2 etcd members would be replaced at once, but etcd can lose only %3 without losing quorum")
                 .arg(leaving)
@@ -319,8 +316,7 @@ void refuseUnsafeVoters(const PlanContext &context, const EtcdVoters &voters, Pl
                 .arg(spare),
             PlanText::tr("replace fewer members at a time (this deployment would add %1): give the etcd role back to "
                          "some of the old hosts, deploy, then replace the rest")
-                .arg(namesOf(voters.joining)),
-            {}});
+                .arg(namesOf(voters.joining))));
 }
 
 void planEtcdVoters(const PlanContext &context, const EtcdVoters &voters, PlanBuilder &plan)

@@ -89,15 +89,14 @@ void addPasswordless(const QStringList &rules, const Host &balancer, const QStri
         // ident asks the load balancer's host, which names HAProxy's account for every client.
         const bool isPasswordless = line.method == QLatin1String("trust") || line.method == QLatin1String("ident");
         if (match != AddressMatch::No && isPasswordless && !isShadowed(line, earlier))
-            errors.push_back(
-                {ErrorKind::Blocked,
-                 PlanText::tr("the pg_hba.conf rule \"%1\" can match the load balancer %2 (%3), so its clients could "
-                              "log in without a password")
-                     .arg(rule, balancer.name, source),
-                 PlanText::tr("change the rule's method to scram-sha-256, or add this rule before it: %1")
-                     .arg(QStringList{line.type, line.database, line.user, network, QStringLiteral("scram-sha-256")}
-                              .join(QLatin1Char(' '))),
-                 {}});
+            errors.push_back(refusal(
+                "unsafe-access-rule",
+                PlanText::tr("the pg_hba.conf rule \"%1\" can match the load balancer %2 (%3), so its clients could "
+                             "log in without a password")
+                    .arg(rule, balancer.name, source),
+                PlanText::tr("change the rule's method to scram-sha-256, or add this rule before it: %1")
+                    .arg(QStringList{line.type, line.database, line.user, network, QStringLiteral("scram-sha-256")}
+                             .join(QLatin1Char(' ')))));
         if (match == AddressMatch::Yes)
             earlier.push_back(line);
     }

@@ -175,13 +175,13 @@ void planHaproxy(const PlanContext &context, PlanBuilder &plan)
         if (const std::optional<Error> clash = portClashError(context.project, *host, context.facts))
             step.refuse(*clash);
         if (servesNamesake(context, *host))
-            step.refuse({ErrorKind::Blocked,
-                         PlanText::tr("%1 is the load balancer of another cluster named %2")
-                             .arg(host->name, context.project.cluster),
-                         PlanText::tr("rename this cluster, or use another load balancer. If the other cluster no "
-                                      "longer exists, delete %1 on %2")
-                             .arg(instance.config, host->name),
-                         {}});
+            step.refuse(
+                refusal("foreign-balancer",
+                        PlanText::tr("%1 is the load balancer of another cluster named %2")
+                            .arg(host->name, context.project.cluster),
+                        PlanText::tr("rename this cluster, or use another load balancer. If the other cluster no "
+                                     "longer exists, delete %1 on %2")
+                            .arg(instance.config, host->name)));
         std::vector<ManagedFile> files{{instance.config, Secret(configText(context, *host, instance)),
                                         QStringLiteral("root"), QStringLiteral("root"), 0600,
                                         QStringLiteral("haproxy -c -q -f")}};

@@ -105,11 +105,10 @@ std::optional<Error> portClashError(const Project &project, const Host &host, co
     QStringList uses;
     for (auto owner = portsByOwner.cbegin(); owner != portsByOwner.cend(); ++owner)
         uses << PlanText::tr("%1 by %2").arg(owner->join(comma), owner.key());
-    return Error{
-        ErrorKind::Blocked,
+    return refusal(
+        "port-in-use",
         PlanText::tr("HAProxy ports on %1 are already in use: %2").arg(host.name, uses.join(QStringLiteral("; "))),
-        PlanText::tr("choose free ports in the Network step or in the project file (%1)").arg(settings.join(comma)),
-        {}};
+        PlanText::tr("choose free ports in the Network step or in the project file (%1)").arg(settings.join(comma)));
 }
 
 std::vector<Note> sharedBalancerNotes(const QString &cluster, const HostFacts &facts, SharedEffect effect)

@@ -73,13 +73,12 @@ void refuseLostDirectories(const PlanContext &context, const Host &host, StepBui
         return;
     for (const DataLink &link : data->links) {
         if (!link.present && !mayBeIncomplete(context, host))
-            step.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("%1 on %2 links to %3, which is missing, empty or unreadable")
-                                  .arg(link.name, host.name, link.target),
-                              PlanText::tr("mount the disk of that directory. If the disk is lost, stop %1 on that "
-                                           "host, run mv %2 %2.old, and deploy again to reinitialize the member")
-                                  .arg(context.paths.patroniUnit(), context.dataDirectory(host)),
-                              {}});
+            step.refuse(refusal("disk-missing",
+                                PlanText::tr("%1 on %2 links to %3, which is missing, empty or unreadable")
+                                    .arg(link.name, host.name, link.target),
+                                PlanText::tr("mount the disk of that directory. If the disk is lost, stop %1 on that "
+                                             "host, run mv %2 %2.old, and deploy again to reinitialize the member")
+                                    .arg(context.paths.patroniUnit(), context.dataDirectory(host))));
     }
 }
 
@@ -90,11 +89,10 @@ void refuseLeftovers(const PlanContext &context, const Host &host, const QString
     const FileFact &found = facts.file(directory);
     if (&host == context.leader && hasNoData(context) && !startsFromBackup(context) && found.kind == FileKind::Directory
         && !found.empty)
-        step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("%1 on %2 is not empty, but belongs to no data directory of this cluster")
-                              .arg(directory, host.name),
-                          PlanText::tr("inspect the directory, then move it aside: mv %1 %1.old").arg(directory),
-                          {}});
+        step.refuse(refusal("path-conflict",
+                            PlanText::tr("%1 on %2 is not empty, but belongs to no data directory of this cluster")
+                                .arg(directory, host.name),
+                            PlanText::tr("inspect the directory, then move it aside: mv %1 %1.old").arg(directory)));
 }
 
 void addDeclaredDirectories(const PlanContext &context, const Host &host, StepBuilder &step)
@@ -107,11 +105,10 @@ void addDeclaredDirectories(const PlanContext &context, const Host &host, StepBu
     for (const QString &directory : externalDirectories(project)) {
         const QString unmounted = unmountedFstabEntry(directory, context.factsOf(host));
         if (!unmounted.isEmpty() && !isMountedByDeployment(project, unmounted))
-            step.refuse(
-                Error{ErrorKind::Blocked,
-                      PlanText::tr("%1 belongs on %2, which is not mounted on %3").arg(directory, unmounted, host.name),
-                      PlanText::tr("on %1, run: sudo mount %2").arg(host.name, unmounted),
-                      {}});
+            step.refuse(refusal(
+                "disk-not-mounted",
+                PlanText::tr("%1 belongs on %2, which is not mounted on %3").arg(directory, unmounted, host.name),
+                PlanText::tr("on %1, run: sudo mount %2").arg(host.name, unmounted)));
         refuseLeftovers(context, host, directory, step);
         // postgres owns the parent, because Patroni and a restore rename the directory.
         if (const QString parent = parentOfDirectory(directory); !prepared.contains(parent)) {
@@ -136,11 +133,10 @@ void addLeadersDirectories(const PlanContext &context, const Host &host, StepBui
             continue;
         const QString missing = missingMount(context, host, link);
         if (link.isWal() && !missing.isEmpty())
-            step.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("the leader %1 stores its WAL in %2, but %3 is not mounted on %4")
-                                  .arg(context.leader->name, link.target, missing, host.name),
-                              PlanText::tr("mount a disk at %1, or set postgres.wal_parent").arg(missing),
-                              {}});
+            step.refuse(refusal("disk-not-mounted",
+                                PlanText::tr("the leader %1 stores its WAL in %2, but %3 is not mounted on %4")
+                                    .arg(context.leader->name, link.target, missing, host.name),
+                                PlanText::tr("mount a disk at %1, or set postgres.wal_parent").arg(missing)));
         const QString walLink = link.isWal() ? context.dataDirectory(host) + QStringLiteral(".wal-link") : QString();
         step.add(Act::always(
             PlanText::tr("Create %1, as on the leader").arg(link.target),

@@ -32,17 +32,17 @@ void refuseMovedTablespace(const TablespaceLocation &tablespace, const PostgresF
     const QString location = server.tablespaces.value(tablespace.name, tablespace.directory);
     if (location.section(QLatin1Char('/'), 0, -2) == tablespace.parent)
         return;
-    step.refuse(Error{ErrorKind::Blocked,
-                      PlanText::tr("tablespace %1 is stored in %2, but the project specifies %3; a deployment does not "
-                                   "move tablespaces")
-                          .arg(tablespace.name, location, tablespace.parent),
-                      tablespace.name == QLatin1String(tempTablespace)
-                          ? PlanText::tr("revert postgres.temp_parent, or drop that tablespace on the leader and "
-                                         "deploy again")
-                          : PlanText::tr("revert the parent. To move the data, add a tablespace with another name, "
-                                         "deploy, and run ALTER TABLE ALL IN TABLESPACE and ALTER INDEX ALL IN "
-                                         "TABLESPACE in each database"),
-                      {}});
+    step.refuse(
+        refusal("unsupported-change",
+                PlanText::tr("tablespace %1 is stored in %2, but the project specifies %3; a deployment does not "
+                             "move tablespaces")
+                    .arg(tablespace.name, location, tablespace.parent),
+                tablespace.name == QLatin1String(tempTablespace)
+                    ? PlanText::tr("revert postgres.temp_parent, or drop that tablespace on the leader and "
+                                   "deploy again")
+                    : PlanText::tr("revert the parent. To move the data, add a tablespace with another name, "
+                                   "deploy, and run ALTER TABLE ALL IN TABLESPACE and ALTER INDEX ALL IN "
+                                   "TABLESPACE in each database")));
 }
 
 void planTablespacesOn(const PlanContext &context, const Host &host, PlanBuilder &plan)

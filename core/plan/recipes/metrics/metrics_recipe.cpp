@@ -46,10 +46,9 @@ void addNodeExporter(const PlanContext &context, const Host &host, StepBuilder &
     const QString unit = MonitoringNames(context.project.cluster).nodeExporterUnit();
     const Files file{{nodeExporterUnitFile(context, host)}};
     if (const QString &path = file.files.front().path; originals::isExpected(path, facts.file(path)))
-        step.refuse({ErrorKind::Blocked,
-                     PlanText::tr("%1 on %2 was not written by Howdah").arg(path, host.name),
-                     PlanText::tr("rename that unit; Howdah needs the name for the cluster's own node_exporter"),
-                     {}});
+        step.refuse(
+            refusal("path-conflict", PlanText::tr("%1 on %2 was not written by Howdah").arg(path, host.name),
+                    PlanText::tr("rename that unit; Howdah needs the name for the cluster's own node_exporter")));
     UnreadSettings unread(facts, unit);
     unread.expect(step, std::holds_alternative<Change>(file.check(facts)));
     const bool changes = step.add(file);
@@ -127,11 +126,10 @@ void refuseOldPatroni(const HostFacts &facts, PlanBuilder &plan)
 {
     const QVersionNumber version = runningPatroni(facts);
     if (!version.isNull() && version.majorVersion() < 3)
-        plan.refuse({ErrorKind::Blocked,
-                     PlanText::tr("monitoring requires Patroni 3.0 or later, but %1 has %2")
-                         .arg(facts.host, version.toString()),
-                     PlanText::tr("update Patroni first, or remove the monitoring section"),
-                     {}});
+        plan.refuse(refusal(
+            "version-too-old",
+            PlanText::tr("monitoring requires Patroni 3.0 or later, but %1 has %2").arg(facts.host, version.toString()),
+            PlanText::tr("update Patroni first, or remove the monitoring section")));
 }
 
 void planExporters(const PlanContext &context, const Host &host, PlanBuilder &plan)

@@ -100,25 +100,23 @@ void refuseUnavailablePackage(const PlanContext &context, const Host &host, cons
                               StepBuilder &step)
 {
     if (package.names.isEmpty()) {
-        step.refuse({ErrorKind::Blocked,
-                     PlanText::tr("cannot install %1 on %2: no package is known for %3")
-                         .arg(package.title, host.name, context.factsOf(host).os.prettyName),
-                     PlanText::tr("choose other hosts in monitoring.hosts, install %1 yourself, or use your own "
-                                  "Prometheus server (monitoring.scrapers)")
-                         .arg(package.programs.join(QStringLiteral(", "))),
-                     {}});
+        step.refuse(refusal("package-missing",
+                            PlanText::tr("cannot install %1 on %2: no package is known for %3")
+                                .arg(package.title, host.name, context.factsOf(host).os.prettyName),
+                            PlanText::tr("choose other hosts in monitoring.hosts, install %1 yourself, or use your own "
+                                         "Prometheus server (monitoring.scrapers)")
+                                .arg(package.programs.join(QStringLiteral(", ")))));
     }
     const QString &folder = context.project.packages.folder;
     for (const QString &name : package.names) {
         if (!isKnownToBeUnavailable(context, host, name))
             continue;
-        step.refuse(
-            {ErrorKind::Blocked,
-             PlanText::tr("cannot install %1 on %2: package %3 is not available").arg(package.title, host.name, name),
-             folder.isEmpty() ? PlanText::tr("refresh the host's package lists, and enable a source that provides the "
-                                             "package (on Ubuntu: universe), or remove the monitoring section")
-                              : PlanText::tr("add the package and its dependencies to %1").arg(folder),
-             {}});
+        step.refuse(refusal(
+            "package-missing",
+            PlanText::tr("cannot install %1 on %2: package %3 is not available").arg(package.title, host.name, name),
+            folder.isEmpty() ? PlanText::tr("refresh the host's package lists, and enable a source that provides the "
+                                            "package (on Ubuntu: universe), or remove the monitoring section")
+                             : PlanText::tr("add the package and its dependencies to %1").arg(folder)));
     }
 }
 
@@ -131,12 +129,11 @@ void refuseToOverwritePrograms(const HostFacts &facts, const MonitoringPackage &
         return;
     QStringList missing = package.programs;
     missing.removeIf([&](const QString &path) { return found.contains(path); });
-    step.refuse({ErrorKind::Blocked,
-                 PlanText::tr("cannot install %1 on %2: its package would overwrite %3")
-                     .arg(package.title, facts.host, found.join(QStringLiteral(", "))),
-                 PlanText::tr("install %1 from the same release, so that Howdah uses the existing programs")
-                     .arg(missing.join(QStringLiteral(", "))),
-                 {}});
+    step.refuse(refusal("path-conflict",
+                        PlanText::tr("cannot install %1 on %2: its package would overwrite %3")
+                            .arg(package.title, facts.host, found.join(QStringLiteral(", "))),
+                        PlanText::tr("install %1 from the same release, so that Howdah uses the existing programs")
+                            .arg(missing.join(QStringLiteral(", ")))));
 }
 
 /// The package's script would fail, and leave the package manager broken.
@@ -149,14 +146,14 @@ void refuseRegularAccount(const HostFacts &facts, const QString &user, const Mon
     const QString accounts = QString::fromUtf8(facts.file(accountsFile).content.value_or(Secret()).reveal());
     const qlonglong id = entry.match(accounts).captured(1).toLongLong();
     if (id >= firstRegularId)
-        step.refuse({ErrorKind::Blocked,
-                     PlanText::tr("cannot install %1 on %2: its package requires %3 to be a system account, but that "
-                                  "user has UID %4")
-                         .arg(package.title, facts.host, user, QString::number(id)),
-                     PlanText::tr("link your own programs to %1, so that Howdah uses them instead of the package, or "
-                                  "give the user a UID below 1000")
-                         .arg(package.programs.join(QStringLiteral(", "))),
-                     {}});
+        step.refuse(
+            refusal("path-conflict",
+                    PlanText::tr("cannot install %1 on %2: its package requires %3 to be a system account, but that "
+                                 "user has UID %4")
+                        .arg(package.title, facts.host, user, QString::number(id)),
+                    PlanText::tr("link your own programs to %1, so that Howdah uses them instead of the package, or "
+                                 "give the user a UID below 1000")
+                        .arg(package.programs.join(QStringLiteral(", ")))));
 }
 
 void keepDirectoryOwner(const HostFacts &facts, const Platform &platform, const MonitoringPackage &package,
@@ -172,12 +169,12 @@ void keepDirectoryOwner(const HostFacts &facts, const Platform &platform, const 
                                   .shownAs(PlanText::tr("register the present owner of %1 with the package manager")
                                                .arg(package.directory))}));
     else if (directory.owner != user && directory.owner != QLatin1String("root"))
-        step.refuse({ErrorKind::Blocked,
-                     PlanText::tr("cannot install %1 on %2: its package would take %3 away from user %4")
-                         .arg(package.title, facts.host, package.directory, directory.owner),
-                     PlanText::tr("link your own programs to %1, so that Howdah uses them instead of the package")
-                         .arg(package.programs.join(QStringLiteral(", "))),
-                     {}});
+        step.refuse(
+            refusal("path-conflict",
+                    PlanText::tr("cannot install %1 on %2: its package would take %3 away from user %4")
+                        .arg(package.title, facts.host, package.directory, directory.owner),
+                    PlanText::tr("link your own programs to %1, so that Howdah uses them instead of the package")
+                        .arg(package.programs.join(QStringLiteral(", ")))));
 }
 
 } // namespace

@@ -78,12 +78,11 @@ void refuseUsedMonitoringPorts(const PlanContext &context, const Host &host, Pla
         }
     }
     if (!uses.isEmpty())
-        plan.refuse({ErrorKind::Blocked,
-                     PlanText::tr("monitoring ports on %1 are already in use: %2")
-                         .arg(host.name, uses.join(QStringLiteral("; "))),
-                     PlanText::tr("choose free ports in %1; clusters that share a host need different ports")
-                         .arg(fields.join(QStringLiteral(", "))),
-                     {}});
+        plan.refuse(refusal("port-in-use",
+                            PlanText::tr("monitoring ports on %1 are already in use: %2")
+                                .arg(host.name, uses.join(QStringLiteral("; "))),
+                            PlanText::tr("choose free ports in %1; clusters that share a host need different ports")
+                                .arg(fields.join(QStringLiteral(", ")))));
 }
 
 } // namespace howdah

@@ -23,11 +23,10 @@ bool mayWipe(const Project &project, const Host &host, const HostFacts &facts, c
 void addOwnership(StepBuilder &step, const HostFacts &facts, const QString &mountPoint)
 {
     if (facts.mountAt(mountPoint) == nullptr) {
-        step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("nothing is mounted at %1 on %2").arg(mountPoint, facts.host),
-                          PlanText::tr("mount a file system there, set disks.mode to format and specify a blank "
-                                       "device, or set disks.mode to none"),
-                          {}});
+        step.refuse(refusal("disk-not-mounted",
+                            PlanText::tr("nothing is mounted at %1 on %2").arg(mountPoint, facts.host),
+                            PlanText::tr("mount a file system there, set disks.mode to format and specify a blank "
+                                         "device, or set disks.mode to none")));
         return;
     }
     step.add(Directory{mountPoint, QStringLiteral("postgres"), QStringLiteral("postgres"), 0755});
@@ -88,11 +87,10 @@ void planDisks(const PlanContext &context, PlanBuilder &plan)
             const QString device = host->devices.value(mountPoint);
             if (const BlockDevice *found = facts.device(device); found != nullptr) {
                 if (used.contains(found->path))
-                    step.refuse(Error{ErrorKind::Blocked,
-                                      PlanText::tr("%1 and %2 on %3 are both assigned to device %4")
-                                          .arg(used.value(found->path), mountPoint, host->name, found->path),
-                                      PlanText::tr("specify a different device for one of the mount points"),
-                                      {}});
+                    step.refuse(refusal("invalid-setting",
+                                        PlanText::tr("%1 and %2 on %3 are both assigned to device %4")
+                                            .arg(used.value(found->path), mountPoint, host->name, found->path),
+                                        PlanText::tr("specify a different device for one of the mount points")));
                 used.insert(found->path, mountPoint);
             }
             const MountedFilesystem wanted = wantedFilesystem(project, *host, facts, mountPoint);

@@ -121,13 +121,12 @@ void refuseToLoseQuorum(const PlanContext &context, PlanBuilder &plan)
     const auto all = static_cast<qsizetype>(voters.size());
     if (!context.initialized || !touches || down.isEmpty() || all - down.size() != all / 2 + 1)
         return;
-    plan.refuse(Error{ErrorKind::Blocked,
-                      PlanText::tr("etcd is down on %1, and the upgrade would stop another of its %2 members: etcd "
-                                   "would lose quorum and the cluster would stop accepting writes")
-                          .arg(down.join(QStringLiteral(", ")))
-                          .arg(all),
-                      PlanText::tr("first deploy with os.upgrade: false to start etcd, then upgrade"),
-                      {}});
+    plan.refuse(refusal("etcd-quorum",
+                        PlanText::tr("etcd is down on %1, and the upgrade would stop another of its %2 members: etcd "
+                                     "would lose quorum and the cluster would stop accepting writes")
+                            .arg(down.join(QStringLiteral(", ")))
+                            .arg(all),
+                        PlanText::tr("first deploy with os.upgrade: false to start etcd, then upgrade")));
 }
 
 } // namespace

@@ -34,19 +34,18 @@ Files startingByHand(const PackagedCluster &cluster, const FileFact &found)
 void makeWay(const PlanContext &context, const Host &host, const PackagedCluster &cluster, StepBuilder &step)
 {
     if (cluster.runs && cluster.hasData && !context.project.postgres.mayStop(host.name, cluster.name)) {
-        step.refuse(
-            Error{ErrorKind::Blocked,
-                  (cluster.startsAtBoot() ? PlanText::tr("%1 is running on port %2 of %3 and starts at boot")
-                                          : PlanText::tr("%1 is running on port %2 of %3"))
-                      .arg(describe(cluster), QString::number(cluster.port), host.name),
-                  (context.initialized
-                       ? PlanText::tr("if that server is no longer needed, allow the deployment to stop and disable it "
-                                      "(its data is kept): postgres: {stop_other_servers: [{host: %1, cluster: %2}]}")
-                       : PlanText::tr("if that server is no longer needed, allow the deployment to stop and disable it "
-                                      "(its data is kept): postgres: {stop_other_servers: [{host: %1, cluster: %2}]}; "
-                                      "or set postgres.port to a different port"))
-                      .arg(host.name, cluster.name),
-                  {}});
+        step.refuse(refusal(
+            "port-in-use",
+            (cluster.startsAtBoot() ? PlanText::tr("%1 is running on port %2 of %3 and starts at boot")
+                                    : PlanText::tr("%1 is running on port %2 of %3"))
+                .arg(describe(cluster), QString::number(cluster.port), host.name),
+            (context.initialized
+                 ? PlanText::tr("if that server is no longer needed, allow the deployment to stop and disable it "
+                                "(its data is kept): postgres: {stop_other_servers: [{host: %1, cluster: %2}]}")
+                 : PlanText::tr("if that server is no longer needed, allow the deployment to stop and disable it "
+                                "(its data is kept): postgres: {stop_other_servers: [{host: %1, cluster: %2}]}; "
+                                "or set postgres.port to a different port"))
+                .arg(host.name, cluster.name)));
         return;
     }
     // In this order a cut in between heals at the next boot.
@@ -79,14 +78,13 @@ void refuseStranger(const PlanContext &context, const Host &host, StepBuilder &s
     if (isOurs ? stranger.isEmpty() || saysRunning(facts) : !facts.isListening(port))
         return;
     step.refuse(
-        Error{ErrorKind::Blocked,
-              stranger.isEmpty()
-                  ? PlanText::tr("another process is already listening on port %1 of %2").arg(port).arg(host.name)
-                  : PlanText::tr("%1 is already listening on port %2 of %3").arg(stranger).arg(port).arg(host.name),
-              isOurs ? PlanText::tr("stop and disable that server (systemctl disable --now, if it is a service)")
-                     : PlanText::tr("stop and disable that server (systemctl disable --now, if it is a service), or "
-                                    "set postgres.port to a different port"),
-              {}});
+        refusal("port-in-use",
+                stranger.isEmpty()
+                    ? PlanText::tr("another process is already listening on port %1 of %2").arg(port).arg(host.name)
+                    : PlanText::tr("%1 is already listening on port %2 of %3").arg(stranger).arg(port).arg(host.name),
+                isOurs ? PlanText::tr("stop and disable that server (systemctl disable --now, if it is a service)")
+                       : PlanText::tr("stop and disable that server (systemctl disable --now, if it is a service), or "
+                                      "set postgres.port to a different port")));
 }
 
 } // namespace

@@ -40,13 +40,12 @@ void planWatchdogOf(const PlanContext &context, const Host &host, PlanBuilder &p
     StepBuilder step(stepId(host, "watchdog"), facts, PlanText::tr("Prepare the watchdog"));
     step.needs(stepId(host, "packages"));
     if (required && facts.container && device.kind == FileKind::Absent)
-        step.refuse(Error{
-            ErrorKind::Blocked,
+        step.refuse(refusal(
+            "watchdog-unusable",
             PlanText::tr(
                 "patroni.watchdog is set to required, but %1 is a container without %2, so it cannot become the leader")
                 .arg(host.name, path),
-            PlanText::tr("set patroni.watchdog to automatic"),
-            {}});
+            PlanText::tr("set patroni.watchdog to automatic")));
     else if (isDue)
         step.add(
             Act::always(PlanText::tr("Make %1 available to Patroni").arg(path),

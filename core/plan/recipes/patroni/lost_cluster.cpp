@@ -40,8 +40,8 @@ bool refuseToDoubleRunningCluster(const PlanContext &context, PlanBuilder &plan)
         const FileFact &file = facts.file(context.paths.patroniConfig());
         const QString there = file.content ? dataDirectoryIn(file.content->reveal()) : QString();
         const QString usual = QStringLiteral("/data_") + context.project.cluster;
-        plan.refuse(Error{
-            ErrorKind::Blocked,
+        plan.refuse(refusal(
+            "unsupported-change",
             PlanText::tr("cluster %1 is running on %2, but its data directory is not %3")
                 .arg(context.project.cluster, member->name, context.dataDirectory(*member)),
             there.endsWith(usual) ? PlanText::tr("set postgres.data_parent to %1").arg(there.chopped(usual.size()))
@@ -50,8 +50,7 @@ bool refuseToDoubleRunningCluster(const PlanContext &context, PlanBuilder &plan)
                                     .arg(member->name)
                               : PlanText::tr("the data directory is %1, which Howdah did not create: Howdah can "
                                              "monitor and operate this cluster, but cannot deploy to it")
-                                    .arg(there),
-            {}});
+                                    .arg(there)));
         return true;
     }
     return false;
@@ -84,13 +83,12 @@ bool refuseUnmountedData(const PlanContext &context, PlanBuilder &plan)
         if (mountPoint.isEmpty() || !wasDeployed || facts.control.contains(data)
             || isFilesystemGone(context, *member, mountPoint))
             continue;
-        plan.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("the cluster has no leader, and %1 is not mounted on %2, which may have the newest data")
-                      .arg(mountPoint, member->name),
-                  PlanText::tr("On %1, run: sudo mount %2. Then run howdahctl recover PROJECT, and deploy again.")
-                      .arg(member->name, mountPoint),
-                  {}});
+        plan.refuse(refusal(
+            "disk-not-mounted",
+            PlanText::tr("the cluster has no leader, and %1 is not mounted on %2, which may have the newest data")
+                .arg(mountPoint, member->name),
+            PlanText::tr("On %1, run: sudo mount %2. Then run howdahctl recover PROJECT, and deploy again.")
+                .arg(member->name, mountPoint)));
         isRefused = true;
     }
     return isRefused;
@@ -151,13 +149,12 @@ void refuseToReplaceLostCluster(const PlanContext &context, PlanBuilder &plan)
                                              "or a moved directory). To start with an empty cluster instead, %2"))
                              .arg(context.dataDirectory(*members.front()), oneOrBoth(toBeginAnew));
     plan.refuse(
-        Error{ErrorKind::Blocked,
-              PlanText::tr("no member has a data directory for cluster %1, but %2")
-                  .arg(context.project.cluster, oneOrBoth(remains)),
-              startsFromBackup(context)
-                  ? PlanText::tr("before the latest backup can be restored, %1").arg(howToForget(context, **voter))
-                  : ways,
-              {}});
+        refusal("data-missing",
+                PlanText::tr("no member has a data directory for cluster %1, but %2")
+                    .arg(context.project.cluster, oneOrBoth(remains)),
+                startsFromBackup(context)
+                    ? PlanText::tr("before the latest backup can be restored, %1").arg(howToForget(context, **voter))
+                    : ways));
 }
 
 } // namespace howdah

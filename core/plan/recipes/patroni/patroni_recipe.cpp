@@ -46,8 +46,8 @@ void refuseForeign(const PlanContext &context, const Host &host, StepBuilder &st
     const bool isBeingMade = isOurs && facts.unit(context.paths.patroniUnit()).active == QLatin1String("active");
 
     if (holdsCluster && !isOurs && !hasDataOfRemovedMember(context, host))
-        step.refuse(Error{
-            ErrorKind::Blocked,
+        step.refuse(refusal(
+            "foreign-data",
             PlanText::tr("%1 on %2 already contains a PostgreSQL %3 cluster (system identifier %4, last checkpoint %5) "
                          "that Howdah did not create")
                 .arg(data, host.name)
@@ -55,28 +55,25 @@ void refuseForeign(const PlanContext &context, const Host &host, StepBuilder &st
                 .arg(control->systemIdentifier, control->checkpointTime),
             PlanText::tr(
                 "move the directory aside (mv %1 %1.old), or choose a different postgres.data_parent or cluster name")
-                .arg(data),
-            {}});
+                .arg(data)));
     else if (!holdsCluster && !isBeingMade && facts.file(data).kind == FileKind::Directory && !facts.file(data).empty)
-        step.refuse(Error{
-            ErrorKind::Blocked,
+        step.refuse(refusal(
+            "data-incomplete",
             PlanText::tr("%1 on %2 is not empty, but is not a complete PostgreSQL data directory").arg(data, host.name),
-            PlanText::tr("inspect the directory, then move it aside: mv %1 %1.old").arg(data),
-            {}});
+            PlanText::tr("inspect the directory, then move it aside: mv %1 %1.old").arg(data)));
     if (holdsCluster && control->majorVersion != context.platformOf(host).postgresVersion)
-        step.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("%1 on %2 is a PostgreSQL %3 data directory, but the project specifies version %4")
-                      .arg(data, host.name)
+        step.refuse(refusal(
+            "version-mismatch",
+            PlanText::tr("%1 on %2 is a PostgreSQL %3 data directory, but the project specifies version %4")
+                .arg(data, host.name)
+                .arg(control->majorVersion)
+                .arg(context.platformOf(host).postgresVersion),
+            control->majorVersion < context.platformOf(host).postgresVersion
+                ? PlanText::tr(
+                      "set postgres.version to %1, or upgrade the cluster with howdahctl upgrade PROJECT --to %2")
                       .arg(control->majorVersion)
-                      .arg(context.platformOf(host).postgresVersion),
-                  control->majorVersion < context.platformOf(host).postgresVersion
-                      ? PlanText::tr(
-                            "set postgres.version to %1, or upgrade the cluster with howdahctl upgrade PROJECT --to %2")
-                            .arg(control->majorVersion)
-                            .arg(context.platformOf(host).postgresVersion)
-                      : PlanText::tr("set postgres.version to %1").arg(control->majorVersion),
-                  {}});
+                      .arg(context.platformOf(host).postgresVersion)
+                : PlanText::tr("set postgres.version to %1").arg(control->majorVersion)));
 
     for (const Host *other : context.project.withRole(Role::Postgres)) {
         const HostFacts &otherFacts = context.factsOf(*other);
@@ -87,11 +84,10 @@ void refuseForeign(const PlanContext &context, const Host &host, StepBuilder &st
         const bool bothKnown = !theirs->systemIdentifier.isEmpty() && !control->systemIdentifier.isEmpty();
         if (bothKnown && theirs->systemIdentifier != control->systemIdentifier && other->name < host.name)
             step.refuse(
-                Error{ErrorKind::Blocked,
-                      PlanText::tr("%1 and %2 contain different clusters: system identifiers %3 and %4")
-                          .arg(other->name, host.name, theirs->systemIdentifier, control->systemIdentifier),
-                      PlanText::tr("decide which cluster to keep, and move %1 aside on the other host").arg(data),
-                      {}});
+                refusal("foreign-data",
+                        PlanText::tr("%1 and %2 contain different clusters: system identifiers %3 and %4")
+                            .arg(other->name, host.name, theirs->systemIdentifier, control->systemIdentifier),
+                        PlanText::tr("decide which cluster to keep, and move %1 aside on the other host").arg(data)));
     }
 }
 

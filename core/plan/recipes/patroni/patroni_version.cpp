@@ -53,15 +53,15 @@ std::optional<Error> unmetByPatroni(const PlanContext &context, const Host &memb
     if (!isTooOld(found))
         return std::nullopt;
     const bool needsRestart = !packaged.isNull() && !isTooOld(packaged);
-    return Error{ErrorKind::Blocked,
-                 PlanText::tr("Patroni %1 on %2 does not support %3, which requires version %4 or later")
-                     .arg(found.toString(), member.name, required.key, required.version.toString()),
-                 needsRestart ? PlanText::tr("restart Patroni on %1 to use the installed version, %2: howdahctl update "
-                                             "PROJECT")
-                                    .arg(member.name, packaged.toString())
-                              : PlanText::tr("install a later Patroni on every member (PGDG has one), or set %1 to %2")
-                                    .arg(required.key, required.without),
-                 {}};
+    return refusal("version-too-old",
+                   PlanText::tr("Patroni %1 on %2 does not support %3, which requires version %4 or later")
+                       .arg(found.toString(), member.name, required.key, required.version.toString()),
+                   needsRestart
+                       ? PlanText::tr("restart Patroni on %1 to use the installed version, %2: howdahctl update "
+                                      "PROJECT")
+                             .arg(member.name, packaged.toString())
+                       : PlanText::tr("install a later Patroni on every member (PGDG has one), or set %1 to %2")
+                             .arg(required.key, required.without));
 }
 
 } // namespace

@@ -28,16 +28,15 @@ void refuseRemovedMembers(const PlanContext &context, PlanBuilder &plan)
         if (!hasDataOfRemovedMember(context, *host))
             continue;
         const QString data = context.dataDirectory(*host);
-        plan.refuse(Error{
-            ErrorKind::Blocked,
+        plan.refuse(refusal(
+            "member-removed",
             (clusterRuns ? PlanText::tr("%1 was removed from cluster %2, and its data was kept in %3")
                          : PlanText::tr("cluster %2 was decommissioned, and its data was kept in %3 on %1"))
                 .arg(host->name, context.project.cluster, data),
             clusterRuns ? PlanText::tr("to add the host again, move the old data aside: mv %1 %1.old").arg(data)
                         : PlanText::tr("to read the data, see %2 on the host. To deploy the cluster again from its "
                                        "backups, move the data aside (mv %1 %1.old) and set backup.start_from_backup")
-                              .arg(data, removalNote(context.project.cluster)),
-            {}});
+                              .arg(data, removalNote(context.project.cluster))));
     }
 }
 

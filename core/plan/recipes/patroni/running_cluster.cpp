@@ -43,16 +43,14 @@ void refuseOtherPassphrase(const PlanContext &context, const Repository &backup,
         if (!backup.encrypt || wanted.isEmpty() || repository.passphrase.isEmpty() || repository.passphrase == wanted
             || !repository.isPlaceOf(backup))
             continue;
-        plan.refuse(Error{
-            ErrorKind::Blocked,
+        plan.refuse(refusal(
+            "outdated-secrets",
             PlanText::tr("the secret \"%2\" on %1 differs from the one in this project's secrets")
                 .arg(member->name, name),
             withNamesOf(backup,
                         PlanText::tr("%1: the repository cannot be read without the previous passphrase. To use a new "
                                      "passphrase, also set a different backup.path")
-                            .arg(pullSecretsHint())),
-            {},
-            ErrorCode::OutdatedSecrets});
+                            .arg(pullSecretsHint()))));
         return; // the others will say the same
     }
 }
@@ -88,15 +86,13 @@ void refuseForeignSecrets(const PlanContext &context, PlanBuilder &plan)
     const bool areKnown = !context.secret(secret_name::superuser).isEmpty(); // a check goes without
     if (!areKnown || !leader.postgres || leader.postgres->passwords.isEmpty() || sharesASecret(context))
         return;
-    plan.refuse(Error{
-        ErrorKind::Blocked,
+    plan.refuse(refusal(
+        "outdated-secrets",
         PlanText::tr("none of this project's secrets matches the running cluster %1").arg(context.project.cluster),
         PlanText::tr(
             "%1, or deploy with the cluster's original secrets (--secrets FILE). To change all secrets, change "
             "the Patroni REST API password (%2) in a second deployment")
-            .arg(pullSecretsHint(), QLatin1String(secret_name::restApi)),
-        {},
-        ErrorCode::OutdatedSecrets});
+            .arg(pullSecretsHint(), QLatin1String(secret_name::restApi))));
 }
 
 /// As the first member that answers lists them.
@@ -117,14 +113,13 @@ void refuseForgottenMembers(const PlanContext &context, PlanBuilder &plan)
         const Host *known = context.project.findHost(name);
         if (name.isEmpty() || (known != nullptr && known->has(Role::Postgres)))
             continue;
-        plan.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("%1 is a running member of cluster %2, but the project does not list it as a member")
-                      .arg(name, context.project.cluster),
-                  PlanText::tr("add the member back to the project. To remove it, then run howdahctl remove PROJECT %1 "
-                               "(desktop app: Cluster > Remove host)")
-                      .arg(name),
-                  {}});
+        plan.refuse(refusal(
+            "member-not-in-project",
+            PlanText::tr("%1 is a running member of cluster %2, but the project does not list it as a member")
+                .arg(name, context.project.cluster),
+            PlanText::tr("add the member back to the project. To remove it, then run howdahctl remove PROJECT %1 "
+                         "(desktop app: Cluster > Remove host)")
+                .arg(name)));
     }
 }
 
@@ -136,14 +131,13 @@ void refuseOtherPort(const PlanContext &context, PlanBuilder &plan)
         const int port = member[QLatin1String("port")].toInt(wanted);
         if (port == wanted)
             continue;
-        plan.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("PostgreSQL on %1 listens on port %2, but the project specifies port %3")
-                      .arg(member[QLatin1String("name")].toString())
-                      .arg(port)
-                      .arg(wanted),
-                  PlanText::tr("set postgres.port to %1: the port of a running cluster cannot be changed").arg(port),
-                  {}});
+        plan.refuse(refusal(
+            "unsupported-change",
+            PlanText::tr("PostgreSQL on %1 listens on port %2, but the project specifies port %3")
+                .arg(member[QLatin1String("name")].toString())
+                .arg(port)
+                .arg(wanted),
+            PlanText::tr("set postgres.port to %1: the port of a running cluster cannot be changed").arg(port)));
         return; // the others will say the same
     }
 }
@@ -178,12 +172,11 @@ void refuseAnotherEtcd(const PlanContext &context, PlanBuilder &plan)
     known.removeDuplicates();
     if (known.isEmpty() || std::any_of(known.begin(), known.end(), isVoter))
         return;
-    plan.refuse(Error{ErrorKind::Blocked,
-                      PlanText::tr("cluster %1 uses etcd on %2, but none of these etcd members is in the project")
-                          .arg(context.project.cluster, known.join(QStringLiteral(", "))),
-                      PlanText::tr("keep one old etcd member in the project and deploy, so that the new etcd members "
-                                   "can replicate its data. Then replace that member too"),
-                      {}});
+    plan.refuse(refusal("unsupported-change",
+                        PlanText::tr("cluster %1 uses etcd on %2, but none of these etcd members is in the project")
+                            .arg(context.project.cluster, known.join(QStringLiteral(", "))),
+                        PlanText::tr("keep one old etcd member in the project and deploy, so that the new etcd members "
+                                     "can replicate its data. Then replace that member too")));
 }
 
 /// Of the database that the stanza archives now: after an upgrade it knows several. 0 = not told.
@@ -208,15 +201,15 @@ void refuseForeignStanza(const PlanContext &context, const Repository &backup, P
     const qint64 theirs = identifierOf(stanzaOf(context.project, facts, backup.number));
     if (own.isEmpty() || theirs == 0 || QString::number(theirs) == own)
         return;
-    plan.refuse(Error{
-        ErrorKind::Blocked,
+    plan.refuse(refusal(
+        "foreign-repository",
         PlanText::tr("the repository contains backups of a different cluster named %1 (system identifier "
                      "%2; this cluster has %3)")
             .arg(context.project.cluster)
             .arg(theirs)
             .arg(own),
-        withNamesOf(backup, PlanText::tr("set a different backup.path or bucket: each cluster needs its own location")),
-        {}});
+        withNamesOf(backup,
+                    PlanText::tr("set a different backup.path or bucket: each cluster needs its own location"))));
 }
 
 /// Each file in the repository is as it was written: with the other setting, none of them could be read.
@@ -229,15 +222,14 @@ void refuseOtherEncryption(const PlanContext &context, const Repository &backup,
         stanzaOf(context.project, facts, backup.number)[QLatin1String("status")][QLatin1String("code")].toInt() == 1;
     if (isMissing || !repository.isPlaceOf(backup) || repository.passphrase.isEmpty() != backup.encrypt)
         return;
-    plan.refuse(Error{
-        ErrorKind::Blocked,
+    plan.refuse(refusal(
+        "unsupported-change",
         backup.encrypt ? PlanText::tr("the repository of %1 is not encrypted, but the project enables encryption")
                              .arg(context.project.cluster)
                        : PlanText::tr("the repository of %1 is encrypted, but the project disables encryption")
                              .arg(context.project.cluster),
         withNamesOf(backup,
-                    PlanText::tr("revert backup.encrypt, or set a different backup.path to start a new repository")),
-        {}});
+                    PlanText::tr("revert backup.encrypt, or set a different backup.path to start a new repository"))));
 }
 
 } // namespace

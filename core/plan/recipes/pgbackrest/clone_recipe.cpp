@@ -28,11 +28,10 @@ std::optional<Error> refusalOfSourceHost(const PlanContext &context)
         return std::nullopt;
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         if (context.factsOf(*member).file(config).kind == FileKind::File)
-            return Error{
-                ErrorKind::Blocked,
+            return refusal(
+                "clone-conflict",
                 PlanText::tr("%1 is a member of the source cluster %2: it has %3").arg(member->name, source, config),
-                PlanText::tr("Give the clone hosts of its own."),
-                {}};
+                PlanText::tr("Give the clone hosts of its own."));
     }
     return std::nullopt;
 }
@@ -41,18 +40,16 @@ void refuseMissingSourceAccess(const PlanContext &context, const Repository &sou
 {
     for (const RequiredSecret &required : repositorySecrets(source, true)) {
         if (context.inputs.secrets.value(required.name).isEmpty())
-            step.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("the clone needs the secret \"%1\" (%2) to read the backups of its source")
-                                  .arg(required.name, required.label),
-                              PlanText::tr("Choose the source again, on the Backups page or with howdahctl clone."),
-                              {}});
+            step.refuse(refusal("secret-missing",
+                                PlanText::tr("the clone needs the secret \"%1\" (%2) to read the backups of its source")
+                                    .arg(required.name, required.label),
+                                PlanText::tr("Choose the source again, on the Backups page or with howdahctl clone.")));
     }
     if (!caFileOf(source).isEmpty() && context.inputs.sourceCa.isEmpty())
         step.refuse(
-            Error{ErrorKind::Blocked,
-                  PlanText::tr("could not read %1, the CA file of the source's repository").arg(caFileOf(source)),
-                  PlanText::tr("Correct ca_file in backup.source, or put the file at that path."),
-                  {}});
+            refusal("invalid-setting",
+                    PlanText::tr("could not read %1, the CA file of the source's repository").arg(caFileOf(source)),
+                    PlanText::tr("Correct ca_file in backup.source, or put the file at that path.")));
 }
 
 QByteArray sourceConfig(const PlanContext &context, const Repository &source)
@@ -153,10 +150,9 @@ std::optional<Error> refusalOfCloneHosts(const Project &project, const ClusterFa
         return refusals.finish(Redactor()).blocked.front();
     if (clonesSource(*context))
         return refusalOfSourceHost(*context);
-    return Error{ErrorKind::Blocked,
-                 PlanText::tr("cluster %1 is already deployed: a member has data").arg(project.cluster),
-                 PlanText::tr("Create a new project for the clone, with hosts that have no data."),
-                 {}};
+    return refusal("clone-conflict",
+                   PlanText::tr("cluster %1 is already deployed: a member has data").arg(project.cluster),
+                   PlanText::tr("Create a new project for the clone, with hosts that have no data."));
 }
 
 void planClone(const PlanContext &context, PlanBuilder &plan)
@@ -169,10 +165,8 @@ void planClone(const PlanContext &context, PlanBuilder &plan)
     const RecoveryTarget &written = project.backup.source.target;
     Result<RecoveryTarget> target = parseRecoveryTarget(written.kind, written.value);
     if (!target) {
-        plan.refuse(Error{ErrorKind::Blocked,
-                          source.key("target") + QStringLiteral(": ") + target.error().what,
-                          target.error().hint,
-                          {}});
+        plan.refuse(refusal("invalid-setting", source.key("target") + QStringLiteral(": ") + target.error().what,
+                            target.error().hint));
         return;
     }
     target->exclusive = written.exclusive;

@@ -61,7 +61,7 @@ void refuseExistingPgbackrest(const PlanContext &context, const Host &host, Plan
 {
     const HostFacts &facts = context.factsOf(host);
     const auto refuse = [&](const QString &what, const QString &hint) {
-        plan.refuse(Error{ErrorKind::Blocked, what, hint, {}});
+        plan.refuse(refusal("foreign-repository", what, hint));
     };
     if (const QStringList names = foreignStanzas(context, host); !names.isEmpty())
         refuse(PlanText::tr("%1 on %2 contains stanzas of another server: %3")

@@ -111,13 +111,13 @@ void refuseUnsharedDirectory(const PlanContext &context, const Host &leader, con
         && configuredRepository(settings, context.project.cluster, repository.number).isPlaceOf(repository)
         && facts.backupInfoOf(repository.number) && !isUsable(stanzaOf(context.project, facts, repository.number))
         && anotherSees(context, leader, repository, isUsable))
-        step.refuse(Error{ErrorKind::Blocked,
-                          PlanText::tr("the leader %1 cannot see the backups that other members have in %2")
-                              .arg(leader.name, repository.path),
-                          PlanText::tr("mount the shared directory at that path on %1: otherwise the backups would be "
-                                       "split across two repositories")
-                              .arg(leader.name),
-                          {}});
+        step.refuse(
+            refusal("repository-not-found",
+                    PlanText::tr("the leader %1 cannot see the backups that other members have in %2")
+                        .arg(leader.name, repository.path),
+                    PlanText::tr("mount the shared directory at that path on %1: otherwise the backups would be "
+                                 "split across two repositories")
+                        .arg(leader.name)));
 }
 
 /// The repository, and the proof that it is archived to. Between the two, PostgreSQL is told to where it has yet to be, and new replicas start.

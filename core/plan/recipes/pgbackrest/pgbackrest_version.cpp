@@ -32,20 +32,20 @@ std::optional<Error> unsupportedBy(const QVersionNumber &version, const QString 
 {
     if (repository.type == RepositoryType::S3 && repository.s3.bucket.contains(QLatin1Char('.'))
         && version < QVersionNumber(2, 58))
-        return Error{ErrorKind::Blocked,
-                     PlanText::tr("pgBackRest %1 on %2 cannot use bucket %3, because its name contains a dot")
-                         .arg(version.toString(), member, repository.s3.bucket),
-                     withNamesOf(repository, PlanText::tr("set backup.s3.bucket to a bucket without a dot, or install "
-                                                          "pgBackRest 2.58 or later")),
-                     {}};
+        return refusal(
+            "version-too-old",
+            PlanText::tr("pgBackRest %1 on %2 cannot use bucket %3, because its name contains a dot")
+                .arg(version.toString(), member, repository.s3.bucket),
+            withNamesOf(repository, PlanText::tr("set backup.s3.bucket to a bucket without a dot, or install "
+                                                 "pgBackRest 2.58 or later")));
     // SFTP came with 2.46, and known hosts with 2.48.
     if (repository.type == RepositoryType::Sftp && version < QVersionNumber(2, 48))
-        return Error{ErrorKind::Blocked,
-                     PlanText::tr("pgBackRest %1 on %2 is too old for an SFTP repository, which requires 2.48 or later")
-                         .arg(version.toString(), member),
-                     PlanText::tr("install a later pgBackRest on every member (PGDG has one), or change %1")
-                         .arg(repository.key("type")),
-                     {}};
+        return refusal(
+            "version-too-old",
+            PlanText::tr("pgBackRest %1 on %2 is too old for an SFTP repository, which requires 2.48 or later")
+                .arg(version.toString(), member),
+            PlanText::tr("install a later pgBackRest on every member (PGDG has one), or change %1")
+                .arg(repository.key("type")));
     return std::nullopt;
 }
 
@@ -74,11 +74,10 @@ void refuseUnsupportedBucket(const PlanContext &context, PlanBuilder &plan)
         }
         if (version < QVersionNumber(2, 46) && isBlockIncrementalConfigured(context))
             return plan.refuse(
-                Error{ErrorKind::Blocked,
-                      PlanText::tr("pgBackRest %1 on %2 cannot restore the cluster's block incremental backups")
-                          .arg(version.toString(), member->name),
-                      PlanText::tr("install the pgBackRest version of the other members on %1").arg(member->name),
-                      {}});
+                refusal("version-too-old",
+                        PlanText::tr("pgBackRest %1 on %2 cannot restore the cluster's block incremental backups")
+                            .arg(version.toString(), member->name),
+                        PlanText::tr("install the pgBackRest version of the other members on %1").arg(member->name)));
     }
 }
 

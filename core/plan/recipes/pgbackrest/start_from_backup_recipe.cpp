@@ -60,12 +60,12 @@ void refuseRunningPatroni(const PlanContext &context, StepBuilder &step)
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         const UnitFact found = context.factsOf(*member).unit(unit);
         if (found.active == QLatin1String("active") || found.enabled == QLatin1String("enabled"))
-            step.refuse(Error{ErrorKind::Blocked,
-                              PlanText::tr("Patroni is running or enabled on %1, and would initialize an empty cluster "
-                                           "before the backup is restored")
-                                  .arg(member->name),
-                              PlanText::tr("on %1, run: systemctl disable --now %2").arg(member->name, unit),
-                              {}});
+            step.refuse(
+                refusal("data-in-use",
+                        PlanText::tr("Patroni is running or enabled on %1, and would initialize an empty cluster "
+                                     "before the backup is restored")
+                            .arg(member->name),
+                        PlanText::tr("on %1, run: systemctl disable --now %2").arg(member->name, unit)));
     }
 }
 

@@ -54,13 +54,11 @@ void refuseOldPgbouncer(const PlanContext &context, const Host &host, StepBuilde
     const QString what = installed.isEmpty()
                              ? PlanText::tr("the pooler requires PgBouncer %1 or later, but %2 can only install %3")
                              : PlanText::tr("the pooler requires PgBouncer %1 or later, but %2 has %3");
-    step.refuse(
-        {ErrorKind::Blocked,
-         what.arg(oldestPgbouncer, host.name, version.toString()),
-         PlanText::tr("install a newer pgbouncer package on %1, for example from the PGDG repository; use a load "
-                      "balancer with Debian 13 or Ubuntu 24.04; or set pooler.enabled to false")
-             .arg(host.name),
-         {}});
+    step.refuse(refusal(
+        "version-too-old", what.arg(oldestPgbouncer, host.name, version.toString()),
+        PlanText::tr("install a newer pgbouncer package on %1, for example from the PGDG repository; use a load "
+                     "balancer with Debian 13 or Ubuntu 24.04; or set pooler.enabled to false")
+            .arg(host.name)));
 }
 
 bool lacksPgbouncer(const PlanContext &context, const Host &host)

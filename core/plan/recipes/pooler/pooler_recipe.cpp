@@ -62,19 +62,17 @@ void refusePoolerConflicts(const Project &project, const HostFacts &facts, StepB
 {
     for (const PoolerInstance &instance : poolerInstances(project)) {
         if (const QString user = otherUserOfPoolerPort(project, facts, instance.port); !user.isEmpty())
-            step.refuse({ErrorKind::Blocked,
-                         PlanText::tr("pooler port %1 on %2 is already in use by %3")
-                             .arg(QString::number(instance.port), facts.host, user),
-                         PlanText::tr("set pooler.%1_port to a free port; clusters that share a load balancer need "
-                                      "different ports")
-                             .arg(instance.name),
-                         {}});
+            step.refuse(
+                refusal("port-in-use",
+                        PlanText::tr("pooler port %1 on %2 is already in use by %3")
+                            .arg(QString::number(instance.port), facts.host, user),
+                        PlanText::tr("set pooler.%1_port to a free port; clusters that share a load balancer need "
+                                     "different ports")
+                            .arg(instance.name)));
     }
     if (const QString path = poolerUnitPath(project); originals::isExpected(path, facts.file(path)))
-        step.refuse({ErrorKind::Blocked,
-                     PlanText::tr("%1 on %2 was not written by Howdah").arg(path, facts.host),
-                     PlanText::tr("rename that unit; Howdah needs the name for the cluster's own PgBouncer"),
-                     {}});
+        step.refuse(refusal("path-conflict", PlanText::tr("%1 on %2 was not written by Howdah").arg(path, facts.host),
+                            PlanText::tr("rename that unit; Howdah needs the name for the cluster's own PgBouncer")));
 }
 
 Command awaitPooler(const Project &project)
@@ -145,7 +143,7 @@ void planPooler(const PlanContext &context, PlanBuilder &plan)
     // Validation knows only the addresses that the project states.
     for (const UnenforceableRule &rule :
          hasPooler(project) ? poolerAccessOf(context).unenforceable : std::vector<UnenforceableRule>())
-        plan.refuse({ErrorKind::Blocked, rule.problem, rule.remedy, {}});
+        plan.refuse(refusal("unsafe-access-rule", rule.problem, rule.remedy));
     QStringList restarted;
     for (const Host &host : project.hosts) {
         if (!runsPooler(project, host)) {

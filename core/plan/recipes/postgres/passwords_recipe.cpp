@@ -28,13 +28,12 @@ bool isSettled(const PlanContext &context, const PasswordRole &account, const Se
 /// Patroni 4.0 fails on any other, and says so in the middle of a bootstrap.
 void refuseUnfitPassword(const PasswordRole &account, PlanBuilder &plan)
 {
-    plan.refuse(Error{
-        ErrorKind::Blocked,
+    plan.refuse(refusal(
+        "invalid-setting",
         PlanText::tr("the password of role %1 contains non-ASCII characters, which Patroni cannot set")
             .arg(account.role),
         PlanText::tr("store a different password as \"%1\" in the secrets, or remove that entry to have one generated")
-            .arg(account.secret),
-        {}});
+            .arg(account.secret)));
 }
 
 } // namespace

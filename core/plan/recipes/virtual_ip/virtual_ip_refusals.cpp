@@ -14,7 +14,7 @@ namespace {
 
 Error virtualIpBlocker(const QString &what, const QString &hint)
 {
-    return {ErrorKind::Blocked, what, hint, {}};
+    return refusal("virtual-ip-blocked", what, hint);
 }
 
 Error addressInUse(const Project &project, const QString &user)

@@ -36,12 +36,12 @@ TEST_F(HostSituationTest, ReportsClockSkewBusyPortsAndLostHosts)
 
 TEST_F(HostSituationTest, NamesTheKindOfFailure)
 {
-    const auto stateAfter = [&](ErrorKind kind, ErrorCode code = ErrorCode::None) {
+    const auto stateAfter = [&](ErrorKind kind, const QString &code = {}) {
         failOne(*workspace, "pg1", {kind, "failed", {}, {}, code});
         return of(0).text;
     };
     EXPECT_EQ(stateAfter(ErrorKind::Auth), "Cannot log in");
-    EXPECT_EQ(stateAfter(ErrorKind::Auth, ErrorCode::SudoRefused), "No sudo");
+    EXPECT_EQ(stateAfter(ErrorKind::Auth, ErrorCode::sudoRefused), "No sudo");
     EXPECT_EQ(stateAfter(ErrorKind::KeyChanged), "Host key");
     EXPECT_EQ(stateAfter(ErrorKind::Connect), "Unreachable");
     EXPECT_EQ(stateAfter(ErrorKind::Cancelled), "Stopped");

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "core/base/error.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace howdah::ctl {
+
+// With -o json, stdout has one object: the command's result, with the field "error" if the command has failed.
+
+void setJsonResult(const QJsonObject &result, QJsonDocument::JsonFormat format = QJsonDocument::Compact);
+/// The first error is kept; later ones are usually its consequences.
+void setJsonError(const Error &error);
+/// Prints and clears the result and the error. Prints nothing if there is neither.
+void printJsonResult(int exitCode);
+
+} // namespace howdah::ctl
