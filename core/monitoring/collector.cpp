@@ -53,7 +53,7 @@ QByteArray collectorScript(const Project &project, const Host &host, const Colle
     QStringList arguments{MonitoringNames(project.cluster).textfileDirectory(),
                           project.cluster,
                           isMember ? QString::number(project.postgres.port) : QString(),
-                          inputs.binDirectory,
+                          isMember ? inputs.binDirectory : QString(),
                           members.join(QLatin1Char(',')),
                           RestoreTestNames(project).stateDirectory(),
                           locations[0],

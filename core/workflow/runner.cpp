@@ -2,7 +2,9 @@
 
 #include "core/base/moment.h"
 #include "core/base/redacted.h"
+#include "core/cluster/alerts/alerts.h"
 #include "core/cluster/journal/host_history.h"
+#include "core/cluster/status/await_healthy.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/run/journal/journal.h"
 #include "core/run/journal/journal_folder.h"
@@ -46,6 +48,18 @@ QStringList clientWarnings(const Plan &plan, const RunReport &report)
             warnings += guardWarnings(step, report.outputs.value(step.id));
     }
     return warnings;
+}
+
+QStringList clusterProblems(const Project &project, const ClusterFacts &facts)
+{
+    const ClusterStatus status = clusterStatus(project, facts);
+    QStringList problems{unhealthyText(status)};
+    for (const Alert &alert : alertsOf({project, status, facts, {}, QDateTime::currentDateTimeUtc()})) {
+        if (alert.level == AlertLevel::Problem || alert.kind == AlertKind::MemberState)
+            problems << (alert.cause.isEmpty() ? alert.what : QStringLiteral("%1: %2").arg(alert.what, alert.cause));
+    }
+    problems.removeAll(QString());
+    return problems;
 }
 
 class WorkflowRun {
@@ -146,6 +160,7 @@ private:
         ExecutorOptions limits = options_.limits;
         limits.mayBegin = [this] { return !options_.window.isOver(QDateTime::currentDateTimeUtc()); };
         limits.poll = [this](const std::stop_token &stop) { return session_.poll(stop); };
+        limits.problemsIn = [&](const ClusterFacts &facts) { return clusterProblems(prepared.project, facts); };
         const RunEventSink sink = [&](const RunEvent &event) {
             if (std::holds_alternative<RunStarted>(event.what))
                 runStarted_ = QDateTime::fromMSecsSinceEpoch(event.time, Qt::UTC);

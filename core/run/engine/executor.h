@@ -20,6 +20,8 @@ struct ExecutorOptions {
     std::function<bool()> mayBegin{};
     /// Gathers the facts that waits check, over the run's connections. Required if the plan has a wait.
     std::function<ClusterFacts(const std::stop_token &)> poll{};
+    /// What is wrong with the cluster, for the error of a wait that has timed out.
+    std::function<QStringList(const ClusterFacts &)> problemsIn{};
     std::chrono::milliseconds pollInterval{1000};
 };
 

@@ -110,20 +110,32 @@ private:
             const WaitState state = wait.check({facts, output_, elapsed, expired});
             waits_.report(state.progress);
             if (state.kind == Kind::Failed)
-                return fail(events_.redacted(state.error));
+                return fail(waitError(state.error, expired && wait.limit.count() > 0, facts));
             repeats = state.kind == Kind::Repeat ? repeats + 1 : 0;
             const bool isPending = state.kind == Kind::Pending || state.kind == Kind::Repeat;
             if (state.kind == Kind::Progressing)
                 deadline = Timer::now() + wait.limit;
             else if (expired && isPending)
-                return fail(ErrorKind::Timeout,
-                            RunText::tr("%1 on %2: timed out after %3 s while waiting until %4")
-                                .arg(step_.title, step_.host, QString::number(elapsed.count()), wait.description));
+                return fail(
+                    waitError({ErrorKind::Timeout,
+                               RunText::tr("%1 on %2: timed out after %3 s while waiting until %4")
+                                   .arg(step_.title, step_.host, QString::number(elapsed.count()), wait.description),
+                               {},
+                               state.progress},
+                              true, facts));
             else if (!isPending || repeats == pollsBeforeRepeat)
                 return state;
             if (!pauseFor(restAfter(asked, run_.options.pollInterval), stop_))
                 return fail(cancelled());
         }
+    }
+
+    Error waitError(Error error, bool hasTimedOut, const ClusterFacts &facts)
+    {
+        if (hasTimedOut && run_.options.problemsIn)
+            error.evidence =
+                (QStringList{error.evidence} + run_.options.problemsIn(facts)).join(QLatin1Char('\n')).trimmed();
+        return events_.redacted(error);
     }
 
     ClusterFacts pollCluster()

@@ -1,6 +1,7 @@
 #include "core/workflow/drill/drill_plan.h"
 
 #include "core/cluster/alerts/what_if.h"
+#include "core/cluster/ask_server.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/workflow/drill/drill_commands.h"
@@ -65,18 +66,37 @@ Wait skipUnlessLeader(const Project &project, const QString &member)
             }};
 }
 
-/// Runs on whichever member is the leader by then.
+/// Runs a change on whichever member is the leader by then.
+Wait onRunningLeader(const Project &project, std::chrono::seconds limit)
+{
+    return {WorkflowText::tr("a leader is running"), limit, [=](const WaitInput &input) {
+                const ClusterStatus now = clusterStatus(project, input.facts);
+                const MemberStatus *leader = memberOf(now, now.leader);
+                return leader != nullptr && leader->patroniAnswers && servesIn(leader->state)
+                           ? WaitState{WaitState::Kind::Met, {}, now.leader}
+                           : WaitState{WaitState::Kind::Pending};
+            }};
+}
+
+/// After pg_rewind, a member accepts connections only once the leader has written more WAL, which an idle leader does not do.
+Change writeUntilHealthy(const Project &project, std::chrono::seconds limit)
+{
+    const QString title = WorkflowText::tr("Commit an empty transaction on the leader");
+    Change change{
+        title, {}, {serverQuery(project, QStringLiteral("SELECT txid_current();")).shownAs(title).request()}, {}, {}};
+    change.when = onRunningLeader(project, limit);
+    change.until = Wait{WorkflowText::tr("the cluster is healthy"), limit, [project](const WaitInput &input) {
+                            return WaitState{clusterStatus(project, input.facts).isHealthy() ? WaitState::Kind::Met
+                                                                                             : WaitState::Kind::Repeat};
+                        }};
+    return change;
+}
+
 void appendDrillRoleRemoval(Plan &plan, const Project &project, const QString &host)
 {
     appendDrillStep(plan, host, "drill-drop", WorkflowText::tr("Drop the temporary role and table"),
                     {dropDrillRole(project)})
-        .when = Wait{WorkflowText::tr("a leader is running"), 30s, [=](const WaitInput &input) {
-                         const ClusterStatus now = clusterStatus(project, input.facts);
-                         const MemberStatus *leader = memberOf(now, now.leader);
-                         return leader != nullptr && leader->patroniAnswers && servesIn(leader->state)
-                                    ? WaitState{WaitState::Kind::Met, {}, now.leader}
-                                    : WaitState{WaitState::Kind::Pending};
-                     }};
+        .when = onRunningLeader(project, 30s);
 }
 
 class DrillPlanner {
@@ -214,9 +234,8 @@ private:
         // Crash recovery and pg_rewind come first.
         appendDrillStep(plan_, leader_, "drill-rejoin", WorkflowText::tr("Let %1 rejoin as a replica").arg(leader_),
                         drill_.isCrash ? std::vector{stopDrillUnits(project_, {DrillUnit::Crash})}
-                                       : std::vector<Command>())
-            .until =
-            drillStatusWait(project_, WorkflowText::tr("the cluster is healthy"), 600s, &ClusterStatus::isHealthy);
+                                       : std::vector<Command>());
+        plan_.steps.back().changes.push_back(writeUntilHealthy(project_, 600s));
         appendDrillRoleRemoval(plan_, project_, drill_.candidate);
     }
 
@@ -281,9 +300,8 @@ Plan planDrillCleanup(const Drill &drill, const Project &project, const ClusterS
     appendDrillStep(plan, writer, "drill-stop", WorkflowText::tr("Stop the test client"),
                     {stopDrillUnits(project, {DrillUnit::Writer})});
     if (isInterrupted)
-        appendDrillStep(plan, writer, "drill-rejoin", WorkflowText::tr("Wait for the cluster"), {}).until =
-            drillStatusWait(project, WorkflowText::tr("the cluster is healthy"), drillCrashLimit(before),
-                            &ClusterStatus::isHealthy);
+        appendStep(plan, writer, QStringLiteral("drill-rejoin"), WorkflowText::tr("Wait for the cluster"))
+            .changes.push_back(writeUntilHealthy(project, drillCrashLimit(before)));
     appendDrillRoleRemoval(plan, project, writer);
     for (Step &step : plan.steps)
         step.optional = true;

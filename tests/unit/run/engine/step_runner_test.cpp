@@ -142,6 +142,13 @@ TEST_F(StepRunner, AWaitTimesOutUnlessItProgresses)
     }
 }
 
+TEST_F(StepRunner, ATimeoutSaysWhatWasStillWrong)
+{
+    options_.problemsIn = [](const ClusterFacts &) { return QStringList{"pg2 is starting"}; };
+    first_.until = waitFor({{Kind::Pending, "no leader"}}, 0s);
+    EXPECT_EQ(run({first_}).errors.at(0).evidence, "no leader\npg2 is starting");
+}
+
 TEST_F(StepRunner, RepeatsTheCommandsAfterFivePollsInARowThatAskForIt)
 {
     std::vector<WaitState> states(8, {Kind::Repeat});
