@@ -3,9 +3,9 @@
 #
 #   tests/lint.sh [--quick | --tidy] [--changed] [--fix] [--build DIR] [--base REF] [--fresh] [--budget SECONDS]
 #
-# --quick   without clang-tidy: seconds
-# --tidy    clang-tidy only
-# --changed clang-tidy on all that has changed since the commit in .ci/lint-base, without a time limit
+# --quick   without GCC, clang-tidy and the tests of the alert rules
+# --tidy    GCC and clang-tidy only
+# --changed GCC and clang-tidy on all that has changed since the commit in .ci/lint-base, without a time limit
 # --fix     let clang-format rewrite what it would complain about
 # The others are those of tests/tidy.sh. Looks at tracked and new files, not at ignored ones.
 set -euo pipefail
@@ -101,6 +101,14 @@ check_python() {
         xargs -r pyflakes3 || fail "pyflakes has found the above"
 }
 
+check_alert_rules() {
+    local folder
+    folder=$(mktemp -d)
+    { tests/cases/monitoring/rule_tests.py "$folder" && promtool test rules "$folder"/test-*.json; } >"$folder/output" 2>&1 ||
+        fail "the tests of the alert rules failed: $(cat "$folder/output")"
+    rm -r "$folder"
+}
+
 # Small rules that keep the folders readable; see CONTRIBUTING.md.
 check_files() {
     local file lines
@@ -130,11 +138,14 @@ if [[ $mode != tidy ]]; then
     check_scripts
     check_python
     check_files
+    tests/lab/check-manifest || fail "correct tests/lab/manifest"
+    tests/lab/check-assertions || fail "correct the assertions in tests/lab/scenarios/common.sh"
     tests/words.sh || fail "remove what tests/words.sh has found"
     tests/translations.sh || fail "translate what tests/translations.sh has found"
     printf 'lint: %d files, %d of them C++, %d scripts\n' "${#existing[@]}" "${#sources[@]}" "${#scripts[@]}"
 fi
+[[ $mode != all ]] || check_alert_rules
 if [[ $mode != quick ]]; then
-    tests/tidy.sh "${tidy_options[@]}" || fail "clang-tidy has found the above"
+    tests/tidy.sh "${tidy_options[@]}" || fail "GCC or clang-tidy has found the above"
 fi
 exit "$rc"

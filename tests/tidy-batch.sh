@@ -31,7 +31,7 @@ join_sources() {
             for (i = 1; i <= n; i++) {
                 flag = words[i]
                 if (flag == "-isystem" || flag == "-include") flag = flag " " words[++i]
-                if (!seen[flag]++) flags = flags " " flag
+                if (flag !~ /^-W/ && !seen[flag]++) flags = flags " " flag
             }
         }
         END {
@@ -74,6 +74,16 @@ check() {
         while read -r stamp; do : >"$TIDY_STAMPS/$stamp"; done
 }
 
+# The other builds of CI use clang, unity sources and precompiled headers, which hide GCC's errors and missing includes.
+compile_alone() {
+    local file rc=0
+    for file; do
+        awk -F'\t' -v file="$file" '$1 == file { print $2 }' "$TIDY_WORK/sources" | sed 's/\\\(.\)/\1/g' |
+            GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs g++ -fsyntax-only "$file" 2>&1 || rc=1
+    done
+    return "$rc"
+}
+
 if (($(date +%s) >= TIDY_DEADLINE)); then
     cat "$1" >>"$TIDY_WORK/left"
     exit 0
@@ -81,6 +91,6 @@ fi
 mapfile -t sources <"$1"
 rc=0
 # In one piece, because another batch prints at the same time.
-report=$(check "$TIDY_WORK/joined-${1##*/}" "${sources[@]}") || rc=1
+report=$(compile_alone "${sources[@]}" && check "$TIDY_WORK/joined-${1##*/}" "${sources[@]}") || rc=1
 [[ -z $report ]] || printf '%s\n' "$report"
 exit "$rc"

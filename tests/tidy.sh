@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# clang-tidy over the project's sources, as fast as it gets:
+# GCC's warnings and clang-tidy over the project's sources, as fast as it gets:
 # - A source whose text, headers, flags and checks are those of an earlier clean run is skipped (stamps in the user's cache).
 # - Nearly all of clang-tidy's time goes into the library headers, so several sources are joined into one and looked at
 #   together (tests/tidy-batch.sh).
@@ -40,13 +40,12 @@ find "$stamps" -type f -mtime +30 -delete
 
 # --- which sources, with which flags, including which headers -------------------------------------------------------------
 
-# "file<TAB>flags": CMake's own lines, still with JSON's escapes, without compiler, output, input and warnings.
+# "file<TAB>flags": CMake's own lines, still with JSON's escapes, without compiler, output and input.
 awk -v root="$root/" '
     /"command":/ {
         flags = $0
         sub(/^ *"command": "[^ ]+ /, "", flags); sub(/",$/, "", flags)
         sub(/ -o [^ ]+ -c [^ ]+$/, "", flags)
-        gsub(/ -W[^ ]+/, "", flags)
     }
     /"file":/ {
         file = $0
@@ -81,7 +80,7 @@ awk -F'\t' '
 
 # --- leave out what is known to be clean ---------------------------------------------------------------------------------
 
-config=$({ clang-tidy --version; cat .clang-tidy tests/tidy.sh tests/tidy-batch.sh; echo "$extra_checks"; } | sha256sum)
+config=$({ clang-tidy --version; g++ --version; cat .clang-tidy tests/tidy.sh tests/tidy-batch.sh; echo "$extra_checks"; } | sha256sum)
 xargs -r sha256sum <"$work/files" >"$work/sums"
 # One key file a source; its checksum names the stamp. Where the checkout lies does not count.
 awk -F'\t' -v config="$config" -v keys="$work/keys" -v root="$root/" '
