@@ -53,8 +53,8 @@ project() {
 # edit PYTHON: changes the project (the name p) as JSON
 edit() { python3 -c 'import json,sys; f=sys.argv[1]; p=json.load(open(f)); exec(sys.argv[2]); json.dump(p, open(f, "w"))' "$project" "$1"; }
 
-# goes_on_with CLUSTER OPTIONS…: the cluster that `deploy` (demo) or `debian-12` (twelve) made. On a second try (see tests/lab/tries) it may be
-# what the first one broke: then one like it is made on fresh hosts.
+# goes_on_with CLUSTER OPTIONS…: the cluster that `deploy` (demo) or `debian-12` (twelve) made. If that is gone or may be broken
+# (see tests/lab/run-test), one like it is created on fresh hosts.
 goes_on_with() {
     local os=13-stack
     [[ $1 != twelve ]] || os=12-stack
@@ -97,6 +97,30 @@ refuses() {
     fi
     ok "$name: $(grep -F -m1 -- "$text" "$work/refusal.out" | cut -c1-150)"
 }
+
+# refused_with CODE COMMAND…: howdahctl fails with that error code
+refused_with() {
+    ! ctl "${@:2}" -o json >"$work/refusal.json" 2>"$work/refusal.out" || die "${*:2} succeeded"
+    [[ $(json 'j["error"]["code"]' <"$work/refusal.json") == "$1" ]] || die "${*:2} did not fail with $1: $(cat "$work/refusal.json")"
+    ok "${*:2}: $1"
+}
+
+# json PYTHON: prints the expression, in which j is the JSON on stdin
+json() { python3 -c 'import json, sys; j = json.load(sys.stdin); print(eval(sys.argv[1]))' "$1"; }
+
+# lacks GREP-ARGUMENT… -- COMMAND…: the command succeeds, and grep finds nothing in its output. Use it for every check that something is
+# absent: `! COMMAND | grep` and `[[ -z $(COMMAND) ]]` also pass if the command fails.
+lacks() {
+    local search=() output rc=0
+    while [[ $1 != -- ]]; do search+=("$1") && shift; done
+    output=$(mktemp "$work/lacks.XXXXXX")
+    if "${@:2}" >"$output"; then grep -a -m 5 "${search[@]}" "$output" || rc=$?; else say "exit code $?: ${*:2}"; fi
+    rm "$output"
+    [[ $rc -eq 1 ]]
+}
+
+# files_with HOST PATH…: prints the files there that contain a line of stdin
+files_with() { as_root "$1" sh -c 'grep -rlF -f - "$@"; [ $? -le 1 ]' sh "${@:2}"; }
 
 on() { "$lab" ssh "$@"; }
 address() { "$lab" status -o json | python3 -c 'import json,sys; print(next(h["address"] for h in json.load(sys.stdin)["hosts"] if h["name"] == sys.argv[1]))' "$1"; }

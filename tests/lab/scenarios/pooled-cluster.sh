@@ -37,6 +37,6 @@ printed() { grep -qE -- "$2" "$work/$1.out" || die "$1 did not print \"$2\": $(c
 no_guard_runs() {
     local host
     for host in pg2 pg3; do
-        [[ -z $(as_root "$host" systemctl list-units --no-legend 'howdah-pause-*' 'howdah-drain-*') ]] || return
+        lacks . -- as_root "$host" systemctl list-units --no-legend 'howdah-pause-*' 'howdah-drain-*' || return
     done
 }

@@ -1,0 +1,34 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2154 # set by common.sh
+# A cluster with every optional feature, on PostgreSQL 15 so that it can be upgraded. That excludes TimescaleDB, which the lab has only
+# for 17, and logical slots. The lab's hosts have no watchdog.
+# shellcheck source-path=SCRIPTDIR source=upgrade.sh
+source "$(dirname "${BASH_SOURCE[0]}")/upgrade.sh"
+# shellcheck source-path=SCRIPTDIR source=virtual-ip.sh
+source "$root/tests/lab/scenarios/virtual-ip.sh"
+# shellcheck source-path=SCRIPTDIR source=ledger.sh
+source "$root/tests/lab/scenarios/ledger.sh"
+
+use_full_cluster() {
+    cluster=full project=$work/full.howdah secrets=$work/full.secrets
+    virtual_ip=$(lab_address 200)
+}
+
+# Starts fresh hosts and writes the project.
+prepare_full_cluster() {
+    "$lab" down >/dev/null 2>&1 || true
+    rm -f "$work"/full.*
+    lab_up "$(printf '%s:13-upgrade,' "${members[@]}" lb1 lb2)app1:13-upgrade" --disk 4G,4G
+    use_full_cluster
+    project "$cluster" --lb lb1,lb2 --extensions postgis --pooler --virtual-ip "$virtual_ip" --failover-preset normal
+    use_old_version
+    edit "p['postgres'].update(wal_parent='/data2', temp_parent='/data2', tablespaces=[{'name': 'fast', 'parent': '/data2'}])
+p['patroni']['synchronous_mode'] = 'strict'
+p['haproxy']['read_fallback'] = True
+p['backup'].update(encrypt=True, test={'schedule': 'Sun *-*-* 05:00:00'}, second=dict(p['backup'], path='/full-second'))
+p['monitoring'] = {'prometheus': True}
+s = json.load(open('$secrets'))
+json.dump(s | {name.replace('backup/', 'backup2/'): value for name, value in s.items()}, open('$secrets', 'w'))"
+}
+
+a_replica() { printf '%s\n' "${members[@]}" | grep -vx "$primary" | sed -n 1p; }
