@@ -3,9 +3,9 @@
 # What takes longer has its name; options add up.
 #
 #   tests/run.sh                unit, UI and loopback tests (also: --fast)
-#   tests/run.sh --lint         format, shellcheck, and clang-tidy and pyflakes on new and changed code
+#   tests/run.sh --lint         format, shellcheck and the alert rules; GCC, clang-tidy and pyflakes on new and changed code
 #   tests/run.sh --smoke        one cluster on lab hosts: deploy from the desktop app, switchover, power cut, backup, point-in-time recovery
-#   tests/run.sh --scenario NAME  one scenario of --lab, --long or --faults; can be repeated. An unknown name prints the list
+#   tests/run.sh --scenario NAME  one test of tests/lab/manifest, or all NAME-*; can be repeated. An unknown name prints the list
 #   tests/run.sh --sanitizers   the same under AddressSanitizer, and what has threads under ThreadSanitizer; lint; each fuzzer for 15 s
 #   tests/run.sh --lab          scenarios on real hosts
 #   tests/run.sh --long         further ones: growth, firewalls, cold start, an etcd elsewhere, rarer operations, other systems, updates, take-overs
@@ -13,12 +13,19 @@
 #   tests/run.sh --package      makes the packages, and installs them on fresh hosts of the lab
 #   tests/run.sh --all          all of these
 #   tests/run.sh --no-lab       the unit, UI and loopback tests, and --sanitizers
+#
+#   --resume                    skips the tests that have passed; without it, the results of the selected tests are discarded
+#   --budget MINUTES            starts no lab test that is expected to end later than that
+#
+# Exit codes: 0 all tests have passed, 1 a failure, 2 usage error, 3 some tests have not run.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 exec </dev/null
+# shellcheck source=results.sh
+source tests/results.sh
 
 declare -A wanted=()
-scenarios=()
+scenarios=() resume=''
 while [[ $# -gt 0 ]]; do
     option=$1
     shift
@@ -26,9 +33,18 @@ while [[ $# -gt 0 ]]; do
         --scenario)
             [[ $# -gt 0 ]] || { printf 'run: --scenario requires a name; see CONTRIBUTING.md\n' >&2 && exit 2; }
             wanted[scenario]=yes
-            scenarios+=("$1")
+            known=$(awk '/^[a-z]/ && $2 != "package" { print $1 }' tests/lab/manifest)
+            found=$(grep -xF -- "$1" <<<"$known" || awk -v group="$1-" 'index($0, group) == 1' <<<"$known")
+            [[ -n $found ]] || { printf 'run: there is no scenario "%s". Choose one of:\n%s\n' "$1" "$(xargs <<<"$known" | fold -s -w 120)" >&2 && exit 2; }
+            mapfile -t -O "${#scenarios[@]}" scenarios <<<"$found"
             shift
             ;;
+        --budget)
+            [[ ${1:-} =~ ^[1-9][0-9]{0,4}$ ]] || { printf 'run: --budget requires a number of minutes\n' >&2 && exit 2; }
+            export HOWDAH_TEST_DEADLINE=$((EPOCHSECONDS + $1 * 60))
+            shift
+            ;;
+        --resume) resume=yes ;;
         --fast) wanted[quick]=yes ;;
         --lint | --smoke | --sanitizers | --lab | --long | --faults | --package) wanted[${option#--}]=yes ;;
         --no-lab) wanted[quick]=yes wanted[sanitizers]=yes ;;
@@ -53,8 +69,6 @@ tree=joined
 
 jobs=$(nproc)
 jobs=$((jobs < 2 ? jobs : 2))
-tests_at_once=$jobs
-! is faults || tests_at_once=3 # its labs wait for power and network half of the time
 runtime=$(mktemp -d "${TMPDIR:-/tmp}/howdah-run.XXXXXX") # mktemp makes it 0700, as Qt and D-Bus want it
 trap 'rm -rf "$runtime"' EXIT
 export XDG_RUNTIME_DIR=${XDG_RUNTIME_DIR:-$runtime}
@@ -98,44 +112,22 @@ build() {
     GLIBC_TUNABLES=glibc.malloc.hugetlb=1 cmake --build --preset "$preset" --parallel "$jobs" "$@" -- --quiet
 }
 
-require_scenarios() {
-    local known name
-    configure joined || return
-    known=$(ctest --test-dir "build/$tree" --print-labels | sed -n 's/^ *scenario-//p')
-    for name in "${scenarios[@]}"; do
-        grep -qxF -- "$name" <<<"$known" && continue
-        printf 'run: there is no scenario "%s". Choose one of:\n%s\n' "$name" "$(paste -sd' ' <<<"$known" | fold -s -w 120)" >&2
-        return 2
-    done
-}
-
 print_timings() {
     printf '\nElapsed:\n'
     printf '%s\n' "${timings[@]}" "$(printf '%6d s  in all' $((SECONDS - started)))"
     printf '\n'
 }
 
-# ctest's own closing lines are held back until the timings are out: the summary stays the end of the output. A sanitizer's ctest within has
-# such lines too.
 run_ctest() {
-    local line closing='' rc=0
+    local line total=''
     while IFS= read -r line; do
-        if [[ $line == *"% tests passed"* || ( -n $closing && $line =~ ^\ *([0-9]+/[0-9]+\ Test|Start) ) ]]; then
-            printf '%s' "$closing"
-            closing=''
-        fi
-        if [[ -n $closing || $line == *"% tests passed"* || $line == "No tests were found"* ]]; then
-            closing+=$line$'\n'
-        else
-            printf '%s\n' "$line"
-        fi
-    done < <(
-        ctest --test-dir "build/$tree" --parallel "$tests_at_once" --output-on-failure --no-tests=error -L "^($labels)\$" 2>&1 || rc=$?
-        printf '%d' "$rc" >"$runtime/ctest-rc"
-    )
-    rc=$(<"$runtime/ctest-rc")
-    printf '%s' "$closing" >"$runtime/closing"
-    return "$rc"
+        printf '%s\n' "$line"
+        # A failed sanitizer suite prints the output of its own ctest, which has the same test names but another total.
+        [[ $line =~ ^\ *[0-9]+/([0-9]+)\ Test ]] || continue
+        [[ ${total:=${BASH_REMATCH[1]}} != "${BASH_REMATCH[1]}" ]] || record_result "$line"
+    done < <(exec setpriv --pdeathsig TERM ctest --test-dir "build/$tree" --parallel "$jobs" --output-on-failure --no-tests=error \
+        --no-label-summary -R "^($(IFS='|' && printf '%s' "${pending[*]}"))\$" 2>&1)
+    wait $!
 }
 
 room=$(df --output=avail -m . | tail -n 1)
@@ -147,7 +139,6 @@ parts=(build tests)
 if is lint || is sanitizers; then parts+=(checks); fi
 [[ -z $with_lab${wanted[package]:-} ]] || parts+=(window)
 phase "build dependencies" packaging/install-build-deps "${parts[@]}"
-! is scenario || phase "scenario names" require_scenarios
 if is lint || is sanitizers; then
     phase "configure dev" configure dev # clang-tidy reads there how each source is compiled
 fi
@@ -156,6 +147,17 @@ if [[ -z $labels ]]; then
     print_timings
     exit 0
 fi
+phase "configure" configure joined
+mapfile -t selected < <(ctest --test-dir "build/$tree" -N -L "^($labels)\$" -FA lab | sed -n 's/^ *Test *#[0-9]*: //p')
+[[ ${#selected[@]} -gt 0 ]] || { printf 'run: ctest has no test with the labels %s\n' "$labels" >&2 && exit 1; }
+pending=()
+for test in "${selected[@]}"; do
+    [[ -n $resume ]] || rm -rf "${results:?}/$test"
+    has_passed "$test" || pending+=("$test")
+done
+[[ ${#pending[@]} -gt 0 ]] || { print_summary && exit; }
+rm -f "$results"/*.cluster
+
 systems=${wanted[scenario]:-}${wanted[long]:-}${wanted[faults]:-}${wanted[package]:-}
 stores=${wanted[long]:-}
 [[ " ${scenarios[*]} " != *' repositories '* ]] || stores=yes
@@ -169,18 +171,12 @@ stores=${wanted[long]:-}
 targets=()
 ! is quick || targets+=(tests_unit tests_ui tests_loopback)
 [[ -z $with_lab ]] || targets+=(programs)
-if [[ ${#targets[@]} -gt 0 ]]; then
-    phase "build" build joined --target "${targets[@]}"
-else
-    phase "configure" configure joined # ctest reads there what tests there are
-fi
+[[ ${#targets[@]} -eq 0 ]] || phase "build" build joined --target "${targets[@]}"
 if is sanitizers; then
     phase "build asan" build asan --target tests_unit tests_ui tests_loopback fuzz
     phase "build tsan" build tsan --target tests_threads
     rm -f build/fuzz/*.result
 fi
-rm -rf "build/$tree/tries"
-if is faults || is scenario; then rm -f "build/$tree/faults"/*.out; fi
 
 # The lab's tests hang on this answer (fixture "lab"); asked here as well, so that a reader need not wait for it.
 if [[ -n $with_lab ]] && ! tests/lab/lab check; then
@@ -190,7 +186,7 @@ fi
 rc=0
 begun=$SECONDS
 printf -- '--- tests\n'
-run_ctest || rc=$?
+run_ctest || rc=1
 timings+=("$(printf '%6d s  tests' $((SECONDS - begun)))")
 
 # --- what they say --------------------------------------------------------------------------------------------------------------
@@ -204,18 +200,13 @@ if is sanitizers; then
     printf '\n'
     cat build/fuzz/*.result || true # each as it ran; who ran not at all is missing here and failed above
 fi
-if is faults || is scenario; then
-    for table in "build/$tree/faults"/*.out; do
-        [[ ! -f $table ]] || { printf '\n=== %s\n' "$(basename "$table" .out)" && cat "$table"; }
-    done
-fi
-# Where the second try passed, ctest has printed neither.
-for unsure in "build/$tree/tries"/*.unsure; do
-    [[ ! -f $unsure ]] || { printf '\n=== %s, the try that failed\n' "$(basename "$unsure" .unsure)" && cat "${unsure%.unsure}.first"; }
+# ctest prints nothing of a test that passes, but the tables of a fault test and the failed attempt of a flaky test matter.
+for test in "${pending[@]}"; do
+    if has_passed "$test" && [[ $test == faults-* || -e $results/$test/attempt-2.log ]]; then
+        printf '\n=== %s, first attempt\n' "$test"
+        cat "$results/$test/attempt-1.log"
+    fi
 done
 print_timings
-cat "build/$tree/tries"/*.outcome 2>/dev/null || true
-unsure=$(cat "build/$tree/tries"/*.unsure 2>/dev/null | paste -sd' ') || true
-[[ -z $unsure ]] || printf 'passed at the second try: %s\n' "$unsure"
-cat "$runtime/closing"
+print_summary || exit $((rc ? rc : $?))
 exit "$rc"

@@ -122,5 +122,5 @@ function(howdah_add_suites)
 
     set_tests_properties(lint asan tsan ${fuzz_tests} PROPERTIES DEPENDS lab-check)
     add_test(NAME lab-check COMMAND "${CMAKE_SOURCE_DIR}/tests/lab/lab" check)
-    set_tests_properties(lab-check PROPERTIES LABELS lab TIMEOUT 60 FIXTURES_SETUP lab)
+    set_tests_properties(lab-check PROPERTIES TIMEOUT 60 FIXTURES_SETUP lab)
 endfunction()

@@ -1,0 +1,47 @@
+# Registers each line of the manifest with CTest, labelled with its tier and with scenario-NAME.
+
+set(lab "${CMAKE_CURRENT_LIST_DIR}")
+add_executable(detached_on_a_host "${lab}/programs/detached_on_a_host.cpp")
+target_link_libraries(detached_on_a_host PRIVATE howdah_options howdah_run howdah_test_support howdah_test_main)
+set_target_properties(detached_on_a_host PROPERTIES UNITY_BUILD OFF) # a joined source has no fixtures of its own
+add_custom_target(programs DEPENDS howdahctl detached_on_a_host $<TARGET_NAME_IF_EXISTS:howdah>)
+set(environment "HOWDAHCTL=$<TARGET_FILE:howdahctl>;HOWDAH_DETACHED_ON_A_HOST=$<TARGET_FILE:detached_on_a_host>")
+if(HOWDAH_BUILD_DESKTOP)
+    list(APPEND environment "HOWDAH=$<TARGET_FILE:howdah>")
+endif()
+
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${lab}/manifest")
+file(STRINGS "${lab}/manifest" entries REGEX "^[a-z]")
+cmake_host_system_information(RESULT release QUERY DISTRIB_VERSION_ID)
+if(NOT release STREQUAL "12")
+    list(FILTER entries EXCLUDE REGEX "^package-12 ") # packages do not install on a release older than the one that built them
+endif()
+foreach(entry IN LISTS entries)
+    separate_arguments(entry UNIX_COMMAND "${entry}")
+    list(POP_FRONT entry name tier place)
+    set(test ${name})
+    if(tier STREQUAL "faults")
+        set(test faults-${name})
+    elseif(NOT tier STREQUAL "package")
+        set(test lab-${name})
+    endif()
+    set(locks main)
+    set(apart "")
+    if(place STREQUAL "second")
+        set(locks second)
+        set(apart "${lab}/apart" second)
+    elseif(place STREQUAL "both")
+        set(locks main second)
+    endif()
+    # With --pdeathsig, a test does not outlive a run that is killed.
+    add_test(NAME ${test} COMMAND setpriv --pdeathsig TERM ${apart} "${lab}/run-test" ${name} "${CMAKE_SOURCE_DIR}/build/results/${test}")
+    # run-test has its own time limit. COST starts both labs before the sanitizers.
+    set_tests_properties(${test} PROPERTIES LABELS "${tier};scenario-${name}" RESOURCE_LOCK "${locks}" FIXTURES_REQUIRED lab
+        ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77 TIMEOUT 86400 COST 1000)
+    foreach(lock IN LISTS locks)
+        set_property(TEST ${test} APPEND PROPERTY DEPENDS ${earlier_${lock}})
+        list(APPEND earlier_${lock} ${test})
+    endforeach()
+endforeach()
+add_test(NAME lab-down COMMAND "${lab}/lab" down)
+set_tests_properties(lab-down PROPERTIES RESOURCE_LOCK main FIXTURES_CLEANUP lab)
