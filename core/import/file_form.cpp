@@ -76,7 +76,7 @@ bool isInventory(const YamlValue &document)
 FileForm formOf(const YamlValue &document)
 {
     if (document.kind == YamlValue::Kind::List)
-        return membersOfList(document).empty() ? FileForm::Variables : FileForm::MemberList;
+        return membersOfList(document).empty() ? FileForm::VariableFile : FileForm::MemberList;
     const bool runsPostgres = hasMap(document, "postgresql");
     if (runsPostgres && (document.find(QStringLiteral("scope")) != nullptr || hasMap(document, "restapi")))
         return FileForm::Patroni;
@@ -86,7 +86,7 @@ FileForm formOf(const YamlValue &document)
     const bool hasLoopWait = document.find(QStringLiteral("loop_wait")) != nullptr;
     if (runsPostgres ? hasTtl || hasLoopWait : hasTtl && hasLoopWait)
         return FileForm::PatroniSettings;
-    return isInventory(document) ? FileForm::YamlInventory : FileForm::Variables;
+    return isInventory(document) ? FileForm::YamlInventory : FileForm::VariableFile;
 }
 
 /// Files that look as if they could be imported.

@@ -11,7 +11,7 @@ enum class FileForm {
     Empty,
     IniInventory,
     YamlInventory,
-    Variables,       ///< of Ansible
+    VariableFile,    ///< of Ansible
     Patroni,         ///< patroni.yml
     PatroniSettings, ///< what `patronictl show-config` prints
     MemberTable,     ///< what `patronictl list` prints

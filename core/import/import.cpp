@@ -56,7 +56,7 @@ Result<Given> byForm(const std::vector<ForeignFile> &files, KeyLedger &keys)
         case FileForm::Empty: empty.push_back(std::move(*known)); break;
         case FileForm::IniInventory:
         case FileForm::YamlInventory: given.inventories.push_back(std::move(*known)); break;
-        case FileForm::Variables: given.variables.push_back(document); break;
+        case FileForm::VariableFile: given.variables.push_back(document); break;
         case FileForm::Patroni: given.patroni.configurations.push_back(document); break;
         case FileForm::PatroniSettings: given.patroni.dynamicSettings.push_back(document); break;
         case FileForm::MemberTable: addMembers(membersOfTable(file.text), file.name, given.patroni, keys); break;

@@ -55,7 +55,7 @@ void forgetTheDead(const QString &folder)
         (void)markAt(folder, file.completeBaseName())->tryLock(0); // its end removes the file
 }
 
-Error refusal(const QString &host, const QString &directory, const std::optional<RunHolder> &holder)
+Error lockedHostError(const QString &host, const QString &directory, const std::optional<RunHolder> &holder)
 {
     if (!holder)
         return refusal("host-locked", RunText::tr("%1 is locked by another, unidentified Howdah run").arg(host),
@@ -140,7 +140,7 @@ private:
                         RunText::tr("The host needs flock, tail and a writable %1.").arg(options.directory),
                         answer->problem);
         if (!answer->taken)
-            return fail(refusal(host, directory, answer->holder));
+            return fail(lockedHostError(host, directory, answer->holder));
         if (quiet)
             return {};
         if (const auto &left = answer->holder)
