@@ -63,6 +63,10 @@ QString unifiedDiff(const QString &before, const QString &after)
 {
     if (before == after)
         return {};
+    if (before.isEmpty() && after.endsWith(QLatin1Char('\n'))) // most files of a plan are new
+        return QStringLiteral("@@ -0,0 +%1 @@\n+%2\n")
+            .arg(QString::fromStdString(range(0, after.count(QLatin1Char('\n')))),
+                 after.chopped(1).replace(QLatin1Char('\n'), QLatin1String("\n+")));
     dtl::Diff<std::string> diff(linesOf(before), linesOf(after));
     diff.compose();
     const Script script = diff.getSes().getSequence();
