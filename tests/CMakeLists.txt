@@ -45,13 +45,15 @@ howdah_unit_tests(layering LIBS howdah_base)
 howdah_unit_tests(kit LIBS howdah_kit howdah_plan_fixtures)
 howdah_unit_tests(record LIBS howdah_plan_fixtures)
 howdah_unit_tests(recovery LIBS howdah_plan_fixtures)
-howdah_unit_tests(workflow LIBS howdah_plan_fixtures LABELS threads)
+howdah_unit_tests(workflow LIBS howdah_kit howdah_plan_fixtures LABELS threads)
 howdah_unit_tests(history LIBS howdah_history howdah_test_support LABELS threads)
 target_sources(unit_history PRIVATE unit/cluster/live_cluster.cpp)
 howdah_unit_tests(run LIBS howdah_run howdah_test_support LABELS threads)
 # The program as a whole, beside which these tests lie.
 howdah_unit_tests(howdahctl LIBS howdah_remote howdah_test_support LABELS loopback)
 add_dependencies(unit_howdahctl howdahctl)
+add_test(NAME unit_member_programs COMMAND python3 -B -m unittest discover -b -s "${CMAKE_CURRENT_SOURCE_DIR}/unit/plan/member_check" -p *_test.py)
+set_tests_properties(unit_member_programs PROPERTIES LABELS unit TIMEOUT 300 ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/core/plan/member_check/program")
 
 # The window's tests mirror ui: one executable a folder, "wizard/hosts" in unit/ui/wizard_hosts. They need no display.
 if(HOWDAH_BUILD_DESKTOP)

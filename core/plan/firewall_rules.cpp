@@ -104,8 +104,12 @@ std::vector<FirewallRule> neededAccess(const Project &project, const Host &host,
 {
     const QStringList own = sourcesOf(host, facts);
     std::vector<FirewallRule> rules = scraperAccess(project, host, facts);
-    for (const InterfaceAddress &peer : vrrpPeers(project, host, facts))
-        rules.push_back({peer.address, {vrrpTraffic}});
+    for (const InterfaceAddress &peer : vrrpPeers(project, host, facts)) {
+        // A load balancer gives up the virtual IP address only after it has seen that another one can serve.
+        rules.push_back({peer.address, {vrrpTraffic, project.haproxy.primaryPort}});
+        if (hasPooler(project))
+            rules.back().ports.insert(project.pooler.primaryPort);
+    }
     for (const NeededPort &port : neededPorts(project, host, facts.value(host.name))) {
         const std::set<Role> roles = rolesThatConnect(port);
         for (const Host &other : project.hosts) {

@@ -4,6 +4,7 @@
 #include "core/base/whole_file.h"
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/context.h"
+#include "core/plan/member_check/member_check_recipe.h"
 #include "core/plan/package_folder.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/plan_text.h"
@@ -253,6 +254,7 @@ FactRequest factRequest(const Project &project, const Host &host)
             for (const char *program : {"patroni", "patronictl", "pgbackrest"})
                 request.directories << QStringLiteral("/usr/bin/") + QLatin1String(program);
         }
+        askForMemberCheck(project, request);
         askForBackups(project, request);
         askForClone(project, request);
         askForRestoreTests(project, request);
@@ -316,6 +318,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planRequirements(context, builder);
     planWatchdog(context, builder);
     planRepositoryChange(context, builder);
+    planMemberChecks(context, builder);
     planPatroni(context, builder);
     planTablespaces(context, builder);
     planHaproxy(context, builder);

@@ -191,6 +191,7 @@ struct PatroniSettings {
     bool quorumCommit = false; ///< with synchronousMode: any replicas may confirm a commit
     std::optional<int>
         synchronousNodeCount{}; ///< replicas that confirm a commit. Absent: unmanaged; Patroni's default is 1
+    bool selfFencing = false;   ///< the member check fences a leader that hangs; on in new projects
     bool operator==(const PatroniSettings &) const = default;
 };
 

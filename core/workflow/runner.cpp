@@ -56,7 +56,7 @@ QStringList clusterProblems(const Project &project, const ClusterFacts &facts)
     QStringList problems{unhealthyText(status)};
     for (const Alert &alert : alertsOf({project, status, facts, {}, QDateTime::currentDateTimeUtc()})) {
         if (alert.level == AlertLevel::Problem || alert.kind == AlertKind::MemberState)
-            problems << (alert.cause.isEmpty() ? alert.what : QStringLiteral("%1: %2").arg(alert.what, alert.cause));
+            problems << (alert.cause.isEmpty() ? alert.what : QStringLiteral("%1 (%2)").arg(alert.what, alert.cause));
     }
     problems.removeAll(QString());
     return problems;

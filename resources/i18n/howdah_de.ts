@@ -1247,6 +1247,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Remove the virtual IP address</source>
         <translation>Virtuelle IP-Adresse entfernen</translation>
     </message>
+    <message>
+        <source>Howdah no longer manages the server</source>
+        <translation>Howdah verwaltet den Server nicht mehr</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Alerts</name>
@@ -2653,6 +2657,130 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Test a connection to %1.</source>
         <translation>Testen Sie eine Verbindung zu %1.</translation>
     </message>
+    <message>
+        <source>Run a rolling restart, which uses a safe order: howdahctl restart PROJECT --role any --pending.</source>
+        <translation>Führen Sie einen rollierenden Neustart aus, der eine sichere Reihenfolge einhält: howdahctl restart PROJECT --role any --pending.</translation>
+    </message>
+    <message>
+        <source>writes to the disk of %1 do not complete</source>
+        <translation>Schreibzugriffe auf den Datenträger von %1 werden nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>sessions are waiting for %1, and no WAL is being flushed</source>
+        <translation>Sitzungen warten auf %1, und es wird kein WAL geschrieben</translation>
+    </message>
+    <message>
+        <source>no synchronous standby confirms them (synchronous_standby_names = %1)</source>
+        <translation>kein synchroner Standby bestätigt sie (synchronous_standby_names = %1)</translation>
+    </message>
+    <message>
+        <source>it is still replaying WAL</source>
+        <translation>es spielt noch WAL ein</translation>
+    </message>
+    <message>
+        <source>its startup process is waiting for %1</source>
+        <translation>sein Startup-Prozess wartet auf %1</translation>
+    </message>
+    <message>
+        <source>PostgreSQL does not respond to new connections</source>
+        <translation>PostgreSQL antwortet nicht auf neue Verbindungen</translation>
+    </message>
+    <message>
+        <source>Fix the host, or resume automatic failover.</source>
+        <translation>Reparieren Sie den Host, oder setzen Sie das automatische Failover fort.</translation>
+    </message>
+    <message>
+        <source>Fix the host, or stop the running Howdah operation, which suspends self-fencing.</source>
+        <translation>Reparieren Sie den Host, oder beenden Sie den laufenden Howdah-Vorgang, der das Self-Fencing aussetzt.</translation>
+    </message>
+    <message>
+        <source>Fix the host. It does not fence itself, because Patroni could not promote a healthy replica.</source>
+        <translation>Reparieren Sie den Host. Er isoliert sich nicht, weil Patroni kein intaktes Replikat hochstufen könnte.</translation>
+    </message>
+    <message>
+        <source>A member was fenced recently, so look for a common cause. To force a failover, power off %1.</source>
+        <translation>Vor Kurzem wurde ein Mitglied isoliert; suchen Sie nach einer gemeinsamen Ursache. Um ein Failover zu erzwingen, schalten Sie %1 aus.</translation>
+    </message>
+    <message>
+        <source>Check the host. If the fault persists, %1 fences itself, and Patroni promotes a replica.</source>
+        <translation>Prüfen Sie den Host. Bleibt der Fehler bestehen, isoliert sich %1, und Patroni stuft ein Replikat hoch.</translation>
+    </message>
+    <message>
+        <source>Fix the host, or power off %1 to force a failover. Self-fencing is off.</source>
+        <translation>Reparieren Sie den Host, oder schalten Sie %1 aus, um ein Failover zu erzwingen. Self-Fencing ist ausgeschaltet.</translation>
+    </message>
+    <message>
+        <source>%1 holds the leader lock, but its promotion has not finished.</source>
+        <translation>%1 hält die Leader-Sperre, aber die Hochstufung ist nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Check the PostgreSQL log on %1. Writes resume when it has replayed all WAL.</source>
+        <translation>Prüfen Sie das PostgreSQL-Log auf %1. Schreiben ist wieder möglich, sobald das gesamte WAL eingespielt ist.</translation>
+    </message>
+    <message>
+        <source>%1 is stalled.</source>
+        <translation>%1 hängt.</translation>
+    </message>
+    <message>
+        <source>Check the disks, the load and the kernel log of %1.</source>
+        <translation>Prüfen Sie die Datenträger, die Last und das Kernel-Log von %1.</translation>
+    </message>
+    <message>
+        <source>Commits on the leader %1 are stalled.</source>
+        <translation>Commits auf dem Leader %1 hängen.</translation>
+    </message>
+    <message>
+        <source>Bring a replica back online, or turn off strict synchronous mode.</source>
+        <translation>Nehmen Sie ein Replikat wieder in Betrieb, oder schalten Sie den strikten synchronen Modus aus.</translation>
+    </message>
+    <message>
+        <source>%1 has fenced itself.</source>
+        <translation>%1 hat sich selbst isoliert.</translation>
+    </message>
+    <message>
+        <source>Fix the host, or reboot it. The member rejoins automatically once its disks respond.</source>
+        <translation>Reparieren Sie den Host, oder starten Sie ihn neu. Das Mitglied tritt automatisch wieder bei, sobald seine Datenträger antworten.</translation>
+    </message>
+    <message>
+        <source>%1 was fenced, and has been restarted.</source>
+        <translation>%1 war isoliert und wurde neu gestartet.</translation>
+    </message>
+    <message>
+        <source>stalled commits and disks may go unnoticed</source>
+        <translation>hängende Commits und Datenträger können unbemerkt bleiben</translation>
+    </message>
+    <message>
+        <source>The member check is not installed on %1.</source>
+        <translation>Die Mitgliedsprüfung ist auf %1 nicht installiert.</translation>
+    </message>
+    <message>
+        <source>Deploy the project. That does not restart PostgreSQL.</source>
+        <translation>Stellen Sie das Projekt bereit. PostgreSQL wird dabei nicht neu gestartet.</translation>
+    </message>
+    <message>
+        <source>The member check on %1 has no current result.</source>
+        <translation>Die Mitgliedsprüfung auf %1 hat kein aktuelles Ergebnis.</translation>
+    </message>
+    <message>
+        <source>Read its log with journalctl -u %1. A deployment starts it if it is stopped.</source>
+        <translation>Lesen Sie ihr Log mit journalctl -u %1. Eine Bereitstellung startet sie, falls sie gestoppt ist.</translation>
+    </message>
+    <message>
+        <source>%1 keeps unarchived WAL in %2 (files: %3).</source>
+        <translation>%1 bewahrt nicht archiviertes WAL in %2 auf (Dateien: %3).</translation>
+    </message>
+    <message>
+        <source>the leader changed before this WAL was archived</source>
+        <translation>der Leader hat gewechselt, bevor dieses WAL archiviert war</translation>
+    </message>
+    <message>
+        <source>Keep these files. They are archived automatically when the member is streaming and the repository responds.</source>
+        <translation>Behalten Sie diese Dateien. Sie werden automatisch archiviert, sobald das Mitglied repliziert und das Repository antwortet.</translation>
+    </message>
+    <message>
+        <source>Check that these consumers have reconnected, and that they confirm the changes that they receive.</source>
+        <translation>Prüfen Sie, ob diese Konsumenten wieder verbunden sind und die empfangenen Änderungen bestätigen.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -3106,6 +3234,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>check PgBouncer&apos;s log on %1: journalctl -u &apos;pgbouncer_%2@*&apos;</source>
         <translation>prüfen Sie das Log von PgBouncer auf %1: journalctl -u &apos;pgbouncer_%2@*&apos;</translation>
+    </message>
+    <message>
+        <source>the member check of %1 reports a fault</source>
+        <translation>die Mitgliedsprüfung von %1 meldet einen Fehler</translation>
     </message>
 </context>
 <context>
@@ -6641,10 +6773,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Es ist der Leader: bis er zurück ist, ruhen die Schreibzugriffe. Ein Switchover vorweg begrenzt das auf wenige Sekunden.</translation>
     </message>
     <message>
-        <source>Restart %1 first. A replica stops replaying WAL until it is restarted if these settings are lower than on the leader: %2.</source>
-        <translation>Zuerst %1 neu starten: eine Replika, die von %2 weniger zulässt als ihr Leader, spielt bis zu ihrem Neustart nichts mehr ein.</translation>
-    </message>
-    <message>
         <source> and </source>
         <translation> und </translation>
     </message>
@@ -6947,10 +7075,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Every member applies the change within loop_wait seconds.</source>
         <translation>Jedes Mitglied übernimmt es innerhalb von loop_wait Sekunden.</translation>
-    </message>
-    <message>
-        <source>Takes effect when you restart each member: %1.</source>
-        <translation>Wartet auf einen Neustart jedes Mitglieds, den Sie wählen: %1.</translation>
     </message>
     <message>
         <source>Takes effect without a restart: %1.</source>
@@ -8131,6 +8255,50 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>recover single tables or databases (--database), restore a copy (--only-copy), or clone the cluster with postgres.version %1</source>
         <translation>stellen Sie einzelne Tabellen oder Datenbanken (--database) oder eine Kopie (--only-copy) wieder her, oder klonen Sie den Cluster mit postgres.version %1</translation>
+    </message>
+    <message>
+        <source>The consumers of these logical slots get 5 s to confirm the last change, and are then disconnected: %1. The slots are kept.</source>
+        <translation>Die Konsumenten dieser logischen Slots haben 5 s, um die letzte Änderung zu bestätigen, und werden dann getrennt: %1. Die Slots bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>The consumers of these logical slots can hold up the shutdown indefinitely, because the leader has no member check: %1. Stop them first.</source>
+        <translation>Die Konsumenten dieser logischen Slots können das Herunterfahren unbegrenzt aufhalten, weil der Leader keine Mitgliedsprüfung hat: %1. Stoppen Sie sie vorher.</translation>
+    </message>
+    <message>
+        <source>WAL archiving is behind. The shutdown waits for it for at most 30 s, and unarchived WAL is kept.</source>
+        <translation>Die WAL-Archivierung ist im Rückstand. Das Herunterfahren wartet höchstens 30 s darauf; nicht archiviertes WAL bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>WAL archiving is behind, and the shutdown waits for it without a time limit.</source>
+        <translation>Die WAL-Archivierung ist im Rückstand, und das Herunterfahren wartet ohne Zeitlimit darauf.</translation>
+    </message>
+    <message>
+        <source>%1 is stalled, which can hold up the shutdown.</source>
+        <translation>%1 hängt, was das Herunterfahren aufhalten kann.</translation>
+    </message>
+    <message>
+        <source>The shutdown waits until %1 has received another %2 of WAL.</source>
+        <translation>Das Herunterfahren wartet, bis %1 weitere %2 WAL empfangen hat.</translation>
+    </message>
+    <message>
+        <source>%1 still has unarchived WAL in %2</source>
+        <translation>%1 hat noch nicht archiviertes WAL in %2</translation>
+    </message>
+    <message>
+        <source>Wait until it is archived; howdahctl status shows the progress. To accept a gap in the archive, move that directory away.</source>
+        <translation>Warten Sie, bis es archiviert ist; howdahctl status zeigt den Fortschritt. Um eine Lücke im Archiv in Kauf zu nehmen, verschieben Sie dieses Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>The consumers of these logical slots held up the shutdown of %1, and were disconnected: %2.</source>
+        <translation>Die Konsumenten dieser logischen Slots haben das Herunterfahren von %1 aufgehalten und wurden getrennt: %2.</translation>
+    </message>
+    <message>
+        <source>Warning: this stops replication to %1 until they are restarted too, because these settings must not be lower than on the leader: %2. A rolling restart avoids that.</source>
+        <translation>Warnung: Dies stoppt die Replikation zu %1 bis zu deren Neustart, weil diese Einstellungen nicht niedriger sein dürfen als auf dem Leader: %2. Ein rollierender Neustart vermeidet das.</translation>
+    </message>
+    <message>
+        <source>Takes effect after a rolling restart: %1.</source>
+        <translation>Wird nach einem rollierenden Neustart wirksam: %1.</translation>
     </message>
 </context>
 <context>
@@ -10504,6 +10672,10 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>Run %1 first (desktop app: Cluster &gt; Major upgrade).</source>
         <translation>Führen Sie zuerst %1 aus (Desktop-App: Cluster &gt; Major-Upgrade).</translation>
+    </message>
+    <message>
+        <source>Set up the member check</source>
+        <translation>Mitgliedsprüfung einrichten</translation>
     </message>
 </context>
 <context>
@@ -16901,6 +17073,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Writes are blocked until a replica is available, because synchronous mode is strict.</source>
         <translation>Bis dahin kann nichts geschrieben werden: der synchrone Modus ist strikt.</translation>
     </message>
+    <message>
+        <source>Commit an empty transaction on the leader</source>
+        <translation>Leere Transaktion auf dem Leader abschließen</translation>
+    </message>
+    <message>
+        <source>Warning: %1 is stopped before %2 is streaming. To keep the number of replicas, deploy %2 first.</source>
+        <translation>Warnung: %1 wird gestoppt, bevor %2 repliziert. Um die Zahl der Replikate zu erhalten, stellen Sie zuerst %2 bereit.</translation>
+    </message>
+    <message>
+        <source>cannot upgrade: WAL archiving on %1 is behind</source>
+        <translation>Upgrade nicht möglich: Die WAL-Archivierung auf %1 ist im Rückstand</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -20321,6 +20505,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Copy the configuration into the project</source>
         <translation>Konfiguration übernehmen</translation>
+    </message>
+    <message>
+        <source>&amp;Rolling restart…</source>
+        <translation>&amp;Rollierender Neustart…</translation>
     </message>
 </context>
 <context>
@@ -26199,6 +26387,18 @@ Nicht enthalten: %3.</translation>
         <source>Data loss on failover (RPO)</source>
         <translation>Datenverlust bei Failover (RPO)</translation>
     </message>
+    <message>
+        <source>Fail over if the leader or one of its disks hangs</source>
+        <translation>Failover, wenn der Leader oder einer seiner Datenträger hängt</translation>
+    </message>
+    <message>
+        <source>Self-fencing</source>
+        <translation>Self-Fencing</translation>
+    </message>
+    <message>
+        <source>Change self-fencing</source>
+        <translation>Self-Fencing ändern</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::PrivateKeyField</name>
@@ -27348,6 +27548,14 @@ Nicht enthalten: %3.</translation>
         <source>Restart time</source>
         <translation>Zeit des Neustarts</translation>
     </message>
+    <message>
+        <source>Restart the &amp;leader first, although that stops the replicas</source>
+        <translation>Den &amp;Leader zuerst neu starten, obwohl das die Replikate stoppt</translation>
+    </message>
+    <message>
+        <source>Choose a rolling restart of all members, or confirm the order</source>
+        <translation>Wählen Sie einen rollierenden Neustart aller Mitglieder, oder bestätigen Sie die Reihenfolge</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RestoreDialog</name>
@@ -28111,8 +28319,8 @@ Nicht enthalten: %2.</translation>
         <translation>Wenn %1 noch läuft, stellen Sie den SSH-Zugang wieder her oder schalten Sie den Host aus.</translation>
     </message>
     <message>
-        <source>The new host gets the roles of %1. Howdah then removes its services and files from %1; the data there stays.</source>
-        <translation>Der neue Host erhält die Rollen von %1. Howdah entfernt danach seine Dienste und Dateien von %1; die Daten dort bleiben erhalten.</translation>
+        <source>The new host gets the roles of %1. Once it is deployed, Howdah offers to remove %1; the data there stays.</source>
+        <translation>Der neue Host erhält die Rollen von %1. Nach seiner Bereitstellung bietet Howdah an, %1 zu entfernen; die Daten dort bleiben erhalten.</translation>
     </message>
 </context>
 <context>
@@ -29527,6 +29735,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Show logs</source>
         <translation>Logs anzeigen</translation>
+    </message>
+    <message>
+        <source>Rolling restart…</source>
+        <translation>Rollierender Neustart…</translation>
     </message>
 </context>
 <context>

@@ -5,8 +5,10 @@
 #include "core/cluster/rest_request.h"
 #include "core/cluster/status/cluster_status.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/member_report.h"
 #include "core/cluster/status/restore_tests.h"
 #include "core/facts/live/service_parser.h"
+#include "core/project/availability/member_check_names.h"
 #include "tests/fuzz/bytes.h"
 #include "tests/fuzz/parts.h"
 
@@ -29,6 +31,8 @@ HostFacts factsOf(const QByteArrayList &answers)
     facts.etcdHealth = parseHttpObject(answers.value(3), {200, 503});
     facts.etcdMembers = parseEtcdMembers(answers.value(4));
     facts.backupInfo = parseBackupInfo(answers.value(5));
+    facts.files[MemberCheckNames{}.stateFile()].content = Secret(answers.value(0));
+    (void)memberReport({}, facts);
     return facts;
 }
 

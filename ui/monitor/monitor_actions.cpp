@@ -57,10 +57,18 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     });
     cancelSwitchover =
         make(QStringLiteral("window-close"), tr("&Cancel switchover…"), [this] { ask(CancelSwitchover{}); });
-    configure = make(QStringLiteral("document-edit"), tr("&Edit configuration…"),
-                     [this] { open(new ConfigDialog(workspace_, window_)); });
-    restart = make(QStringLiteral("system-reboot"), tr("&Restart…"),
-                   [this] { open(new RestartDialog(workspace_, member_, window_)); });
+    configure = make(QStringLiteral("document-edit"), tr("&Edit configuration…"), [this] {
+        auto *dialog = new ConfigDialog(workspace_, window_);
+        connect(
+            dialog, &OperationDialog::followUpRequested, this,
+            [this] { open(new RestartDialog(workspace_, {}, window_)); }, Qt::QueuedConnection);
+        open(dialog);
+    });
+    restart = make(QStringLiteral("system-reboot"), tr("&Restart…"), [this] {
+        const Host *host = workspace_.monitor.project().findHost(member_);
+        open(
+            new RestartDialog(workspace_, host != nullptr && host->has(Role::Postgres) ? member_ : QString(), window_));
+    });
     cancelRestart =
         make(QStringLiteral("window-close"), tr("Cancel rest&art…"), [this] { ask(CancelRestart{member_}); });
     clients = make(QStringLiteral("network-connect"), tr("Connec&t…"),
@@ -280,7 +288,9 @@ void MonitorActions::updateMember()
     cancelRestart->setVisible(scheduled);
     terminal->setEnabled(host != nullptr);
     psql->setEnabled(database);
-    judge(restart, database ? seen(Restart{member_}) : none);
+    judge(restart, database                               ? seen(Restart{member_})
+                   : member_.isEmpty() || host != nullptr ? seen(RollingRestart{RollingRestart::Of::All})
+                                                          : none);
     OperationForecast reloading = database ? seen(Reload{member_}) : none;
     if (database && workspace_.monitor.host(member_).isLost())
         reloading.refused = Error{ErrorKind::Blocked, tr("%1 is unreachable").arg(member_), {}, {}};
@@ -367,7 +377,7 @@ void MonitorActions::askForNewHost(bool replaces)
     using Task = NewHostDialog::Task;
     auto *dialog = new NewHostDialog(workspace_, replaces ? Task::ReplaceHost : Task::AddReplica, member_, window_);
     connect(dialog, &NewHostDialog::reviewRequested, this, &MonitorActions::reviewRequested);
-    connect(dialog, &NewHostDialog::removalRequested, this, &MonitorActions::removalRequested);
+    connect(dialog, &NewHostDialog::replacementRequested, this, &MonitorActions::replacementRequested);
     connect(dialog, &NewHostDialog::switchoverRequested, switchover, &QAction::trigger);
     open(dialog);
 }

@@ -67,10 +67,11 @@ public:
     [[nodiscard]] PauseKeeper &pauseKeeper() { return pauseKeeper_; }
 
 Q_SIGNALS:
-    void reviewRequested();                     ///< everything is to be compared with the project
-    void removalRequested(const QString &host); ///< its replacement has been added to the project
-    void told(const QString &text);             ///< what came of something that was not asked for at this moment
-    void versionChanged();                      ///< by an upgrade or its rollback; the project should be saved
+    void reviewRequested(); ///< everything is to be compared with the project
+    void replacementRequested(const QString &host,
+                              const QString &successor); ///< its replacement has been added to the project
+    void told(const QString &text); ///< what came of something that was not asked for at this moment
+    void versionChanged();          ///< by an upgrade or its rollback; the project should be saved
     void logsRequested(const QString &host);
     void filesRequested(const QString &host);
     void activityRequested();

@@ -128,8 +128,9 @@ void MainWindow::makeSetup()
         goTo(Step::Deploy);
         showDeployed();
     });
-    connect(&monitor_->actions(), &MonitorActions::removalRequested, this,
-            [this](const QString &host) { saveBeforeDeploy([this, host] { flow_->removeHost({host}); }); });
+    connect(&monitor_->actions(), &MonitorActions::replacementRequested, flow_, &DeployFlow::replaceHost);
+    connect(flow_, &DeployFlow::reviewRequested, &monitor_->actions(), &MonitorActions::reviewRequested);
+    connect(flow_, &DeployFlow::replacementConfirmed, this, [this] { files_->save(); });
     connect(flow_, &DeployFlow::hostRemoved, this, [this] { files_->save(); });
     connect(flow_, &DeployFlow::switchoverRequested, this, [this] {
         showMonitor();

@@ -87,6 +87,7 @@ int runNew(const QString &output, const QString &preset)
             chosen = value;
     }
     applyPreset(chosen, project.patroni);
+    project.patroni.selfFencing = true;
     project.cluster = QStringLiteral("prod");
     project.ssh.user = QStringLiteral("admin");
     for (int number = 1; number <= 3; ++number) {

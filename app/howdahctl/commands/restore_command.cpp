@@ -19,7 +19,8 @@ void TargetOptions::addTo(CLI::App *command, Arguments &arguments)
          TargetKind::Name},
         {arguments.text(command, "--backup", text_, "Recovery target: the end of this backup", "LABEL"),
          TargetKind::Backup},
-        {command->add_flag("--latest")->description("Recovery target: the end of the WAL archive"), TargetKind::Latest}};
+        {command->add_flag("--latest")->description("Recovery target: the end of the WAL archive"),
+         TargetKind::Latest}};
     command->add_flag("--exclusive", exclusive_,
                       "With --to-lsn or --to-xid: stop just before the target, not just after it");
 }

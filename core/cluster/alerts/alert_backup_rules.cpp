@@ -16,7 +16,11 @@ namespace {
 /// Seconds until what waits fills the disk, if it goes on growing as since the oldest of it; absent = it does not grow.
 std::optional<qint64> timeLeft(const HostFacts &facts, qint64 waits)
 {
-    const Mount *mount = facts.control.isEmpty() ? nullptr : mountOf(facts.control.firstKey(), facts);
+    if (facts.control.isEmpty())
+        return std::nullopt;
+    const auto &links = facts.control.first().links;
+    const auto wal = std::ranges::find_if(links, &DataLink::isWal);
+    const Mount *mount = mountOf(wal == links.end() ? facts.control.firstKey() : wal->resolved, facts);
     if (mount == nullptr || waits <= 0 || facts.live->waitingBytes <= 0)
         return std::nullopt;
     return static_cast<qint64>(static_cast<double>(mount->available) / static_cast<double>(facts.live->waitingBytes)
@@ -75,7 +79,7 @@ void addArchiving(const AlertSight &sight, const QString &host, const HostFacts 
     constexpr qint64 day = 86400;
     const std::optional<qint64> left = timeLeft(facts, waits);
     const bool fillsSoon = left && *left < day;
-    if (fillsSoon)
+    if (left && *left < 30 * day)
         what += QLatin1Char(' ') + AlertText::tr("At this rate, the disk will be full in %1.").arg(spanText(*left));
     const bool stands = fails || now - live.archivedAt >= sight.limits.archivingLate;
     Alert alert =

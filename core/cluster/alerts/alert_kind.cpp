@@ -74,6 +74,13 @@ QString name(AlertKind kind)
     case AlertKind::VirtualIpMissing: return QStringLiteral("virtual-ip-missing");
     case AlertKind::VirtualIpDuplicate: return QStringLiteral("virtual-ip-duplicate");
     case AlertKind::KeepalivedDown: return QStringLiteral("keepalived-down");
+    case AlertKind::CommitsStalled: return QStringLiteral("commits-stalled");
+    case AlertKind::MemberStalled: return QStringLiteral("member-stalled");
+    case AlertKind::PromotionStalled: return QStringLiteral("promotion-stalled");
+    case AlertKind::MemberFenced: return QStringLiteral("member-fenced");
+    case AlertKind::MemberCheck: return QStringLiteral("member-check");
+    case AlertKind::WalBacklog: return QStringLiteral("wal-backlog");
+    case AlertKind::ConsumerDisconnected: return QStringLiteral("consumer-disconnected");
     case AlertKind::ScheduledSwitchover: break;
     }
     return QStringLiteral("scheduled-switchover");

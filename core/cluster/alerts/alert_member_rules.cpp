@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/cluster/status/following.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/member_report.h"
 #include "core/facts/postgres/lsn.h"
 #include "core/facts/postgres/other_servers.h"
 
@@ -155,6 +156,8 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
         addSecondWriter(sight, member, found);
         return;
     }
+    if (memberReport(sight.input.project.cluster, facts).isFenced)
+        return; // addMemberReports() has the cause
     if (const std::optional<Alert> unmounted = unmountedMember(sight.input, member.name)) {
         found.push_back(*unmounted);
         return;
@@ -170,10 +173,12 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
         found.push_back(stateAlert(sight.input, member));
     addLag(sight, member, found);
     if (member.pendingRestart)
-        found.push_back(alertOn(member.name, AlertKind::PendingRestart, AlertLevel::Warning,
-                                AlertText::tr("%1 has a pending restart.").arg(member.name),
-                                AlertText::tr("changed settings require a restart to take effect"),
-                                AlertText::tr("Restart the member at a convenient time.")));
+        found.push_back(alertOn(
+            member.name, AlertKind::PendingRestart, AlertLevel::Warning,
+            AlertText::tr("%1 has a pending restart.").arg(member.name),
+            AlertText::tr("changed settings require a restart to take effect"),
+            AlertText::tr(
+                "Run a rolling restart, which uses a safe order: howdahctl restart PROJECT --role any --pending.")));
 }
 
 /// Patroni elects by position alone, so such a member comes first.

@@ -40,6 +40,8 @@ struct AlertSight {
 [[nodiscard]] Alert nobodyReached(const AlertInput &input);
 /// Where no database host has anything of the cluster yet; then nothing else is missing.
 [[nodiscard]] std::optional<Alert> notDeployed(const AlertInput &input);
+/// What the member checks report: stalls, fences and unarchived WAL.
+void addMemberReports(const AlertSight &sight, std::vector<Alert> &found);
 void addLeadership(const AlertSight &sight, std::vector<Alert> &found);
 /// Members that Patroni lists and the project lacks.
 void addNotInProject(const AlertSight &sight, std::vector<Alert> &found);

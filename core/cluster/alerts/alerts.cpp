@@ -49,6 +49,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addHostAlerts({input, limits}, found);
     } else if (!input.facts.isEmpty()) {
         const AlertSight sight{input, limits};
+        addMemberReports(sight, found); // first, because they are the cause of other alerts
         addLeadership(sight, found);
         addNotInProject(sight, found);
         addEtcd(sight, found);

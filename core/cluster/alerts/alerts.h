@@ -115,6 +115,13 @@ enum class AlertKind {
     VirtualIpMissing,
     VirtualIpDuplicate,
     KeepalivedDown,
+    CommitsStalled,
+    MemberStalled,
+    PromotionStalled,
+    MemberFenced,
+    MemberCheck,
+    WalBacklog,
+    ConsumerDisconnected,
     ScheduledSwitchover
 };
 

@@ -85,6 +85,7 @@ struct OperationForecast {
     int danger = 0;                 ///< 0–3, as the levels of the interface
     Peril peril{};                  ///< what is lost by it, and what is to be typed for that
     std::optional<Error> refused{}; ///< it makes no sense now, with the reason
+    bool stopsReplicas = false;     ///< a restart in the wrong order, which requires an explicit choice
 };
 
 /// Pure, but for the language: that of the program.

@@ -7,6 +7,7 @@
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/operation/promotion_preview.h"
+#include "core/cluster/operation/restart_order.h"
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/availability/pooler.h"
 
@@ -197,44 +198,6 @@ OperationForecast forecastOf(const Failover &operation, const Project &project, 
     return f;
 }
 
-/// What the order of restarts makes of this one. Refused: it would be for nothing.
-void addOrder(OperationForecast &f, const MemberStatus &member, bool onlyPending, const ClusterStatus &status)
-{
-    const MemberStatus *leader = memberOf(status, status.leader);
-    if (leader == nullptr)
-        return;
-    const ReplicaRestart order = replicaRestart(member.pending, leader->pendingRestart);
-    const QString why = Words::tr("these settings must not be lower on a replica than on the leader, %1: %2")
-                            .arg(leader->name, settingsText(order.afterLeader));
-    if (onlyPending && order.isInVain) {
-        f.refused =
-            refusal("restart-order", Words::tr("%1 would still have a pending restart: %2").arg(member.name, why),
-                    Words::tr("restart %1 first, then %2").arg(leader->name, member.name));
-        return;
-    }
-    if (!order.untilReplayed.empty() && member.replayBehind.value_or(1) > 0)
-        f.effects << Words::tr("The replica will need another restart unless it has already replayed the WAL from the "
-                               "restart of %1, which lowered %2.")
-                         .arg(leader->name, settingsText(order.untilReplayed));
-    if (!order.afterLeader.empty())
-        f.effects
-            << Words::tr("The replica will need another restart, because %1. Restart %2 first.").arg(why, leader->name);
-}
-
-void addOrderOfLeader(OperationForecast &f, const MemberStatus &leader, const ClusterStatus &status)
-{
-    std::vector<PendingMember> replicas;
-    for (const MemberStatus &member : status.members) {
-        if (member.name != leader.name)
-            replicas.push_back({member.name, member.pending});
-    }
-    const LeaderRestart order = leaderRestart(leader.pending, replicas);
-    if (!order.replicasFirst.isEmpty())
-        f.effects << Words::tr("Restart %1 first. A replica stops replaying WAL until it is restarted if these "
-                               "settings are lower than on the leader: %2.")
-                         .arg(order.replicasFirst.join(Words::tr(" and ")), settingsText(order.raised));
-}
-
 OperationForecast forecastOf(const Restart &operation, const Project &, const ClusterStatus &status)
 {
     OperationForecast f;
@@ -255,7 +218,7 @@ OperationForecast forecastOf(const Restart &operation, const Project &, const Cl
     } else {
         f.effects
             << Words::tr("Only %1 restarts; there is no failover. Its clients are disconnected.").arg(operation.member);
-        addOrder(f, *member, operation.onlyPending, status);
+        addOrderOfReplica(f, *member, operation.onlyPending, status);
         if (f.refused)
             return f;
         addStrictStop(f, operation.member, status);
@@ -457,7 +420,7 @@ OperationForecast forecastOf(const PatchConfig &operation, const Project &, cons
         if (!settings.isEmpty())
             f.effects << sentence.arg(settings.join(QStringLiteral(", ")));
     };
-    tell(effect.restart, Words::tr("Takes effect when you restart each member: %1."));
+    tell(effect.restart, Words::tr("Takes effect after a rolling restart: %1."));
     tell(effect.reload, Words::tr("Takes effect without a restart: %1."));
     tell(effect.patroni, Words::tr("Takes effect in Patroni’s next HA loop: %1."));
     if (effect.hostRules)

@@ -68,6 +68,8 @@ QString unhealthyText(const ClusterStatus &status)
     for (const MemberStatus &member : status.members) {
         if (!member.inProject)
             parts << ClusterText::tr("%1 is not in the project").arg(member.name);
+        else if (member.isStalled)
+            parts << ClusterText::tr("the member check of %1 reports a fault").arg(member.name);
         else if (member.state == QLatin1String("missing"))
             parts << ClusterText::tr("%1 is missing from Patroni’s member list").arg(member.name);
         else if (member.name == status.leader && !member.patroniAnswers && !status.unreachable.contains(member.name))

@@ -2,6 +2,7 @@
 
 #include "core/cluster/status/following.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/member_report.h"
 #include "core/cluster/status/restore_tests.h"
 #include "core/facts/live/repository_access.h"
 #include "core/facts/member/member_comparison.h"
@@ -268,6 +269,8 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
         if (facts.patroni)
             member.started = postmasterStart(*facts.patroni);
     }
+    const MemberReport report = memberReport(project.cluster, facts);
+    member.isStalled = report.isFenced || !report.faults.empty();
     if (member.role == MemberRole::Leader && deniesLeading(facts))
         member.role = MemberRole::Replica;
     return member;
@@ -411,7 +414,7 @@ bool ClusterStatus::isHealthy() const
         if (!member.inProject)
             return member.name != leader;
         return (member.patroniAnswers || member.name != leader) && !member.ahead && !member.cutOff
-               && !member.takesWrites && member.takesClients().value_or(!member.loginFault)
+               && !member.takesWrites && !member.isStalled && member.takesClients().value_or(!member.loginFault)
                && (member.state == QLatin1String("running") || member.state == QLatin1String("streaming"));
     });
     // Patroni 3.0 says running also of a replica that could not follow the last failover.

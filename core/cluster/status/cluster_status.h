@@ -68,6 +68,7 @@ struct MemberStatus {
     std::optional<qint64> diskUsed{};       ///< bytes, on the filesystems of its data, whatever they belong to
     bool slotLost = false;                  ///< its replication slot on the leader is invalidated
     QString otherRole{};                    ///< Patroni's term for MemberRole::Other
+    bool isStalled = false;                 ///< its member check reports a fault, or has fenced it
 
     [[nodiscard]] bool isListed() const { return role != MemberRole::Missing; }
     /// For output only; empty if the member is not listed.

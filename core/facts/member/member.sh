@@ -18,7 +18,7 @@ WITH used(name, value) AS (
         AND (name !~ '^ssl_' OR current_setting('ssl')::bool) AND (name <> 'log_directory' OR current_setting('logging_collector')::bool)
     UNION SELECT split_part(entry, '=', 1), substring(entry FROM '=(.*)') FROM pg_db_role_setting, unnest(setconfig) AS entry
         WHERE entry ~ '^(lc_[a-z]*|session_preload_libraries)='),
-command AS (SELECT * FROM used WHERE name IN ('archive_command', 'ssl_passphrase_command') AND value !~ '^pgbackrest --stanza=|^/bin/true$'),
+command AS (SELECT * FROM used WHERE name IN ('archive_command', 'ssl_passphrase_command') AND value !~ '^/usr/local/lib/howdah/pgbackrest-wal |^pgbackrest --stanza=|^/bin/true$'),
 path(kind, name, setting) AS (
     SELECT CASE name WHEN 'log_directory' THEN 'log-directory' ELSE 'file' END, substring(value FROM '^(?:FILE:)?(/.*?)/?$'), name FROM used
         WHERE name !~ '_(command|libraries|library|path)$|^(data|stats_temp|unix_socket)_director|^(config|hba|ident|external_pid|promote_trigger)_file$'

@@ -71,6 +71,9 @@ sql_part() {
     printf '%s\n' "$facts" | iconv -c -f UTF-8 -t UTF-8 || true
 }
 
+# The file belongs to postgres, so root does not read it. A report that is older than a minute fails.
+member_part() { $as_postgres find "/run/member_check_$cluster/metrics.prom" -type f -mmin -1 -exec cat {} + | grep '^howdah_member_'; }
+
 convert_json() {
     patroni_python_wrapper='timeout -k 1 15'
     run_patroni_python -I -S -c "$(cat core/monitoring/scripts/metrics_from_json.py)" "$@"
@@ -143,6 +146,7 @@ umask 022
 case $speed in
 fast)
     start sql "$port" sql_part
+    start member "$port" member_part
     start restore_test "$location1" restore_test_part
     start pooler "$poolers" pooler_part
     start virtual_ip "$virtual_ip" virtual_ip_part

@@ -28,6 +28,7 @@ QStringList customizedKeys(const Project &project)
     standard.hosts = project.hosts;
     standard.backup.type = project.backup.type;
     standard.backup.test.schedule = QLatin1String(weeklyRestoreTest);
+    standard.patroni.selfFencing = project.patroni.selfFencing; // each value is the default of some projects
     const YamlValue defaults = projectDocument(standard);
     QStringList keys;
     collectCustomized(projectDocument(project), &defaults, {}, keys);

@@ -248,6 +248,7 @@ MapWriter patroniMap(const PatroniSettings &patroni)
     map.add(QStringLiteral("synchronous_mode"), patroni.synchronousMode, standard.synchronousMode,
             words::synchronousMode);
     map.addSwitch(QStringLiteral("quorum_commit"), patroni.quorumCommit, standard.quorumCommit);
+    map.addSwitch(QStringLiteral("self_fencing"), patroni.selfFencing, standard.selfFencing);
     map.addOptional(QStringLiteral("synchronous_node_count"), patroni.synchronousNodeCount,
                     standard.synchronousNodeCount);
     map.add(QStringLiteral("watchdog"), patroni.watchdog, standard.watchdog, words::watchdog);

@@ -146,6 +146,7 @@ void readPatroni(MapReader &map, PatroniSettings &patroni)
     map.integer(QStringLiteral("maximum_lag_on_failover"), patroni.maximumLagOnFailover);
     map.choice(QStringLiteral("synchronous_mode"), patroni.synchronousMode, words::synchronousMode);
     map.boolean(QStringLiteral("quorum_commit"), patroni.quorumCommit);
+    map.boolean(QStringLiteral("self_fencing"), patroni.selfFencing);
     map.integer(QStringLiteral("synchronous_node_count"), patroni.synchronousNodeCount);
     map.choice(QStringLiteral("watchdog"), patroni.watchdog, words::watchdog);
     map.map(QStringLiteral("foreign"), [&](MapReader &foreign) {

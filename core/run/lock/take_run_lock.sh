@@ -33,6 +33,18 @@ echo taken
 [ -z "$theirs" ] || [ "$theirs" = "$token" ] || [ ! -f "$record" ] || cat "$record"
 printf '%s\n' "$token" "$keeper" "$sshd" "$(date -u +%FT%TZ)" "$@" >"$record.new"
 mv "$record.new" "$record"
+# The member check fences nothing while the keeper exists and this lease is recent. Traffic on the connection renews it.
+lease=${dir%/lock.*}.lease.${dir##*/}
+(
+    exec </dev/null >/dev/null 2>&1 8>&- 9>&-
+    umask 022
+    echo "$keeper" >"$lease"
+    while timeout 10 tail -s 0.5 --pid="$keeper" -f /dev/null && exit || [ $? = 124 ]; do
+        read -r traffic <"/proc/$sshd/io"
+        [ "$traffic" = "${earlier:-}" ] || touch "$lease"
+        earlier=$traffic
+    done
+) &
 # To ask systemd takes as long as all of the above, and a detached command has its script here until it is collected.
 set -- "${dir%/lock.*}"/*.sh
 [ -e "$1" ] || exit 0

@@ -6,6 +6,7 @@
 #include "core/plan/planner.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/restore_test/restore_test_files.h"
+#include "core/project/availability/member_check_names.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/project/tls_names.h"
@@ -84,6 +85,8 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     }
     if (host.has(Role::Postgres))
         askForRestoreTestResults(project, request);
+    if (host.has(Role::Postgres) && !project.isForeign())
+        request.files << MemberCheckNames{project.cluster}.stateFile();
     request.postgresPort = whole.postgresPort;
     if (whole.proxies)
         askForHaproxy(project.cluster, request);

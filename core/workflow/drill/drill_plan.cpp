@@ -85,6 +85,10 @@ Change writeUntilHealthy(const Project &project, std::chrono::seconds limit)
     Change change{
         title, {}, {serverQuery(project, QStringLiteral("SELECT txid_current();")).shownAs(title).request()}, {}, {}};
     change.when = onRunningLeader(project, limit);
+    change.when->check = [project, onLeader = change.when->check](const WaitInput &input) {
+        return clusterStatus(project, input.facts).isHealthy() ? WaitState{WaitState::Kind::SkipChange}
+                                                               : onLeader(input);
+    };
     change.until = Wait{WorkflowText::tr("the cluster is healthy"), limit, [project](const WaitInput &input) {
                             return WaitState{clusterStatus(project, input.facts).isHealthy() ? WaitState::Kind::Met
                                                                                              : WaitState::Kind::Repeat};

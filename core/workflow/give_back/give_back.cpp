@@ -6,6 +6,7 @@
 #include "core/plan/recipes/pooler/pooler_removal.h"
 #include "core/plan/recipes/pooler/pooler_role.h"
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
+#include "core/project/availability/member_check_names.h"
 #include "core/project/layout/restore_test_names.h"
 #include "core/record/cluster_record.h"
 #include "core/resource/act.h"
@@ -53,6 +54,8 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
                                 AdoptText::tr("the original server uses its own backup method")});
     step.add(StoppedService{RestoreTestNames(context.project).timer(),
                             AdoptText::tr("the original server uses its own backup method")});
+    step.add(StoppedService{MemberCheckNames{context.project.cluster}.unit(),
+                            AdoptText::tr("Howdah no longer manages the server")});
     if (const QString record = recordFile(context.project.cluster);
         context.factsOf(host).file(record).kind != FileKind::Absent)
         step.add(Act::always(AdoptText::tr("Remove the deployment record"),

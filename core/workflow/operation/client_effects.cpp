@@ -1,5 +1,6 @@
 #include "core/workflow/operation/client_effects.h"
 
+#include "core/cluster/operation/leader_stop.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/project/availability/pooler.h"
 #include "core/workflow/workflow_text.h"
@@ -77,7 +78,7 @@ OperationForecast forecastForClients(const Operation &operation, const Project &
     QStringList replicas;
     for (const Operation &turn : turnsOf(decided(operation, status), status)) {
         if (const QString leader = interruptedLeader(turn, status); !leader.isEmpty())
-            seen.effects += poolerEffects(leader, project, facts);
+            seen.effects += leaderStopDelays(project, facts) + poolerEffects(leader, project, facts);
         replicas << interruptedReplica(turn, status);
     }
     replicas.removeAll(QString());

@@ -1,6 +1,7 @@
 #include "core/workflow/operation/operation_workflow.h"
 
 #include "core/cluster/ask_server.h"
+#include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/facts/postgres/lost_slot.h"
 #include "core/plan/client_guard/client_guard.h"
@@ -106,6 +107,17 @@ QStringList requestSteps(QStringList steps, const Operation &operation)
 {
     steps.removeIf([&](const QString &id) { return !id.section(QLatin1Char('/'), 1).startsWith(verbOf(operation)); });
     return steps;
+}
+
+QStringList disconnectedConsumers(const Snapshot &before, const ClusterFacts &after)
+{
+    QStringList sentences;
+    for (const HostFacts &host : before.facts) {
+        const MemberReport report = memberReport(before.project.cluster, after.value(host.host));
+        if (!report.disconnected.isEmpty() && report.disconnectedAt.toMSecsSinceEpoch() > host.clock)
+            sentences << disconnectedConsumersText(host.host, report);
+    }
+    return sentences;
 }
 
 Error unreachableMember(const Snapshot &snapshot, const QString &member)
@@ -228,8 +240,9 @@ Outcome OperationWorkflow::verify(const Prepared &prepared, const RunReport &rep
     // leaderGuard() has refused the step before its request.
     if (outcome.error && outcome.error->kind == ErrorKind::Blocked && answer.answered != Answered::Refused)
         return outcome;
-    const ClusterStatus after = clusterStatus(prepared.project, session.poll(stop));
-    QStringList open;
+    const ClusterFacts facts = session.poll(stop);
+    const ClusterStatus after = clusterStatus(prepared.project, facts);
+    QStringList open = disconnectedConsumers(prepared, facts);
     for (const Operation &turn : turns)
         open << (outcome.error ? QString() : leftOpen(turn, after));
     for (const Error &warning : report.warnings)

@@ -1,5 +1,6 @@
 #include "core/workflow/recovery/recovery_workflow.h"
 
+#include "core/cluster/operation/leader_stop.h"
 #include "core/plan/upgrade_state.h"
 #include "core/recovery/recovery_request.h"
 #include "core/recovery/restore_commands.h"
@@ -165,9 +166,12 @@ std::optional<PlannedSilence> RecoveryWorkflow::silence(const Snapshot &, const 
     return restore_ && !steps.isEmpty() ? std::optional(PlannedSilence{.steps = steps}) : std::nullopt;
 }
 
-OperationForecast RecoveryWorkflow::forecast(const Snapshot &snapshot, const Plan &) const
+OperationForecast RecoveryWorkflow::forecast(const Snapshot &snapshot, const Plan &plan) const
 {
-    return picture(snapshot).forecast;
+    OperationForecast seen = picture(snapshot).forecast;
+    if (restore_ && std::ranges::any_of(plan.steps, &Step::uninterruptible))
+        seen.effects += leaderStopDelays(snapshot.project, snapshot.facts);
+    return seen;
 }
 
 /// Parts of a cluster come back by themselves during the review, so a recovery may have fewer steps by now, but no others.

@@ -1,5 +1,6 @@
 #include "core/workflow/removal/decommission_workflow.h"
 
+#include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/status/cluster_status.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
@@ -176,6 +177,9 @@ Plan DecommissionWorkflow::plan(const Snapshot &all) const
     if (const std::optional<PlanContext> context =
             learnContext(snapshot.project, snapshot.facts, snapshot.inputs, builder)) {
         refuseUnknownMembers(*context, builder);
+        if (const std::optional<Error> backlog = refusalOfBacklog(all.project.cluster, all.facts.values());
+            backlog && !skipsArchive_)
+            builder.refuse(*backlog);
         const bool archives = !skipsArchive_ && hasLeaderToArchive(*context);
         if (archives)
             planArchiveTest(*context, builder);

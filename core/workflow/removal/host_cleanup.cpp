@@ -10,6 +10,7 @@
 #include "core/plan/recipes/pooler/pooler_removal.h"
 #include "core/plan/recipes/virtual_ip/configured_keepalived.h"
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
+#include "core/project/availability/member_check_names.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/layout/restore_test_names.h"
 #include "core/project/repositories.h"
@@ -59,8 +60,9 @@ QStringList memberServiceFiles(const Project &project)
 {
     const RestoreTestNames tests(project);
     const ClusterPaths paths(project.cluster);
-    QStringList files{paths.backupLogRotation(), tests.program(RestoreTestNames::scheduled),
-                      tests.program(RestoreTestNames::manual)};
+    const MemberCheckNames check{project.cluster};
+    QStringList files{check.settingsFile(), ClusterPaths::unitFile(check.unit()), paths.backupLogRotation(),
+                      tests.program(RestoreTestNames::scheduled), tests.program(RestoreTestNames::manual)};
     for (const QString &unit : jobTimers(project)
                                    + QStringList{repositoryOf(project, 1).service(project.cluster),
                                                  repositoryOf(project, 2).service(project.cluster), tests.service(),
@@ -216,6 +218,7 @@ void HostCleanup::stopMember(StepBuilder &step, bool isLeader) const
                                                                          QLatin1String(ClusterPaths::watchdog)})
                               .within(25min)
                               .shownAs(QStringLiteral("systemctl disable --now ") + unit)}));
+    stop(step, MemberCheckNames{context_.project.cluster}.unit());
 }
 
 void HostCleanup::stop(StepBuilder &step, const QString &unit) const

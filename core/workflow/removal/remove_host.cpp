@@ -1,5 +1,6 @@
 #include "core/workflow/removal/remove_host.h"
 
+#include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/status/cluster_status.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/plan/recipes/virtual_ip/configured_keepalived.h"
@@ -157,6 +158,8 @@ std::optional<Error> removalRefusal(const Project &project, const Project &after
     std::optional<Error> refusal = facts.contains(host.name) ? std::nullopt : unreachableRefusal(order, status);
     if (!refusal && host.has(Role::Postgres))
         refusal = memberRefusal(project, host, status);
+    if (!refusal)
+        refusal = refusalOfBacklog(project.cluster, {facts.value(host.name)});
     if (!refusal && host.has(Role::Etcd) && !order.keepsEtcd)
         refusal = etcdRefusal(after, host.name, facts);
     return refusal;
@@ -336,6 +339,12 @@ QStringList removalEffects(const Project &project, const RemovalOrder &order, co
             : WorkflowText::tr("%1 is unreachable, so its services stay enabled. Keep it powered off until it is "
                                "reinstalled.")
                   .arg(host.name)};
+    for (const MemberStatus &member : status.members) {
+        if (!member.isListed() && isListedMember(status, host.name))
+            effects << WorkflowText::tr("Warning: %1 is stopped before %2 is streaming. To keep the number of "
+                                        "replicas, deploy %2 first.")
+                           .arg(host.name, member.name);
+    }
     if (order.keepsEtcd)
         effects << WorkflowText::tr("%1 remains an etcd member.").arg(host.name);
     if (!order.etcdTo.isEmpty())

@@ -1,6 +1,7 @@
 #include "core/workflow/update/update_workflow.h"
 
 #include "core/base/pause.h"
+#include "core/cluster/operation/leader_stop.h"
 #include "core/plan/context.h"
 #include "core/workflow/update/update.h"
 #include "core/workflow/workflow_text.h"
@@ -41,6 +42,14 @@ Result<> refreshPackageLists(ClusterSession &session, const std::stop_token &sto
 }
 
 } // namespace
+
+OperationForecast UpdateWorkflow::forecast(const Snapshot &snapshot, const Plan &plan) const
+{
+    OperationForecast seen = ConvergingWorkflow::forecast(snapshot, plan);
+    if (!plan.steps.empty())
+        seen.effects += leaderStopDelays(snapshot.project, snapshot.facts);
+    return seen;
+}
 
 WorkflowInfo UpdateWorkflow::info(const Project &project) const
 {

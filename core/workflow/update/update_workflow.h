@@ -15,6 +15,7 @@ public:
     /// Refreshes the hosts' package lists first. Waits for an election, and for an installation that an interrupted run left behind.
     [[nodiscard]] Result<Survey> survey(ClusterSession &session, const std::stop_token &stop) const override;
     [[nodiscard]] Plan plan(const Snapshot &snapshot) const override;
+    [[nodiscard]] OperationForecast forecast(const Snapshot &snapshot, const Plan &plan) const override;
     [[nodiscard]] Result<> confirm(const Prepared &reviewed, const Prepared &current) const override;
 
     [[nodiscard]] bool includesSystem() const { return system_; }

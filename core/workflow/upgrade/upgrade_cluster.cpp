@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/cluster/operation/leader_lock.h"
+#include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/await_healthy.h"
 #include "core/plan/context.h"
@@ -96,6 +97,14 @@ std::optional<Error> refusedHealth(const Snapshot &snapshot, const ClusterStatus
                        WorkflowText::tr("cannot upgrade: cluster %1 is not healthy: %2")
                            .arg(status.cluster, unhealthyText(status)),
                        WorkflowText::tr("Find the cause with howdahctl status. Every member must be running."));
+    if (const std::optional<Error> backlog = refusalOfBacklog(status.cluster, snapshot.facts.values()))
+        return backlog;
+    // The shutdown waits only briefly for the archiver, and the new version cannot archive the old one's WAL.
+    if (const HostFacts leader = snapshot.facts.value(status.leader);
+        isArchivingLate(leader) && leader.live->failedWal.isEmpty())
+        return refusal("archiving-failed",
+                       WorkflowText::tr("cannot upgrade: WAL archiving on %1 is behind").arg(status.leader),
+                       WorkflowText::tr("Wait until it has caught up, or upgrade at a time with fewer writes."));
     for (const MemberStatus &member : status.members) {
         if (!member.inProject)
             return notInProject(member.name);

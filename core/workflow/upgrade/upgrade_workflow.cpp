@@ -1,6 +1,7 @@
 #include "core/workflow/upgrade/upgrade_workflow.h"
 
 #include "core/base/amount.h"
+#include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/workflow/deploy/record_deployment.h"
 #include "core/workflow/upgrade/upgrade_effects.h"
@@ -171,6 +172,8 @@ OperationForecast UpgradeWorkflow::forecast(const Snapshot &snapshot, const Plan
         break;
     case Course::Kind::Nothing: break;
     }
+    if (course->kind == Course::Kind::Upgrade || course->kind == Course::Kind::Rollback)
+        seen.effects += leaderStopDelays(snapshot.project, snapshot.facts);
     return seen;
 }
 

@@ -120,6 +120,37 @@ groups:
     annotations:
       summary: "PostgreSQL on {{ $labels.host }} has not been running for at least 5 minutes."
       next_step: "Run howdahctl status to see whether it is starting, being copied or has failed. howdahctl logs has the details."
+  - alert: commits-stalled
+    expr: max by (cluster, host, cause) (howdah_member_stalled{job="demo-node"}) == 1 and on (cluster, host) howdah_member_primary{job="demo-node"} == 1
+    labels: {severity: problem}
+    annotations:
+      summary: "Commits on the leader {{ $labels.host }} are stalled. Failed check: {{ $labels.cause }}."
+      next_step: "Run howdahctl status for the cause, and for whether the leader will fence itself."
+  - alert: member-stalled
+    expr: max by (cluster, host, cause) (howdah_member_stalled{job="demo-node"}) == 1 and on (cluster, host) howdah_member_primary{job="demo-node"} == 0
+    labels: {severity: problem}
+    annotations:
+      summary: "{{ $labels.host }} is stalled. Failed check: {{ $labels.cause }}."
+      next_step: "Check the disks, the load and the kernel log of that host."
+  - alert: promotion-stalled
+    expr: max by (cluster, host) (howdah_member_promotion_stalled{job="demo-node"}) == 1
+    labels: {severity: problem}
+    annotations:
+      summary: "{{ $labels.host }} holds the leader lock, but its promotion has not finished."
+      next_step: "Run howdahctl status for what it is waiting for, and check its PostgreSQL log."
+  - alert: member-fenced
+    expr: max by (cluster, host) (howdah_member_fenced{job="demo-node"}) == 1
+    labels: {severity: problem}
+    annotations:
+      summary: "{{ $labels.host }} has fenced itself, because its server or a disk hung."
+      next_step: "Run howdahctl status for the cause. Fix the host, or reboot it."
+  - alert: wal-backlog
+    expr: max by (cluster, host) (howdah_member_backlog_files{job="demo-node"}) > 0
+    for: 2m
+    labels: {severity: problem}
+    annotations:
+      summary: "{{ $labels.host }} keeps unarchived WAL from before a change of leader. Files: {{ $value }}."
+      next_step: "Check the repository, and that the member is streaming. Do not delete these files."
   - alert: no-connections
     expr: |
       count by (cluster, host) (howdah_postgres_up{job="demo-node"} == 0 or howdah_postgres_connections{job="demo-node"} >= howdah_postgres_connection_limit{job="demo-node"})

@@ -38,7 +38,7 @@ bootstrap:
       use_pg_rewind: true
       use_slots: true
       parameters:
-        archive_command: pgbackrest --stanza=prod archive-push %p || /usr/local/lib/howdah/spare-wal $? %p
+        archive_command: /usr/local/lib/howdah/pgbackrest-wal prod archive-push %p || /usr/local/lib/howdah/spare-wal $? %p
         archive_mode: "on"
         archive_timeout: 60s
         autovacuum_max_workers: "4"
@@ -97,7 +97,7 @@ bootstrap:
         - hostssl all all 10.1.0.20/32 scram-sha-256
         - hostssl all all 10.2.0.0/16 scram-sha-256
       recovery_conf:
-        restore_command: "pgbackrest --stanza=prod archive-get %f \"%p\" $(pgbackrest version | grep -qwE \"2[.]([0-4][0-9]|5[0-8])\" && echo --no-archive-async)"
+        restore_command: /usr/local/lib/howdah/pgbackrest-wal prod archive-get %f "%p"
     ignore_slots:
       - type: logical
   initdb:

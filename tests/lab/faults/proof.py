@@ -59,7 +59,7 @@ def data_directories(cluster):
     """Nothing stands beside the data but what an initdb or a copy left that was cut short, put aside once, and what a reinitialization kept."""
     for member in MEMBERS:
         names = on(member, "ls /data1").split()
-        expected = {f"data_{cluster.name}", f"backups_{cluster.name}", "lost+found"}
+        expected = {f"data_{cluster.name}", f"backups_{cluster.name}", f"wal_transfer_{cluster.name}", "lost+found"}
         strange = [name for name in names if name not in expected and not name.startswith(f"data_{cluster.name}.before-copy-")]
         interrupted = [name for name in strange if name.startswith(f"data_{cluster.name}.interrupted-")]
         if len(interrupted) == 1:

@@ -71,6 +71,37 @@ def remove(person, program, project, secrets):
     person.await_text("is now only an etcd member", 300)
 
 
+def replace(person, program, project, secrets, address):
+    """The last replica, which is running."""
+    program.start("--secrets", secrets, project)
+    person.await_text("streaming", 90)
+    person.menu("Cluster", "Replace host…")
+    person.write("Address", address + "\n")
+    person.await_text("pg4 is reachable", 60)
+    person.press("Review changes")
+    person.await_text("Add replica pg4", 90)
+    if "pg4" in pathlib.Path(project).read_text():
+        raise Lost("the project was saved before the confirmation")
+    person.press("Deploy…")
+    person.press("Deploy now")
+    person.await_text("pg4 becomes an etcd member in its place", 400)
+    person.picture(program.work / "replace-removal.png")
+    person.press("Remove host")
+    person.await_text("was removed from cluster", 300)
+
+
+def restart(person, program, project, secrets):
+    """Every member has a pending restart."""
+    program.start("--secrets", secrets, project)
+    person.await_text("pending restart", 90)
+    person.picture(program.work / "restart-monitor.png")
+    person.press("Rolling restart…")
+    person.await_text("Restart order:", 30)
+    person.picture(program.work / "restart-preview.png")
+    person.press("Restart")
+    person.await_text("Done after", 240)
+
+
 def decommission(person, program, project, secrets, cluster):
     program.start("--secrets", secrets, project)
     person.press("Set up")
@@ -86,7 +117,7 @@ def decommission(person, program, project, secrets, cluster):
 def main(howdah, work, project, secrets, known_hosts, task, *arguments):
     person, program = Person("howdah", patience=90), Program(howdah, work, known_hosts)
     try:
-        {each.__name__: each for each in (merge, connect, events, kit, remove, decommission)}[task](person, program, project, secrets, *arguments)
+        {each.__name__: each for each in (merge, connect, events, kit, remove, replace, restart, decommission)}[task](person, program, project, secrets, *arguments)
     except Lost as error:
         fail(str(error))
     finally:

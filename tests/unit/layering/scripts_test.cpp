@@ -184,8 +184,10 @@ TEST(HostScripts, tools_are_called_from_one_place)
     EXPECT_EQ(matching(files, R"((?<!\w)psql"?\)?,? +"?-)"), "core/tools/scripts/psql.sh\n"
                                                              "templates/give-back\n"
                                                              "templates/leads-here\n");
-    EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"), "core/tools/scripts/pgbackrest.sh\n"
-                                                                        "templates/pgbackrest_CLUSTER@.service\n");
+    EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"),
+              "core/plan/member_check/program/wal_backlog.py\n"
+              "core/tools/scripts/pgbackrest.sh\n"
+              "templates/pgbackrest_CLUSTER@.service\n");
     EXPECT_EQ(matching(files, R"((?<!\w)patronictl"?,? +"?[a-z-])"), "core/tools/scripts/patronictl.sh\n"
                                                                      "templates/give-back\n"
                                                                      "templates/pc\n");
@@ -203,6 +205,7 @@ TEST(HostScripts, patroni_has_one_http_client)
         matching(scriptsAndTemplates(), R"(/dev/tcp/|\bs_client\b|\b(curl|wget) |\bwrap_socket\b|\bHTTPConnection\b)"),
         "core/facts/live/resident_http.py\n"
         "core/facts/live/services.sh\n"
+        "core/plan/member_check/program/member_api.py\n"
         "core/plan/recipes/patroni/await_certificate.sh\n"
         "core/preflight/backup/send_https.py\n"
         "core/preflight/backup/send_https.sh\n"
@@ -210,7 +213,8 @@ TEST(HostScripts, patroni_has_one_http_client)
         "core/tools/scripts/http.sh\n"
         "core/workflow/alerting/send_test_alert.py\n"
         "core/workflow/upgrade/program/upgrade_start.py\n"
-        "core/workflow/upgrade/program/upgrade_tunnel.py\n");
+        "core/workflow/upgrade/program/upgrade_tunnel.py\n"
+        "templates/virtual_ip/check_CLUSTER\n");
 }
 
 } // namespace

@@ -152,26 +152,6 @@ TEST(RenderedFiles, patroni_yml_holds_every_secret_as_text)
     }
 }
 
-TEST(RenderedFiles, replicas_fetch_wal_asynchronously_only_from_pgbackrest_2_59)
-{
-    Simulation simulation(fullProject());
-    simulation.run();
-    const Result<YamlValue> read = parseYaml(contentIn(simulation.facts["pg1"], "/etc/patroni_prod.yml"), "yml");
-    ASSERT_TRUE(read);
-    const YamlValue *recovery = read->find("bootstrap")->find("dcs")->find("postgresql")->find("recovery_conf");
-    const auto arguments = [&](const QByteArray &version) {
-        const QTemporaryDir bin;
-        test::writeProgram(bin.path(), "pgbackrest",
-                           R"([ "$1" != version ] || set -- pgBackRest )" + version + R"(; printf %s "$*")");
-        return test::runHere(Command::program({"sh", "-c", recovery->find("restore_command")->text}), {}, bin.path())
-            .out.toStdString();
-    };
-    for (const char *version : {"2.45", "2.55.1", "2.58.0"})
-        EXPECT_EQ(arguments(version), "--stanza=prod archive-get %f %p --no-archive-async") << version;
-    for (const char *version : {"2.59.0", "2.60.1", "2.100.0", "3.0.0"})
-        EXPECT_EQ(arguments(version), "--stanza=prod archive-get %f %p") << version;
-}
-
 TEST(RenderedFiles, without_a_watchdog_no_device_is_touched)
 {
     Project project = fullProject();

@@ -153,8 +153,8 @@ bool Simulation::usesRepository(const Step &step, const Command &command, const 
     } else if (shown.endsWith(QLatin1String("/archive.info"))) {
         EXPECT_TRUE(host.backupInfo || !host.patroni) << step.id.toStdString() << ": there is no stanza to read";
     } else if (shown.startsWith(QLatin1String("poll SHOW archive_command"))) {
-        EXPECT_TRUE(host.patroniConfig->value("postgresql")["parameters"]["archive_command"].toString().startsWith(
-            "pgbackrest "));
+        EXPECT_TRUE(host.patroniConfig->value("postgresql")["parameters"]["archive_command"].toString().contains(
+            "/pgbackrest-wal "));
     } else if (shown.contains(QLatin1String(".from-backup restore"))) {
         EXPECT_EQ(command.mode(), CommandMode::Detached);
     } else if (shown.startsWith(QLatin1String("mv ")) && args.first().endsWith(QLatin1String(".from-backup"))) {

@@ -56,7 +56,7 @@ QString wayOutText(const Alert &alert)
     case AlertKind::NoLeader: return WatchPanel::tr("Fail over…");
     case AlertKind::Paused: return WatchPanel::tr("Resume failover…");
     case AlertKind::ScheduledSwitchover: return WatchPanel::tr("Cancel switchover…");
-    case AlertKind::PendingRestart:
+    case AlertKind::PendingRestart: return WatchPanel::tr("Rolling restart…");
     case AlertKind::OutdatedPostgres: return WatchPanel::tr("Restart %1…").arg(alert.host);
     case AlertKind::BackupMissing:
     case AlertKind::BackupIncomplete:
@@ -73,6 +73,10 @@ QString wayOutText(const Alert &alert)
     case AlertKind::PoolerDown:
     case AlertKind::PoolerPaused:
     case AlertKind::KeepalivedDown:
+    case AlertKind::CommitsStalled:
+    case AlertKind::MemberStalled:
+    case AlertKind::PromotionStalled:
+    case AlertKind::MemberFenced:
     case AlertKind::MemberMissing:
     case AlertKind::MemberState:
     case AlertKind::SecondWriter:

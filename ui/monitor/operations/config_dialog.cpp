@@ -2,6 +2,7 @@
 
 #include "core/base/text_diff.h"
 #include "core/cluster/config/config_drift.h"
+#include "core/cluster/config/config_effect.h"
 #include "core/cluster/config/dynamic_config.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
@@ -121,6 +122,11 @@ ConfigDialog::ConfigDialog(Workspace &workspace, QWidget *parent)
     take_->setChecked(true);
     below()->addWidget(take_);
     connect(&run(), &OperationRun::endChanged, this, &ConfigDialog::takeIntoDesign);
+    connect(&run(), &OperationRun::endChanged, this, [this] {
+        if (run().end() && run().end()->kind == OperationEnd::Kind::Done
+            && !configEffect(std::get<PatchConfig>(operation()).changes).restart.isEmpty())
+            offerFollowUp(tr("&Rolling restart…"));
+    });
     connect(editor_, &QPlainTextEdit::textChanged, this, &ConfigDialog::read);
     read();
 }

@@ -299,6 +299,17 @@ void OperationDialog::carryOut()
     run_.start(operation_, *consent);
 }
 
+void OperationDialog::offerFollowUp(const QString &text)
+{
+    action_->disconnect(this);
+    action_->setText(text);
+    action_->show();
+    connect(action_, &QPushButton::clicked, this, [this] {
+        Q_EMIT followUpRequested();
+        reject();
+    });
+}
+
 void OperationDialog::reject()
 {
     run_.closeFor(*this);

@@ -30,6 +30,9 @@ public:
     [[nodiscard]] OperationRun &run() { return run_; }
     void reject() override; ///< also while it runs: it goes on, and the monitor tells its end
 
+Q_SIGNALS:
+    void followUpRequested();
+
 protected:
     void showEvent(QShowEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -52,6 +55,8 @@ protected:
     void setHeadline(const QString &headline, const QString &line);
     void setConfirmPrompt(const QString &prompt); ///< what the field says in which the name is typed
     void setNote(const QString &note);
+    /// After the run: shows a button that closes the dialog and emits followUpRequested().
+    void offerFollowUp(const QString &text);
 
 private:
     void growToFit();

@@ -11,19 +11,31 @@ namespace howdah::ui {
 
 RestartDialog::RestartDialog(Workspace &workspace, const QString &member, QWidget *parent)
     : OperationDialog(workspace, Restart{member}, tr("&Restart"), parent),
-      member_(member),
+      member_(member.isEmpty() ? workspace.monitor.status().leader : member),
       which_(new QComboBox),
       when_(new WhenField(tr("Restart time"))),
-      onlyPending_(new QCheckBox(tr("&Only if a restart is pending at that time")))
+      onlyPending_(new QCheckBox(tr("&Only if a restart is pending at that time"))),
+      anyway_(new QCheckBox(tr("Restart the &leader first, although that stops the replicas")))
 {
     setWindowTitle(tr("Restart: %1").arg(workspace.monitor.project().cluster));
     which_->addItems(
-        {tr("Only %1").arg(member), tr("All replicas (rolling restart)"), tr("All members (rolling restart)")});
+        {tr("Only %1").arg(member_), tr("All replicas (rolling restart)"), tr("All members (rolling restart)")});
     auto *form = new QFormLayout;
     form->addRow(tr("&What to restart"), which_);
     above()->addLayout(form);
     below()->addWidget(when_);
     below()->addWidget(onlyPending_);
+    below()->addWidget(anyway_);
+    QStringList pending;
+    for (const MemberStatus &one : workspace.monitor.status().members) {
+        if (one.pendingRestart)
+            pending << one.name;
+    }
+    if (member.isEmpty() || (pending.size() > 1 && pending.contains(member))) {
+        which_->setCurrentIndex(2);
+        onlyPending_->setChecked(!member.isEmpty());
+    }
+    connect(anyway_, &QCheckBox::toggled, this, &RestartDialog::update);
     connect(which_, &QComboBox::currentIndexChanged, this, &RestartDialog::update);
     connect(when_, &WhenField::changed, this, &RestartDialog::update);
     connect(onlyPending_, &QCheckBox::toggled, this, &RestartDialog::update);
@@ -34,6 +46,7 @@ void RestartDialog::update()
 {
     const int which = which_->currentIndex();
     when_->setVisible(which == 0);
+    anyway_->setVisible(stopsReplicas());
     if (which > 0) {
         const auto of = which == 1 ? RollingRestart::Of::Replicas : RollingRestart::Of::All;
         setOperation(RollingRestart{of, onlyPending_->isChecked()}, tr("&Restart"));
@@ -43,8 +56,21 @@ void RestartDialog::update()
                  when_->isLater() ? tr("&Schedule restart") : tr("&Restart"));
 }
 
+void RestartDialog::follow()
+{
+    anyway_->setVisible(stopsReplicas());
+}
+
+bool RestartDialog::stopsReplicas() const
+{
+    const ClusterMonitor &monitor = workspace().monitor;
+    return which_->currentIndex() == 0 && forecast(Restart{member_}, monitor.project(), monitor.status()).stopsReplicas;
+}
+
 QString RestartDialog::obstacle() const
 {
+    if (stopsReplicas() && !anyway_->isChecked())
+        return tr("Choose a rolling restart of all members, or confirm the order");
     return which_->currentIndex() == 0 ? when_->obstacle() : QString();
 }
 

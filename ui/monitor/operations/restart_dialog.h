@@ -14,18 +14,22 @@ class RestartDialog final : public OperationDialog {
     Q_OBJECT
 
 public:
+    /// Starts with a rolling restart if `member` is empty, or if it and others have a pending restart.
     RestartDialog(Workspace &workspace, const QString &member, QWidget *parent = nullptr);
 
 protected:
     QString obstacle() const override;
+    void follow() override;
 
 private:
     void update();
+    [[nodiscard]] bool stopsReplicas() const;
 
     QString member_;
     QComboBox *which_;
     WhenField *when_;
     QCheckBox *onlyPending_;
+    QCheckBox *anyway_;
 };
 
 } // namespace howdah::ui

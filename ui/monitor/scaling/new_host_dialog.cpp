@@ -310,7 +310,7 @@ void NewHostDialog::applyEdit()
     workspace_.knowledge.setAnswer(host.name, *facts_);
     accept();
     if (isRunning)
-        Q_EMIT removalRequested(old);
+        Q_EMIT replacementRequested(old, host.name);
     else
         Q_EMIT reviewRequested();
 }

@@ -36,7 +36,7 @@ public:
 Q_SIGNALS:
     void reviewRequested(); ///< after the edit
     /// Instead, for a replaced host that is reachable: the edit only added the new host, and Remove host does the rest.
-    void removalRequested(const QString &host);
+    void replacementRequested(const QString &host, const QString &successor);
     void switchoverRequested();
 
 private:

@@ -89,8 +89,8 @@ QStringList scalingNotes(const Project &project, const ClusterStatus &status, co
                       ? ScalingText::tr(
                           "The new host gets the roles of %1. Howdah removes %1 from the project and deletes "
                           "nothing on it. Shut it down after the deployment.")
-                      : ScalingText::tr("The new host gets the roles of %1. Howdah then removes its services and files "
-                                        "from %1; the data there stays."))
+                      : ScalingText::tr("The new host gets the roles of %1. Once it is deployed, Howdah offers to "
+                                        "remove %1; the data there stays."))
                      .arg(replaced);
         if (old->has(Role::Haproxy))
             notes << ScalingText::tr("Connections through %1 stop working during the deployment. Point clients, or "

@@ -68,7 +68,9 @@ Project withNewHost(Project project, const Host &host, const QString &replaced)
 Project withSuccessor(Project project, const Host &host, const QString &replaced)
 {
     const auto old = std::ranges::find(project.hosts, replaced, &Host::name);
-    project.hosts.insert(old == project.hosts.end() ? old : old + 1, host);
+    const auto added = project.hosts.insert(old == project.hosts.end() ? old : old + 1, host);
+    if (added->roles.size() > 1)
+        added->roles.erase(Role::Etcd);
     if (project.backup.test.host == replaced)
         project.backup.test.host = host.name;
     std::ranges::replace(project.monitoring.hosts, replaced, host.name);

@@ -18,7 +18,8 @@ namespace howdah::ui {
 /// Appends the host, or puts it in the place of the replaced one and removes every setting that names that one.
 [[nodiscard]] Project withNewHost(Project project, const Host &host, const QString &replaced);
 
-/// Inserts the host after the replaced one, which stays in the project until it has been removed from the cluster.
+/// Inserts the host after the replaced one, which stays in the project until it has been removed from the cluster. Unless it has
+/// no other role, it gets the etcd role only with that removal, so that the number of etcd members stays odd.
 [[nodiscard]] Project withSuccessor(Project project, const Host &host, const QString &replaced);
 
 /// The first problem of the host's name, addresses or SSH settings.

@@ -9,6 +9,8 @@
 
 #include <utility>
 
+#include <QUndoStack>
+
 namespace howdah::ui {
 
 namespace {
@@ -41,6 +43,7 @@ DeployFlow::DeployFlow(Workspace &workspace, QWidget *window) : QObject(window),
     connect(&workspace.comparison, &Comparison::changed, this, &DeployFlow::take);
     connect(&workspace.vault, &SecretVault::statusChanged, this, &DeployFlow::goOn);
     connect(&workspace.deployment, &Deployment::finished, this, &DeployFlow::finishRemoval);
+    connect(&workspace.deployment, &Deployment::finished, this, &DeployFlow::continueReplacement, Qt::QueuedConnection);
     connect(&workspace.deployment, &Deployment::cleared, this, [this] { task_.reset(); });
     connect(&workspace.deployment, &Deployment::started, this, [this] {
         if (workspace_.deployment.isRunning()) // not for a replay
@@ -124,6 +127,39 @@ void DeployFlow::removeHost(const RemovalOrder &order)
         return;
     show(new RemoveHostDialog(workspace_, order, window_), Maintenance::RemoveHost);
     dialog_->preview(dialog_->makeWorkflow());
+}
+
+void DeployFlow::replaceHost(const QString &host, const QString &successor)
+{
+    if (!workspace_.document.project().findHost(successor)->has(Role::Etcd)) {
+        successors_.insert(host, successor);
+        Q_EMIT reviewRequested();
+        return;
+    }
+    // A host that runs only etcd is exchanged in one run, because a project with both of them is invalid.
+    removeHost({host});
+    QUndoStack *edits = workspace_.document.undoStack();
+    if (!dialog_) {
+        edits->undo();
+        return;
+    }
+    connect(dialog_, &QDialog::rejected, edits, &QUndoStack::undo, Qt::SingleShotConnection);
+    connect(dialog_, &DeploymentDialog::agreed, this, &DeployFlow::replacementConfirmed);
+}
+
+void DeployFlow::continueReplacement()
+{
+    const std::optional<DeploymentEnd> &end = workspace_.deployment.end();
+    if (successors_.isEmpty() || task_ || !end || !end->hasSucceeded())
+        return;
+    const Project &deployed = workspace_.deployment.compared()->project;
+    const Host *old = deployed.findHost(successors_.firstKey());
+    const Host *successor = deployed.findHost(successors_.first());
+    successors_.erase(successors_.cbegin());
+    if (old != nullptr && successor != nullptr)
+        removeHost({old->name, old->has(Role::Etcd) && !successor->has(Role::Etcd) ? successor->name : QString()});
+    else
+        continueReplacement();
 }
 
 /// What is left after that is the verification, which a plain deployment repeats.

@@ -37,6 +37,8 @@ public:
     void open(Maintenance task);
     /// Opens Remove host with this selection, and previews it.
     void removeHost(const RemovalOrder &order);
+    /// The last edit of the project has added `successor`. Opens Review, and Remove host once a deployment has verified the new host.
+    void replaceHost(const QString &host, const QString &successor);
     /// While it is on, all are refused. Turning it on cancels a run that is scheduled for later.
     void setReadOnly(bool readOnly);
     [[nodiscard]] bool isReadOnly() const { return readOnly_; }
@@ -46,6 +48,8 @@ Q_SIGNALS:
     void started();
     /// The comparison after a resume showed something that a person has to see first.
     void reviewNeeded();
+    void reviewRequested();
+    void replacementConfirmed(); ///< the project with both hosts must now be saved
     void switchoverRequested();
     void hostRemoved();                     ///< from the cluster and from the project, which must now be saved
     void refused(const howdah::Error &why); ///< nothing was begun
@@ -56,13 +60,15 @@ private:
     [[nodiscard]] bool mayOpenDialog();
     void show(DeploymentDialog *dialog, Maintenance task);
     void finishRemoval();
+    void continueReplacement();
     void take();
     void goOn();
 
     Workspace &workspace_;
     QWidget *window_;
     QPointer<DeploymentDialog> dialog_;
-    std::optional<Maintenance> task_; ///< of this or the last run
+    std::optional<Maintenance> task_;   ///< of this or the last run
+    QMap<QString, QString> successors_; ///< by the host that each replaces
     Consent agreed_;
     bool resuming_ = false;                     ///< until the hosts were compared
     std::shared_ptr<const ComparedPlan> found_; ///< by that; waits for the vault, which reads the store beside it

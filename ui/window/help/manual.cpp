@@ -21,7 +21,8 @@ QStringList manualPages()
         QStringLiteral(
             "index requirements install quickstart concepts "
             "hosts disks packages postgresql network deploy connecting pooler virtual-ip import take-over "
-            "monitor alerting high-availability drill maintenance scaling updates upgrade team decommission "
+            "monitor alerting high-availability member-check failure-modes drill maintenance "
+            "scaling updates upgrade team decommission "
             "backups repositories restore-tests restore recover-table kept-copies clone recovery "
             "recovery-kit tls secrets aws "
             "cli cli-reference error-codes project-file alerts host-layout troubleshooting performance keyboard")

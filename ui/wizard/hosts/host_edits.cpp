@@ -115,6 +115,7 @@ Project suggestedProject()
 {
     Project project = newProject();
     applyPreset(presetOfNewProjects, project.patroni);
+    project.patroni.selfFencing = true;
     for (const char *name : {"pg1", "pg2", "pg3", "lb1"})
         addHost(project, {QLatin1String(name), {}, {}, 0});
     return project;

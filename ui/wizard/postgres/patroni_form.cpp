@@ -59,6 +59,15 @@ void addCrashFields(Form *form, FieldBindings &bindings)
         [](auto &project) -> auto & { return project.patroni.failsafeMode; });
 }
 
+void addSelfFencingField(Form *form, FieldBindings &bindings)
+{
+    auto *fencing = new QCheckBox(PostgresPage::tr("Fail over if the leader or one of its disks hangs"));
+    form->addField(QStringLiteral("patroni.self_fencing"), PostgresPage::tr("Self-fencing"), fencing);
+    bindings.bind(
+        fencing, QStringLiteral("patroni.self_fencing"), PostgresPage::tr("Change self-fencing"),
+        [](auto &project) -> auto & { return project.patroni.selfFencing; });
+}
+
 void addStandbyFields(Form *form, FieldBindings &bindings)
 {
     auto *count = new QSpinBox;
@@ -169,6 +178,7 @@ void addFailoverFields(Form *form, FieldBindings &bindings)
         [](auto &project) -> auto & { return project.patroni.retryTimeout; });
 
     addCrashFields(form, bindings);
+    addSelfFencingField(form, bindings);
     addStandbyFields(form, bindings);
 }
 

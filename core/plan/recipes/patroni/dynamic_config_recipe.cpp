@@ -179,9 +179,9 @@ void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &p
                      PlanText::tr("Set PostgreSQL parameters and access rules"));
     step.needs({stepId(*context.leader, "patroni"), stepId(*context.leader, "repository")});
     step.needs(etcdIsSettled(context));
-    // A member that is restarted must find the libraries that are named in them.
+    // A member that is restarted must find the libraries that are named in them, and each member the archive commands.
     for (const Host *host : context.project.withRole(Role::Postgres))
-        step.needs(stepId(*host, "packages"));
+        step.needs({stepId(*host, "packages"), stepId(*host, "member-check")});
     if (step.add(setConfig(context, differenceOf(part, facts)))) {
         step.note(lostRules(context));
         step.note(bypassNotes(context));

@@ -7,6 +7,7 @@
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/patroni/member_tags.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/project/availability/member_check_names.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
@@ -31,13 +32,21 @@ constexpr auto archivesNothing = "/bin/true";
 
 QString pushCommand(const Project &project)
 {
-    return QStringLiteral("pgbackrest --stanza=%1 archive-push %p").arg(project.cluster);
+    return QStringLiteral("%1 %2 archive-push %p").arg(MemberCheckNames::walProgram, project.cluster);
+}
+
+/// The cluster's archive_command, with the direct call of earlier releases replaced by pushCommand().
+QString normalizedArchiveCommand(const PlanContext &context)
+{
+    return presentArchiveCommand(context).replace(
+        QStringLiteral("pgbackrest --stanza=%1 archive-push %p").arg(context.project.cluster),
+        pushCommand(context.project));
 }
 
 /// Without backups of ours, somebody else may see to them: their archive is not touched.
 bool othersArchive(const PlanContext &context)
 {
-    const QString present = presentArchiveCommand(context);
+    const QString present = normalizedArchiveCommand(context);
     // That of a server which was taken over stands in its postgresql.base.conf.
     return context.project.backup.type == RepositoryType::None && (!present.isEmpty() || isAdopted(context.project))
            && present != QLatin1String(archivesNothing) && !present.startsWith(pushCommand(context.project));
@@ -192,14 +201,9 @@ Map permanentSlots(const std::vector<LogicalSlot> &logicalSlots)
     return map;
 }
 
-/// Before pgBackRest 2.59, an asynchronous archive-get can time out at a timeline switch. The command checks the version itself, because
-/// members can have different versions, and the plan does not know the version of a package that is not installed yet.
 QString restoreCommand(const Project &project)
 {
-    return QStringLiteral(
-               R"sh(pgbackrest --stanza=%1 archive-get %f "%p" )sh"
-               R"sh($(pgbackrest version | grep -qwE "2[.]([0-4][0-9]|5[0-8])" && echo --no-archive-async))sh")
-        .arg(project.cluster);
+    return QStringLiteral(R"(%1 %2 archive-get %f "%p")").arg(MemberCheckNames::walProgram, project.cluster);
 }
 
 } // namespace
@@ -249,7 +253,7 @@ QString presentArchiveCommand(const PlanContext &context)
 
 bool archivesToRepository(const PlanContext &context)
 {
-    const QString present = presentArchiveCommand(context);
+    const QString present = normalizedArchiveCommand(context);
     return present == archiveCommand(context.project) || present == pushCommand(context.project);
 }
 

@@ -313,7 +313,8 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
         files.needs(stepId(*member, "watchdog"));
     if (!runs)
         step.needs(stepId(host, "patroni-files"));
-    step.needs({stepId(host, "firewall"), stepId(host, "take-over"), stepId(host, "requirements")});
+    step.needs({stepId(host, "firewall"), stepId(host, "take-over"), stepId(host, "requirements"),
+                stepId(host, "member-check")});
     // Patroni tries a new password at once. With the old one it would get in no more, but for the connections that it has.
     if (context.leader != nullptr)
         step.needs(stepId(*context.leader, "passwords"));

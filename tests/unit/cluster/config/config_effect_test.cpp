@@ -29,7 +29,7 @@ TEST(ConfigEffects, StandInTheForecast)
     const OperationForecast seen =
         forecast(PatchConfig{{{"postgresql", QJsonObject{{"parameters", QJsonObject{{"shared_buffers", "2GB"}}}}}}},
                  newProject(), {});
-    EXPECT_EQ(seen.effects.last(), "Takes effect when you restart each member: shared_buffers.");
+    EXPECT_EQ(seen.effects.last(), "Takes effect after a rolling restart: shared_buffers.");
 }
 
 } // namespace

@@ -269,7 +269,7 @@ TEST(Forecast, ARaisedSettingReachesTheLeaderLast)
 {
     ClusterStatus status = waitingFor({"max_wal_senders", "10", "12"});
     EXPECT_FALSE(forecast(Restart{"pg2", true}, demo(), status).refused);
-    EXPECT_TRUE(forecast(Restart{"pg1", true}, demo(), status).effects.last().contains("Restart pg2 and pg3 first"));
+    EXPECT_TRUE(forecast(Restart{"pg1", true}, demo(), status).stopsReplicas);
     status.members[1].pending.clear();
     status.members[2].pending.clear();
     EXPECT_EQ(forecast(Restart{"pg1", true}, demo(), status).effects.size(), 1);

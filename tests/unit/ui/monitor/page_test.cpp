@@ -105,7 +105,8 @@ TEST_F(Monitor, ActionsAreOffWithTheirReason)
     page_.select("pg3");
     EXPECT_TRUE(actions.reinitialize->isEnabled());
     page_.select("lb1");
-    EXPECT_FALSE(actions.restart->isEnabled());
+    EXPECT_FALSE(actions.reload->isEnabled());
+    EXPECT_TRUE(actions.restart->isEnabled()) << "as a rolling restart";
     for (const QAction *action : {actions.switchover, actions.failover, actions.pause, actions.backUp})
         EXPECT_TRUE(action->property("changesHosts").toBool());
 }

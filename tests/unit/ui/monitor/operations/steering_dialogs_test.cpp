@@ -221,6 +221,27 @@ TEST_F(Monitor, SeveralMembersAreRestartedInTheirOrder)
     }));
 }
 
+TEST_F(Monitor, ARestartThatStopsTheReplicasNeedsAnExplicitChoice)
+{
+    const QJsonObject raised{{"max_connections", QJsonObject{{"old_value", "100"}, {"new_value", "200"}}}};
+    for (const char *name : {"pg1", "pg2", "pg3"}) {
+        for (QJsonObject *answer : {&sample_.member(name), &*sample_.host(name).patroni}) {
+            answer->insert("pending_restart", true);
+            answer->insert("pending_restart_reason", raised);
+        }
+    }
+    show();
+    ui::RestartDialog dialog(*workspace_, "pg1");
+    dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+    dialog.show();
+    EXPECT_EQ(dialog.findChild<QComboBox *>()->currentIndex(), 2);
+    EXPECT_TRUE(button(&dialog, "Restart")->isEnabled());
+    dialog.findChild<QComboBox *>()->setCurrentIndex(0);
+    EXPECT_FALSE(button(&dialog, "Restart")->isEnabled());
+    dialog.findChildren<QCheckBox *>().last()->click();
+    EXPECT_TRUE(button(&dialog, "Restart")->isEnabled());
+}
+
 TEST_F(Monitor, ServicesOfAHostAreOfferedByItsRoles)
 {
     show();

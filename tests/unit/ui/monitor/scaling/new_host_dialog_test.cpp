@@ -224,14 +224,14 @@ TEST_F(NewHostDialogs, ARunningHostStaysInTheProjectUntilItIsRemoved)
     showMonitor(LiveSample(fullProject()));
     page_->select("pg2");
     ASSERT_NO_FATAL_FAILURE(open(page_->actions().replaceHost));
-    const QSignalSpy removals(&page_->actions(), &ui::MonitorActions::removalRequested);
+    const QSignalSpy removals(&page_->actions(), &ui::MonitorActions::replacementRequested);
     showBareHost();
     button("Review changes")->click();
     ASSERT_EQ(removals.size(), 1);
     EXPECT_EQ(removals[0][0].toString(), "pg2");
     EXPECT_EQ(project().hosts[1].name, "pg2");
     EXPECT_EQ(project().hosts[2].name, "pg4");
-    EXPECT_EQ(project().hosts[2].roles, project().hosts[1].roles);
+    EXPECT_EQ(project().hosts[2].roles, std::set{Role::Postgres});
 }
 
 TEST_F(NewHostDialogs, ReplacingTheLeaderOffersASwitchover)

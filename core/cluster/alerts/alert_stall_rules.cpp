@@ -1,0 +1,130 @@
+#include "core/cluster/alerts/alert_rules.h"
+
+#include "core/cluster/operation/leader_stop.h"
+#include "core/cluster/status/member_report.h"
+#include "core/project/availability/member_check_names.h"
+
+namespace howdah {
+
+namespace {
+
+constexpr qint64 rememberedSeconds = 3600;
+
+QString faultCause(const MemberFault &fault)
+{
+    if (fault.kind == u"disk")
+        return AlertText::tr("writes to the disk of %1 do not complete").arg(fault.detail);
+    if (fault.kind == u"wal")
+        return AlertText::tr("sessions are waiting for %1, and no WAL is being flushed").arg(fault.detail);
+    if (fault.kind == u"standby")
+        return AlertText::tr("no synchronous standby confirms them (synchronous_standby_names = %1)").arg(fault.detail);
+    if (fault.kind == u"promotion")
+        return fault.detail.isEmpty() ? AlertText::tr("it is still replaying WAL")
+                                      : AlertText::tr("its startup process is waiting for %1").arg(fault.detail);
+    return AlertText::tr("PostgreSQL does not respond to new connections");
+}
+
+QString stalledLeaderAdvice(const Project &project, const QString &leader, const QString &obstacle)
+{
+    if (obstacle == u"paused")
+        return AlertText::tr("Fix the host, or resume automatic failover.");
+    if (obstacle == u"operation")
+        return AlertText::tr("Fix the host, or stop the running Howdah operation, which suspends self-fencing.");
+    if (obstacle == u"no-candidate" || obstacle == u"no-etcd")
+        return AlertText::tr(
+            "Fix the host. It does not fence itself, because Patroni could not promote a healthy replica.");
+    if (obstacle == u"recent-fence")
+        return AlertText::tr(
+                   "A member was fenced recently, so look for a common cause. To force a failover, power off %1.")
+            .arg(leader);
+    return project.patroni.selfFencing && obstacle != u"disabled"
+               ? AlertText::tr(
+                     "Check the host. If the fault persists, %1 fences itself, and Patroni promotes a replica.")
+                     .arg(leader)
+               : AlertText::tr("Fix the host, or power off %1 to force a failover. Self-fencing is off.").arg(leader);
+}
+
+/// Only the first fault is reported: a disk that hangs causes the others.
+Alert stallAlert(const AlertInput &input, const QString &member, const MemberReport &report)
+{
+    const MemberFault &fault = report.faults.front();
+    const auto alert = [&](AlertKind kind, const QString &what, const QString &next) {
+        return alertOn(member, kind, AlertLevel::Problem, what.arg(member), faultCause(fault), next);
+    };
+    if (fault.kind == u"promotion")
+        return alert(
+            AlertKind::PromotionStalled, AlertText::tr("%1 holds the leader lock, but its promotion has not finished."),
+            AlertText::tr("Check the PostgreSQL log on %1. Writes resume when it has replayed all WAL.").arg(member));
+    if (member != input.status.leader)
+        return alert(AlertKind::MemberStalled, AlertText::tr("%1 is stalled."),
+                     AlertText::tr("Check the disks, the load and the kernel log of %1.").arg(member));
+    return alert(AlertKind::CommitsStalled, AlertText::tr("Commits on the leader %1 are stalled."),
+                 fault.kind == u"standby"
+                     ? AlertText::tr("Bring a replica back online, or turn off strict synchronous mode.")
+                     : stalledLeaderAdvice(input.project, member, report.obstacle));
+}
+
+Alert fenceAlert(const QString &member, const MemberFault &fence, bool isActive)
+{
+    Alert alert =
+        isActive ? alertOn(
+            member, AlertKind::MemberFenced, AlertLevel::Problem, AlertText::tr("%1 has fenced itself.").arg(member),
+            faultCause(fence),
+            AlertText::tr("Fix the host, or reboot it. The member rejoins automatically once its disks respond."))
+                 : alertOn(member, AlertKind::MemberFenced, AlertLevel::Notice,
+                           AlertText::tr("%1 was fenced, and has been restarted.").arg(member), faultCause(fence),
+                           AlertText::tr("Check the disks, the load and the kernel log of %1.").arg(member));
+    alert.since = fence.since;
+    return alert;
+}
+
+void addCheckState(const AlertInput &input, const MemberStatus &member, const MemberReport &report,
+                   std::vector<Alert> &found)
+{
+    using State = MemberReport::State;
+    const QString cause = AlertText::tr("stalled commits and disks may go unnoticed");
+    const bool isBlind = report.state == State::Blind && report.faults.empty() && member.started.isValid()
+                         && member.started.secsTo(input.now) > 60;
+    if (report.state == State::NotInstalled && member.name == input.status.leader)
+        found.push_back(alertOn(member.name, AlertKind::MemberCheck, AlertLevel::Notice,
+                                AlertText::tr("The member check is not installed on %1.").arg(member.name), cause,
+                                AlertText::tr("Deploy the project. That does not restart PostgreSQL.")));
+    else if (servesIn(member.state) && (report.state == State::Silent || isBlind))
+        found.push_back(
+            alertOn(member.name, AlertKind::MemberCheck, AlertLevel::Unknown,
+                    AlertText::tr("The member check on %1 has no current result.").arg(member.name), cause,
+                    AlertText::tr("Read its log with journalctl -u %1. A deployment starts it if it is stopped.")
+                        .arg(MemberCheckNames{input.project.cluster}.unit())));
+}
+
+} // namespace
+
+void addMemberReports(const AlertSight &sight, std::vector<Alert> &found)
+{
+    const AlertInput &input = sight.input;
+    for (const MemberStatus &member : input.status.members) {
+        const MemberReport report = memberReport(input.project.cluster, input.facts.value(member.name));
+        addCheckState(input, member, report, found);
+        if (report.fence && (report.isFenced || report.fence->since.secsTo(input.now) < rememberedSeconds))
+            found.push_back(fenceAlert(member.name, *report.fence, report.isFenced));
+        if (!report.faults.empty() && !report.isFenced)
+            found.push_back(stallAlert(input, member.name, report));
+        if (report.backlogFiles > 0)
+            found.push_back(
+                alertOn(member.name, AlertKind::WalBacklog,
+                        report.backlogSince.secsTo(input.now) < sight.limits.archivingLate ? AlertLevel::Warning
+                                                                                           : AlertLevel::Problem,
+                        AlertText::tr("%1 keeps unarchived WAL in %2 (files: %3).")
+                            .arg(member.name, report.backlogDirectory, QString::number(report.backlogFiles)),
+                        AlertText::tr("the leader changed before this WAL was archived"),
+                        AlertText::tr("Keep these files. They are archived automatically when the member is streaming "
+                                      "and the repository responds.")));
+        if (!report.disconnected.isEmpty() && report.disconnectedAt.secsTo(input.now) < rememberedSeconds)
+            found.push_back(alertOn(member.name, AlertKind::ConsumerDisconnected, AlertLevel::Notice,
+                                    disconnectedConsumersText(member.name, report), {},
+                                    AlertText::tr("Check that these consumers have reconnected, and that they confirm "
+                                                  "the changes that they receive.")));
+    }
+}
+
+} // namespace howdah

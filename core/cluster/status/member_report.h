@@ -1,0 +1,40 @@
+#pragma once
+
+#include "core/facts/facts.h"
+
+#include <QDateTime>
+
+namespace howdah {
+
+struct MemberFault {
+    QString kind;      ///< disk, server, wal, standby or promotion
+    QString detail;    ///< a path, a wait event, or synchronous_standby_names
+    QDateTime since{}; ///< only of a fence
+};
+
+/// What a member's check (core/plan/member_check) has found. Times are those of the host.
+struct MemberReport {
+    enum class State {
+        NotAsked,
+        NotInstalled, ///< the cluster was deployed by an earlier release
+        Silent,       ///< it is installed, but its report is missing, unreadable or old; the other fields are empty
+        Blind,        ///< it runs, but has been unable to query the server for a minute
+        Current
+    };
+    State state = State::NotAsked;
+    std::vector<MemberFault> faults{};
+    QString obstacle{};                 ///< why it does not fence itself; see member_fence.py
+    std::optional<MemberFault> fence{}; ///< the cause and time of its last fence
+    bool isFenced = false;
+    QStringList consumers{};    ///< the logical slots that are in use
+    QStringList disconnected{}; ///< those whose consumers last held up a shutdown
+    QDateTime disconnectedAt{};
+    int backlogFiles = 0; ///< unarchived WAL from its time as the leader
+    QString backlogDirectory{};
+    QDateTime backlogSince{};
+};
+
+/// The report comes from a host, and is not trusted. Pure.
+[[nodiscard]] MemberReport memberReport(const QString &cluster, const HostFacts &facts);
+
+} // namespace howdah

@@ -1,0 +1,124 @@
+#include "core/plan/member_check/member_check_recipe.h"
+
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/unread_settings.h"
+#include "core/project/availability/member_check_names.h"
+#include "core/project/tls_names.h"
+#include "core/render/text_template.h"
+#include "core/resource/files.h"
+#include "core/resource/service.h"
+#include "core/tools/host_script.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace howdah {
+
+namespace {
+
+constexpr auto memberFileHeader = "# Written by Howdah.\n";
+
+ManagedFile memberLauncher(const QString &path, const char *options, const char *module)
+{
+    const QString text =
+        QStringLiteral("#!/bin/sh\n%1program='%2%3/%4'\n%5")
+            .arg(QLatin1String(memberFileHeader), QLatin1String(options), MemberCheckNames::moduleDirectory,
+                 QLatin1String(module), hostScript("run_member_program.sh"));
+    return {.path = path, .content = Secret(text.toUtf8()), .mode = 0755};
+}
+
+/// Each file follows those that it imports, because the server can run them at any time.
+const std::vector<ManagedFile> &memberProgramFiles()
+{
+    static const std::vector<ManagedFile> all = [] {
+        std::vector<ManagedFile> files;
+        for (const char *name : {"member_processes.py", "wal_backlog.py", "wal_transfer.py", "member_api.py",
+                                 "member_probes.py", "member_shutdown.py", "member_fence.py", "member_check.py"})
+            files.push_back({MemberCheckNames::moduleDirectory + QStringLiteral("/") + QLatin1String(name),
+                             Secret(memberFileHeader + hostScript(name).toUtf8())});
+        files.push_back(memberLauncher(MemberCheckNames::walProgram, "-S ", "wal_transfer.py"));
+        files.push_back(memberLauncher(MemberCheckNames::program, "", "member_check.py"));
+        return files;
+    }();
+    return all;
+}
+
+/// The class Settings of member_api.py.
+QByteArray memberCheckSettings(const PlanContext &context, const Host &host)
+{
+    const Project &project = context.project;
+    const auto url = [&](const Host &server, int port) {
+        return QStringLiteral("%1://%2:%3")
+            .arg(QLatin1String(project.security.tls ? "https" : "http"), inUrl(server.memberAddress()),
+                 QString::number(port));
+    };
+    QStringList etcd;
+    for (const Host *member : project.withRole(Role::Etcd))
+        etcd << url(*member, project.etcd.clientPort);
+    etcd.sort();
+    const QString postgres = QStringLiteral("postgres");
+    const QJsonArray tls{tlsAuthorityFile(project.cluster), tlsCertificateFile(project.cluster, postgres),
+                         tlsKeyFile(project.cluster, postgres)};
+    const QJsonObject settings{{"cluster", project.cluster},
+                               {"member", host.name},
+                               {"data", context.dataDirectory(host)},
+                               {"port", project.postgres.port},
+                               {"patroni_unit", context.paths.patroniUnit()},
+                               {"patroni_url", url(host, project.patroni.restPort)},
+                               {"etcd_urls", QJsonArray::fromStringList(etcd)},
+                               {"tls_files", project.security.tls ? tls : QJsonArray()},
+                               {"archives", project.backup.type != RepositoryType::None},
+                               {"self_fencing", project.patroni.selfFencing},
+                               {"state_directory", MemberCheckNames{project.cluster}.stateDirectory()}};
+    return memberFileHeader + QJsonDocument(settings).toJson();
+}
+
+void planMemberCheck(const PlanContext &context, const Host &host, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(host);
+    const MemberCheckNames names{context.project.cluster};
+    StepBuilder step(stepId(host, "member-check"), facts, PlanText::tr("Set up the member check"));
+    step.needs(stepId(host, "packages"));
+    TemplateValues values;
+    values.text = {{QStringLiteral("cluster"), names.cluster},
+                   {QStringLiteral("patroni"), context.paths.patroniUnit()},
+                   {QStringLiteral("program"), MemberCheckNames::program},
+                   {QStringLiteral("settings"), names.settingsFile()}};
+    Files files{memberProgramFiles()};
+    files.files.push_back({names.settingsFile(), Secret(memberCheckSettings(context, host))});
+    files.files.push_back({ClusterPaths::unitFile(names.unit()),
+                           Secret(renderTemplate(QStringLiteral("member_check_CLUSTER.service"), values))});
+    UnreadSettings unread(facts, names.unit());
+    unread.expect(step, std::holds_alternative<Change>(files.check(facts)));
+    const bool isWritten = step.add(files);
+    Check service = Service{names.unit(), unread.any() ? OnChange::Restart : OnChange::Nothing, isWritten}.check(facts);
+    if (auto *change = std::get_if<Change>(&service)) {
+        change->restarts.clear(); // no client notices it
+        step.addChange(*change);
+    } else if (const auto *blocked = std::get_if<Blocked>(&service)) {
+        step.refuse(blocked->error);
+    }
+    unread.settle(step);
+    plan.add(std::move(step));
+}
+
+} // namespace
+
+void planMemberChecks(const PlanContext &context, PlanBuilder &plan)
+{
+    for (const Host *host : context.project.withRole(Role::Postgres))
+        planMemberCheck(context, *host, plan);
+}
+
+void askForMemberCheck(const Project &project, FactRequest &request)
+{
+    const MemberCheckNames names{project.cluster};
+    for (const ManagedFile &file : memberProgramFiles())
+        request.files << file.path;
+    request.files << names.settingsFile() << names.stateFile() << ClusterPaths::unitFile(names.unit())
+                  << UnreadSettings::markOf(names.unit());
+    request.units << names.unit();
+}
+
+} // namespace howdah

@@ -1,0 +1,141 @@
+"""SETTINGS-FILE: the member check. It runs as postgres, and writes what it finds to state.json and metrics.prom in its state directory."""
+
+import json
+import os
+import sys
+import threading
+import time
+from typing import Any, Callable, Dict, List
+
+from member_api import Settings
+from member_fence import Fence, fatal_fault, lowest_eligible_lsn
+from member_probes import ActivityProbe, DiskProbe, Fault, ServerProbe, postmaster_pid
+from member_processes import log, read, replace_file
+from member_shutdown import ShutdownWatch
+from wal_backlog import Wal, archive_backlog, cache_later_histories, waiting_in
+
+REPORT_SECONDS = 15  # that a fault must last
+
+
+def repeat(seconds: float, task: Callable[[], None]) -> None:
+    def loop() -> None:
+        reported = ""
+        while True:
+            try:
+                task()
+                reported = ""
+            except Exception as error:  # the other tasks must continue, and so must this one
+                if repr(error) != reported:
+                    reported = repr(error)
+                    log("%s failed: %s" % (task.__qualname__, reported))
+            time.sleep(seconds)
+
+    threading.Thread(target=loop, daemon=True).start()
+
+
+def metrics(state: Dict[str, Any]) -> str:
+    first, is_fenced = state["faults"][0]["kind"] if state["faults"] else "", state["fence"].get("active", False)
+    lines = ['stalled{cause="%s"} %d' % (kind, kind == first) for kind in ("disk", "server", "wal", "standby")]
+    lines += ["promotion_stalled %d" % (first == "promotion"), "primary %d" % (state["primary"] and not is_fenced), "fenced %d" % is_fenced,
+              "backlog_files %d" % state["backlog"].get("files", 0)]
+    return "".join("howdah_member_%s\n" % line for line in lines)
+
+
+class MemberCheck:
+    def __init__(self, settings: Settings) -> None:
+        self.settings = settings
+        self.state: Dict[str, Any] = json.loads(read(settings.state_directory + "/state.json") or "{}")
+        self.disks, self.server, self.activity = DiskProbe(settings), ServerProbe(settings), ActivityProbe(settings)
+        self.shutdown = ShutdownWatch(settings, self.activity, self.state.get("disconnected", {}))
+        self.fence = Fence(settings, self.state.get("fence", {}))
+        self.backlog: Dict[str, Any] = {}
+        self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
+        self.last_unhealthy = self.last_standby = time.monotonic()
+
+    def faults(self) -> List[Fault]:
+        found = [self.disks.fault, self.server.fault, *self.activity.faults]
+        return [fault for fault in found if fault and time.monotonic() - fault.since >= REPORT_SECONDS]
+
+    def decide(self) -> None:
+        now, faults = time.monotonic(), self.faults()
+        if faults:
+            self.last_unhealthy = now
+        if self.activity.sample.get("standby"):
+            self.last_standby = now
+        fault, obstacle = fatal_fault(faults, self.activity.flushed, now), ""
+        if self.fence.is_active():
+            self.fence.release_if_recovered(now - self.last_unhealthy)
+        elif fault:
+            obstacle = self.fence.find_obstacle(fault.since - self.last_standby)
+            if not obstacle and fatal_fault(self.faults(), self.activity.flushed, time.monotonic()):
+                self.fence.fence(fault)
+            elif obstacle != self.fence.obstacle:
+                log("the %s check is failing, but this member is not fenced: %s" % (fault.kind, obstacle))
+        self.fence.obstacle = obstacle
+        if self.settings.self_fencing and self.activity.sample or self.fence.is_active():
+            self.fence.publish(not faults)
+
+    def note_lost_leader(self) -> None:
+        """While no other member is the leader, tells restore_command which LSN a replica needs for an automatic failover."""
+        position = 0
+        try:
+            if postmaster_pid(self.settings) and not self.activity.is_in_cluster():
+                keys = self.fence.etcd.below("/service/" + self.settings.cluster)
+                if keys.get("leader", self.settings.member) == self.settings.member:
+                    position = max(self.lost_leader, lowest_eligible_lsn(keys))  # with the lock, Patroni overwrites it
+        except ConnectionError:
+            return
+        if position != self.lost_leader:
+            replace_file(self.settings.state_directory + "/lost-leader", str(position))
+        self.lost_leader = position
+
+    def count_backlog(self) -> None:
+        if os.path.exists(self.settings.data + "/global/pg_control"):
+            wal = Wal(self.settings.cluster, self.settings.data)
+            files = len(waiting_in(wal.backlog))
+            self.backlog = {"files": files, "directory": wal.backlog, "since": self.backlog.get("since", int(time.time()))} if files else {}
+
+    def archive_backlog(self) -> None:
+        if self.backlog and self.activity.is_in_cluster():
+            archive_backlog(Wal(self.settings.cluster, self.settings.data))
+
+    def cache_histories(self) -> None:
+        if self.activity.is_in_cluster():
+            cache_later_histories(Wal(self.settings.cluster, self.settings.data))
+
+    def write_state(self) -> None:
+        now = time.monotonic()
+        state = {
+            "time": int(time.time()) // 5 * 5,
+            "faults": [{"kind": fault.kind, "detail": fault.detail} for fault in self.faults()],
+            "unsampled_seconds": int(now - self.activity.sampled) // 10 * 10,
+            "primary": self.activity.sample.get("standby") is False,
+            "fence": self.fence.last,
+            "obstacle": self.fence.obstacle,
+            "consumers": sorted((self.activity.sample.get("logical") or {}).values()),
+            "disconnected": self.shutdown.last,
+            "backlog": self.backlog,
+        }
+        if state != self.state:
+            replace_file(self.settings.state_directory + "/state.json", json.dumps(state))
+            replace_file(self.settings.state_directory + "/metrics.prom", metrics(state))
+            self.state = state
+
+
+def main() -> None:
+    check = MemberCheck(Settings(**json.loads(read(sys.argv[1]).partition("\n")[2])))  # the first line is a comment
+    for probe in (check.disks.run, check.server.run, check.activity.run):
+        repeat(5, probe)
+    repeat(1, check.shutdown.run)
+    repeat(2, check.decide)
+    repeat(1, check.write_state)
+    if check.settings.archives:
+        repeat(2, check.note_lost_leader)
+        repeat(5, check.count_backlog)
+        repeat(5, check.archive_backlog)
+        repeat(60, check.cache_histories)
+    threading.Event().wait()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,198 @@
+"""Keeps unarchived WAL across a change of leader.
+
+Only a primary archives. A standby recycles its WAL whether or not it was archived, and pg_rewind deletes it. So a former leader puts its
+unarchived files into a backlog outside the data directory, and a new leader archives what it has received but the repository lacks.
+"""
+
+import fcntl
+import os
+import re
+import struct
+import subprocess
+
+from member_processes import log, read
+
+SEGMENT = re.compile(r"[0-9A-F]{24}$")
+DIFFERENT_COPY = 45  # pgBackRest's exit code if the archive has the file with other contents
+REQUEUED = "requeued"  # the content of a .ready file that PostgreSQL did not create
+FICLONE = 0x40049409
+
+
+def sync(path: str) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
+
+
+def copy(source: str, target: str) -> bool:
+    """False if the copy would leave less than 5 % of the disk, and less than 1 GiB, free."""
+    with open(source, "rb") as old, open(target + ".new", "wb") as new:
+        try:
+            fcntl.ioctl(new, FICLONE, old.fileno())
+        except OSError:
+            disk, size = os.statvfs(new.fileno()), os.path.getsize(source)
+            if size >= 1 << 20 and disk.f_bavail * disk.f_frsize - size < min(disk.f_blocks * disk.f_frsize // 20, 1 << 30):
+                os.unlink(new.name)
+                return False
+            for block in iter(lambda: old.read(1 << 20), b""):
+                new.write(block)
+    sync(new.name)
+    os.rename(new.name, target)
+    return True
+
+
+def number_at(path: str, offset: int) -> int:
+    with open(path, "rb") as file:
+        return int(struct.unpack_from("=Q", file.read(offset + 8), offset)[0])
+
+
+def waiting_in(backlog: str) -> "list[str]":
+    return sorted(name for name in (os.listdir(backlog) if os.path.isdir(backlog) else []) if not name.endswith((".new", ".diverged")))
+
+
+class Wal:
+    """The WAL of one data directory."""
+
+    def __init__(self, stanza: str, data: str) -> None:
+        self.stanza, self.data, self.directory, self.segment_size = stanza, data, data + "/pg_wal", 0
+        # A major upgrade changes the system identifier, and starts again with timeline 1.
+        system = number_at(data + "/global/pg_control", 0)
+        self.work, beside_wal = ("%s/wal_transfer_%s" % (os.path.dirname(os.path.realpath(path)), stanza) for path in (data, self.directory))
+        # A backlog from before pg_wal moved to its own disk is finished first.
+        if os.path.islink(self.directory) and os.access(os.path.dirname(beside_wal), os.W_OK) and not waiting_in("%s/backlog-%d" % (self.work, system)):
+            self.work = beside_wal
+        self.backlog, self.histories = "%s/backlog-%d" % (self.work, system), "%s/history-%d" % (self.work, system)
+
+    def pgbackrest(self, *arguments: str) -> "list[str]":
+        return ["pgbackrest", "--stanza=" + self.stanza, *arguments]
+
+    def status(self, name: str) -> str:
+        return "%s/archive_status/%s" % (self.directory, name)
+
+    def with_status(self, suffix: str) -> "list[str]":
+        names = (name[:-len(suffix)] for name in os.listdir(self.status("")) if name.endswith(suffix))
+        return sorted(name for name in names if os.path.exists("%s/%s" % (self.directory, name)))
+
+    def end_of(self, segment: str) -> int:
+        if not self.segment_size:
+            self.segment_size = max([entry.stat().st_size for entry in os.scandir(self.directory) if SEGMENT.match(entry.name)] or [16 << 20])
+        return (int(segment[8:16], 16) << 32) + (int(segment[16:], 16) + 1) * self.segment_size
+
+    def redo(self) -> int:
+        return number_at(self.data + "/global/pg_control", 40)
+
+    def oldest_needed(self) -> int:
+        """The LSN before which neither recovery, pg_rewind nor a replication slot reads WAL; 0 if it is unknown."""
+        try:
+            postgres = read(self.data + "/postmaster.opts").partition(' "')[0]
+            megabytes = int(subprocess.check_output([postgres, "-C", "max_wal_size", "-D", self.data], timeout=10))
+            slots = [number_at("%s/pg_replslot/%s/state" % (self.data, slot), 96) for slot in os.listdir(self.data + "/pg_replslot")]
+        except (OSError, ValueError, struct.error, subprocess.SubprocessError):
+            return 0
+        return min([self.redo() - (2 * megabytes << 20)] + [restart for restart in slots if restart])
+
+
+def keep_unarchived(wal: Wal) -> None:
+    """For a server that is not a primary. Old segments are moved, which takes neither time nor space; the others are copied.
+
+    Without space for a copy, the archive comes before slots and pg_rewind, which report a missing file. Only recovery keeps its WAL.
+    """
+    names = wal.with_status(".ready")
+    if not names or os.path.exists(wal.data + "/backup_label"):  # with a label, pg_control is not this server's yet
+        return
+    os.makedirs(wal.backlog, exist_ok=True)
+    sync(wal.work)
+    needed, redo = (wal.oldest_needed(), wal.redo()) if os.stat(wal.backlog).st_dev == os.stat(wal.directory).st_dev else (0, 0)
+    kept, moved = [], []
+    for name in names:
+        source, target = "%s/%s" % (wal.directory, name), "%s/%s" % (wal.backlog, name)
+        end = wal.end_of(name) if SEGMENT.match(name) else float("inf")
+        if end > needed and copy(source, target):
+            kept.append(name)
+        elif end <= redo:
+            os.rename(source, target)
+            moved.append(name)
+    sync(wal.backlog)
+    for name in moved:
+        os.unlink(wal.status(name + ".ready"))
+    for name in kept:
+        os.rename(wal.status(name + ".ready"), wal.status(name + ".done"))
+    log("%d of %d unarchived WAL files are kept in %s" % (len(kept + moved), len(names), wal.backlog))
+
+
+def archive_backlog(wal: Wal) -> None:
+    """For a server that streams or is the primary, so that its history files are the cluster's. Stops at the first failure."""
+    names = waiting_in(wal.backlog)
+    # A manual failover can reuse the number of a timeline that was never archived. The abandoned one would then block the archive.
+    reused = {name[:8] for name in names
+              if name.endswith(".history") and read("%s/%s" % (wal.directory, name)) not in ("", read("%s/%s" % (wal.backlog, name)))}
+    for name in reversed(names):
+        if name[:8] in reused:
+            os.rename("%s/%s" % (wal.backlog, name), "%s/%s.diverged" % (wal.backlog, name))
+    for name in waiting_in(wal.backlog):
+        path = "%s/%s" % (wal.backlog, name)
+        status = subprocess.call(wal.pgbackrest("--no-archive-async", "--io-timeout=15", "archive-push", path))
+        if status == DIFFERENT_COPY:
+            os.rename(path, path + ".diverged")
+        elif status == 0:
+            os.unlink(path)
+        else:
+            return
+
+
+def last_archived(wal: Wal) -> str:
+    """The newest segment that every repository has; empty if that is unknown."""
+    import json  # only after a promotion; this module is loaded for every WAL file
+
+    info = subprocess.Popen(wal.pgbackrest("--log-level-console=off", "--output=json", "info"), stdout=subprocess.PIPE)
+    try:
+        stanza = json.loads(info.communicate(timeout=5)[0].decode())[0]
+        newest = {archive["database"]["repo-key"]: archive["max"] for archive in stanza["archive"]}
+        return str(min(newest.get(repository["key"]) or "" for repository in stanza["repo"]))
+    except (ValueError, LookupError, subprocess.TimeoutExpired):
+        info.kill()
+        return ""
+
+
+def requeue_received(wal: Wal, history: str) -> None:
+    """Once after a promotion, before the new timeline's history file is archived."""
+    if read(wal.status(history + ".ready")):
+        return
+    forks = {int(timeline): (int(high, 16) << 32) + int(low, 16)
+             for timeline, high, low in re.findall(r"(?m)^(\d+)\t(\w+)/(\w+)", read("%s/%s" % (wal.directory, history)))}
+    names = []
+    # All are marked first, because the next checkpoint would recycle them.
+    for name in wal.with_status(".done"):
+        fork = forks.get(int(name[:8], 16), 0)
+        try:
+            if fork and (name.endswith(".history") or SEGMENT.match(name) and wal.end_of(name) <= fork):
+                with open(wal.status(name + ".done"), "r+") as file:
+                    file.write(REQUEUED)
+                os.rename(file.name, wal.status(name + ".ready"))
+                names.append(name)
+        except FileNotFoundError:
+            continue
+    with open(wal.status(history + ".ready"), "r+") as file:
+        file.write("promoted")
+    last = last_archived(wal) if names else ""
+    archived = [name for name in names if name <= last]
+    # Up to eight files are archived in parallel, so a leader that failed may have left a gap before the last one.
+    for name in archived[:-8]:
+        os.rename(wal.status(name + ".ready"), wal.status(name + ".done"))
+
+
+def cache_later_histories(wal: Wal) -> None:
+    """A promotion takes the first timeline that has no history file, so it needs those of the repository even while that is down."""
+    os.makedirs(wal.histories, exist_ok=True)
+    own = max([int(name[:8], 16) for name in os.listdir(wal.directory) if name.endswith(".history")] + [1])
+    for timeline in range(own + 1, own + 1000):
+        name = "%08X.history" % timeline
+        path = "%s/%s" % (wal.histories, name)
+        if not os.path.exists(path):
+            if subprocess.call(wal.pgbackrest("--no-archive-async", "--io-timeout=15", "--log-level-console=off", "--log-level-stderr=off",
+                                              "archive-get", name, path + ".part")):
+                return
+            sync(path + ".part")
+            os.rename(path + ".part", path)

@@ -1,0 +1,198 @@
+"""STANZA archive-push PATH | STANZA archive-get NAME PATH: PostgreSQL's archive_command and restore_command.
+
+Both call pgBackRest, but keep a repository that does not respond from holding up a promotion, a start or a shutdown. The server passes a
+relative PATH. Patroni and pg_rewind, which also run these commands, pass an absolute one.
+"""
+
+import errno
+import fcntl
+import os
+import re
+import signal
+import subprocess
+import sys
+import time
+
+from member_processes import log, processes, read, replace_file, server_is
+from wal_backlog import DIFFERENT_COPY, REQUEUED, SEGMENT, Wal, copy, keep_unarchived, requeue_received
+
+STALL_SECONDS = 3  # without any I/O
+SHUTDOWN_SECONDS = 30  # of archiving that does make progress
+ERROR_SECONDS = 10  # for which a failed download is not tried again
+RESULT_SECONDS = 300  # for which a download that ended late is kept
+NOT_FOUND = 1
+STOP_ARCHIVER = 126  # PostgreSQL retries after lower exit codes
+
+
+class Transfer:
+    """A pgBackRest command. In asynchronous mode other processes do its work, so the I/O of all of them counts as progress."""
+
+    def __init__(self, command: "list[str]", kind: str) -> None:
+        self.process, self.kind = subprocess.Popen(command), kind
+        self.counters: "list[list[str]]" = []
+        self.progressed = time.monotonic()
+
+    def has_ended(self) -> bool:
+        for _ in range(50):
+            if self.process.poll() is not None:
+                return True
+            time.sleep(0.005)
+        return False
+
+    def is_stalled(self) -> bool:
+        workers = [process for process in processes() if process.name == "pgbackrest" and self.kind in process.file("cmdline")]
+        # The command itself then only polls their files.
+        workers = [worker for worker in workers if self.kind + ":" in worker.file("cmdline")] or workers
+        counters = [worker.file("io").split()[:4] for worker in workers]
+        if counters != self.counters:
+            self.counters, self.progressed = counters, time.monotonic()
+        is_runnable = any(worker.state == "R" for worker in workers)
+        return time.monotonic() - self.progressed >= STALL_SECONDS and not is_runnable
+
+
+def age(path: str) -> float:
+    try:
+        return abs(time.time() - os.path.getmtime(path))
+    except OSError:
+        return float("inf")
+
+
+def get_command(wal: Wal, name: str, path: str) -> "list[str]":
+    """Before 2.59, an asynchronous archive-get can time out at a timeline switch."""
+    version = [int(part) for part in re.findall(rb"\d+", subprocess.check_output(["pgbackrest", "version"]))]
+    return wal.pgbackrest(*([] if version >= [2, 59] else ["--no-archive-async"]), "archive-get", name, path)
+
+
+def download(wal: Wal, name: str, staged: str) -> None:
+    """Runs in a process that can outlive the restore_command, so that even a very slow repository delivers the file to a later call."""
+    for old in os.listdir(wal.work):
+        if old.startswith("get-") and age("%s/%s" % (wal.work, old)) > RESULT_SECONDS:
+            os.unlink("%s/%s" % (wal.work, old))
+    transfer = Transfer(get_command(wal, name, staged), "archive-get")
+    while not transfer.has_ended():
+        if transfer.is_stalled():
+            replace_file(wal.work + "/state", "stalled")
+            transfer.process.wait()
+    status = transfer.process.returncode
+    replace_file(wal.work + "/state", "" if status in (0, NOT_FOUND) else "failed")
+    replace_file(staged + ".status", str(status))
+
+
+def start_download(wal: Wal, name: str, staged: str) -> None:
+    replace_file(wal.work + "/state", "")
+    if os.fork() != 0:
+        return
+    try:
+        os.setsid()
+        os.chdir("/")
+        download(wal, name, staged)
+    except (OSError, subprocess.SubprocessError) as error:
+        log("could not download %s: %s" % (name, error))
+    finally:
+        os._exit(0)
+
+
+def is_only_in_archive(wal: Wal, name: str, position: str) -> bool:
+    """A promotion without such a segment would lose its commits. `position` is from MemberCheck.note_lost_leader()."""
+    return bool(position and SEGMENT.match(name) and wal.end_of(name) <= int(position)
+                and not any(status[8:25] == name[8:] + "." for status in os.listdir(wal.status(""))))
+
+
+def await_download(wal: Wal, name: str, staged: str) -> "int | None":
+    """pgBackRest's exit code, or None if the repository is unavailable. One download runs at a time, and holds the lock."""
+    state, has_started = wal.work + "/state", False
+    while True:
+        with open(wal.work + "/lock", "a") as lock:
+            try:
+                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                is_busy = False
+            except BlockingIOError:
+                is_busy = True
+            if age(staged + ".status") < RESULT_SECONDS:
+                status = read(staged + ".status")
+                os.unlink(staged + ".status")
+                return int(status) if status in ("0", str(NOT_FOUND)) else None
+            is_down = read(state) == "stalled" if is_busy else read(state) == "failed" and age(state) < ERROR_SECONDS
+            if is_down and not is_only_in_archive(wal, name, read("/run/member_check_%s/lost-leader" % wal.stanza)):
+                return None
+            if not is_busy:
+                if has_started:
+                    return None
+                start_download(wal, name, staged)
+                has_started = True
+        time.sleep(0.2 if is_down else 0.005)
+
+
+def get(wal: Wal, name: str, path: str) -> int:
+    """A standby tries its other sources after a failure, and then the archive again, so it still waits for WAL that only the archive has."""
+    if os.path.isabs(path):  # pg_rewind does not try again
+        return subprocess.call(get_command(wal, name, path))
+    cached = "%s/%s" % (wal.histories, name)
+    staged = "%s/get-%s-%s" % (wal.work, read(wal.data + "/postmaster.pid").partition("\n")[0], name)
+    try:
+        keep_unarchived(wal)
+    except OSError as error:
+        log("could not keep the unarchived WAL: %s" % error)
+    os.makedirs(wal.histories, exist_ok=True)
+    status = await_download(wal, name, staged)
+    if status is None:
+        log("the backup repository is unavailable; %s was not downloaded" % name)
+        # A server does not start if the newest timeline that it finds is an abandoned one.
+        is_usable = os.path.exists(cached) and not os.path.exists("%s/%s" % (wal.directory, name)) and not server_is("starting", wal.data)
+        return 0 if is_usable and copy(cached, path) else NOT_FOUND
+    if status != 0:
+        return status
+    if name.endswith(".history"):
+        copy(staged, cached)
+    try:
+        os.rename(staged, path)
+    except OSError as error:
+        if error.errno != errno.EXDEV:
+            raise
+        subprocess.check_call(["mv", staged, path])
+    return 0
+
+
+def push(wal: Wal, path: str) -> int:
+    name, is_offline = os.path.basename(path), os.path.isabs(path)
+    try:
+        if name.endswith(".history"):
+            requeue_received(wal, name)
+    except OSError as error:
+        log("could not queue the WAL of earlier timelines: %s" % error)
+
+    def is_overdue() -> bool:
+        return not is_offline and server_is("stopping", wal.data) and age(wal.data + "/postmaster.pid") > SHUTDOWN_SECONDS
+
+    if is_overdue():
+        return STOP_ARCHIVER
+    transfer = Transfer(wal.pgbackrest("archive-push", path), "archive-push")
+    while not transfer.has_ended():
+        if (is_offline or server_is("stopping", wal.data)) and (transfer.is_stalled() or is_overdue()):
+            transfer.process.kill()
+            log("the backup repository is not responding; %s will be archived later" % name)
+            status = STOP_ARCHIVER
+            break
+    else:
+        status = transfer.process.returncode
+    if status == DIFFERENT_COPY and read(wal.status(name + ".ready")) == REQUEUED:
+        return 0
+    if status not in (0, DIFFERENT_COPY) and is_offline:  # Patroni continues with crash recovery or pg_rewind
+        keep_unarchived(wal)
+    return status
+
+
+def main() -> int:
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
+    os.umask(0o077)
+    stanza, command, *arguments = sys.argv[1:]
+    try:
+        wal = Wal(stanza, os.path.dirname(os.path.dirname(os.path.abspath(arguments[-1]))))
+        return push(wal, *arguments) if command == "archive-push" else get(wal, *arguments)
+    except (OSError, subprocess.SubprocessError) as error:
+        log("%s %s failed: %s" % (command, arguments[0], error))
+        return 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

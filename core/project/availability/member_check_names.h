@@ -1,0 +1,22 @@
+#pragma once
+
+#include <QString>
+
+namespace howdah {
+
+/// The service that tests a member's server and disks (core/plan/member_check), and its files.
+struct MemberCheckNames {
+    QString cluster;
+
+    /// pgBackRest requires its own name in archive_command.
+    static constexpr QLatin1String walProgram{"/usr/local/lib/howdah/pgbackrest-wal"};
+    static constexpr QLatin1String program{"/usr/local/lib/howdah/member-check"};
+    static constexpr QLatin1String moduleDirectory{"/usr/local/lib/howdah/member"};
+
+    [[nodiscard]] QString unit() const { return QStringLiteral("member_check_%1.service").arg(cluster); }
+    [[nodiscard]] QString stateDirectory() const { return QStringLiteral("/run/member_check_") + cluster; }
+    [[nodiscard]] QString stateFile() const { return stateDirectory() + QStringLiteral("/state.json"); }
+    [[nodiscard]] QString settingsFile() const { return QStringLiteral("/etc/member_check_%1.conf").arg(cluster); }
+};
+
+} // namespace howdah

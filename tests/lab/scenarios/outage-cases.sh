@@ -1,0 +1,298 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2154 # set by outages
+# The cases of the scenario `outages`. Each causes a fault, and checks the cluster while the fault lasts.
+
+writes_resume() { await "${1:-120}" "writes resume" has_written_since "$EPOCHREALTIME"; }
+alert_kinds() { { ctl status -o json 2>/dev/null || true; } | json '"\n".join([a["kind"] + " " + (a["host"] or "") for a in j["alerts"]] + ["healthy"] * j["healthy"])'; }
+# KIND HOST
+has_alert() { alert_kinds | tee "$work/alerts" && grep -qx "$1 $2" "$work/alerts"; }
+is_unhealthy_with() { has_alert "$@" && lacks -x healthy -- cat "$work/alerts"; }
+# HOST PYTHON: a condition on the report of its member check
+check_reports() { [[ $(as_root "$1" cat "/run/member_check_$cluster/state.json" | tee /dev/stderr | json "bool($2)") == True ]]; }
+holder() { holders_of "$virtual_ip" lb1 lb2; }
+address_moves() { for host in lb1 lb2; do as_root "$host" journalctl -q -u "keepalived_$cluster" --since "@${started%.*}" -o cat || return; done; }
+address_has_not_moved() { [[ $kind != full ]] || lacks 'Entering' -- address_moves || die "keepalived has changed its state"; }
+leader_has_not_changed() { [[ $(leader) == "$primary" ]] || die "$primary is no longer the leader"; }
+# SECONDS: lets a fault last that long, and requires a write afterwards.
+outlast() { await $(($1 + 90)) "writes continue after $1 s" has_written_since "$EPOCHREALTIME + $1"; }
+allow_asynchronous_loss() { [[ $kind == full ]] || allow_lost "acknowledged > $EPOCHREALTIME - 5"; }
+
+cut_off() { "$lab" cut "$@" 2>/dev/null; }
+cut_power() {
+    "$lab" kill "$1" 2>/dev/null
+    undo+=("$lab start $1")
+    allow_asynchronous_loss
+}
+# HOST MOUNT-POINT
+freeze() {
+    undo+=("as_root $1 fsfreeze -u $2")
+    as_root "$1" fsfreeze -f "$2"
+}
+# HOST ARGUMENT-OF-SYSTEMCTL…
+suspend_unit() {
+    undo+=("as_root $1 systemctl kill --signal=CONT ${*:2}")
+    as_root "$1" systemctl kill --signal=STOP "${@:2}"
+}
+# HOST PID
+suspend_process() {
+    undo+=("as_root $1 kill -CONT $2")
+    as_root "$1" kill -STOP "$2"
+}
+# NUMBER: completes so many WAL segments
+fill_segments() { sql "$(for _ in $(seq "$1"); do echo "select pg_logical_emit_message(false, 'filler', ''); select pg_switch_wal();"; done)" >/dev/null; }
+# The limit of two fences in an hour would otherwise make one case depend on another.
+forget_fences() {
+    local member tls=/etc/howdah/$cluster
+    for member in "${members[@]}"; do as_root "$member" sh -c "systemctl stop member_check_$cluster && rm -f /run/member_check_$cluster/state.json"; done
+    as_root pg1 etcdctl --endpoints "https://$(address pg1):2379" --cacert "$tls/ca.pem" --cert "$tls/etcd.pem" --key "$tls/etcd.key" del --prefix "/howdah/$cluster/member-check/" >/dev/null
+    for member in "${members[@]}"; do as_root "$member" systemctl start "member_check_$cluster"; done
+}
+
+# MEMBER…: those that are running
+is_archived() {
+    local member
+    for member; do check_reports "$member" 'not j["backlog"]' || return; done
+    [[ $(sql "select count(*) from pg_ls_archive_statusdir() where name like '%.ready'") == 0 ]]
+}
+# MEMBER…: the only backup is older than the fault, so this replays the WAL of the whole outage.
+restore_has_every_row() {
+    local last
+    "$lab" heal s3 2>/dev/null
+    primary=$(leader)
+    last=$(ledger_rows 1 | awk 'END { print $1 }')
+    fill_segments 1
+    await 240 "all WAL is archived" is_archived "$@"
+    run restore --latest --database app --table ledger --as restored --yes
+    lacks . -- sql "select n from ledger where n <= $last except table restored" || die "the restored table lacks rows"
+    ok "a restore has all $(sql 'select count(*) from restored; drop table restored') rows"
+}
+
+case_leader-power() {
+    cut_power "$primary"
+    writes_resume
+    address_has_not_moved
+}
+case_leader-isolated() {
+    cut_off "$primary"
+    allow_asynchronous_loss
+    writes_resume
+}
+case_switchover() { run switchover --yes && address_has_not_moved; }
+case_etcd-stopped() {
+    for member in "${members[@]}"; do as_root "$member" systemctl stop etcd && undo+=("as_root $member systemctl start --no-block etcd"); done
+    outlast 45
+}
+case_etcd-hangs() {
+    for member in "${members[@]}"; do suspend_unit "$member" etcd; done
+    outlast 45
+}
+
+# The old leader stays down, so the new one must archive what it has received.
+case_failover-without-repository() {
+    local others
+    mapfile -t others < <(printf '%s\n' "${members[@]}" | grep -vx "$primary")
+    cut_off s3
+    fill_segments 2
+    outlast 6
+    cut_power "$primary"
+    writes_resume
+    restore_has_every_row "${others[@]}"
+}
+# The replicas have recycled the older segments, so only the old leader has them.
+case_switchover-without-repository() {
+    local first replica
+    cut_off s3
+    first=$(sql 'select pg_walfile_name(pg_current_wal_insert_lsn())')
+    fill_segments 40
+    is_recycled() {
+        sql "select pg_replication_slot_advance(slot_name, pg_current_wal_lsn()) from pg_replication_slots where slot_type = 'logical'; checkpoint"
+        lacks -x "$first" -- superuser "$replica" app 'checkpoint; select name from pg_ls_waldir()'
+    }
+    for replica in "${members[@]}"; do [[ $replica == "$primary" ]] || await 120 "$replica has recycled $first" is_recycled; done
+    started=$EPOCHREALTIME
+    run switchover --yes
+    writes_resume 30
+    await 60 "status reports the backlog" has_alert wal-backlog "$primary"
+    refused_with archiving-failed remove "$primary" --keep-etcd --dry-run
+    restore_has_every_row "${members[@]}"
+}
+# The repository's name is the only one that the members resolve.
+case_dns-hangs() {
+    cut_off s3
+    for member in "${members[@]}"; do
+        undo+=("as_root $member sh -c 'cat /root/hosts >/etc/hosts; : >/etc/resolv.conf'")
+        as_root "$member" sh -c "cp /etc/hosts /root/ && grep -v s3.howdah.test /root/hosts >/etc/hosts && echo nameserver $(lab_address 2) >/etc/resolv.conf"
+    done
+    run switchover --yes
+    writes_resume 30
+}
+case_restart-without-repository() {
+    cut_off s3
+    fill_segments 2
+    run restart "$primary" --yes
+    writes_resume 30
+}
+# The only member that runs is far behind, and must wait for the repository instead of losing archived commits.
+case_wal-only-in-archive() {
+    local lagging other
+    lagging=$(a_replica) other=$(printf '%s\n' "${members[@]}" | grep -vx -e "$primary" -e "$lagging")
+    as_root "$lagging" systemctl stop "patroni_$cluster"
+    fill_segments 1
+    outlast 2
+    as_root app1 systemctl kill --signal=STOP ledger
+    undo+=("as_root app1 systemctl kill --signal=CONT ledger")
+    fill_segments 4
+    for member in "$other" "$primary"; do
+        await 60 "all WAL is archived" is_archived "$primary"
+        as_root "$member" systemctl stop "patroni_$cluster"
+        undo+=("as_root $member systemctl start patroni_$cluster")
+    done
+    cut_off s3
+    as_root "$lagging" systemctl start "patroni_$cluster"
+    is_waiting() { as_root "$lagging" ps -e -o etimes,args | awk '$1 > 15 && /sh -c.* archive-get [0-9A-F]+ / { found = 1 } END { exit !found }'; }
+    await 60 "$lagging waits for the repository" is_waiting
+    "$lab" heal s3 2>/dev/null
+    ledger_rows 1 >"$work/ledger.acknowledged"
+    await 180 "$lagging has every row" members_have_ledger "$lagging"
+}
+# A timeline that only the repository knows, as after a restore that was undone.
+case_timeline-not-reused() {
+    local own history
+    own=$((0x$(sql 'select left(pg_walfile_name(pg_current_wal_lsn()), 8)')))
+    history=$(printf '%08X.history' $((own + 1)))
+    as_root "$primary" runuser -u postgres -- sh -c "cd /tmp && printf '1\t0/1000100\tabandoned\n' >$history &&
+        pgbackrest --stanza=$cluster --no-archive-async --log-level-console=warn archive-push /tmp/$history"
+    for member in "${members[@]}"; do await 90 "$member has a copy" as_root "$member" sh -c "ls $wal_disk/wal_transfer_$cluster/history-*/$history"; done
+    cut_off s3
+    run switchover --yes
+    writes_resume 30
+    [[ -n $(ledger_rows "timeline == \"T$(printf %08X $((own + 2)))\"") ]] || die "the new timeline is not $((own + 2))"
+}
+
+case_leader-disk-hangs() {
+    forget_fences
+    freeze "$primary" "$wal_disk"
+    await 40 "status reports the stall" is_unhealthy_with commits-stalled "$primary"
+    writes_resume
+    await 30 "status reports the fence" is_unhealthy_with member-fenced "$primary"
+}
+case_second-leader-hangs() {
+    case_leader-disk-hangs
+    primary=$(leader)
+    freeze "$primary" "$wal_disk"
+    await 90 "the second leader does not fence itself" check_reports "$primary" 'j["obstacle"] == "recent-fence"'
+}
+case_all-disks-hang() {
+    forget_fences
+    for member in "${members[@]}"; do freeze "$member" "$wal_disk"; done
+    await 90 "the leader does not fence itself" check_reports "$primary" 'j["obstacle"] == "no-candidate"'
+}
+case_hang-while-paused() {
+    forget_fences
+    run pause --yes
+    freeze "$primary" "$wal_disk"
+    undo+=("ctl resume --yes")
+    await 90 "the leader does not fence itself" check_reports "$primary" 'j["obstacle"] == "paused"'
+}
+case_leader-disk-fails() {
+    forget_fences
+    undo+=("$lab kill --keep-unsynced $primary" "$lab start $primary")
+    as_root "$primary" xfs_io -x -c shutdown "$wal_disk"
+    allow_asynchronous_loss
+    writes_resume
+}
+case_postmaster-hangs() {
+    forget_fences
+    suspend_process "$primary" "$(as_root "$primary" head -n 1 "/data1/data_$cluster/postmaster.pid")"
+    await 360 "the leader fences itself" check_reports "$primary" 'j["fence"].get("kind") == "server"'
+    writes_resume
+}
+case_patroni-hangs() {
+    suspend_unit "$primary" --kill-whom=main "patroni_$cluster"
+    outlast 45
+}
+case_standby-disk-hangs() {
+    local standby
+    forget_fences
+    for _ in 1 2; do
+        writes_resume
+        standby=$(sql "select application_name from pg_stat_replication where sync_state = 'sync'")
+        freeze "$standby" "$wal_disk"
+        await 60 "status reports $standby" is_unhealthy_with member-stalled "$standby"
+    done
+    await 60 "status reports that no standby confirms" is_unhealthy_with commits-stalled "$primary"
+    check_reports "$primary" '[fault["kind"] for fault in j["faults"]] == ["standby"] and not j["fence"]' || die "the leader reports another cause"
+}
+case_promotion-hangs() {
+    local candidate
+    candidate=$(a_replica)
+    suspend_process "$candidate" "$(superuser "$candidate" app "select pid from pg_stat_activity where backend_type = 'startup'")"
+    as_root "$primary" timeout 60 patronictl -c "/etc/patroni_$cluster.yml" switchover --candidate "$candidate" --force >/dev/null 2>&1 || true
+    await 90 "status reports the promotion" is_unhealthy_with promotion-stalled "$candidate"
+}
+
+case_balancer-cannot-reach-leader() { cut_off "$(holder)" "$primary" && writes_resume 60; }
+case_pooler-hangs() { suspend_unit "$(holder)" "pgbouncer_$cluster@*" && writes_resume 60; }
+case_haproxy-hangs() { suspend_unit "$(holder)" haproxy && writes_resume 60; }
+
+case_saturation() {
+    local host
+    for host in "$primary" "$(holder)"; do
+        undo+=("as_root $host systemctl stop saturation")
+        as_root "$host" systemd-run -q --collect --unit saturation -p RuntimeMaxSec=400 sh -c "for n in 1 2 3 4; do
+            sha256sum /dev/zero & [ ! -d $wal_disk ] || while dd if=/dev/zero of=$wal_disk/load-\$\$n bs=1M count=128 conv=fsync status=none; do :; done &
+        done; wait"
+    done
+    undo+=("as_root $primary find $wal_disk -maxdepth 1 -name 'load-?' -delete")
+    outlast 300
+    leader_has_not_changed
+    address_has_not_moved
+}
+# The reserved slots too. The check is restarted meanwhile, so that it has no connection either.
+case_connections-full() {
+    undo+=("as_root $primary systemctl stop sessions")
+    as_root "$primary" systemctl stop "member_check_$cluster"
+    as_root "$primary" systemd-run -q --collect --unit sessions --uid postgres -p RuntimeMaxSec=300 python3 -c '
+import psycopg2, time
+held = []
+for _ in range(3000):
+    try:
+        held.append(psycopg2.connect(""))
+    except psycopg2.Error:
+        time.sleep(0.1)'
+    await 60 "status reports it" is_unhealthy_with no-connections "$primary"
+    as_root "$primary" systemctl start "member_check_$cluster"
+    await 120 "the check finds no fault" check_reports "$primary" 'j["unsampled_seconds"] >= 60 and not j["faults"] and not j["fence"].get("active")'
+    leader_has_not_changed
+    address_has_not_moved
+}
+
+# It answers keepalives, but confirms nothing after its first change.
+case_consumer-does-not-confirm() {
+    local operation
+    is_consuming() { check_reports "$primary" 'j["consumers"] == ["feed"]'; }
+    for operation in "restart $primary" switchover; do
+        as_root "$primary" systemd-run -q --collect --uid postgres -p RuntimeMaxSec=300 python3 -c '
+import psycopg2.extras
+cursor = psycopg2.connect("dbname=app", connection_factory=psycopg2.extras.LogicalReplicationConnection).cursor()
+cursor.start_replication("feed", status_interval=1)
+first = []
+cursor.consume_stream(lambda change: first or first.append(cursor.send_feedback(flush_lsn=change.data_start)))'
+        await 60 "the consumer streams" is_consuming
+        outlast 2
+        # shellcheck disable=SC2086 # a command and its argument
+        run $operation --yes -o json
+        grep -qw feed "$work/run.err" || die "the preview does not name the slot"
+        json 'j["open"]' <"$work/run.out" | grep -qw feed || die "the result does not name the slot"
+        await 90 "the cluster is healthy" healthy
+    done
+    await 30 "status reports it" has_alert consumer-disconnected "$primary"
+    [[ $(superuser "$(leader)" app "select count(*) from pg_replication_slots where slot_name = 'feed'") == 1 ]] || die "the slot is gone"
+}
+case_archive-timeout() {
+    local segment
+    run restart "$primary" --yes
+    writes_resume
+    segment=$(sql 'select pg_walfile_name(pg_current_wal_lsn())')
+    await 90 "$segment is archived" as_root "$primary" test -e "/data1/data_$cluster/pg_wal/archive_status/$segment.done"
+}

@@ -1,0 +1,145 @@
+"""archive_command and restore_command, on a small data directory and a stand-in for pgBackRest."""
+
+import fcntl
+import json
+import os
+import pathlib
+import struct
+import subprocess
+import sys
+import tempfile
+import unittest
+import unittest.mock
+
+import wal_backlog
+import wal_transfer
+
+# It hangs while the test holds the lock on "outage".
+PGBACKREST = """#!/bin/bash
+[ "$1" != version ] || exec echo pgBackRest 2.55.1
+while [[ $1 == --* ]]; do shift; done
+echo "$1" >>"$ROOT/calls"
+flock -s -w 100 "$ROOT/outage" true
+case $1 in
+    info) cat "$ROOT/info" ;;
+    archive-push) cp "$2" "$ROOT/repository/" || exit 103 ;;
+    archive-get)
+        [ -d "$ROOT/repository" ] || kill -KILL $$
+        [ ! -e "$ROOT/slow" ] || for _ in {1..20}; do sleep 0.25 && echo >/dev/null; done
+        cp "$ROOT/repository/$2" "$3" ;;
+esac
+"""
+MIB = 1 << 20
+
+
+def segment(number, timeline=1):
+    return "%08X%016X" % (timeline, number)
+
+
+class WalTransfer(unittest.TestCase):
+    def setUp(self):
+        self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))).resolve()
+        self.enterContext(unittest.mock.patch.dict(os.environ, ROOT=str(self.root), PATH=f"{self.root}/bin:{os.environ['PATH']}"))
+        for folder in ("repository", "data/pg_wal/archive_status", "data/pg_replslot"):
+            (self.root / folder).mkdir(parents=True)
+        self.put("bin/pgbackrest", PGBACKREST).chmod(0o755)
+        self.put("bin/postgres", "#!/bin/sh\necho 1\n").chmod(0o755)  # max_wal_size
+        self.put("data/postmaster.opts", f'{self.root}/bin/postgres "-D" "data"')
+        self.put("data/global/pg_control", struct.pack("=Q32xQ", 7, 10 * MIB))
+        self.outage = self.enterContext(open(self.root / "outage", "w"))
+        self.wal = wal_backlog.Wal("demo", str(self.root / "data"))
+
+    def put(self, name, content):
+        path = self.root / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(content.encode() if isinstance(content, str) else content)
+        return path
+
+    def add_wal(self, name, status, content=bytes(MIB)):
+        self.put("data/pg_wal/" + name, content)
+        self.put(f"data/pg_wal/archive_status/{name}.{status}", "")
+
+    def call(self, *arguments):
+        return subprocess.call([sys.executable, "-B", wal_transfer.__file__, "demo", *arguments], cwd=self.wal.data, timeout=60,
+                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+
+    def get(self, name):
+        status = self.call("archive-get", name, "pg_wal/RECOVERYXLOG")
+        return status or (self.root / "data/pg_wal/RECOVERYXLOG").read_text()
+
+    def test_a_slow_download_is_awaited(self):
+        self.assertEqual(self.get(segment(1)), 1)
+        self.put("repository/" + segment(1), "WAL")
+        self.put("slow", "")
+        self.assertEqual(self.get(segment(1)), "WAL")
+
+    def test_a_stalled_download_continues_alone_and_serves_a_later_call(self):
+        self.put("repository/" + segment(1), "WAL")
+        fcntl.flock(self.outage, fcntl.LOCK_EX)
+        self.assertEqual([self.get(segment(1)), self.get("00000002.history"), self.get(segment(1))], [1, 1, 1])
+        self.outage.close()
+        subprocess.check_call(["flock", "-w", "60", self.wal.work + "/lock", "true"])
+        self.assertEqual(self.get(segment(1)), "WAL")
+        self.assertEqual((self.root / "calls").read_text(), "archive-get\n")
+
+    def test_history_files_outlast_the_repository_and_a_signal_does_not_abort_recovery(self):
+        self.put("repository/00000002.history", "two")
+        wal_backlog.cache_later_histories(self.wal)
+        (self.root / "repository").rename(self.root / "gone")
+        self.assertEqual([self.get("00000002.history"), self.get("00000003.history")], ["two", 1])
+
+    def test_a_shutdown_leaves_the_file_unarchived(self):
+        self.add_wal(segment(1), "ready")
+        self.put("data/postmaster.pid", "1\n" * 7 + "stopping\n")
+        fcntl.flock(self.outage, fcntl.LOCK_EX)
+        self.assertEqual(self.call("archive-push", "pg_wal/" + segment(1)), 126)
+        self.assertEqual(self.wal.with_status(".ready"), [segment(1)])
+
+    def test_a_former_leader_archives_everything_later_and_keeps_what_a_slot_needs(self):
+        names = [segment(number) for number in range(3, 11)]
+        for name in names:
+            self.add_wal(name, "ready")
+        self.put("data/pg_replslot/feed/state", struct.pack("=96xQ", 5 * MIB + 1))
+        (self.root / "repository").rmdir()
+        self.assertEqual(self.call("archive-push", f"{self.wal.directory}/{names[0]}"), 103)
+        self.assertEqual(self.wal.with_status(".done"), names[2:])
+        wal_backlog.archive_backlog(self.wal)
+        self.assertEqual(wal_backlog.waiting_in(self.wal.backlog), names)
+        (self.root / "repository").mkdir()
+        wal_backlog.archive_backlog(self.wal)
+        self.assertEqual((sorted(os.listdir(self.root / "repository")), os.listdir(self.wal.backlog)), (names, []))
+
+    def test_an_abandoned_timeline_with_a_reused_number_is_not_archived(self):
+        for name in (segment(9), "00000002.history", segment(10, timeline=2)):
+            self.add_wal(name, "ready")
+        wal_backlog.keep_unarchived(self.wal)
+        self.put("data/pg_wal/00000002.history", "of another promotion")
+        wal_backlog.archive_backlog(self.wal)
+        self.assertEqual(os.listdir(self.root / "repository"), [segment(9)])
+
+    def test_a_new_leader_queues_complete_segments_that_a_repository_may_lack(self):
+        for number in range(1, 16):
+            self.add_wal(segment(number), "done")
+        self.add_wal("00000002.history", "ready", "1\t0/F00100\tpromoted\n")
+        archives = [{"database": {"repo-key": key}, "max": segment(last)} for key, last in ((1, 14), (2, 11))]
+        self.put("info", json.dumps([{"repo": [{"key": 1}, {"key": 2}], "archive": archives}]))
+        self.assertEqual(self.call("archive-push", "pg_wal/00000002.history"), 0)
+        self.assertEqual(self.wal.with_status(".done"), [segment(number) for number in (1, 2, 3, 15)])
+
+    def test_without_space_all_that_recovery_does_not_need_is_moved(self):
+        for number in (8, 9, 10):
+            self.add_wal(segment(number), "ready")
+        with unittest.mock.patch("wal_backlog.copy", return_value=False):
+            wal_backlog.keep_unarchived(self.wal)
+        self.assertEqual((wal_backlog.waiting_in(self.wal.backlog), self.wal.with_status(".ready")), ([segment(8), segment(9)], [segment(10)]))
+
+    def test_only_complete_segments_of_a_lost_leader_that_the_member_lacks_are_awaited(self):
+        self.add_wal(segment(4), "done")
+        names = [segment(4), segment(4, timeline=2), segment(5), segment(6), "00000002.history"]
+        self.assertEqual([name for name in names if wal_transfer.is_only_in_archive(self.wal, name, str(6 * MIB + 1))], [segment(5)])
+        self.assertFalse(wal_transfer.is_only_in_archive(self.wal, segment(5), ""))
+
+    def test_downloads_are_asynchronous_only_from_pgbackrest_2_59(self):
+        for version, is_old in (("2.45", True), ("2.58.0", True), ("2.59.0", False), ("2.100.0", False), ("3.0.0", False)):
+            self.put("bin/pgbackrest", "#!/bin/sh\necho pgBackRest " + version)
+            self.assertEqual("--no-archive-async" in wal_transfer.get_command(self.wal, "name", "path"), is_old, version)
