@@ -40,8 +40,6 @@ ReportSection askedFor(const AuditEvidence &evidence, const QString &title, bool
     return section;
 }
 
-} // namespace
-
 void describeRepository(const Repository &wanted, const ClusterStatus &status, const ClusterFacts &facts,
                         ReportSection &section)
 {
@@ -62,6 +60,8 @@ void describeRepository(const Repository &wanted, const ClusterStatus &status, c
                              "According to the repository, point-in-time recovery is possible from %1 to %2.")
                              .arg(timeText(reach.since), timeText(reach.until));
 }
+
+} // namespace
 
 ReportSection backups(const AuditEvidence &evidence, const ClusterStatus &status)
 {

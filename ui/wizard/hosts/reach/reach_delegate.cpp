@@ -43,8 +43,9 @@ void ReachDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const Tokens &tokens = tokensOf(option.palette);
     const auto kind = static_cast<ReachKind>(index.data(ReachModel::KindRole).toInt());
     const QVariant stateData = index.data(StateRole);
-    const std::optional<State> state = stateData.isValid() ? std::optional(stateData.value<State>()) : std::nullopt;
-    const bool problem = state == State::Problem;
+    const bool hasState = stateData.isValid();
+    const auto state = stateData.value<State>();
+    const bool problem = hasState && state == State::Problem;
 
     painter->save();
     painter->setClipRect(option.rect);
@@ -60,12 +61,12 @@ void ReachDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
 
     const QFontMetrics metrics(option.font);
     QRect inside = option.rect.adjusted(margin, 0, -margin, 0);
-    const int room = inside.width() - (state ? picture + gap : 0);
+    const int room = inside.width() - (hasState ? picture + gap : 0);
     const QString text = metrics.elidedText(shown(index), Qt::ElideRight, room);
-    const int width = metrics.horizontalAdvance(text) + (state ? picture + gap : 0);
+    const int width = metrics.horizontalAdvance(text) + (hasState ? picture + gap : 0);
     int left = inside.left() + std::max(0, (inside.width() - width) / 2);
-    if (state) {
-        paintState(painter, QRectF(left, inside.center().y() - picture / 2.0 + 0.5, picture, picture), *state, tokens);
+    if (hasState) {
+        paintState(painter, QRectF(left, inside.center().y() - picture / 2.0 + 0.5, picture, picture), state, tokens);
         left += picture + gap;
     }
     painter->setFont(option.font);
