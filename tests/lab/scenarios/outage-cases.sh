@@ -8,7 +8,7 @@ alert_kinds() { { ctl status -o json 2>/dev/null || true; } | json '"\n".join([a
 has_alert() { alert_kinds | tee "$work/alerts" && grep -qx "$1 $2" "$work/alerts"; }
 is_unhealthy_with() { has_alert "$@" && lacks -x healthy -- cat "$work/alerts"; }
 # HOST PYTHON: a condition on the report of its member check
-check_reports() { [[ $(as_root "$1" cat "/run/member_check_$cluster/state.json" | tee /dev/stderr | json "bool($2)") == True ]]; }
+check_reports() { as_root "$1" cat "/run/member_check_$cluster/state.json" | json "($2) or sys.exit(str(j))" >/dev/null; }
 holder() { holders_of "$virtual_ip" lb1 lb2; }
 address_moves() { for host in lb1 lb2; do as_root "$host" journalctl -q -u "keepalived_$cluster" --since "@${started%.*}" -o cat || return; done; }
 address_has_not_moved() { [[ $kind != full ]] || lacks 'Entering' -- address_moves || die "keepalived has changed its state"; }

@@ -12,6 +12,7 @@ import subprocess
 
 from member_processes import log, read
 
+CONFIG = "/etc/pgbackrest.conf"
 SEGMENT = re.compile(r"[0-9A-F]{24}$")
 DIFFERENT_COPY = 45  # pgBackRest's exit code if the archive has the file with other contents
 REQUEUED = "requeued"  # the content of a .ready file that PostgreSQL did not create
@@ -178,8 +179,9 @@ def requeue_received(wal: Wal, history: str) -> None:
         file.write("promoted")
     last = last_archived(wal) if names else ""
     archived = [name for name in names if name <= last]
-    # Up to eight files are archived in parallel, so a leader that failed may have left a gap before the last one.
-    for name in archived[:-8]:
+    # Files are archived in parallel, so a leader that failed may have left a gap before the last one.
+    processes = int((re.findall(r"(?m)^process-max=(\d+)", read(CONFIG)) or [1])[0])
+    for name in archived[:max(0, len(archived) - 2 * (processes - 1))]:
         os.rename(wal.status(name + ".ready"), wal.status(name + ".done"))
 
 

@@ -19,6 +19,7 @@ from wal_backlog import DIFFERENT_COPY, REQUEUED, SEGMENT, Wal, copy, keep_unarc
 STALL_SECONDS = 3  # without any I/O
 SHUTDOWN_SECONDS = 30  # of archiving that does make progress
 ERROR_SECONDS = 10  # for which a failed download is not tried again
+MISSING_SECONDS = 4  # for which a file is not looked up again; a standby repeats its search every 5 seconds
 RESULT_SECONDS = 300  # for which a download that ended late is kept
 NOT_FOUND = 1
 STOP_ARCHIVER = 126  # PostgreSQL retries after lower exit codes
@@ -33,10 +34,10 @@ class Transfer:
         self.progressed = time.monotonic()
 
     def has_ended(self) -> bool:
-        for _ in range(50):
+        for _ in range(25):
             if self.process.poll() is not None:
                 return True
-            time.sleep(0.005)
+            time.sleep(0.01)
         return False
 
     def is_stalled(self) -> bool:
@@ -120,7 +121,7 @@ def await_download(wal: Wal, name: str, staged: str) -> "int | None":
                     return None
                 start_download(wal, name, staged)
                 has_started = True
-        time.sleep(0.2 if is_down else 0.005)
+        time.sleep(0.2 if is_down else 0.01)
 
 
 def get(wal: Wal, name: str, path: str) -> int:
@@ -134,13 +135,16 @@ def get(wal: Wal, name: str, path: str) -> int:
     except OSError as error:
         log("could not keep the unarchived WAL: %s" % error)
     os.makedirs(wal.histories, exist_ok=True)
+    # A promotion asks for the same files several times. PostgreSQL reads pg_wal after a failure, and history files never change.
+    if age(staged + ".missing") < MISSING_SECONDS or name.endswith(".history") and os.path.exists("%s/%s" % (wal.directory, name)):
+        return NOT_FOUND
     status = await_download(wal, name, staged)
     if status is None:
         log("the backup repository is unavailable; %s was not downloaded" % name)
         # A server does not start if the newest timeline that it finds is an abandoned one.
-        is_usable = os.path.exists(cached) and not os.path.exists("%s/%s" % (wal.directory, name)) and not server_is("starting", wal.data)
-        return 0 if is_usable and copy(cached, path) else NOT_FOUND
-    if status != 0:
+        return 0 if os.path.exists(cached) and not server_is("starting", wal.data) and copy(cached, path) else NOT_FOUND
+    if status == NOT_FOUND:
+        replace_file(staged + ".missing", "")
         return status
     if name.endswith(".history"):
         copy(staged, cached)

@@ -68,7 +68,7 @@ class WalTransfer(unittest.TestCase):
         return status or (self.root / "data/pg_wal/RECOVERYXLOG").read_text()
 
     def test_a_slow_download_is_awaited(self):
-        self.assertEqual(self.get(segment(1)), 1)
+        self.assertEqual(self.get(segment(2)), 1)
         self.put("repository/" + segment(1), "WAL")
         self.put("slow", "")
         self.assertEqual(self.get(segment(1)), "WAL")
@@ -123,7 +123,8 @@ class WalTransfer(unittest.TestCase):
         self.add_wal("00000002.history", "ready", "1\t0/F00100\tpromoted\n")
         archives = [{"database": {"repo-key": key}, "max": segment(last)} for key, last in ((1, 14), (2, 11))]
         self.put("info", json.dumps([{"repo": [{"key": 1}, {"key": 2}], "archive": archives}]))
-        self.assertEqual(self.call("archive-push", "pg_wal/00000002.history"), 0)
+        with unittest.mock.patch("wal_backlog.CONFIG", self.put("config", "process-max=5\n")):
+            wal_backlog.requeue_received(self.wal, "00000002.history")
         self.assertEqual(self.wal.with_status(".done"), [segment(number) for number in (1, 2, 3, 15)])
 
     def test_without_space_all_that_recovery_does_not_need_is_moved(self):
