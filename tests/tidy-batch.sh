@@ -76,10 +76,11 @@ check() {
 
 # The other builds of CI use clang, unity sources and precompiled headers, which hide GCC's errors and missing includes.
 compile_alone() {
-    local file rc=0
+    local file flags rc=0
     for file; do
-        awk -F'\t' -v file="$file" '$1 == file { print $2 }' "$TIDY_WORK/sources" | sed 's/\\\(.\)/\1/g' |
-            GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs g++ -fsyntax-only "$file" 2>&1 || rc=1
+        # Without JSON's escapes, the flags are quoted for a shell.
+        flags=$(awk -F'\t' -v file="$file" '$1 == file { print $2 }' "$TIDY_WORK/sources" | sed 's/\\\(.\)/\1/g')
+        GLIBC_TUNABLES=glibc.malloc.hugetlb=1 sh -c "g++ -fsyntax-only $flags $file" 2>&1 || rc=1
     done
     return "$rc"
 }

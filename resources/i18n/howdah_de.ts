@@ -2658,8 +2658,8 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Testen Sie eine Verbindung zu %1.</translation>
     </message>
     <message>
-        <source>Run a rolling restart, which uses a safe order: howdahctl restart PROJECT --role any --pending.</source>
-        <translation>Führen Sie einen rollierenden Neustart aus, der eine sichere Reihenfolge einhält: howdahctl restart PROJECT --role any --pending.</translation>
+        <source>Run a rolling restart, which uses a safe order.</source>
+        <translation>Führen Sie einen rollierenden Neustart aus, der eine sichere Reihenfolge einhält.</translation>
     </message>
     <message>
         <source>writes to the disk of %1 do not complete</source>

@@ -173,12 +173,10 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
         found.push_back(stateAlert(sight.input, member));
     addLag(sight, member, found);
     if (member.pendingRestart)
-        found.push_back(alertOn(
-            member.name, AlertKind::PendingRestart, AlertLevel::Warning,
-            AlertText::tr("%1 has a pending restart.").arg(member.name),
-            AlertText::tr("changed settings require a restart to take effect"),
-            AlertText::tr(
-                "Run a rolling restart, which uses a safe order: howdahctl restart PROJECT --role any --pending.")));
+        found.push_back(alertOn(member.name, AlertKind::PendingRestart, AlertLevel::Warning,
+                                AlertText::tr("%1 has a pending restart.").arg(member.name),
+                                AlertText::tr("changed settings require a restart to take effect"),
+                                AlertText::tr("Run a rolling restart, which uses a safe order.")));
 }
 
 /// Patroni elects by position alone, so such a member comes first.

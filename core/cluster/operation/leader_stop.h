@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/error.h"
 #include "core/cluster/status/member_report.h"
 #include "core/project/project.h"
 

@@ -39,6 +39,12 @@ void askForEndpoints(const Project &project, FactRequest &request)
     }
 }
 
+void askForMemberReport(const Project &project, const Host &host, FactRequest &request)
+{
+    if (host.has(Role::Postgres) && !project.isForeign())
+        request.files << MemberCheckNames{project.cluster}.stateFile();
+}
+
 } // namespace
 
 FactRequest watchRequest(const Project &project, const Host &host, Look look)
@@ -85,8 +91,7 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     }
     if (host.has(Role::Postgres))
         askForRestoreTestResults(project, request);
-    if (host.has(Role::Postgres) && !project.isForeign())
-        request.files << MemberCheckNames{project.cluster}.stateFile();
+    askForMemberReport(project, host, request);
     request.postgresPort = whole.postgresPort;
     if (whole.proxies)
         askForHaproxy(project.cluster, request);

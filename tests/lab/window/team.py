@@ -8,6 +8,7 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
+from board import Board  # noqa: E402
 from person import FIELD, Lost, Person, fail  # noqa: E402
 from program import Program  # noqa: E402
 
@@ -74,7 +75,9 @@ def remove(person, program, project, secrets):
 def replace(person, program, project, secrets, address):
     """The last replica, which is running."""
     program.start("--secrets", secrets, project)
-    person.await_text("streaming", 90)
+    person.press("Monitor")
+    person.await_text("3 of 3 hosts responding", 90)
+    Board(person).select("pg3")
     person.menu("Cluster", "Replace host…")
     person.write("Address", address + "\n")
     person.await_text("pg4 is reachable", 60)
@@ -84,7 +87,9 @@ def replace(person, program, project, secrets, address):
         raise Lost("the project was saved before the confirmation")
     person.press("Deploy…")
     person.press("Deploy now")
-    person.await_text("pg4 becomes an etcd member in its place", 400)
+    person.await_text("deploys the project without it", 400)
+    person.press("Preview")
+    person.await_text("pg4 becomes an etcd member in its place", 90)
     person.picture(program.work / "replace-removal.png")
     person.press("Remove host")
     person.await_text("was removed from cluster", 300)
@@ -93,6 +98,7 @@ def replace(person, program, project, secrets, address):
 def restart(person, program, project, secrets):
     """Every member has a pending restart."""
     program.start("--secrets", secrets, project)
+    person.press("Monitor")
     person.await_text("pending restart", 90)
     person.picture(program.work / "restart-monitor.png")
     person.press("Rolling restart…")

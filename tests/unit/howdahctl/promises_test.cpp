@@ -47,8 +47,9 @@ QString expectArgument(const QString &promised, const Known &known, const std::s
     const QString name = promised.section('=', 0, 0);
     EXPECT_TRUE(known.contains(name)) << command << " has no " << name.toStdString() << " any more";
     const Argument now = known.value(name);
-    if (name.startsWith('-'))
+    if (name.startsWith('-')) {
         EXPECT_EQ(now.takesValue, promised.contains('=')) << command << ' ' << name.toStdString();
+    }
     for (const QString &word : promised.section('=', 1).remove('{').remove('}').split(',', Qt::SkipEmptyParts))
         EXPECT_TRUE(now.words.contains(word))
             << command << ' ' << name.toStdString() << " does not take " << word.toStdString() << " any more";

@@ -17,6 +17,8 @@ template <typename Condition> bool eventually(Condition holds)
     return holds();
 }
 
+namespace {
+
 QByteArray contentOf(const QString &path)
 {
     QFile file(path);
@@ -28,6 +30,8 @@ bool hasExited(const QByteArray &pid)
     const QByteArray stat = contentOf("/proc/" + QString::fromLatin1(pid) + "/stat");
     return stat.isEmpty() || stat.contains(") Z ");
 }
+
+} // namespace
 
 class Polling : public SshTest {
 protected:

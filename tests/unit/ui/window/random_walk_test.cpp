@@ -261,8 +261,9 @@ private:
 protected:
     void SetUp() override
     {
-        if (!log_.fileName().isEmpty())
+        if (!log_.fileName().isEmpty()) {
             ASSERT_TRUE(log_.open(QIODevice::WriteOnly | QIODevice::Truncate));
+        }
     }
 };
 

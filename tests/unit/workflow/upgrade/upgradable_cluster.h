@@ -31,9 +31,9 @@ struct UpgradableCluster : RestorableCluster {
     {
         return {18, UpgradeReport{.from = 17, .to = 18, .downtimeSeconds = 20}};
     }
-    [[nodiscard]] Prepared prepared(const UpgradeOrder &order = checkedOrder()) const
+    [[nodiscard]] Prepared prepared(const UpgradeOrder &wanted = checkedOrder()) const
     {
-        return planWorkflow(UpgradeWorkflow(order, now), snapshot());
+        return planWorkflow(UpgradeWorkflow(wanted, now), snapshot());
     }
 
     void withoutReflinks()

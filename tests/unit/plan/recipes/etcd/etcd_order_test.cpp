@@ -42,9 +42,10 @@ void expectOrder(const Plan &plan)
         if (!disturbsEtcd(one))
             continue;
         for (const Step &other : plan.steps) {
-            if (&other != &one && (disturbsEtcd(other) || writesThroughEtcd(other)))
+            if (&other != &one && (disturbsEtcd(other) || writesThroughEtcd(other))) {
                 EXPECT_TRUE(waitsFor(plan, one.id, other.id) || waitsFor(plan, other.id, one.id))
                     << one.id.toStdString() << " may run beside " << other.id.toStdString();
+            }
         }
     }
 }

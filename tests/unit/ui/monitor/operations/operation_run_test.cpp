@@ -10,6 +10,7 @@
 #include <gtest/gtest.h>
 
 #include <QDialog>
+#include <QFile>
 #include <QLabel>
 #include <QPointer>
 #include <QScrollArea>

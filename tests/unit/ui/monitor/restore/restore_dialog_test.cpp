@@ -13,6 +13,7 @@
 
 #include <QCalendarWidget>
 #include <QCheckBox>
+#include <QCoreApplication>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
