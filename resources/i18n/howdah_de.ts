@@ -26388,8 +26388,8 @@ Nicht enthalten: %3.</translation>
         <translation>Datenverlust bei Failover (RPO)</translation>
     </message>
     <message>
-        <source>Fail over if the leader or one of its disks hangs</source>
-        <translation>Failover, wenn der Leader oder einer seiner Datenträger hängt</translation>
+        <source>Fail over if the leader hangs</source>
+        <translation>Failover, wenn der Leader hängt</translation>
     </message>
     <message>
         <source>Self-fencing</source>

@@ -61,7 +61,7 @@ void addCrashFields(Form *form, FieldBindings &bindings)
 
 void addSelfFencingField(Form *form, FieldBindings &bindings)
 {
-    auto *fencing = new QCheckBox(PostgresPage::tr("Fail over if the leader or one of its disks hangs"));
+    auto *fencing = new QCheckBox(PostgresPage::tr("Fail over if the leader hangs"));
     form->addField(QStringLiteral("patroni.self_fencing"), PostgresPage::tr("Self-fencing"), fencing);
     bindings.bind(
         fencing, QStringLiteral("patroni.self_fencing"), PostgresPage::tr("Change self-fencing"),
