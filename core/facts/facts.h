@@ -123,6 +123,8 @@ struct ControlData {
     QString minRecoveryEnd{};  ///< how far a standby must replay at least; "0/0" = it is none
     QString minRecoveryLine{}; ///< the timeline of that
     std::vector<DataLink> links{};
+    /// The directories in which its unarchived WAL waits; absent if a disk could not be read. Not with FactRequest::live.
+    std::optional<QStringList> walBacklogs = QStringList();
 };
 
 /// A data directory, its pg_wal or one of its tablespaces, as a restore has to copy it.

@@ -8300,6 +8300,14 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Takes effect after a rolling restart: %1.</source>
         <translation>Wird nach einem rollierenden Neustart wirksam: %1.</translation>
     </message>
+    <message>
+        <source>could not check whether %1 has unarchived WAL: a disk of %2 cannot be read</source>
+        <translation>es ließ sich nicht prüfen, ob %1 nicht archiviertes WAL hat: Ein Datenträger von %2 ist nicht lesbar</translation>
+    </message>
+    <message>
+        <source>Mount or repair the disk. If it is lost, power off the host and remove it with --unreachable.</source>
+        <translation>Hängen Sie den Datenträger ein oder reparieren Sie ihn. Ist er verloren, schalten Sie den Host aus und entfernen Sie ihn mit --unreachable.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>

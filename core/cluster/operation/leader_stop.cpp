@@ -45,14 +45,23 @@ QStringList leaderStopDelays(const Project &project, const ClusterFacts &facts)
     return delays;
 }
 
-std::optional<Error> refusalOfBacklog(const QString &cluster, const QList<HostFacts> &hosts)
+std::optional<Error> refusalOfBacklog(const QList<HostFacts> &hosts)
 {
     for (const HostFacts &host : hosts) {
-        if (const MemberReport report = memberReport(cluster, host); report.backlogFiles > 0)
-            return refusal("archiving-failed",
-                           Words::tr("%1 still has unarchived WAL in %2").arg(host.host, report.backlogDirectory),
-                           Words::tr("Wait until it is archived; howdahctl status shows the progress. To accept a gap "
-                                     "in the archive, move that directory away."));
+        for (const auto &[directory, control] : host.control.asKeyValueRange()) {
+            if (!control.walBacklogs)
+                return refusal("archiving-failed",
+                               Words::tr("could not check whether %1 has unarchived WAL: a disk of %2 cannot be read")
+                                   .arg(host.host, directory),
+                               Words::tr("Mount or repair the disk. If it is lost, power off the host and remove it "
+                                         "with --unreachable."));
+            if (!control.walBacklogs->isEmpty())
+                return refusal(
+                    "archiving-failed",
+                    Words::tr("%1 still has unarchived WAL in %2").arg(host.host, control.walBacklogs->first()),
+                    Words::tr("Wait until it is archived; howdahctl status shows the progress. To accept a gap in the "
+                              "archive, move that directory away."));
+        }
     }
     return std::nullopt;
 }

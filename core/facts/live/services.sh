@@ -20,6 +20,18 @@ report_links() {
     done
 }
 
+# DIRECTORY: the WAL backlogs (wal_backlog.py) next to it and to its pg_wal in which a file waits. "?" if a disk cannot be read.
+report_backlogs() {
+    for part in "$1" "$1/pg_wal"; do
+        [ "$part" = "$1" ] || [ -L "$part" ] || continue
+        # shellcheck disable=SC2016 # of the inner shell
+        found=$(bounded "$patience" sh -c 'cd -P "$1/.." && for backlog in "$PWD"/wal_transfer_*/backlog-*; do
+            [ ! -e "$backlog" ] || find "$backlog" -mindepth 1 ! -name "*.new" ! -name "*.diverged" -printf "backlog\t%h\n" -quit || exit
+        done' sh "$part") || printf 'backlog\t?\n'
+        printf '%s\n' "$found"
+    done
+}
+
 control_data() {
     frame control
     for dir; do
@@ -33,6 +45,7 @@ control_data() {
             break
         done
         report_links "$dir"
+        [ "$live" = 1 ] || report_backlogs "$dir"
         printf '\0'
     done
 } 2>/dev/null

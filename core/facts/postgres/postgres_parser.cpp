@@ -63,6 +63,14 @@ ControlData controlData(const QByteArray &version, const QByteArray &output)
             control.links.push_back({text(fields[1]), text(fields[2]), text(fields[3]), fields.last() == "yes"});
             continue;
         }
+        if (line.startsWith("backlog\t")) {
+            // Another system identifier is that of an earlier cluster.
+            if (const QString path = text(line).section(u'\t', 1); path == u"?")
+                control.walBacklogs.reset();
+            else if (control.walBacklogs && path.endsWith(control.systemIdentifier))
+                *control.walBacklogs << path;
+            continue;
+        }
         const qsizetype colon = line.indexOf(':');
         const QByteArray key = line.left(colon);
         const QString value = text(line.mid(colon + 1)).trimmed();

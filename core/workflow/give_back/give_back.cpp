@@ -1,6 +1,7 @@
 #include "core/workflow/give_back/give_back.h"
 
 #include "core/adopt/adoption.h"
+#include "core/cluster/operation/leader_stop.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/metrics/monitoring_removal.h"
 #include "core/plan/recipes/pooler/pooler_removal.h"
@@ -184,6 +185,10 @@ Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanI
                                    .arg(context->leader->name, primary->name),
                                AdoptText::tr("run howdahctl switchover PROJECT --candidate %1, then undo the adoption")
                                    .arg(primary->name)));
+        return builder.finish(redactor);
+    }
+    if (const std::optional<Error> backlog = refusalOfBacklog(facts.values())) {
+        builder.refuse(*backlog);
         return builder.finish(redactor);
     }
     // The original pg_hba.conf would not restrict the pooler's role.

@@ -246,6 +246,24 @@ TEST_F(Script, sees_a_data_directory_without_tools)
     EXPECT_EQ(facts->control.first().majorVersion, 3);
 }
 
+TEST_F(Script, finds_unarchived_wal_on_both_disks_and_reports_a_missing_disk)
+{
+    const QString backlog = "disk2/wal_transfer_prod/backlog-7";
+    for (const QString &name : QStringList{"data", "disk2/wal", "wal_transfer_prod/backlog-7", backlog})
+        ASSERT_TRUE(QDir(directory.path()).mkpath(name));
+    ASSERT_TRUE(QFile::link(path("disk2/wal"), path("data/pg_wal")));
+    write("data/PG_VERSION", "3\n");
+    write("wal_transfer_prod/backlog-7/00000002.history.diverged", {});
+    FactRequest request;
+    request.dataDirectories = {path("data")};
+    const auto backlogs = [&] { return run(request).value().control.first().walBacklogs; };
+    EXPECT_EQ(backlogs(), QStringList());
+    write(backlog + "/00000002.history", {});
+    EXPECT_EQ(backlogs(), QStringList{QFileInfo(path(backlog)).canonicalFilePath()});
+    ASSERT_TRUE(QDir(path("disk2")).removeRecursively());
+    EXPECT_EQ(backlogs(), std::nullopt);
+}
+
 TEST_F(Script, sees_what_a_restore_has_left)
 {
     const auto add = [&](const QString &name, const char *file) {

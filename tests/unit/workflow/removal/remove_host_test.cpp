@@ -109,6 +109,16 @@ TEST_F(HostRemoval, the_leader_and_the_last_member_stay)
     EXPECT_THAT(refusal({"pg1", "lb1"}), HasSubstr("only PostgreSQL host"));
 }
 
+TEST_F(HostRemoval, unarchived_wal_is_not_left_behind_even_without_a_member_check)
+{
+    for (const auto &backlogs : {std::optional(QStringList{"/data1/backlog-7"}), std::optional<QStringList>()}) {
+        cluster_.facts["pg3"].control.first().walBacklogs = backlogs;
+        const Plan planned = plan(pg3_);
+        ASSERT_EQ(planned.blocked.size(), 1);
+        EXPECT_EQ(planned.blocked.front().code, "archiving-failed");
+    }
+}
+
 TEST_F(HostRemoval, needs_a_leader_and_no_pause)
 {
     listMembers(cluster_.facts, {"pg1", "pg2", "pg3"}, {{"pause", true}});

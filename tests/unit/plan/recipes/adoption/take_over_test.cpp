@@ -205,6 +205,8 @@ TEST_F(TakeOver, is_given_back_when_nobody_else_could_lead_and_only_with_the_new
     EXPECT_TRUE(waitsFor(plan, "pg3/remove-monitoring", "pg1/give-back"));
     EXPECT_TRUE(waitsFor(plan, "pg2/give-back", "pg1/leave"));
     EXPECT_TRUE(waitsFor(plan, "pg1/give-back", "pg2/give-back"));
+    facts["pg1"].control[newData].walBacklogs = QStringList{"/data1/backlog-7"};
+    EXPECT_EQ(planGiveBack(project, facts, {}).blocked.at(0).code, "archiving-failed");
     facts["pg1"].control[newData].timeline = "3";
     EXPECT_THAT(first(planGiveBack(project, facts, {}).blocked), HasSubstr("pg1 has the newest data"));
 }
